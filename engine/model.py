@@ -1,20 +1,22 @@
 """The transition relation `Transitions`, and `Model`: a machine, its inputs, and its faults as data."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Collection, Hashable, Sequence
+from collections.abc import Collection, Hashable, Iterable, Sequence
 from copy import copy
 from dataclasses import dataclass
 from typing import Any, Final, Generic, TypeVar
 
-from engine.actions import Choose, Say
-from engine.configuration import Choice, Configuration, Option, Phase, Slot, Subject
+from engine._slots import open_slots, slot_choice
+from engine.configuration import Choice, Configuration, Phase, Slot
 from engine.fast_replace import replace
 from engine.journal import Entry
-from engine.machine import Command, Machine, Message
+from engine.machine import Answer, Ask, Command, Decide, Machine, Message, Send, SetTimer, Start
 from engine.network_faults import PERFECT, NetworkFaults
-from engine.owner import Owner
 
 C = TypeVar("C")
+
+Sending = tuple[int, int, Any]
+"""A message before it gets a serial number: (sender, receiver, payload)."""
 
 MOST_WORDS: Final = 50_000
 """How many choices of a message a model remembers. Four traitors in the largest army write 40,000 letters."""
@@ -174,16 +176,21 @@ class Model(Transitions[Configuration]):
     # Each timing implements these.
 
     @abstractmethod
-    def _begin(self, entries: list[Entry]) -> Configuration:
-        """The initial configuration. What happens before it is appended to `entries`."""
-
-    @abstractmethod
     def _choice(self, configuration: Configuration, item: Any, place: int) -> Choice:
         """The choice for one agenda item; `place` is its index in the agenda."""
 
     @abstractmethod
     def _settle(self, configuration: Configuration, entries: list[Entry]) -> Configuration:
         """The next configuration once the whole agenda is answered."""
+
+    @abstractmethod
+    def _quiet(self, configuration: Configuration, entries: list[Entry]) -> Configuration:
+        """The next configuration, once all processes have reacted and all questions are answered."""
+
+    @staticmethod
+    @abstractmethod
+    def _clock(configuration: Configuration) -> int:
+        """The time of a journal entry: the round, or the number of scheduler steps."""
 
     # Both timings share these.
 
@@ -261,14 +268,6 @@ class Model(Transitions[Configuration]):
         (free,) = configuration.agenda
         return self.faults.takes - (len(self.faults.seats) - len(free))
 
-    def _seat_choice(self, configuration: Configuration) -> Choice:
-        (free,) = configuration.agenda
-        takes = self.faults.takes
-        number = takes - self.seats_to_take(configuration) + 1
-        text = "your seat" if takes == 1 else f"seat {number} of {takes}"
-        options = tuple(Option(self.name(p), 0, Choose(p)) for p in free)
-        return Choice(Owner.of("traitor"), Subject("seat", text=text), options, 0)
-
     def _word_choice(self, configuration: Configuration, slot: Slot) -> Choice:
         """What one process sends to one receiver. Dishonest options cost a traitor one lie each."""
         traitor = slot.author in configuration.traitors
@@ -278,72 +277,183 @@ class Model(Transitions[Configuration]):
         if known is None:
             if len(self._words) >= MOST_WORDS:
                 self._words.clear()
-            known = self._words[asked] = self._word_choice_anew(slot, configuration.round, traitor)
+            known = self._words[asked] = slot_choice(self, slot, configuration.round, traitor)
         return known
 
-    def _word_choice_anew(self, slot: Slot, round_: int, traitor: bool) -> Choice:
+    # Start.
+
+    def _begin(self, entries: list[Entry]) -> Configuration:
+        """The initial configuration. What happens before it is appended to `entries`."""
         machine = self.machine
-        honest = slot.payloads.index(slot.honest)
-        options = tuple(
-            Option(machine.label(payload), 1 if traitor and i != honest else 0, Say(payload, slot.receiver))
-            for i, payload in enumerate(slot.payloads)
+        configuration = Configuration(
+            round=0,
+            phase=Phase.SEAT,
+            states=tuple(machine.begin(p) for p in range(machine.processes)),
+            traitors=tuple(sorted(self.faults.traitors)),
+            decisions=(None,) * machine.processes,
         )
-        brief = f"{self.name(slot.author)} to {self.name(slot.receiver)}"
-        path = () if slot.honest is None else machine.path(slot.honest)
-        text = brief + self._hearsay(path)
-        if slot.writer is not None:
-            text += f", in the name of {self.name(slot.sender)}"
-        subject = Subject("word", slot.sender, slot.receiver, path, round_, text, brief=brief)
-        owner = Owner.of("traitor" if traitor else "general", slot.author)
-        return Choice(owner, subject, options, honest, "lies" if traitor else "none")
+        if self.faults.seats:
+            return replace(configuration, agenda=(self.faults.seats,))
+        return self._wake(configuration, entries)
 
-    def _hearsay(self, path: tuple[int, ...]) -> str:
-        if not path:
-            return ""
-        return ", what " + " said that ".join(self.name(p) for p in reversed(path)) + " said"
+    def _sit(self, configuration: Configuration, entries: list[Entry]) -> Configuration:
+        """Make the chosen seat a traitor. Then the player chooses the next seat, or all processes start."""
+        (free,), (pick,) = configuration.agenda, configuration.picked
+        entries.append(Entry("seated", 0, free[pick]))
+        traitors = tuple(sorted({*configuration.traitors, free[pick]}))
+        after = replace(configuration, traitors=traitors, agenda=(), picked=())
+        if self.seats_to_take(configuration) > 1:
+            return replace(after, agenda=((*free[:pick], *free[pick + 1 :]),))
+        return self._wake(after, entries)
 
-    def _slots(self, configuration: Configuration, sends: list[tuple[int, int, Any]]) -> tuple[Slot, ...]:
-        """The sends that are choices, as slots, by ascending sender."""
-        machine = self.machine
-        free = [send for send in sends if self._speaks_freely(configuration, send[0])]
-        free.sort(key=lambda send: send[0])
-        own = self._liberties(configuration, free)
-        slots = [
-            Slot(sender, receiver, payload, machine.forgeries(sender, payload, receiver))
-            for sender, receiver, payload in free
-            if sender not in own
+    def _wake(self, configuration: Configuration, entries: list[Entry]) -> Configuration:
+        for process, value in enumerate(self.inputs):
+            entries.append(Entry("started", 0, process, payload=value))
+        events = [Start(value) for value in self.inputs]
+        return self._react(configuration, enumerate(events), entries)
+
+    # Reactions.
+
+    def _react(
+        self, configuration: Configuration, events: Iterable[tuple[int, Any]], entries: list[Entry]
+    ) -> Configuration:
+        """Run the machine on these (process, event) pairs, then ask for open answers and decisions."""
+        states = list(configuration.states)
+        outbox = list(configuration.outbox)
+        timers = list(configuration.timers)
+        asks: list[tuple[int, Ask]] = []
+        decides: list[tuple[int, Any]] = []
+        for process, event in events:
+            states[process], commands = self.machine.step(process, states[process], event)
+            self._sort_commands(process, commands, outbox, asks, decides, timers)
+        held = self.held.difference(configuration.traitors)
+        free = [(process, value) for process, value in decides if process not in held]
+        mine = [
+            Decision(process, value)
+            for process, value in decides
+            if process in held and configuration.decisions[process] is None
         ]
-        slots += [Slot(sender, *row) for sender, rows in own.items() for row in rows]
-        slots += [
-            Slot(name, receiver, None, payloads, writer)
-            for writer, name, receiver, payloads in machine.impersonations(
-                configuration.round, configuration.states, configuration.traitors
-            )
-        ]
-        # The sort is stable: each sender's slots stay in its machine's order.
-        return tuple(sorted(slots, key=lambda slot: slot.author))
+        after = self._decide(configuration, free, entries)
+        after = replace(
+            after,
+            states=tuple(states),
+            noted=self._noted(configuration.noted, tuple(states)),
+            outbox=tuple(outbox),
+            timers=tuple(timers),
+        )
+        if asks or mine:
+            phase = Phase.QUESTIONS if asks else Phase.DECISIONS
+            return replace(after, phase=phase, agenda=(*mine, *asks))
+        return self._quiet(after, entries)
 
-    def _liberties(
-        self, configuration: Configuration, free: list[tuple[int, int, Any]]
-    ) -> dict[int, tuple[tuple[int, Any, tuple[Any, ...]], ...]]:
-        """The rows of `Machine.liberties` for each traitor whose protocol defines them."""
-        found = {}
-        for traitor in configuration.traitors:
-            if traitor in configuration.crashed:
+    def _noted(self, noted: tuple[Any, ...], states: tuple[Any, ...]) -> tuple[Any, ...]:
+        """What `Machine.notable` has recorded, with the facts of these states."""
+        new = self.machine.notable(states)
+        return tuple(sorted({*noted, *new})) if new else noted
+
+    @staticmethod
+    def _sort_commands(
+        process: int,
+        commands: tuple[Command, ...],
+        outbox: list[Sending],
+        asks: list[tuple[int, Ask]],
+        decides: list[tuple[int, Any]],
+        timers: list[tuple[int, Any]],
+    ) -> None:
+        for command in commands:
+            if type(command) is Send:
+                outbox.append((process, command.receiver, command.payload))
+            elif type(command) is Decide:
+                decides.append((process, command.value))
+            elif type(command) is Ask:
+                asks.append((process, command))
+            elif type(command) is SetTimer and (process, command.key) not in timers:
+                timers.append((process, command.key))
+
+    def _answered(self, configuration: Configuration, entries: list[Entry]) -> Configuration:
+        """Apply the decisions made for held processes, and pass answers to the processes that asked."""
+        made: list[tuple[int, Any]] = []
+        answers: list[tuple[int, Answer]] = []
+        for item, pick in zip(configuration.agenda, configuration.picked, strict=True):
+            if isinstance(item, Decision):
+                made.append((item.process, self.machine.verdicts[pick]))
+            else:
+                process, ask = item
+                answers.append((process, Answer(ask.key, ask.options[pick])))
+        after = self._decide(replace(configuration, agenda=(), picked=()), made, entries)
+        for process, answer in answers:
+            entries.append(Entry("answered", self._clock(after), process, payload=answer.value))
+        return self._react(after, answers, entries) if answers else self._quiet(after, entries)
+
+    def _decide(
+        self, configuration: Configuration, made: list[tuple[int, Any]], entries: list[Entry]
+    ) -> Configuration:
+        """Record decisions. Only the first decision of a process counts."""
+        if not made:
+            return configuration
+        decisions = list(configuration.decisions)
+        for process, value in made:
+            if decisions[process] is not None:
                 continue
-            honest = tuple((receiver, payload) for sender, receiver, payload in free if sender == traitor)
-            rows = self.machine.liberties(
-                traitor, configuration.round, configuration.states, configuration.traitors, honest
-            )
-            if rows is not None:
-                found[traitor] = rows
-        return found
+            decisions[process] = value
+            if process not in configuration.traitors:
+                entries.append(Entry("decided", self._clock(configuration), process, payload=value))
+        return replace(configuration, decisions=tuple(decisions))
 
-    def _decision_choice(self, decision: Decision) -> Choice:
-        values = self.machine.verdicts
-        subject = Subject("decision", decision.process, text=f"{self.name(decision.process)} decides")
-        options = tuple(Option(str(value), 0, Choose(value)) for value in values)
-        return Choice(Owner.of("general", decision.process), subject, options, values.index(decision.value))
+    # Messages.
+
+    def _paid(self, configuration: Configuration, sends: list[Sending], entries: list[Entry]) -> list[Sending]:
+        """The messages that can be paid for, as the same objects. Here these are all."""
+        return sends
+
+    def _post(
+        self, configuration: Configuration, sends: Iterable[Sending], entries: list[Entry]
+    ) -> tuple[tuple[Message, ...], int]:
+        """Number these messages and put them on the network: the new wire, and the last serial number."""
+        wire = list(configuration.wire)
+        serial = configuration.sent
+        clock = self._clock(configuration)
+        for sender, receiver, payload in sends:
+            serial += 1
+            wire.append(Message(serial, sender, receiver, payload, configuration.round))
+            entries.append(Entry("sent", clock, sender, receiver, payload, serial))
+        return tuple(wire), serial
+
+    def _post_loyal(self, configuration: Configuration, entries: list[Entry]) -> Configuration:
+        """Send the messages of loyal processes. The others become slots, for the WORDS phase."""
+        sends = configuration.outbox
+        loyal = [send for send in sends if not self._speaks_freely(configuration, send[0])]
+        wire, sent = self._post(configuration, self._paid(configuration, loyal, entries), entries)
+        free = [send for send in sends if self._speaks_freely(configuration, send[0])]
+        slots = open_slots(self, configuration, free)
+        return replace(
+            configuration, outbox=(), wire=wire, sent=sent, phase=Phase.WORDS, agenda=slots, picked=()
+        )
+
+    def _say(self, configuration: Configuration, entries: list[Entry]) -> Configuration:
+        """Send the payloads chosen for the slots, and record those that a loyal process would not send."""
+        spoken: list[Sending] = []
+        altered: list[tuple[Slot, Any, int]] = []
+        for slot, payload in said(configuration):
+            if payload != slot.honest:
+                altered.append((slot, payload, len(spoken)))
+            if payload is not None:
+                spoken += [(slot.sender, slot.receiver, part) for part in self.machine.parts(payload)]
+        unpaid: list[Entry] = []
+        going = self._paid(configuration, spoken, unpaid)
+        clock, sent = self._clock(configuration), configuration.sent
+        numbers = {id(send): sent + n for n, send in enumerate(going, 1)} if unpaid else None
+        for slot, payload, place in altered:
+            number = 0
+            if payload is not None:
+                number = sent + place + 1 if numbers is None else numbers.get(id(spoken[place]), 0)
+            writer = -1 if slot.writer is None else slot.writer
+            entries.append(
+                Entry("altered", clock, slot.sender, slot.receiver, payload, number, slot.honest, writer)
+            )
+        entries += unpaid
+        wire, sent = self._post(configuration, going, entries)
+        return replace(configuration, wire=wire, sent=sent, agenda=(), picked=())
 
 
 def said(configuration: Configuration) -> list[tuple[Slot, Any]]:
@@ -366,6 +476,7 @@ __all__ = [
     "Faults",
     "Model",
     "Phase",
+    "Sending",
     "Transitions",
     "commands_of",
     "said",

@@ -4,10 +4,20 @@ from importlib import import_module
 from inspect import isclass
 from pathlib import Path
 
+import pytest
+
+from engine.timing.asynchronous import Asynchronous
+from engine.timing.synchronous import Rounds
+
 ROOT = Path(__file__).parents[1]
 LAYERS = ("engine", "levels", "tui")
-EXCEPTIONS = {"Asynchronous", "FaultyLinks", "Rounds", "SignedMessages", "Today"}
-"""Transition relations and protocols that are deeper. This set may only shrink."""
+EXCEPTIONS = {
+    # Programs can subclass both `Sealing` and `Colluding`, which give traitors different moves.
+    "SignedMessages": ["SignedMessages", "Colluding", "Sealing", "Machine"],
+    # It is drawn as an `Exam`, but is built from a date and judged differently.
+    "Today": ["Today", "Exam", "Task", "Transitions"],
+}
+"""Released chains in which no two classes can be merged. Do not add to them."""
 
 
 def longest_chain(cls: type) -> list[str]:
@@ -23,4 +33,14 @@ def test_no_class_is_more_than_three_levels_deep() -> None:
     chains = [longest_chain(value) for module in modules for value in vars(module).values() if isclass(value)]
     assert ["PlayScreen", "BoardScreen", "GameScreen"] in chains
     too_deep = {chain[0]: chain for chain in chains if len(chain) > 3}
-    assert too_deep.keys() == EXCEPTIONS, too_deep
+    assert too_deep == EXCEPTIONS
+
+
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+def test_merged_base_classes_keep_their_subclasses() -> None:
+    timed = import_module("engine.timing.common").TimedModel
+    links = import_module("engine.timing.faulty_links").FaultyLinks
+    assert issubclass(Rounds, links)
+    assert issubclass(links, timed)
+    assert issubclass(Asynchronous, timed)
+    assert not issubclass(Asynchronous, links)

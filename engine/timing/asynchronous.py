@@ -33,9 +33,10 @@ from engine.configuration import Choice, Configuration, Option, Phase, Subject
 from engine.fast_replace import replace
 from engine.journal import Entry
 from engine.machine import Machine, Message, Receive, Restart, Timeout
-from engine.model import Fate
+from engine.model import Fate, Model, Sending
 from engine.owner import SCHEDULER, Owner
-from engine.timing.common import Sending, TimedModel
+from engine.timing._captures import capture, captures_left, fate_choice, group_fates
+from engine.timing._choices import question_choice, seat_choice
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,7 +62,7 @@ def _spelled(payload: Hashable) -> str:
     return repr(payload)
 
 
-class Asynchronous(TimedModel):
+class Asynchronous(Model):
     """A machine that runs asynchronously. `steps` counts the scheduler's steps.
 
     `Configuration.round` is 0, unless the scheduler must be fair. It then counts the steps too, and the round
@@ -104,17 +105,17 @@ class Asynchronous(TimedModel):
     def _choice(self, configuration: Configuration, item: Any, place: int) -> Choice:
         match configuration.phase:
             case Phase.SEAT:
-                return self._seat_choice(configuration)
+                return seat_choice(self, configuration)
             case Phase.WORDS:
                 return self._word_choice(configuration, item)
             case Phase.NETWORK:
-                return self._fate_choice(configuration, item)
+                return fate_choice(self, configuration, item)
             case Phase.SCHEDULE:
                 return self._schedule_choice(configuration, item)
             case Phase.UTTERANCES:
                 return self._utterance_choice(item)
             case _:
-                return self._question_choice(item)
+                return question_choice(self, item)
 
     def _schedule_choice(self, configuration: Configuration, happenings: tuple[Happening, ...]) -> Choice:
         options: list[Option] = []
@@ -165,7 +166,7 @@ class Asynchronous(TimedModel):
             case Phase.NETWORK:
                 (message,) = configuration.agenda[0].messages
                 if configuration.picked[0]:
-                    after = self._capture(configuration, entries)
+                    after = capture(configuration, configuration.steps, entries)
                     return self._murmur(after, after.traitors)
                 return self._arrive(configuration, message, entries)
             case _:
@@ -229,7 +230,7 @@ class Asynchronous(TimedModel):
     def _happenings(self, configuration: Configuration) -> tuple[Happening, ...]:
         """What the scheduler can pick, in an order that does not depend on the past."""
         deliveries = sorted(
-            (Delivery(fate.messages) for fate in self._fates(self._deliverable(configuration.wire))),
+            (Delivery(fate.messages) for fate in group_fates(self._deliverable(configuration.wire))),
             key=lambda d: (d.messages[0].receiver, d.messages[0].sender, _spelled(d.messages[0].payload)),
         )
         expiries = (Expiry(*timer) for timer in sorted(configuration.timers, key=repr))
@@ -269,7 +270,7 @@ class Asynchronous(TimedModel):
         now = replace(configuration, steps=configuration.steps + 1, round=clock, agenda=(), picked=())
         match happening:
             case Delivery(messages):
-                if self._captures_left(now) == 0:
+                if captures_left(self, now) == 0:
                     return self._arrive(now, messages[0], entries)
                 return replace(now, phase=Phase.NETWORK, agenda=(Fate(messages[:1]),))
             case Expiry(process, key):

@@ -4,6 +4,7 @@ Traitors are rushing: they see the loyal messages of the round before they send 
 a missing message only when the round ends.
 """
 
+from collections.abc import Iterable
 from functools import lru_cache
 from itertools import combinations
 from typing import Any
@@ -13,12 +14,13 @@ from engine.configuration import Choice, Configuration, Option, Phase, Subject
 from engine.fast_replace import replace
 from engine.journal import Entry
 from engine.machine import Message, RoundEnd
-from engine.model import Crashing
+from engine.model import Crashing, Model, Sending
 from engine.owner import SCHEDULER
-from engine.timing.faulty_links import FaultyLinks
+from engine.timing import _links
+from engine.timing._choices import question_choice, seat_choice
 
 
-class Rounds(FaultyLinks):
+class Rounds(Model):
     """A machine that runs in synchronous rounds."""
 
     @staticmethod
@@ -30,15 +32,15 @@ class Rounds(FaultyLinks):
     def _choice(self, configuration: Configuration, item: Any, place: int) -> Choice:
         match configuration.phase:
             case Phase.SEAT:
-                return self._seat_choice(configuration)
+                return seat_choice(self, configuration)
             case Phase.CRASHES:
                 return self._crash_choice(configuration, item)
             case Phase.WORDS:
                 return self._word_choice(configuration, item)
             case Phase.NETWORK:
-                return self._road_choice(configuration, item)
+                return _links.choice(self, configuration, item)
             case _:
-                return self._question_choice(item)
+                return question_choice(self, item)
 
     def _crash_choice(self, configuration: Configuration, item: Crashing) -> Choice:
         used = len(configuration.crashed) + sum(pick > 0 for pick in configuration.picked)
@@ -49,7 +51,7 @@ class Rounds(FaultyLinks):
             left = self.faults.crashes - len(configuration.crashed)
             if sum(pick > 0 for pick in (*configuration.picked, *picks)) > left:
                 return f"At most {left} of these can crash."
-        return super().objection(configuration, picks)
+        return _links.objection(self, configuration, picks)
 
     # Effects.
 
@@ -74,7 +76,7 @@ class Rounds(FaultyLinks):
             case Phase.WORDS:
                 return self._gate(self._say(configuration, entries), entries)
             case Phase.NETWORK:
-                return self._travel(self._suffered(configuration, entries), entries)
+                return self._deliver(_links.apply_faults(self, configuration, entries), entries)
             case _:
                 return self._answered(configuration, entries)
 
@@ -111,8 +113,30 @@ class Rounds(FaultyLinks):
         after = self._post_loyal(configuration, entries)
         return after if after.agenda else self._gate(after, entries)
 
+    def _paid(self, configuration: Configuration, sends: list[Sending], entries: list[Entry]) -> list[Sending]:
+        return _links.affordable(self, configuration, sends, entries)
+
+    def _post(
+        self, configuration: Configuration, sends: Iterable[Sending], entries: list[Entry]
+    ) -> tuple[tuple[Message, ...], int]:
+        wire, sent = super()._post(configuration, sends, entries)
+        return _links.drop_unlinked(self, configuration, wire, entries), sent
+
+    def _gate(self, configuration: Configuration, entries: list[Entry]) -> Configuration:
+        """The network's choices in this round; without any, the messages travel on."""
+        roads = self.faults.roads
+        if roads.price:
+            configuration = replace(
+                configuration, gold=configuration.gold + _links.cost(self, configuration.wire)
+            )
+        agenda = _links.agenda(self, replace(configuration, picked=()))
+        if not agenda:
+            return self._deliver(configuration, entries)
+        return replace(configuration, phase=Phase.NETWORK, agenda=agenda, picked=())
+
     def _deliver(self, configuration: Configuration, entries: list[Entry]) -> Configuration:
         """Deliver all messages that are left, and end the round for all processes that are up."""
+        configuration = _links.carry(self, configuration, entries)
         inboxes: list[list[Message]] = [[] for _ in range(self.machine.processes)]
         current = configuration.round
         for message in configuration.wire:

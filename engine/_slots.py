@@ -1,0 +1,72 @@
+"""Slots: the messages that a traitor or the player writes, and the options for each."""
+
+from typing import TYPE_CHECKING, Any
+
+from engine.actions import Say
+from engine.configuration import Choice, Configuration, Option, Slot, Subject
+from engine.owner import Owner
+
+if TYPE_CHECKING:
+    from engine.model import Model
+
+
+def open_slots(
+    model: "Model", configuration: Configuration, free: list[tuple[int, int, Any]]
+) -> tuple[Slot, ...]:
+    """The sends that are choices, as slots, by ascending sender."""
+    machine = model.machine
+    own = _liberties(model, configuration, free)
+    slots = [
+        Slot(sender, receiver, payload, machine.forgeries(sender, payload, receiver))
+        for sender, receiver, payload in free
+        if sender not in own
+    ]
+    slots += [Slot(sender, *row) for sender, rows in own.items() for row in rows]
+    slots += [
+        Slot(name, receiver, None, payloads, writer)
+        for writer, name, receiver, payloads in machine.impersonations(
+            configuration.round, configuration.states, configuration.traitors
+        )
+    ]
+    # The sort is stable: each sender's slots stay in its machine's order.
+    return tuple(sorted(slots, key=lambda slot: slot.author))
+
+
+def _liberties(
+    model: "Model", configuration: Configuration, free: list[tuple[int, int, Any]]
+) -> dict[int, tuple[tuple[int, Any, tuple[Any, ...]], ...]]:
+    """The rows of `Machine.liberties` for each traitor whose protocol defines them."""
+    found = {}
+    for traitor in configuration.traitors:
+        if traitor in configuration.crashed:
+            continue
+        honest = tuple((receiver, payload) for sender, receiver, payload in free if sender == traitor)
+        rows = model.machine.liberties(
+            traitor, configuration.round, configuration.states, configuration.traitors, honest
+        )
+        if rows is not None:
+            found[traitor] = rows
+    return found
+
+
+def slot_choice(model: "Model", slot: Slot, round_: int, traitor: bool) -> Choice:
+    machine = model.machine
+    honest = slot.payloads.index(slot.honest)
+    options = tuple(
+        Option(machine.label(payload), 1 if traitor and i != honest else 0, Say(payload, slot.receiver))
+        for i, payload in enumerate(slot.payloads)
+    )
+    brief = f"{model.name(slot.author)} to {model.name(slot.receiver)}"
+    path = () if slot.honest is None else machine.path(slot.honest)
+    text = brief + _hearsay(model, path)
+    if slot.writer is not None:
+        text += f", in the name of {model.name(slot.sender)}"
+    subject = Subject("word", slot.sender, slot.receiver, path, round_, text, brief=brief)
+    owner = Owner.of("traitor" if traitor else "general", slot.author)
+    return Choice(owner, subject, options, honest, "lies" if traitor else "none")
+
+
+def _hearsay(model: "Model", path: tuple[int, ...]) -> str:
+    if not path:
+        return ""
+    return ", what " + " said that ".join(model.name(p) for p in reversed(path)) + " said"

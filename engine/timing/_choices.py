@@ -1,0 +1,34 @@
+"""The choices of a seat, an answer and a decision, in both timing models."""
+
+from engine.actions import Choose
+from engine.configuration import Choice, Configuration, Option, Subject
+from engine.machine import Ask
+from engine.model import Decision, Model
+from engine.owner import Owner
+
+
+def seat_choice(model: Model, configuration: Configuration) -> Choice:
+    (free,) = configuration.agenda
+    takes = model.faults.takes
+    number = takes - model.seats_to_take(configuration) + 1
+    text = "your seat" if takes == 1 else f"seat {number} of {takes}"
+    options = tuple(Option(model.name(p), 0, Choose(p)) for p in free)
+    return Choice(Owner.of("traitor"), Subject("seat", text=text), options, 0)
+
+
+def question_choice(model: Model, item: Decision | tuple[int, Ask]) -> Choice:
+    """The choice of a held process's decision, or of the answer to a process's question."""
+    if isinstance(item, Decision):
+        return _decision_choice(model, item)
+    process, ask = item
+    text, secret = f"{model.name(process)}: {ask.key}", model.machine.secret(ask.key)
+    subject = Subject("coin", process, text=text, secret=secret, brief=model.name(process))
+    options = tuple(Option(label) for label in ask.options)
+    return Choice(Owner.of(ask.owner), subject, options, 0, weights=ask.weights)
+
+
+def _decision_choice(model: Model, decision: Decision) -> Choice:
+    values = model.machine.verdicts
+    subject = Subject("decision", decision.process, text=f"{model.name(decision.process)} decides")
+    options = tuple(Option(str(value), 0, Choose(value)) for value in values)
+    return Choice(Owner.of("general", decision.process), subject, options, values.index(decision.value))

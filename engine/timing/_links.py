@@ -1,0 +1,273 @@
+"""The network in synchronous rounds: links, cost, capacity, and the faults that the network may choose.
+
+`engine.network_faults` holds the settings. They take effect between the last message of a round and its end.
+"""
+
+from collections.abc import Sequence
+from typing import Any
+
+from engine.actions import Capture, Delay, Pass, Resend, Rewrite
+from engine.configuration import Choice, Configuration, Option, Phase, Subject
+from engine.fast_replace import replace
+from engine.journal import Entry
+from engine.machine import Measure, Message
+from engine.model import Fate, Model, Sending
+from engine.network_faults import Meddling, Replay, carried, ticks
+from engine.owner import NETWORK
+from engine.timing._captures import capture, captures_left, fate_choice, fate_subject, group_fates
+
+THROUGH = Meddling("let through")
+
+
+# Sending.
+
+
+def drop_unlinked(
+    model: Model, configuration: Configuration, wire: tuple[Message, ...], entries: list[Entry]
+) -> tuple[Message, ...]:
+    """The wire without the new messages that have no link. These are recorded as lost."""
+    roads = model.faults.roads
+    if roads.edges is None and not roads.cuts:
+        return wire
+    going = []
+    for message in wire:
+        if message.serial <= configuration.sent or roads.joins(
+            configuration.round, message.sender, message.receiver
+        ):
+            going.append(message)
+        else:
+            entries.append(_entry("lost", configuration.round, message))
+    return tuple(going)
+
+
+def affordable(
+    model: Model, configuration: Configuration, sends: list[Sending], entries: list[Entry]
+) -> list[Sending]:
+    """The messages that the remaining gold pays for, in sending order. The others are not sent."""
+    roads = model.faults.roads
+    if not roads.price:
+        return sends
+    left = roads.purse - configuration.gold - cost(model, configuration.wire)
+    travelling = {(m.sender, m.receiver) for m in configuration.wire}
+    going = []
+    for send in sends:
+        sender, receiver, payload = send
+        free = roads.paid == "packet" and (sender, receiver) in travelling
+        if not free and left < roads.price:
+            entries.append(Entry("unpaid", configuration.round, sender, receiver, payload))
+            continue
+        left -= 0 if free else roads.price
+        travelling.add((sender, receiver))
+        going.append(send)
+    return going
+
+
+def cost(model: Model, wire: Sequence[Message]) -> int:
+    """The cost of the messengers of this round, in gold."""
+    roads = model.faults.roads
+    count = len({(m.sender, m.receiver) for m in wire}) if roads.paid == "packet" else len(wire)
+    return roads.price * count
+
+
+# Choices.
+
+
+def agenda(model: Model, configuration: Configuration) -> tuple[Fate | Replay, ...]:
+    """What the network has to decide in this round."""
+    roads = model.faults.roads
+    if not roads.meddles:
+        left = captures_left(model, configuration)
+        return () if left == 0 else group_fates(configuration.wire)
+    fates: list[Fate | Replay] = []
+    if any(_budgets(model, configuration)[:3]):
+        fates += [Fate((message,)) for message in configuration.wire]
+    if _budgets(model, configuration)[3]:
+        for receiver in range(model.machine.processes):
+            letters = model.machine.recorded(receiver, configuration.round)
+            if letters and receiver not in configuration.crashed:
+                fates.append(Replay(receiver, letters))
+    return tuple(fates)
+
+
+def _budgets(model: Model, configuration: Configuration) -> tuple[int, int, int, int]:
+    """How many captures, delays, rewrites and replays the network has left."""
+    roads, done = model.faults.roads, configuration.meddled
+    captures = model.faults.captures
+    return (
+        len(configuration.wire) if captures is None else captures - configuration.taken,
+        roads.delays - done[0],
+        roads.rewrites - done[1],
+        roads.replays - done[2],
+    )
+
+
+def choice(model: Model, configuration: Configuration, item: Fate | Replay) -> Choice:
+    """What happens to one message, or which old message is replayed."""
+    if not model.faults.roads.meddles:
+        assert isinstance(item, Fate)
+        return fate_choice(model, configuration, item)
+    captures = model.faults.captures
+    measure: Measure = "captures" if captures is None or captures else "letters"
+    left = _left(model, configuration)
+    if isinstance(item, Replay):
+        options = [Option("bring nothing", 0, Pass())]
+        if left[3] > 0:
+            for sender, payload in item.letters:
+                words = f"bring {model.machine.words(payload)}, as from {model.name(sender)}"
+                options.append(Option(words, 1, Resend(payload, sender)))
+        text = f"old letters to {model.name(item.receiver)}"
+        subject = Subject("replay", -1, item.receiver, (), configuration.round, text)
+        return Choice(NETWORK, subject, tuple(options), 0, measure)
+    options = _meddlings(model, item.messages[0], left)
+    return Choice(NETWORK, fate_subject(model, configuration, item), tuple(options), 0, measure)
+
+
+def _meddlings(model: Model, message: Message, left: Sequence[int]) -> list[Option]:
+    """What the network can do to a message with these budgets left. The first option lets it through."""
+    roads = model.faults.roads
+    found = [Option(THROUGH.label, 0, Pass())]
+    if left[0] > 0:
+        found.append(Option("capture", 1, Capture()))
+    if left[1] > 0:
+        for by in range(1, roads.delay + 1):
+            found.append(Option(f"late by {by}", 1, Delay(by)))
+    if left[2] > 0:
+        machine = model.machine
+        for other in machine.forgeries(message.sender, message.payload, message.receiver):
+            if other is not None and other != message.payload:
+                found.append(Option(f"now says {machine.words(other)}", 1, Rewrite(other)))
+    return found
+
+
+def _left(model: Model, configuration: Configuration) -> list[int]:
+    """The budgets left after the answers given so far in this round."""
+    left = list(_budgets(model, configuration))
+    for place, pick in enumerate(configuration.picked):
+        if pick:
+            left[_kind(model, configuration.agenda[place], pick, left)] -= 1
+    return left
+
+
+def _kind(model: Model, item: Fate | Replay, pick: int, left: Sequence[int]) -> int:
+    """The index of the budget that an answer uses."""
+    if isinstance(item, Replay):
+        return 3
+    action = _meddlings(model, item.messages[0], left)[pick].action
+    return 1 if isinstance(action, Delay) else 2 if isinstance(action, Rewrite) else 0
+
+
+def objection(model: Model, configuration: Configuration, picks: tuple[int, ...]) -> str | None:
+    """Which budget these answers exceed together, in one sentence; None if they exceed none."""
+    if configuration.phase is not Phase.NETWORK:
+        return None
+    if not model.faults.roads.meddles:
+        if model.faults.captures is not None:
+            left = model.faults.captures - configuration.taken
+            if sum(configuration.picked) + sum(picks) > left:
+                return f"At most {left} of these can be captured."
+        return None
+    start = len(configuration.picked)
+    budget = _left(model, configuration)
+    words = ("captured", "delayed", "rewritten", "replayed")
+    offered = list(budget)
+    used = [0, 0, 0, 0]
+    for item, pick in zip(configuration.agenda[start:], picks, strict=True):
+        if pick:
+            # Each message was offered all the faults that were possible before the first answer.
+            used[_kind(model, item, pick, offered)] += 1
+    for number, limit, word in zip(used, budget, words, strict=True):
+        if number > limit:
+            return f"At most {limit} of these can be {word}."
+    return None
+
+
+# Effects.
+
+
+def apply_faults(model: Model, configuration: Configuration, entries: list[Entry]) -> Configuration:
+    """Apply the network's choices to the messages."""
+    if not model.faults.roads.meddles:
+        return capture(configuration, configuration.round, entries)
+    left = list(_budgets(model, configuration))
+    before = list(left)
+    wire: list[Message] = []
+    late = list(configuration.late)
+    sent = configuration.sent
+    handled = set()
+    brought: list[Message] = []
+    for item, pick in zip(configuration.agenda, configuration.picked, strict=True):
+        if isinstance(item, Replay):
+            if pick:
+                sender, payload = item.letters[pick - 1]
+                sent += 1
+                message = Message(sent, sender, item.receiver, payload, configuration.round)
+                entries.append(_entry("replayed", configuration.round, message))
+                brought.append(message)
+                left[3] -= 1
+            continue
+        (message,) = item.messages
+        handled.add(message.serial)
+        if not pick:
+            wire.append(message)
+            continue
+        action = _meddlings(model, message, left)[pick].action
+        left[_kind(model, item, pick, left)] -= 1
+        if isinstance(action, Delay):
+            entries.append(_entry("late", configuration.round, message))
+            late.append((configuration.round + action.rounds, message))
+        elif isinstance(action, Rewrite):
+            forged = replace(message, payload=action.payload)
+            entries.append(replace(_entry("rewritten", configuration.round, forged), honest=message.payload))
+            wire.append(forged)
+        else:
+            entries.append(_entry("captured", configuration.round, message))
+    wire += [message for message in configuration.wire if message.serial not in handled]
+    spent = [was - now for was, now in zip(before, left, strict=True)]
+    done = tuple(a + b for a, b in zip(configuration.meddled, spent[1:], strict=True))
+    return replace(
+        configuration,
+        wire=(*sorted(wire, key=lambda message: message.serial), *brought),
+        late=tuple(late),
+        sent=sent,
+        taken=configuration.taken + spent[0],
+        meddled=(done[0], done[1], done[2]),
+        agenda=(),
+        picked=(),
+    )
+
+
+def carry(model: Model, configuration: Configuration, entries: list[Entry]) -> Configuration:
+    """Add delayed messages that are due, and apply link capacities and encodings."""
+    roads = model.faults.roads
+    current = configuration.round
+    if configuration.late:
+        due = tuple(message for when, message in configuration.late if when <= current)
+        late = tuple(row for row in configuration.late if row[0] > current)
+        configuration = replace(configuration, wire=(*due, *configuration.wire), late=late)
+    if roads.capacity is not None:
+        if roads.overflow == "waits":
+            took = ticks(configuration.wire, roads.capacity)
+            configuration = replace(configuration, ticks=configuration.ticks + took)
+        else:
+            going = []
+            for message, fits in carried(configuration.wire, roads.capacity):
+                if fits:
+                    going.append(message)
+                else:
+                    entries.append(_entry("lost", current, message))
+            configuration = replace(configuration, wire=tuple(going))
+    if roads.mirrored and not roads.marshalled:
+        wire = tuple(_as_read(model, message) for message in configuration.wire)
+        configuration = replace(configuration, wire=wire)
+    return configuration
+
+
+def _as_read(model: Model, message: Message) -> Message:
+    """The message as its receiver reads it, which differs if only one of the two is `mirrored`."""
+    if not model.faults.roads.swaps(message.sender, message.receiver):
+        return message
+    return replace(message, payload=model.machine.recode(message.payload))
+
+
+def _entry(kind: Any, round_: int, message: Message) -> Entry:
+    return Entry(kind, round_, message.sender, message.receiver, message.payload, message.serial)
