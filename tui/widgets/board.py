@@ -356,12 +356,6 @@ class BoardView(Widget):
         self.drawer.page = ""
         self._go_to(self._home)
 
-    def close_drawer(self) -> bool:
-        """`close`, returning whether anything was open."""
-        opened = self.opened
-        self.close()
-        return opened
-
     def _go_to(self, id: str) -> None:
         self._focused = id
         if self.in_drawer:
