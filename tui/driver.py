@@ -113,6 +113,7 @@ class TerminalParser(XTermParser):
             self.mouse_pixels = False
         return super().parse_mouse_code(code)
 
+    # Textual's method is wrapped in `lru_cache`, so its type is not that of a method.
     def _parse_extended_key(self, sequence: str) -> list[events.Key] | None:  # type: ignore[override]
         """Return the keys for a sequence of the kitty protocol; None if it is not one.
 
@@ -189,6 +190,7 @@ class TerminalDriver(LinuxDriver):
         super().__init__(app, debug=debug, mouse=mouse, size=size or terminal_size())
         # Textual draws on standard error, which may be redirected to a file (Textualize/textual#4420).
         self._output = Output((sys.__stdout__ or sys.stdout).fileno())
+        # `Output` is not a full `TextIO`; it has only the methods that Textual calls.
         self._file = self._output  # type: ignore[assignment]
         self._handlers: dict[signal.Signals, Any] = {}
         """The signal handlers from before the game used the terminal."""
@@ -212,6 +214,7 @@ class TerminalDriver(LinuxDriver):
         for number in ENDS:
             if number not in self._handlers and signal.getsignal(number) is not signal.SIG_IGN:
                 self._handlers[number] = signal.signal(number, self._end)
+        # Textual's method has no type hints.
         super().start_application_mode()  # type: ignore[no-untyped-call]
 
     def close(self) -> None:

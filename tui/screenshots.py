@@ -221,7 +221,7 @@ async def studio(size: tuple[int, int] = SIZE, **given: Any) -> AsyncIterator[St
     given.setdefault("pack", campaign.shipped())
     given.setdefault("lesson", campaign.LESSON)
     given.setdefault("theme", "strategikon-night")
-    # Nothing here tells how many colours there are; a picture has all of them.
+    # Screenshots use all colours. Textual reads this setting on import and declares it `Final`.
     constants.COLOR_SYSTEM = "truecolor"  # type: ignore[misc]
     # NO_COLOR is meant for terminals, not files. Textual reads it when the app is created.
     no_color = os.environ.pop("NO_COLOR", None)

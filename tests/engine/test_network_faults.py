@@ -137,29 +137,29 @@ def test_one_forged_note_to_each_is_not_enough_and_both_to_one_are() -> None:
 # 5: there is one administrator.
 
 
-def test_two_staffs_with_two_defaults_split_an_army_within_its_bounds() -> None:
+@pytest.mark.parametrize("words", list(product((ATTACK, RETREAT), repeat=2)))
+def test_two_staffs_with_two_defaults_split_an_army_within_its_bounds(words: tuple[str, str]) -> None:
     defaults = (RETREAT, RETREAT, *(ATTACK,) * 3, *(RETREAT,) * 3)
-    for words in product((ATTACK, RETREAT), repeat=2):
-        model = army(8, 2, NetworkFaults(), traitors=(0, 1), default=defaults)
+    model = army(8, 2, NetworkFaults(), traitors=(0, 1), default=defaults)
 
-        class Slides(Agent):
-            """Slides 22-28: half the army hears ATTACK, and L1 tells everybody what he heard himself."""
+    class Slides(Agent):
+        """Slides 22-28: half the army hears ATTACK, and L1 tells everybody what he heard himself."""
 
-            def pick(self, run: Run[Any], choice: Choice) -> int:
-                subject = choice.subject
-                if subject.kind != "word":
-                    return choice.honest
-                if subject.process == 0 or subject.round == 2:
-                    wanted = ATTACK if subject.receiver <= 4 else RETREAT
-                else:
-                    wanted = words[subject.receiver % 2]  # noqa: B023
-                index = choice.index(wanted)
-                assert index is not None
-                return index
+        def pick(self, run: Run[Any], choice: Choice) -> int:
+            subject = choice.subject
+            if subject.kind != "word":
+                return choice.honest
+            if subject.process == 0 or subject.round == 2:
+                wanted = ATTACK if subject.receiver <= 4 else RETREAT
+            else:
+                wanted = words[subject.receiver % 2]
+            index = choice.index(wanted)
+            assert index is not None
+            return index
 
-        run = play(model, {"traitor": Slides()})
-        assert decisions(run)[1:] == (ATTACK,) * 3 + (RETREAT,) * 3
-        assert not keeps(run, "agreement")
+    run = play(model, {"traitor": Slides()})
+    assert decisions(run)[1:] == (ATTACK,) * 3 + (RETREAT,) * 3
+    assert not keeps(run, "agreement")
 
 
 # 6: transport cost is zero.

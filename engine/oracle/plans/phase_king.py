@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from itertools import combinations_with_replacement, product
 from typing import Any, Literal
 
-from engine.machine import Message, RoundEnd, Send, Start
+from engine.machine import Message, RoundEnd, Start
 from engine.oracle.best_first import BestFirst
 from engine.oracle.question import Patience
 from engine.orders import ORDERS, Order
@@ -174,8 +174,7 @@ class _Search:
         voices: list[Voice | None] = []
         for p, state in enumerate(army):
             sends = machine._speak(p, state, round_)
-            # Commands can be other things, but in Phase King they are only sends.
-            voices.append(sends[0].payload if sends else None)  # type: ignore[union-attr]
+            voices.append(sends[0].payload if sends else None)
         found: list[tuple[tuple[Court, ...], int, tuple[Words, ...]]] = [((), 0, ())]
         for places in self.kinds:
             groups = self._results_of_kind(round_, army, places, voices)
@@ -269,7 +268,6 @@ class _Search:
         inboxes: list[list[Message]] = [[] for _ in held]
         for p, state in enumerate(held):
             for send in machine._speak(p, state, round_):
-                assert isinstance(send, Send)
                 word = lies.get((p, send.receiver))
                 said = send.payload if word is None else Voice(kind, word)
                 inboxes[send.receiver].append(Message(0, p, send.receiver, said, round_))

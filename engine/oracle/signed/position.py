@@ -172,9 +172,9 @@ def standing(question: Question, army: Roles, now: Configuration) -> Position:
     knowing = []
     for t in army.lieutenants:
         have = {chain.order: chain.signers for chain in states[t].held}
-        knowing.append(tuple(_known(have.get(order), now.round) for order in ORDERS))
-    # There are as many parts as orders. The type says so, but `tuple` does not keep it.
-    return Position(now.round, out, shut(tuple(knowing), out), said)  # type: ignore[arg-type]
+        attack, retreat = (_known(have.get(order), now.round) for order in ORDERS)
+        knowing.append((attack, retreat))
+    return Position(now.round, out, shut(tuple(knowing), out), said)
 
 
 def _known(signers: Signers | None, round_: int) -> Known:

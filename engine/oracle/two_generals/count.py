@@ -14,7 +14,7 @@ that is, for how many letters each general holds. Some captures need not be trie
 """
 
 from dataclasses import dataclass
-from typing import Literal
+from typing import Any, Literal
 
 from engine.configuration import Configuration, Phase
 from engine.oracle.question import Patience
@@ -59,7 +59,7 @@ class Letters:
     def __init__(self, machine: Messengers, now: Configuration) -> None:
         self.machine = machine
         # A configuration can hold any state; here it is each general's wish and the letters that arrived.
-        states: tuple[tuple[object, tuple[int, ...]], ...] = now.states  # type: ignore[assignment]
+        states: tuple[Any, ...] = now.states
         self.held: Counts = (sum(states[0][1]), sum(states[1][1]))
         self.nodes: list[Node] = []
         sure = list(self.held)

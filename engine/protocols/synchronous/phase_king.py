@@ -152,7 +152,7 @@ class PhaseKing(Machine):
             return state, (Decide(state.order),)
         return state, self._speak(process, state, event.round + 1)
 
-    def _speak(self, process: int, state: Court, round_: int) -> tuple[Command, ...]:
+    def _speak(self, process: int, state: Court, round_: int) -> tuple[Send, ...]:
         kind = self.kind(round_)
         if kind == RULES and process != self.king(round_):
             return ()

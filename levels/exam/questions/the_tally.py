@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+from engine.model import Model
 from engine.orders import ATTACK, ORDERS, RETREAT, Order
 from levels.exam.draw import Draw
 from levels.exam.question import Ask, Question
@@ -22,8 +23,8 @@ class Tally:
     def answer(self) -> Order:
         """What he does, by the engine's ballot."""
         run = heard_run(dict(enumerate(self.votes, 1)))
-        # A run can have any model; this one is always Oral Messages.
-        ballot = run.model.machine.ballots(self.who, run.now.states[self.who])[0]  # type: ignore[attr-defined]
+        assert isinstance(run.model, Model)
+        ballot = run.model.machine.ballots(self.who, run.now.states[self.who])[0]
         assert ballot.votes == self.votes
         return Order(ballot.result)
 

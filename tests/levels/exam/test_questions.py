@@ -9,7 +9,7 @@ import pytest
 from levels.exam.draw import Draw
 from levels.exam.paper import GROUPS, generators, made, questions
 from levels.exam.question import Ask, Question, rotated
-from levels.exam.questions.the_office import MISHAPS, SERVICES, fails
+from levels.exam.questions.the_office import MISHAPS, SERVICES, Happens, fails
 from levels.format.campaign import shipped
 from levels.format.exam_file import QUESTIONS, exam_id
 from levels.panels.body import Room, drawn
@@ -131,9 +131,9 @@ def test_drawn_numbers_are_within_their_limits_and_always_the_same() -> None:
 
 
 @pytest.mark.parametrize("happens", MISHAPS)
-def test_each_service_that_can_fail_says_why(happens: str) -> None:
+def test_each_service_that_can_fail_says_why(happens: Happens) -> None:
     for name, service in SERVICES.items():
-        assert fails(name, happens) == (happens in dict(service.why)), name  # type: ignore[arg-type]
+        assert fails(name, happens) == (happens in dict(service.why)), name
 
 
 @pytest.mark.parametrize("seed", range(12))

@@ -1,5 +1,7 @@
 """Pages for a lecture hall: what is large, what fits, and that nothing moves while numbers are typed."""
 
+from typing import Any
+
 import pytest
 
 from levels.hall.ballot import Ballot, Option
@@ -10,8 +12,8 @@ from tui.widgets.wall import wall
 ALONE = Page("answer", "ATTACK", "61", "of 80 of you", "marched alone", ("C is the traitor.",), right=False)
 
 
-def lines(page: Page, width: int, height: int, ascii: bool = False, **given: object) -> list[str]:
-    return [line.rstrip() for line in wall(page, width, height, ascii, **given).plain.split("\n")]  # type: ignore[arg-type]
+def lines(page: Page, width: int, height: int, ascii: bool = False, **given: Any) -> list[str]:
+    return [line.rstrip() for line in wall(page, width, height, ascii, **given).plain.split("\n")]
 
 
 def test_block_letters_are_as_large_as_there_is_room() -> None:
