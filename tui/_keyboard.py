@@ -13,7 +13,7 @@ from tui.keymap import mistyped, shown
 from tui.widgets.status import StatusLine
 
 if TYPE_CHECKING:
-    from tui.app import StrategikonApp
+    from tui._preferences import Preferences
 
 HJKL = {"h": "left", "j": "down", "k": "up", "l": "right"}
 
@@ -42,7 +42,7 @@ class Keyboard:
         hjkl: whether these letters act as arrow keys.
     """
 
-    def __init__(self, app: "StrategikonApp") -> None:
+    def __init__(self, app: "Preferences") -> None:
         self._app = app
         self.guard: InputGuard | None = None
         self.clock: Callable[[], float] = get_time

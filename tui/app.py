@@ -4,39 +4,28 @@ Only the campaign screen is imported at startup. The others need the engine, whi
 """
 
 import gc
-from collections.abc import Callable, Mapping, Sequence
-from contextlib import suppress
-from dataclasses import replace
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from textual import events, work
-from textual.app import App
 from textual.binding import Binding
-from textual.css.query import NoMatches
-from textual.filter import LineFilter
 from textual.geometry import Size
 from textual.screen import Screen
 
 from levels.format.exam_file import EXAM, exam_seed
 from levels.format.today_file import today_day
 from levels.io.errors import LevelErrors
-from levels.panels.glyphs import ASCII, UNICODE, Glyphs
-from tui._cursor import HIDE, SHOW, cursor_of
 from tui._input_guard import InputGuard
-from tui._keyboard import HJKL, Keyboard
+from tui._preferences import Preferences
 from tui.campaign_cards import card_of, chapter_name
 from tui.input_order import OrderedInput
-from tui.keymap import BY_ID, Keyring
-from tui.look.ascii_filter import AsciiFilter
-from tui.look.theme import NIGHT, depth_of, themes
+from tui.keymap import BY_ID
 from tui.new_levels import begin
-from tui.own_keys import checked
 from tui.screens.campaign import CampaignScreen
 from tui.widgets.status import StatusLine
 
 if TYPE_CHECKING:
-    from rich.console import RenderableType
     from textual.command import Provider
     from textual.driver import Driver
 
@@ -45,7 +34,6 @@ if TYPE_CHECKING:
     from levels.format.level import Level
     from levels.hall.show import Show
     from levels.player_data.home import Home
-    from levels.player_data.home import Setting as Value
     from levels.player_data.progress import Unfinished
     from levels.session.level_session import LevelSession
     from levels.session.session import Session
@@ -71,7 +59,7 @@ def _palette() -> "type[Provider]":
     return Commands
 
 
-class StrategikonApp(OrderedInput):
+class StrategikonApp(Preferences, OrderedInput):
     """Strategikon in a terminal.
 
     Args:
@@ -115,27 +103,13 @@ class StrategikonApp(OrderedInput):
         student: str = "",
         seed: int = 0,
     ) -> None:
-        super().__init__()
+        super().__init__(home, theme, ascii, keys)
         self._matches = matches
-        self.home, self.pack, self.lesson = home, pack, lesson
+        self.pack, self.lesson = pack, lesson
         self._start, self._level, self._setting = start, level, setting
         self.student, self.seed = student, seed
         if student:
             home.student = student
-        self._spelling = AsciiFilter()
-        settings = home.settings
-        self.ascii = bool(settings.get("ascii", False)) if ascii is None else ascii
-        changed = {name[4:]: str(value) for name, value in settings.items() if name.startswith("key.")}
-        self._own_keys, self._refused_keys = checked({**changed, **(keys or {})})
-        self.keyboard = Keyboard(self)
-        self.keyring = self._bind_keys(hjkl=settings.get("hjkl") is True)
-        self.cursor_visible = settings.get("cursor") is True
-        if settings.get("motion") is False:
-            self.animation_level = "none"
-        for each in themes(depth_of(self)):
-            self.register_theme(each)
-        wanted = theme or f"strategikon-{settings.get('theme', 'night')}"
-        self._begin_with(wanted if wanted in self.available_themes else NIGHT)
         self._warned = ""
         self._covered = False
         """Whether the terminal has been too small."""
@@ -144,44 +118,8 @@ class StrategikonApp(OrderedInput):
         self.desk: Desk | None = None
         """What was last set up in the war room."""
 
-    def _bind_keys(self, hjkl: bool) -> Keyring:
-        """Apply the player's own keys. With hjkl, the commands on these letters move to the capitals."""
-        taken = {key for keys in self._own_keys.values() for key in keys.split(",")}
-        capitals = {letter: letter.upper() for letter in HJKL if hjkl and letter.upper() not in taken}
-        moved = {id: capitals[command.keys[0]] for id, command in BY_ID.items() if command.keys[0] in capitals}
-        self.keyboard.hjkl = hjkl
-        keyring = Keyring(moved | self._own_keys)
-        self.set_keymap(keyring.changed)
-        self._unicode_glyphs, self._ascii_glyphs = (
-            replace(glyphs, keys=keyring.names) if keyring.changed else glyphs for glyphs in (UNICODE, ASCII)
-        )
-        return keyring
-
     def _filter_input(self, event: events.Event) -> events.Event | None:
         return self.keyboard.filter(event)
-
-    def _display(self, screen: Screen[Any], renderable: "RenderableType | None") -> None:
-        """Draw a frame, and leave the terminal's cursor on the selection."""
-        if renderable is not None and screen.is_active and screen.is_mounted:
-            self.keyboard.note_screen()
-            # While the game exits, a screen loses its widgets before its last frame.
-            with suppress(NoMatches):
-                self.cursor_position = cursor_of(screen)
-            if self.cursor_visible and self._running and self._driver is not None:
-                # Textual hides it again whenever the game returns from the background.
-                self._driver.write(SHOW)
-        super()._display(screen, renderable)
-
-    def _begin_with(self, theme: str) -> None:
-        """Set the first theme, before there is a screen.
-
-        Textual's own way to set a theme reads all style sheets and lays out the screen again.
-        """
-        self.set_reactive(App.theme, theme)
-        dark = self.current_theme.dark
-        self.set_class(dark, "-dark-mode", update=False)
-        self.set_class(not dark, "-light-mode", update=False)
-        self.stylesheet.set_variables(self.get_css_variables())
 
     def get_driver_class(self) -> "type[Driver]":
         """Return the class that reads and writes the terminal. On Unix it is our subclass of Textual's."""
@@ -200,16 +138,6 @@ class StrategikonApp(OrderedInput):
 
             self._matches = matches
         return self._matches
-
-    @property
-    def glyphs(self) -> Glyphs:
-        """The signs to draw with."""
-        return self._ascii_glyphs if self.ascii else self._unicode_glyphs
-
-    @property
-    def motion(self) -> bool:
-        """Whether anything may move on the screen."""
-        return self.animation_level != "none"
 
     def get_default_screen(self) -> Screen[None]:
         """The campaign, unless the game begins with a level: then nothing, until that is open."""
@@ -266,11 +194,6 @@ class StrategikonApp(OrderedInput):
 
         # The first level is opened with all of them.
         _ = load, matches, briefing, play
-
-    def get_line_filters(self) -> Sequence[LineFilter]:
-        """Textual's filters, and in ASCII mode the one that lets nothing else through."""
-        filters = super().get_line_filters()
-        return [*filters, self._spelling] if self.ascii else filters
 
     # Which screen is shown.
 
@@ -518,40 +441,6 @@ class StrategikonApp(OrderedInput):
     # Names from earlier releases.
     go, go_to, open, play = show_screen, select_level, start_level, show_board
     go_on, go_on_setting, look_again = resume, resume_setting, replay_last_play
-
-    # Settings.
-
-    def save(self, **changed: "Value") -> None:
-        """Keeps settings; a data folder that cannot be written is the home's to report."""
-        self.home.save_settings({**self.home.settings, **changed})
-
-    def draw_in_ascii(self, ascii: bool) -> None:
-        """Draws everything in ASCII, or no longer."""
-        self.ascii = ascii
-        self.set_class(ascii, "-ascii")
-        self.save(ascii=ascii)
-        self._redraw_screens()
-
-    def use_hjkl(self, hjkl: bool) -> None:
-        """Turn movement with h, j, k and l on or off."""
-        self.keyring = self._bind_keys(hjkl)
-        self.save(hjkl=hjkl)
-        self._redraw_screens()
-
-    def show_cursor(self, visible: bool) -> None:
-        """Show or hide the terminal's cursor. It follows the selection either way."""
-        self.cursor_visible = visible
-        self.save(cursor=visible)
-        if self._driver is not None:
-            self._driver.write(SHOW if visible else HIDE)
-
-    def _redraw_screens(self) -> None:
-        for screen in self.screen_stack:
-            redraw = getattr(screen, "redraw", None)
-            if redraw is not None:
-                redraw()
-            screen.refresh(layout=True)
-        self.refresh_css(animate=False)
 
     # Terminals that are too small.
 
