@@ -1,5 +1,7 @@
 """The game on a pseudo terminal, compared with the smallest possible Textual app."""
 
+import os
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 from statistics import StatisticsError, median
@@ -24,7 +26,7 @@ PLAYS = 3_000
 LEVEL = "another-round"
 """The level with the fullest board."""
 _FRAME, _IDLE = "animation frame, against a cursor move", "extra CPU time per idle second"
-DOWN, UP, SPACE, ENTER = b"\x1b[B", b"\x1b[A", b" ", b"\r"
+DOWN, UP, SPACE, ENTER, ESCAPE = b"\x1b[B", b"\x1b[A", b" ", b"\r", b"\x1b"
 
 
 def figures() -> Iterator[Figure]:
@@ -44,13 +46,26 @@ def figures() -> Iterator[Figure]:
     except (ImportError, OSError, StatisticsError) as error:
         for what, aim, unit in ((_FRAME, 1, "times"), (_IDLE, 0, "ms")):
             yield Figure(what, None, aim, unit, " ".join(str(error).split())[:90])
+    yield _against_release()
+
+
+def _against_release() -> Figure:
+    """The CPU time of a cursor move, compared with the checkout in `BASELINE`."""
+    what, arguments = "cursor move, compared with d6e8fee8", ["-c", GAME, "play", LEVEL]
+    if not (baseline := os.environ.get("BASELINE")) or sys.platform != "linux":
+        return Figure(what, None, 1.15, "times", "on Linux, set BASELINE to a checkout of that release")
+    with Terminal(arguments) as new, Terminal(arguments, checkout=Path(baseline).expanduser()) as old:
+        _begin(new)
+        _begin(old)
+        old.press(ENTER, quiet=1.5)  # That release starts with a briefing.
+        pairs = [(sum(new.frames(key)), sum(old.frames(key))) for key in (DOWN, UP) * 12]
+    now, before = map(median, zip(*pairs, strict=True))
+    return Figure(what, now / before, 1.15, "times", f"{now:.1f} ms against {before:.1f} ms of CPU time")
 
 
 def _begin(terminal: Terminal) -> None:
-    """Go from the briefing to the board."""
+    """Wait for the first board."""
     terminal.shows("enter")
-    terminal.rest(1.5)
-    terminal.press(ENTER)
     terminal.rest(1.5)
 
 
@@ -63,8 +78,13 @@ def _cpu_time() -> Iterator[Figure]:
         move = median(sum(terminal.frames(key)) for key in (DOWN, UP) * 6)
     with Terminal(["-m", "tui.cli", "play", "last-word"]) as terminal:
         _begin(terminal)
-        # The first repaint includes the move, and the last one the next board.
-        frame = median(cost for key in (b"c", b"c", b"c", b"x") for cost in terminal.frames(key)[1:-1])
+        costs = []
+        for _ in range(3):
+            # The first repaint includes the move, and the last one the result. Enter tries again.
+            costs += terminal.frames(b"c")[1:-1]
+            terminal.rest(1.5)
+            terminal.press(ENTER, quiet=1.5)
+        frame = median(costs)
         idle = terminal.idle()
     yield Figure(_FRAME, frame / move, 1, "times", f"{frame:.1f} ms against {move:.1f} ms of CPU time")
     note = f"{idle:.2f} ms against {least:.2f} ms for a minimal app, which polls for input"
@@ -96,6 +116,9 @@ def _measured() -> Iterator[Figure]:
         _begin(terminal)
         # Down and back, so that every arrow moves the cursor, whatever the shape of the scene.
         moves = [terminal.press(key) for _ in range(12) for key in (DOWN, UP)]
+        # The first change brings up a prediction, which takes the keys until it is skipped.
+        for key in (SPACE, ESCAPE):
+            terminal.press(key, quiet=1.5)
         turns = [terminal.press(key) for _ in range(9) for key in (SPACE, DOWN, SPACE, UP)][::2]
         memory = terminal.memory()
     move, turn = typical(moves), typical(turns)

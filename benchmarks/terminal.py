@@ -32,12 +32,13 @@ class Terminal:
     Args:
         arguments: of Python.
         home: the player's folder; None for an empty one.
+        checkout: the working directory, from which Python imports first.
 
     Raises:
         OSError, ImportError: the system has no pseudo terminals.
     """
 
-    def __init__(self, arguments: Sequence[str], home: str | None = None) -> None:
+    def __init__(self, arguments: Sequence[str], home: str | None = None, checkout: Path = ROOT) -> None:
         import fcntl
         import pty
         import struct
@@ -56,7 +57,7 @@ class Terminal:
             stdin=slave,
             stdout=slave,
             stderr=slave,
-            cwd=ROOT,
+            cwd=checkout,
             env=environment,
             start_new_session=True,
         )
