@@ -1,6 +1,7 @@
 """A siege seen from above: tents round a city, roads, letters and the march at dawn."""
 
 from collections.abc import Sequence
+from functools import lru_cache
 from math import pi, sin
 
 from levels._scenes._sketch import Point, Sketch, between
@@ -30,6 +31,17 @@ def ring(count: int, width: int, height: int, camp: Point) -> list[Point]:
         *south,
         *((middle - x, y) for x, y in right[::-1]),
     ]
+
+
+@lru_cache(maxsize=8)
+def _woods(width: int, height: int) -> tuple[Point, ...]:
+    """The cells where a tree may stand: an irregular pattern outside the ellipse that fills the picture."""
+    return tuple(
+        (x, y)
+        for y in range(height)
+        for x in range(y % 2, width, 2)
+        if (2 * x / width - 1) ** 2 + ((2 * y + 1) / height - 1) ** 2 > 1.1 and (x * x + 3 * y) % 7 > 1
+    )
 
 
 class Siege(Sketch):
@@ -72,9 +84,7 @@ class Siege(Sketch):
 
     def scenery(self) -> None:
         """Plant woods on the empty ground in the corners."""
-        for y in range(self.height):
-            for x in range(y % 2, self.width, 2):
-                outside = (2 * x / self.width - 1) ** 2 + ((2 * y + 1) / self.height - 1) ** 2 > 1.1
-                near = {self.at(x + dx, y) for dx in range(-3, 4)}
-                if outside and (x * x + 3 * y) % 7 > 1 and near <= {" ", "#", self.glyphs.tent}:
-                    self.put(x, y, self.glyphs.tent, "line")
+        tree = self.glyphs.tent
+        for x, y in _woods(self.width, self.height):
+            if {sign for sign, _ in self._cells[y][max(0, x - 3) : x + 4]} <= {" ", "#", tree}:
+                self.put(x, y, tree, "line")

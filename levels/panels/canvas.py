@@ -1,6 +1,7 @@
 """A grid of cells for pictures, with a sign and a style in each cell."""
 
 from itertools import groupby
+from operator import itemgetter
 
 from levels.panels.cells import cell_len
 from levels.panels.lines import InkLine, Span
@@ -19,6 +20,9 @@ class Canvas:
         if not 0 <= y < self.height:
             return
         row = self._cells[y]
+        if text.isascii() and 0 <= x <= self.width - len(text):
+            row[x : x + len(text)] = [(sign, style) for sign in text]
+            return
         for sign in text:
             size = cell_len(sign)
             if size and x >= 0 and x + size <= self.width:
@@ -44,8 +48,8 @@ class Canvas:
         """The picture as lines, without spaces at the ends."""
         lines: list[InkLine] = []
         for row in self._cells:
-            runs = groupby(row, key=lambda cell: cell[1])
-            spans = [("".join(sign for sign, _ in cells), style) for style, cells in runs]
+            runs = groupby(row, key=itemgetter(1))
+            spans = [("".join(map(itemgetter(0), cells)), style) for style, cells in runs]
             while spans and not spans[-1][0].strip():
                 spans.pop()
             if spans:

@@ -5,7 +5,6 @@ from typing import TYPE_CHECKING
 from tui.keymap import BY_ID, LETTERS, fit
 from tui.widgets._drawer import PINNED, name_of
 from tui.widgets.board import BoardView
-from tui.widgets.board_queries import choices_of
 
 if TYPE_CHECKING:
     from tui.screens.board_screen import BoardScreen
@@ -44,9 +43,9 @@ def footer(screen: "BoardScreen") -> list[tuple[str, str]]:
     }  # fmt: skip
     if screen.board.terms:
         words["claim"] = "nobody can"
-    panel = view.focused_panel and view.focused_panel.panel
+    panel = view.focused_panel
     arrows = "move" if words["act"] == "choose" else "choose"
-    words["up"] = arrows if panel and len(choices_of(panel.body)) > 1 else ""
+    words["up"] = arrows if panel and len(panel.choices) > 1 else ""
     if screen._READ_ONLY:
         wanted = [
             "act",
@@ -78,8 +77,9 @@ def footer(screen: "BoardScreen") -> list[tuple[str, str]]:
         ([id for id in chosen if id != "up"], long),
         (chosen, brief),
     ):
-        if fit(items(shown), width) == items(shown):
-            return items(shown)
+        line = items(shown)
+        if fit(line, width) == line:
+            return line
     while chosen and fit(items(chosen), width) != items(chosen):
         chosen.pop()
     return items(chosen)

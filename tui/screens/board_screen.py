@@ -144,7 +144,7 @@ class BoardScreen(GameScreen, DeprecatedWorkerMethods, DeprecatedBoardMethods):
         self.show_keys()
         self.drawn()
         self._oracle.resume()
-        self.once_drawn(self._explain)
+        self._explain_once_drawn()
 
     def drawn(self) -> None:
         """Called after each redraw."""
@@ -203,6 +203,11 @@ class BoardScreen(GameScreen, DeprecatedWorkerMethods, DeprecatedBoardMethods):
 
         return signs_on(self.view, self.query_one(HeaderLine), self.game.glyphs)
 
+    def _explain_once_drawn(self) -> None:
+        # Only the drawer's pages have a frame for the explanation.
+        if self.view.shows_pages:
+            self.once_drawn(self._explain)
+
     def _explain(self) -> None:
         """Explains a sign or word that the player sees for the first time, unless a window hides it."""
         if not self.is_current or not self.view.pages_drawn:
@@ -213,13 +218,13 @@ class BoardScreen(GameScreen, DeprecatedWorkerMethods, DeprecatedBoardMethods):
         self._notes.look(view, header, self.game.glyphs, self._dispatched)
 
     def on_screen_resume(self) -> None:
-        self.once_drawn(self._explain)
+        self._explain_once_drawn()
 
     def on_panel_view_resized(self) -> None:
-        self.once_drawn(self._explain)
+        self._explain_once_drawn()
 
     def on_board_view_arranged(self) -> None:
-        self.once_drawn(self._explain)
+        self._explain_once_drawn()
 
     # Which keys act.
 
@@ -232,7 +237,8 @@ class BoardScreen(GameScreen, DeprecatedWorkerMethods, DeprecatedBoardMethods):
         return self.view.covered
 
     def never(self) -> set[str]:
-        return {command.id for command in BY_ID.values() if command.needs in self.match.never} | REPLAYS
+        never = self.match.never
+        return {command.id for command in BY_ID.values() if command.needs in never} | REPLAYS
 
     def silent(self) -> set[str]:
         return _board_keys.silent(self)
@@ -460,12 +466,13 @@ class BoardScreen(GameScreen, DeprecatedWorkerMethods, DeprecatedBoardMethods):
         """Update the status line and the footer after the cursor has moved."""
         self.say_where()
         self.show_keys()
-        self.once_drawn(self._explain)
+        self._explain_once_drawn()
 
     # The mouse.
 
     @on(PanelView.Pointed)
-    def _on_pointed(self) -> None:
+    def _on_pointed(self, event: PanelView.Pointed) -> None:
+        event.stop()
         if self._where() != self._told and not self._films.playing:
             self.look()
 

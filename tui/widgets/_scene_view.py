@@ -33,6 +33,8 @@ class SceneView(PanelView):
         self._after_move = moved
         self._instead: Body | None = None
         self._pending: str | None = None
+        self._counted = ""
+        """The count of hidden lines that the last line shows."""
 
     @property
     def scene(self) -> Scene | None:
@@ -75,11 +77,9 @@ class SceneView(PanelView):
         return ""
 
     def _count(self) -> None:
-        if self._hidden or self._counted:
+        if (hidden := self._hidden) != self._counted:
+            self._counted = hidden
             self.refresh_lines_at(self._room[1] - 1)
-        self._counted = bool(self._hidden)
-
-    _counted = False
 
     def render_line(self, y: int) -> Strip:
         """A line of the body. With no frame to count the hidden lines in, the last line does."""

@@ -304,7 +304,7 @@ class BoardView(Widget):
     @property
     def _stops(self) -> list[str]:
         """The parts that tab goes through. The hand is one if it scrolls or has choices of its own."""
-        rows = choices_of(self.hand.panel.body).values() if self.hand.panel and not self._text else ()
+        rows = () if self._text else self.hand.choices.values()
         own = any(row.place not in (None, self.stage.place) for row in rows) or len(rows) > 1
         region = arrange(self._needs, self._screen_room).regions.get("#hand")
         scrolls = region is not None and self._hand_height > region.height and not self._text
@@ -385,6 +385,11 @@ class BoardView(Widget):
         """The visible parts. Pages come first, so that a symbol is explained even if the scene also has it."""
         ids = sorted(arrange(self._needs, self._screen_room).regions, key=lambda id: id.startswith("#"))
         return [self._views[id] for id in ids if id != "#index"]
+
+    @property
+    def shows_pages(self) -> bool:
+        """Whether the drawer is open."""
+        return bool(self._needs.pages)
 
     @property
     def pages_drawn(self) -> bool:

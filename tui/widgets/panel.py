@@ -170,6 +170,11 @@ class PanelView(Selectable):
     # What is under the cursor.
 
     @property
+    def choices(self) -> Mapping[Place, Row]:
+        """The positions that the cursor can take, with their rows."""
+        return self._choices
+
+    @property
     def _item(self) -> Row | None:
         return self._choices.get(self._cursor) if self._cursor is not None else None
 

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from math import cos, sin, tau
 
+from engine.cached import cached_property
 from levels._keys import KeyText
 from levels._scenes.people import full_name
 from levels._scenes.ring.hand import Hand
@@ -32,6 +33,10 @@ class Ring(Picture, Scene):
     menu: Body | None = None
 
     def choices(self) -> Mapping[Place, Row]:
+        return self._choices
+
+    @cached_property
+    def _choices(self) -> Mapping[Place, Row]:
         if self.menu:
             return self.menu.choices()
         if not self.letters:
