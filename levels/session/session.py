@@ -82,10 +82,14 @@ class Session:
         self._lock = RLock()
         self._prepared: tuple[Position, Move, Step] | None = None
         self._eager_worlds = False
+        self._in_override = False
+        self._custom_board: tuple[Step, Board] | None = None
 
     def play(self, move: Move, limits: Patience = PATIENT) -> Step:
         """Play a move from the current position, and commit it."""
         with self._lock:
+            if step := self._play_override(move):
+                return step
             step = play(self.step.position, move, limits)
             self.commit(step)
         return step
@@ -136,7 +140,16 @@ class Session:
     @property
     def board(self) -> Board:
         """The board of the current step."""
-        return self.step.board
+        step = self.step
+        if not any(map(self._overrides, ("scene", "title", "moves", "refusal"))):
+            return step.board
+        if self._custom_board is None or self._custom_board[0] is not step:
+            allowed = frozenset(move for move in self.moves if self.refusal(move) is None)
+            scene = replace(self.scene, moves=allowed, thought=step.searched)
+            if self._overrides("title"):
+                scene = replace(scene, title=self.title)
+            self._custom_board = step, step.position._draw(scene)
+        return self._custom_board[1]
 
     @property
     def before(self) -> str:
@@ -166,7 +179,8 @@ class Session:
     def move(self, record: Record) -> None:
         """Play a line of a transcript."""
         with self._lock:
-            self.commit(play_record(self.step.position, record))
+            if record.get("move") == "end" or not self._play_override(moves.from_record(record)):
+                self.commit(play_record(self.step.position, record))
         self._show_cached()
 
     def set(self, place: int, label: str) -> None:
@@ -339,10 +353,39 @@ class Session:
 
     def _make(self, move: Move, answers: bool = False) -> Step:
         with self._lock:
+            self._check_refusal(move)
             step, self._prepared = self._prepare(move, answers=answers), None
             self.commit(step)
             self._show_cached()
         return step
+
+    def _overrides(self, name: str) -> bool:
+        return hasattr(Session, name) and getattr(type(self), name) is not getattr(Session, name)
+
+    def _check_refusal(self, move: Move) -> None:
+        if move.kind == move.name and self._overrides("refusal") and (reason := self.refusal(move.kind)):
+            raise Refused(reason)
+
+    def _play_override(self, move: Move) -> Step | None:
+        """Make a move through a subclass's version of its shorthand method; None if there is none."""
+        name = "next_stage" if move.name == "next" else move.name
+        if name == "watch" or self._in_override or not self._overrides(name):
+            self._check_refusal(move)
+            return None
+        self._in_override = True
+        try:
+            result = getattr(self, name)(*vars(move).values())
+        finally:
+            self._in_override = False
+        return replace(self.step, hints=(*self.step.hints[:-1], result)) if name == "hint" else self.step
+
+    def _commit_computed(self, before: Position, move: Move, step: Step) -> Step:
+        """Like `play`, for a move whose step another thread has computed from `before`."""
+        self._prepared = before, move, step
+        if (made := self._play_override(move)) is None:
+            self.commit(made := self._prepare(move, answers=True))
+        self._prepared = None
+        return made
 
     def _show_cached(self) -> None:
         """Add the answers that these programs expect on the board without a query."""

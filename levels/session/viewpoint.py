@@ -20,6 +20,10 @@ class Viewpoint:
         """See `Position.viewer`."""
         return self._session.step.position.viewer
 
+    @viewer.setter
+    def viewer(self, general: int | None) -> None:
+        self._session._update(viewer=general)
+
     @property
     def viewers(self) -> tuple[int, ...]:
         """See `Position.viewers`."""

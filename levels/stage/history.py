@@ -46,6 +46,10 @@ class History:
         """The current position."""
         return self.nodes[self._tree.now.number]
 
+    @now.setter
+    def now(self, node: Node) -> None:
+        self.visit(node)
+
     def grow(
         self, run: Run[Any], drafts: Mapping[int, str], title: str, dispatched: bool, sealed: bool = False
     ) -> None:

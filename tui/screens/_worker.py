@@ -120,6 +120,7 @@ class Worker:
         """
         position, large = session.step.position, session.slow_board
         steps: list[Step] = []
+        played = [move, *more]
 
         def work(limits: Patience) -> Refused | None:
             refused = None
@@ -130,6 +131,7 @@ class Worker:
                 if follow_up is not None and (second := follow_up(steps[-1].position)) is not None:
                     try:
                         steps.append(play(steps[-1].position, second, limits))
+                        played.append(second)
                     except Refused as error:
                         refused = error
                 # A step builds its board and scene on first use, which must not be on the UI thread.
@@ -142,10 +144,14 @@ class Worker:
         def commit(refused: Refused | None) -> None:
             if session.step.position is not position:
                 return
-            for step in steps:
-                session.commit(step)
+            before = position
+            try:
+                for each, step in zip(played, steps, strict=True):
+                    last, before = session._commit_computed(before, each, step), step.position
+            except Refused as error:
+                refused = error
             if refused is None:
-                then(steps[-1])
+                then(last)
             else:
                 failed(refused)
 
