@@ -14,7 +14,9 @@ from levels.session.session import Session
 from tui import _result_pages
 from tui._result_pages import Block, Typesetter
 from tui.look.rich_text import inked
+from tui.screens._virtual_base import VirtualBase
 from tui.screens.dialogs import Notice
+from tui.screens.lesson_end import LessonEnd
 from tui.screens.play import PlayScreen
 
 MOST_TOLD, TWIN = _result_pages.LONGEST_EVENT, _result_pages.TWIN
@@ -94,11 +96,14 @@ class DebriefScreen(PlayScreen):
         self.action_command("read-on")
 
 
-class Interlude(Notice):
+class Interlude(Notice, metaclass=VirtualBase):
     """A notice. The app's input guard protects it from stray keys."""
 
     def __init__(self, title: str, lines: Sequence[str | Content], waited: bool = False) -> None:
         super().__init__(title, lines, "go on")
+
+
+Interlude.register(LessonEnd)
 
 
 class Opened:

@@ -6,13 +6,16 @@ from levels.board_model import Board
 from levels.session.session import Session
 from tui.screens._deprecated import DeprecatedBoardMethods, DeprecatedWorkerMethods
 from tui.screens._deprecated import Think as Think
+from tui.screens._virtual_base import VirtualBase
 from tui.screens._worker import ANNOUNCE_SECONDS, Worker, gc_paused, throttled
 from tui.screens.base import GameScreen
+from tui.screens.board_screen import BoardScreen
+from tui.screens.present import PresentScreen
 
 PATIENCE, making_much, now_and_then = ANNOUNCE_SECONDS, gc_paused, throttled
 
 
-class OracleWorker(GameScreen, DeprecatedWorkerMethods):
+class OracleWorker(GameScreen, DeprecatedWorkerMethods, metaclass=VirtualBase):
     """A screen with a worker."""
 
     def __init__(self) -> None:
@@ -39,3 +42,7 @@ class BoardMaker(OracleWorker, DeprecatedBoardMethods):
     @property
     def board(self) -> Board:
         return self.match.board
+
+
+OracleWorker.register(PresentScreen)
+BoardMaker.register(BoardScreen)

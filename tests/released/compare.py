@@ -9,6 +9,7 @@ import warnings
 from collections.abc import Iterator
 from importlib import import_module
 from pathlib import Path
+from pkgutil import resolve_name
 from typing import Any
 
 from strategikon.released.moved import MOVED
@@ -78,7 +79,8 @@ def found(module: Any, name: str) -> Any:
 
 
 def complaints(lines: list[str]) -> Iterator[str]:
-    for line in lines:
+    # Base classes come last, because importing one uses up its module's warning.
+    for line in sorted(lines, key=lambda line: "\tsubclass\t" in line):
         where, name, kind, arguments = line.split("\t")
         # A module that two releases list warns only on its first import.
         first = where not in sys.modules
@@ -100,6 +102,11 @@ def complaints(lines: list[str]) -> Iterator[str]:
                 and not any(str(each.message).startswith(f"{where} is now ") for each in said)
             ):
                 yield f"{where}: nobody says where it is now"
+        elif kind == "subclass":
+            with warnings.catch_warnings(action="ignore"):
+                lost = [base for base in arguments.split() if not issubclass(value, resolve_name(base))]
+            if lost:
+                yield f"{where} {name}: is no longer a subclass of {', '.join(lost)}"
         elif kind_of(value) != kind:
             yield f"{where} {name}: was a {kind}, is a {kind_of(value)}"
         elif kind != "value" and refused(arguments, arguments_of(value)):

@@ -2,6 +2,7 @@
 
 In a checkout of the release: `python .../tests/released/describe.py > .../tests/released/names-VERSION.tsv`.
 A line is a module, a name in it, its kind, and its arguments. That an argument is optional is written `=0`.
+A line of kind `subclass` lists base classes instead of arguments.
 """
 
 import ast
@@ -22,6 +23,8 @@ FLOORS = ("engine", "levels", "tui")
 def kind_of(value: Any) -> str:
     if inspect.isclass(value):
         return "class"
+    if inspect.iscoroutinefunction(value):
+        return "coroutine"
     function = callable(value) and (inspect.isroutine(value) or hasattr(value, "__wrapped__"))
     return "function" if function else "value"
 
@@ -74,6 +77,14 @@ def members(kind: type) -> Iterator[tuple[str, str, str]]:
         yield name, what, "" if what == "value" else arguments_of(value)
 
 
+def bases_of(kind: type) -> list[str]:
+    """The public base classes that callers test for or catch: ours, built-in ones and Textual's screens."""
+    names = [f"{each.__module__}:{each.__name__}" for each in kind.__mro__[1:-1]]
+    return [
+        name for name in names if name.startswith((*FLOORS, "builtins", "textual.screen")) and ":_" not in name
+    ]
+
+
 def names_in(module: ModuleType) -> list[str]:
     """What a module says is public, or else what it defines itself."""
     if hasattr(module, "__all__"):
@@ -99,6 +110,8 @@ def main() -> None:
             kind = kind_of(value)
             print(module.__name__, name, kind, "" if kind == "value" else arguments_of(value), sep="\t")
             if kind == "class" and value.__module__ == module.__name__:
+                if bases := bases_of(value):
+                    print(module.__name__, name, "subclass", " ".join(bases), sep="\t")
                 for member, what, arguments in members(value):
                     print(module.__name__, f"{name}.{member}", what, arguments, sep="\t")
 

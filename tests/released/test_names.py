@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.released.compare import refused
+from tests.released.compare import complaints, refused
 
 HERE = Path(__file__).parent
 
@@ -23,6 +23,17 @@ def test_every_released_name_is_used_as_before() -> None:
         check=False,
     )
     assert done.stdout + done.stderr == ""
+
+
+@pytest.mark.parametrize(
+    ("line", "complaint"),
+    [
+        ("asyncio\tsleep\tfunction\tdelay", "asyncio sleep: was a function, is a coroutine"),
+        ("queue\tEmpty\tsubclass\tqueue:Full", "queue Empty: is no longer a subclass of queue:Full"),
+    ],
+)
+def test_a_change_of_kind_is_reported(line: str, complaint: str) -> None:
+    assert list(complaints([line])) == [complaint]
 
 
 @pytest.mark.parametrize(

@@ -10,6 +10,7 @@ from levels.session.position import Step
 from levels.session.recorded_play import RecordedPlay
 from tui.keymap import BY_ID
 from tui.screens.board_screen import REPLAYS, BoardScreen
+from tui.screens.watch import WatchScreen
 
 PACE = 2.0
 """Seconds for a step that comes by itself."""
@@ -19,6 +20,7 @@ LOOKING = "The oracle is looking for the losing move"
 Turn = Callable[[int], None]
 
 
+@WatchScreen.register
 class ReplayScreen(BoardScreen):
     """A recorded play. Nothing can be changed in it.
 

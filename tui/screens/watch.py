@@ -1,9 +1,10 @@
 """Steps through a winning line that the oracle found."""
 
+from tui.screens._virtual_base import VirtualBase
 from tui.screens.board_screen import BoardScreen
 
 
-class WatchScreen(BoardScreen):
+class WatchScreen(BoardScreen, metaclass=VirtualBase):
     """A read-only board on top of the play screen. Escape returns to the game."""
 
     END = "This is the end of the line."

@@ -8,13 +8,15 @@ from textual.binding import Binding
 from textual.containers import VerticalScroll
 from textual.screen import ModalScreen, Screen
 
+from tui.screens._virtual_base import VirtualBase
+
 if TYPE_CHECKING:
     from tui.app import StrategikonApp
 
 Result = TypeVar("Result")
 
 
-class ClosesOnce(Screen[Result]):
+class ClosesOnce(Screen[Result], metaclass=VirtualBase):
     """A screen whose `dismiss` closes this screen only.
 
     Textual's `dismiss` removes the topmost screen, whichever it is: if it is called twice, it closes two.
@@ -27,6 +29,7 @@ class ClosesOnce(Screen[Result]):
         return super().dismiss(result) if self.is_active else AwaitComplete()
 
 
+@ClosesOnce.register
 class Dialog(ModalScreen[Result]):
     """A small window over a screen."""
 
@@ -55,7 +58,7 @@ class Dialog(ModalScreen[Result]):
         self.action_scroll(pages * max(1, self.query_one(VerticalScroll).size.height - 1))
 
 
-class Reading(Dialog[Result]):
+class Reading(Dialog[Result], metaclass=VirtualBase):
     """A window with a text that may be longer than it is."""
 
     AUTO_FOCUS = None
