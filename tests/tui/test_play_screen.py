@@ -3,6 +3,7 @@
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, replace
 from threading import Event, current_thread
+from unittest.mock import patch
 
 import pytest
 from textual import events
@@ -227,3 +228,13 @@ async def test_a_film_frame_and_a_text_replace_the_scene_and_the_hand(play):
         you.board.show_in_hand(None)
         await you.settled()
         assert you.shown() == before
+
+
+async def test_selecting_a_choice_draws_the_scene_once_and_keeps_the_layout(play):
+    async with play() as you:
+        layout = you.board.laid
+        with patch.object(Column, "draw", autospec=True, side_effect=Column.draw) as draw:
+            await you.press("3")
+            assert "Holding 3" in you.shown()
+        assert draw.call_count == 1
+        assert you.board.laid is layout
