@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
+from engine.cached import cached_property
 from engine.oracle.question import PATIENT, Patience
 from engine.run import Run
 from levels.advice.solver import Solution
@@ -67,7 +68,7 @@ class LevelSession(Session):
     shown_line = _Forward[bool]("score.shown_line")
     consulted = _Forward[bool]("score.consulted")
 
-    @property
+    @cached_property
     def counsel(self) -> advisor.Advisor:
         """The oracle of this session."""
         return advisor.Advisor(self.level, self.seed, lambda: self.position, self.beginning_of, session=self)

@@ -273,7 +273,7 @@ class Session:
 
     # For programs written against earlier releases, which compute in one thread and move in another.
 
-    @property
+    @cached_property
     def eyes(self) -> Viewpoint:
         """Wraps `LookThrough` and `AskWorlds`."""
         return Viewpoint(self)
