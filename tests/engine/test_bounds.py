@@ -112,15 +112,18 @@ class TestAMillionAtOnce:
         checked = 0
         for orders in product((0, ones), repeat=5):
             told = dict(zip(loyal, orders, strict=True))
-            for lies in product((0, ones), repeat=5):
+            # The lies change only one of a lieutenant's votes, so each majority is computed once.
+            majorities = {
+                (i, bool(vote)): reference.bit_vote(
+                    [told[i], vote, *(instance[j, told[j]][i] for j in loyal if j != i)]
+                )
+                for i in loyal
+                for vote in (0, ones)
+            }
+            for lies in product((0, 1), repeat=5):
                 relay = dict(zip((((0, 6), i) for i in loyal), lies, strict=True))
                 instance[6, 0] = reference.bitwise(range(1, 7), 6, 1, 0, relay, (0,))
-                uses = [
-                    reference.bit_vote(
-                        [told[i], instance[6, 0][i], *(instance[j, told[j]][i] for j in loyal if j != i)]
-                    )
-                    for i in loyal
-                ]
+                uses = [majorities[i, bool(instance[6, 0][i])] for i in loyal]
                 assert all(use == uses[0] for use in uses)
                 checked += ones.bit_length()
         assert checked == 2**30

@@ -13,7 +13,7 @@ from engine.orders import ATTACK, RETREAT
 from engine.protocol_spec import TooLarge
 from tests.engine import reference
 from tests.engine.worlds import om, say
-from tests.soak import scaled
+from tests.soak import scaled, soak
 
 A, R = ATTACK, RETREAT
 ORDER = st.sampled_from([A, R])
@@ -52,7 +52,7 @@ class TestOneRun:
         some = {slot: word for i, (slot, word) in enumerate(words.items()) if (i * 7 + seed) % 3}
         assert decide(n, m, order, rows(some, n)) == say(om(n, m, order, traitors), some).now.decisions
 
-    @pytest.mark.parametrize("seed", [1, 2])
+    @pytest.mark.parametrize("seed", [1, soak(2)])
     def test_thirteen_generals_are_the_plain_recursion(self, seed: int) -> None:
         """OM(4) with four traitors is too large for a match, but not for the recursion of the paper."""
         traitors = (0, 3, 7, 12)

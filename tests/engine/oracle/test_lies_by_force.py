@@ -13,6 +13,7 @@ from tests.engine.oracle.armies import army, seated, settings_of
 from tests.engine.oracle.force import MOST_WORDS, Behaviours
 from tests.engine.oracle.oral.test_count_before_start import path_by_path
 from tests.engine.reference import slots
+from tests.soak import soak_except
 
 ARMIES = sorted(
     {
@@ -23,7 +24,7 @@ ARMIES = sorted(
 )
 
 
-@pytest.mark.parametrize("n", sorted({n for n, *_ in ARMIES}))
+@pytest.mark.parametrize("n", soak_except(sorted({n for n, *_ in ARMIES}), 3, 4, 5, 6))
 def test_every_behaviour_of_every_army_that_has_few(n: int) -> None:
     for n_, m, traitors, order in ARMIES:
         if n_ != n:

@@ -11,11 +11,12 @@ from engine.run import Run
 from tests.engine.oracle.armies import army, asked, seated, settings_of
 from tests.engine.oracle.maxsat import Clauses
 from tests.engine.reference import Path
+from tests.soak import soak
 
 SMALL = [(n, m) for n in (3, 4, 5, 6, 7) for m in (0, 1, 2, 3) if (n, m) != (7, 3)]
 
 
-@pytest.mark.parametrize(("n", "m"), [*SMALL, pytest.param(7, 3, marks=pytest.mark.soak)])
+@pytest.mark.parametrize(("n", "m"), [(n, m) if n + m < 9 else soak(n, m) for n, m in (*SMALL, (7, 3))])
 def test_a_solver_finds_the_same(n: int, m: int) -> None:
     for n_, m_, t, order, loyal, condition in settings_of(n, m):
         counted = Army(n, m, t, loyal, order)

@@ -39,7 +39,7 @@ def rumour(machine: PushGossip, captures: int | None, crashes: int = 0) -> Quest
         chain(LongestChain(45, 1, 7, finders=(1, 1, 0))),
         rumour(PushGossip(4, 3), 0),
         soak(rumour(PushGossip(4, 4), 2)),
-        rumour(PushGossip(4, 3), 1),
+        soak(rumour(PushGossip(4, 3), 1)),
         rumour(PushGossip(3, 2, fanout=2), 2),
         rumour(PushGossip(3, 2), None),
     ],

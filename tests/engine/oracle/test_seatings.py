@@ -173,7 +173,7 @@ def best(answers: list[Answer]) -> int | None:
     return min((found.cost for found in answers if found.cost is not None), default=None)
 
 
-@pytest.mark.parametrize("default", [RETREAT, (RETREAT, ATTACK, RETREAT, ATTACK, ATTACK, RETREAT)])
+@pytest.mark.parametrize("default", [soak(RETREAT), (RETREAT, ATTACK, RETREAT, ATTACK, ATTACK, RETREAT)])
 def test_six_generals_as_cheap_as_their_best_army(default: Any) -> None:
     depths, verdicts = ((1, 2) if default == RETREAT else (1,)), set()
     for depth, takes, order, about in product(depths, (2, 3), (ATTACK, RETREAT), CONDITIONS):

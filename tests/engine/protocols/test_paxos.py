@@ -163,7 +163,7 @@ def papers_logs(own: dict[int, str], acceptors: int) -> set[tuple[tuple[tuple[in
 
 class TestMutants:
     @pytest.mark.parametrize(
-        ("mutant", "steps"), [("ignore-accepted", 12), ("accept-below-promise", 12), ("small-quorum", 8)]
+        ("mutant", "steps"), [("ignore-accepted", 12), soak("accept-below-promise", 12), ("small-quorum", 8)]
     )
     def test_the_shortest_schedule_that_chooses_two_values(self, mutant: str, steps: int) -> None:
         found = walked(("agreement",), ballots=1, mutant=mutant).found
@@ -178,6 +178,7 @@ class TestMutants:
         assert found.now.steps == 10
         assert why(found) == "ATTACK is chosen at 1, RETREAT at 2"
 
+    @pytest.mark.soak
     def test_one_acceptor_that_breaks_its_promise_is_enough(self) -> None:
         found = walked(("agreement",), ballots=1, mutant="accept-below-promise", mutants=(3,)).found
         assert found is not None
@@ -266,7 +267,7 @@ class TestMutants:
         run = delivered(run, "P1", "A1", "accept ATTACK at 1")
         assert why(run, "promises-kept") == "A1 promised 2 and then accepted ATTACK at 1"
 
-    @pytest.mark.parametrize("mutant", ["lowest-accepted", "forget-at-restart"])
+    @pytest.mark.parametrize("mutant", ["lowest-accepted", soak("forget-at-restart")])
     def test_two_ballots_without_a_crash_do_not_show_these(self, mutant: str) -> None:
         """With one accepted value, the highest is also the lowest. Without a crash, nobody forgets."""
         assert walked(("agreement",), ballots=1, mutant=mutant).found is None

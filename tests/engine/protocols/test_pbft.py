@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Hashable, Mapping, Sequence
 from dataclasses import replace
+from functools import cache
 from itertools import combinations, product
 from random import Random
 from typing import Any
@@ -451,6 +452,7 @@ class TestOneTooMany:
             assert broken(run) == "R1 committed r1 as 1, R2 committed r2"
 
 
+@cache
 def first_view(told: tuple[str, str, str], mutant: str) -> Survey:
     """All schedules of view 0 in which R0 gives the others these requests as number 1, with commits for all.
 

@@ -15,7 +15,7 @@ from engine.protocols.raft import MUTANTS, Raft
 from engine.run import Run
 from engine.timing.asynchronous import Asynchronous
 from tests.engine.schedules import survey
-from tests.soak import scaled
+from tests.soak import scaled, soak
 
 LOST_COMMIT = {"leader-completeness", "state-machine-safety"}
 
@@ -130,7 +130,7 @@ def test_every_schedule_is_safe(servers: int, terms: int, crashes: int) -> None:
     assert max(state.commit_index for end in result.ends for state in end.states) == terms
 
 
-@pytest.mark.parametrize("servers", [3, 4, 5])
+@pytest.mark.parametrize("servers", [3, soak(4), soak(5)])
 def test_random_runs_with_crashes_are_safe(servers: int) -> None:
     commits = restarts = 0
     for seed in range(scaled(45)):

@@ -78,7 +78,7 @@ class TestNeverDeciding:
             else:
                 assert found.proof
 
-    @pytest.mark.parametrize(("coin", "crashes"), [("parity", 0), ("keep", 1)])
+    @pytest.mark.parametrize(("coin", "crashes"), [soak("parity", 0), ("keep", 1)])
     def test_the_search_finds_the_same_for_one_round(self, coin: Coin, crashes: int) -> None:
         for inputs in ("RRA", "RRR"):
             start = Run(army(inputs, coin, 1, crashes)).then(0, 0, 0)
@@ -143,7 +143,7 @@ class TestStandingAgain:
         ("inputs", "coin", "rounds", "verdict"),
         [
             ("RRA", "parity", 2, "winnable"),
-            ("RAA", "parity", 2, "impossible"),
+            soak("RAA", "parity", 2, "impossible"),
             ("RRR", "parity", 2, "impossible"),
             ("RRA", "parity", 3, "impossible"),
             ("RAA", "zero", 2, "winnable"),

@@ -65,7 +65,7 @@ class TestTheTable:
             assert shown(found.now) == self.RULES[coin][inputs.count("A")]
 
     @pytest.mark.parametrize("coin", COINS)
-    @pytest.mark.parametrize(("n", "f"), SIZES)
+    @pytest.mark.parametrize(("n", "f"), [(n, f) if n < 6 else soak(n, f) for n, f in SIZES])
     def test_both_graphs_say_the_same_of_fresh_rounds(self, n: int, f: int, coin: Coin) -> None:
         """Also where some have crashed: so nothing is unknown from there on, whatever happened before."""
         rules = Rules(n, n - f, n // 2, f, coin)
@@ -74,7 +74,7 @@ class TestTheTable:
             assert sure.table(living) == generous.table(living)
 
     @pytest.mark.parametrize("coin", ["zero", "parity", "fair"])
-    @pytest.mark.parametrize("n", [3, 4, 5, 6, 7])
+    @pytest.mark.parametrize("n", [3, 4, 5, soak(6), soak(7)])
     def test_some_inputs_are_bivalent(self, n: int, coin: Coin) -> None:
         """Fischer, Lynch, Paterson, lemma 2."""
         assert any(
@@ -134,7 +134,7 @@ class TestLetterByLetter:
 
     @pytest.mark.parametrize(
         ("inputs", "coin", "rounds", "crashes", "every"),
-        [("RRA", "parity", 2, 0, 60), ("RRA", "fair", 1, 1, 20)],
+        [soak("RRA", "parity", 2, 0, 60), ("RA", "zero", 3, 1, 1), ("RRA", "fair", 1, 1, 20)],
     )
     def test_after_each_happening(self, inputs: str, coin: Coin, rounds: int, crashes: int, every: int) -> None:
         model, graph, truth = all_positions(inputs, coin, rounds, crashes)

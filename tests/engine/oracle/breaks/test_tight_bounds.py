@@ -130,14 +130,15 @@ def test_five_generals_are_too_few_for_one_traitor_in_ben_or() -> None:
     assert asked(six).verdict == "impossible"
 
 
-@pytest.mark.parametrize(("generals", "faults"), [(4, 0), (6, 1), soak(7, 1)])
+@pytest.mark.parametrize(("generals", "faults"), [(4, 0), soak(6, 1), soak(7, 1)])
 def test_every_army_of_ben_or_has_a_proof_or_a_line(generals: int, faults: int) -> None:
     for traitors, attackers in product(range(3), (0, 1, 2)):
         assert asked(ben_or(generals, faults, traitors, attackers)).verdict != "unknown"
 
 
-def test_every_mutant_of_pbft_that_forgets_has_a_proof_or_a_line() -> None:
-    for views, traitor in product((2, 3), range(4)):
+@pytest.mark.parametrize("views", [2, soak(3)])
+def test_every_mutant_of_pbft_that_forgets_has_a_proof_or_a_line(views: int) -> None:
+    for traitor in range(4):
         verdict = asked(pbft(traitor, views=views)).verdict
         assert verdict == ("winnable" if traitor < views else "impossible")
 
@@ -150,12 +151,12 @@ def test_every_quorum_of_paxos_has_a_proof_or_a_line() -> None:
     assert asked(model(Paxos(4, quorum=2), None, (R, R))).proof[1] == "All proposers start with the same one."
 
 
+@pytest.mark.parametrize("generals", [6, soak(7)])
 @settings(max_examples=scaled(8), deadline=None, derandomize=True)
 @given(st.integers(0, 10**6))
-def test_no_random_play_breaks_what_is_proved(seed: int) -> None:
+def test_no_random_play_breaks_what_is_proved(generals: int, seed: int) -> None:
     armies = (
-        ben_or(6, 1, 1, seed % 6),
-        ben_or(7, 1, 1, 3),
+        ben_or(generals, 1, 1, seed % 6 if generals == 6 else 3),
         pbft(2),
         pbft(3, requests=1),
         paxos(4, forgetting=1),

@@ -42,7 +42,7 @@ MIXED = (RETREAT, RETREAT, ATTACK, ATTACK)
     [
         (3, 1, 1, RETREAT),
         (3, 1, 2, RETREAT),
-        (4, 1, 1, RETREAT),
+        soak(4, 1, 1, RETREAT),
         (4, 1, 1, MIXED),
         soak(4, 1, 2, RETREAT),
         soak(4, 2, 1, RETREAT),
@@ -110,7 +110,7 @@ def in_words(found: Worlds) -> Any:
     return [(w.title(), w.distance, w.against, w.inputs) for w in found.found], found.traitor_sets, found.duty
 
 
-@pytest.mark.parametrize(("generals", "armies"), [(3, ((0,), (2,), (0, 2))), (4, ((), (0,), (3,)))])
+@pytest.mark.parametrize(("generals", "armies"), [(3, ((0,), (2,), (0, 2))), soak(4, ((), (0,), (3,)))])
 def test_what_may_be_known_follows_from_the_view_alone(
     generals: int, armies: tuple[tuple[int, ...], ...]
 ) -> None:

@@ -27,7 +27,7 @@ from engine.protocols.oral.oral_messages import OralMessages
 from engine.run import Run, View
 from tests.engine.oracle.armies import army, two_faced
 from tests.engine.worlds import ic, om, runs, say, two
-from tests.soak import scaled
+from tests.soak import scaled, soak
 
 
 def sets(run: Run[Configuration], general: int, **limits: Any) -> list[list[int]]:
@@ -96,7 +96,7 @@ def test_contradictions_are_told_in_the_words_of_the_game() -> None:
     assert silent[0].suspects == {2}
 
 
-@pytest.mark.parametrize(("generals", "depth", "most"), [(3, 1, 2), (4, 1, 2), (4, 2, 1)])
+@pytest.mark.parametrize(("generals", "depth", "most"), [(3, 1, 2), soak(4, 1, 2), (4, 2, 1)])
 def test_brute_force(generals: int, depth: int, most: int) -> None:
     """For each view that any run of any army gives to L1: the sets that give it, and no others."""
     machine = OralMessages(generals, depth)

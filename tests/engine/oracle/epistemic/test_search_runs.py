@@ -53,7 +53,7 @@ def cheapest(found: Iterable[Run[Configuration]]) -> dict[Any, int]:
 
 @pytest.mark.parametrize(
     ("generals", "depth", "traitors"),
-    [(3, 1, (0,)), (3, 1, (2,)), (4, 1, (0,)), (4, 1, (3,)), (4, 2, (0,)), (4, 1, (2, 3))],
+    [(3, 1, (0,)), (3, 1, (2,)), soak(4, 1, (0,)), (4, 1, (3,)), soak(4, 2, (0,)), (4, 1, (2, 3))],
 )
 def test_sealed_letters_against_every_behaviour(generals: int, depth: int, traitors: tuple[int, ...]) -> None:
     """Each view, with all that the others could then have decided and the least lies for it."""

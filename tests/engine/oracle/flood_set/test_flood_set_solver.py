@@ -18,7 +18,7 @@ from engine.protocols import machine
 from engine.run import Run
 from engine.timing.synchronous import Rounds
 from tests.engine.oracle.letters import positions
-from tests.soak import scaled, soak
+from tests.soak import scaled, soak, soak_except
 
 A, R = ATTACK, RETREAT
 KINDS = ("flood-set", "early-deciding")
@@ -73,7 +73,7 @@ class TestSmall:
                     for about, wanted in product(PROMISES[kind], (True, False)):
                         same_as_the_search(asked(army(kind, inputs, f, rounds), about, wanted))
 
-    @pytest.mark.parametrize("kind", KINDS)
+    @pytest.mark.parametrize("kind", soak_except(KINDS, "flood-set"))
     @pytest.mark.parametrize(("n", "f"), [soak(3, 2), (4, 1)])
     def test_what_can_be_broken_in_larger_ones(self, kind: str, n: int, f: int) -> None:
         for rounds in range(1, f + 2):
@@ -82,7 +82,7 @@ class TestSmall:
                 for about in ("agreement", "uniform-agreement"):
                     same_as_the_search(asked(army(kind, inputs, f, rounds), about))
 
-    @pytest.mark.parametrize("kind", KINDS)
+    @pytest.mark.parametrize("kind", soak_except(KINDS, "flood-set"))
     @pytest.mark.parametrize("default", [(A, R, R), soak((R, A, A)), soak(A)])
     def test_each_his_own_default(self, kind: str, default: object) -> None:
         for f, rounds in ((1, 1), (1, 2), (2, 2)):
@@ -90,7 +90,7 @@ class TestSmall:
                 for about, wanted in product(("agreement", "uniform-agreement"), (True, False)):
                     same_as_the_search(asked(army(kind, inputs, f, rounds, default=default), about, wanted))
 
-    @pytest.mark.parametrize("kind", KINDS)
+    @pytest.mark.parametrize("kind", soak_except(KINDS, "flood-set"))
     def test_more_crashes_than_the_rounds_are_made_for(self, kind: str) -> None:
         for inputs in ((A, A, A), (R, A, A)):
             for about, wanted in product(PROMISES[kind], (True, False)):
@@ -106,6 +106,7 @@ class TestSmall:
             for about, wanted in product(PROMISES[kind], (True, False)):
                 same_as_the_search(asked(run, about, wanted))
 
+    @pytest.mark.soak
     @pytest.mark.parametrize("kind", KINDS)
     def test_every_position_with_two_crashes(self, kind: str) -> None:
         for run in positions(army(kind, (R, A, A), 2, 2)):

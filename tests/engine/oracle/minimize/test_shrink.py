@@ -245,10 +245,11 @@ def test_a_fellow_whose_lie_is_needed_is_marked_but_not_dropped() -> None:
     assert lies == [("altered", 2, 1), ("altered", 3, 1)], "what he told his fellow is beside the point"
 
 
-def test_a_cast_that_does_not_answer_so_is_held_to_what_it_did() -> None:
+@pytest.mark.parametrize("seeds", [10, soak(40)])
+def test_a_cast_that_does_not_answer_so_is_held_to_what_it_did(seeds: int) -> None:
     """The fellow threw coins: nobody can throw them again, so his words stand as they were."""
     model = army(4, 1, (2, 3), A)
-    for seed in range(40):
+    for seed in range(seeds):
         run = play(model, {"traitor:2": Flip(), "traitor:3": Seeded(seed)})
         reached = outcome(model, "validity")
         if not reached(run.now):
@@ -265,11 +266,12 @@ def coins_of(run: Run[Any]) -> dict[str, str]:
     return {c.subject.text: c.options[pick].label for c, pick in rows if c.owner == "nature"}
 
 
-def test_coins_fall_as_they_fell() -> None:
+@pytest.mark.parametrize("seeds", [2, soak(6)])
+def test_coins_fall_as_they_fell(seeds: int) -> None:
     """Ben-Or with the fair coin: the scheduler's deeds go, the coins stay, and one that decides is marked."""
     model_ = model("ben-or", (A, R, A), generals=3, faults=1, rounds=2)
     coins = 0
-    for seed in range(6):
+    for seed in range(seeds):
         run = play(model_, {"scheduler": Seeded(seed), "nature": Seeded(seed + 1)})
         found = shortest(run, lambda now, end=run.now.decisions: now.decisions == end, {"scheduler"}, {}, LONG)
         assert found.run.now.decisions == run.now.decisions

@@ -24,7 +24,7 @@ from engine.run import Run
 from engine.scripted_agents import Says, Script, Tells
 from engine.timing.synchronous import Rounds
 from tests.engine.oracle.armies import army
-from tests.soak import scaled
+from tests.soak import scaled, soak, soak_except
 
 PROMISES = ("agreement", "validity")
 TRAITORS = ((0,), (3,), (1, 2))
@@ -65,7 +65,7 @@ def answered(question: Question, patience: Patience | None = None) -> Answer:
     return found
 
 
-@pytest.mark.parametrize("inputs", list(product(ORDERS, repeat=3)))
+@pytest.mark.parametrize("inputs", soak_except(product(ORDERS, repeat=3), (ATTACK, ATTACK, RETREAT)))
 @pytest.mark.parametrize(("depth", "traitor"), product((0, 1), range(3)))
 def test_three_equals_against_every_behaviour(inputs: tuple[str, ...], depth: int, traitor: int) -> None:
     defaults = (RETREAT, ATTACK, (ATTACK, RETREAT, ATTACK))
@@ -143,7 +143,7 @@ def test_the_cheapest_of_the_commanders(depth: int, traitors: tuple[int, ...]) -
         assert answered(asked(equals(inputs, depth, traitors), about)).cost == least
 
 
-@pytest.mark.parametrize(("n", "m"), [(4, 1), (5, 1), (7, 2)])
+@pytest.mark.parametrize(("n", "m"), [(4, 1), (5, 1), soak(7, 2)])
 def test_more_than_3m_are_safe_and_the_proof_has_their_numbers(n: int, m: int) -> None:
     """Theorem 1 of LSP for each order at once, for every choice of at most m traitors."""
     inputs = tuple(ORDERS[p % 2] for p in range(n))

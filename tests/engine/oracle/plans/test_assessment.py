@@ -57,7 +57,7 @@ def test_the_order_retreat_is_harder_to_break_under_seals(n: int) -> None:
         (RETREAT, RETREAT, ATTACK, ATTACK),
     ],
 )
-@pytest.mark.parametrize(("n", "m"), [(3, 0), (3, 1), (4, 0), (4, 1), (4, 2)])
+@pytest.mark.parametrize(("n", "m"), [(3, 0), (3, 1), (4, 0), (4, 1), soak(4, 2)])
 def test_oral_messages_by_walking_every_placement(n: int, m: int, default: str | tuple[str, ...]) -> None:
     default = default if isinstance(default, str) else default[:n]
     plan = om(n, m, default=default)

@@ -52,7 +52,7 @@ def walked(king: PhaseKing, traitors: tuple[int, ...], condition: str) -> int | 
     [
         (3, 0, 2, (0,)),
         (3, 0, 3, (1,)),
-        (3, 0, 2, (1, 2)),
+        soak(3, 0, 2, (1, 2)),
         soak(3, 1, 2, (0,)),
         (3, 1, 2, (2,)),
         soak(4, 0, 2, (0,)),

@@ -115,6 +115,7 @@ class TestClosedForms:
             for order, least in ((ATTACK, 1), (RETREAT, 7)):
                 assert par(asked(sm(7, 2, order, (0, *others)), "consistency")).cost == least
 
+    @pytest.mark.soak
     def test_a_large_army(self) -> None:
         """Eight traitors among twenty-five: their counts of rounds and of seals decide, not the army's size."""
         for order, least in ((ATTACK, 1), (RETREAT, 25)):
@@ -146,7 +147,7 @@ class TestClosedForms:
 class TestAgainstSearch:
     @pytest.mark.parametrize(
         ("n", "m", "most", "least"),
-        [(2, 0, 1, 8), (3, 0, 2, 24), (3, 1, 2, 24), (4, 0, 3, 56), (4, 1, 2, 30), (4, 2, 1, 16)],
+        [(2, 0, 1, 8), (3, 0, 2, 24), (3, 1, 2, 24), soak(4, 0, 3, 56), soak(4, 1, 2, 30), (4, 2, 1, 16)],
     )
     def test_every_placement_in_small_armies(self, n: int, m: int, most: int, least: int) -> None:
         """At least so many of the searches end."""

@@ -23,7 +23,7 @@ from engine.protocols import machine
 from engine.run import Run
 from engine.timing.asynchronous import Asynchronous
 from tests.engine.oracle.armies import army
-from tests.soak import scaled
+from tests.soak import scaled, soak_except
 
 RULES = ("lamport-mutex", "ricart-agrawala")
 PROMISES = ("mutual-exclusion", "progress")
@@ -151,7 +151,7 @@ class TestLettersThatOvertake:
         found = answered(asked(bridge("lamport-mutex"), "progress"))
         assert (found.verdict, found.proof) == ("impossible", (found.because.text,))
 
-    @pytest.mark.parametrize("about", PROMISES)
+    @pytest.mark.parametrize("about", soak_except(PROMISES, "mutual-exclusion"))
     def test_two_who_cross_twice(self, about: str) -> None:
         question = asked(bridge("lamport-mutex", 2, 2), about)
         ours = answered(question)

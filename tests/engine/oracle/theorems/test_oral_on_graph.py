@@ -21,7 +21,7 @@ from engine.protocols import machine
 from engine.run import Run
 from engine.timing.synchronous import Rounds
 from tests.engine.oracle.armies import army
-from tests.soak import scaled, soak
+from tests.soak import scaled, soak, soak_except
 
 PROMISES = ("agreement", "validity", "consistency")
 SIZES = ((4, 1, 3), (5, 1, 3), (6, 1, 3), (6, 1, 5), (7, 2, 6), (8, 1, 4), (8, 2, 5))
@@ -41,7 +41,7 @@ def asked(start: Rounds | Run[Any], about: str, wanted: bool = False) -> Questio
     return Question(run, about, wanted, frozenset({"traitor"}), {}, "lies")
 
 
-@pytest.mark.parametrize("order", ORDERS)
+@pytest.mark.parametrize("order", soak_except(ORDERS, "attack"))
 @pytest.mark.parametrize(
     ("size", "traitor"), [soak(s, t) if t > 2 else (s, t) for s in SIZES[:3] for t in range(s[0])]
 )

@@ -33,7 +33,10 @@ def built(**parameters: Any) -> Paxos:
     return made
 
 
-@pytest.mark.parametrize(("mutant", "about"), product(MUTANTS, ALWAYS))
+@pytest.mark.parametrize(
+    ("mutant", "about"),
+    [(m, a) if m == "none" or a == "agreement" else soak(m, a) for m, a in product(MUTANTS, ALWAYS)],
+)
 @pytest.mark.parametrize(("acceptors", "quorum"), [(1, None), (2, None), soak(2, 1)])
 def test_no_schedule_breaks_what_is_proved(acceptors: int, quorum: Any, mutant: str, about: str) -> None:
     """One ballot each, every order of letters."""
@@ -46,24 +49,31 @@ def test_no_schedule_breaks_what_is_proved(acceptors: int, quorum: Any, mutant: 
         assert mutant not in ("none", "forget-at-restart") or quorum == 1
 
 
+@pytest.mark.parametrize("acceptors", [2, soak(3)])
 @pytest.mark.parametrize("about", soak_except(ALWAYS, "agreement"))
-def test_the_search_gets_through_and_says_the_same(about: str) -> None:
-    for model in (paxos(), paxos(Faults(crashes=1, restarts=1), acceptors=1), paxos(acceptors=1, ballots=3)):
+def test_the_search_gets_through_and_says_the_same(about: str, acceptors: int) -> None:
+    for model in (
+        paxos(acceptors=acceptors),
+        paxos(Faults(crashes=1, restarts=1), acceptors=1),
+        paxos(acceptors=1, ballots=3),
+    ):
         question = ask(model, about, None)
         assert majorities.answer(question).verdict == paxos_search.answer(question).verdict == "impossible"
 
 
-def test_what_is_broken_is_not_proved() -> None:
-    broken = [
-        ("ignore-accepted", "proposals-safe"),
+@pytest.mark.parametrize(
+    ("mutant", "about"),
+    [
+        soak("ignore-accepted", "proposals-safe"),
         ("accept-below-promise", "promises-kept"),
-        ("small-quorum", "agreement"),
-    ]
-    for mutant, about in broken:
-        question = ask(paxos(mutant=mutant), about, None)
-        assert paxos_search.answer(question).verdict == "winnable"
-        with pytest.raises(Unanswerable):
-            majorities.answer(question)
+        soak("small-quorum", "agreement"),
+    ],
+)
+def test_what_is_broken_is_not_proved(mutant: str, about: str) -> None:
+    question = ask(paxos(mutant=mutant), about, None)
+    assert paxos_search.answer(question).verdict == "winnable"
+    with pytest.raises(Unanswerable):
+        majorities.answer(question)
 
 
 @settings(max_examples=scaled(60), deadline=None, derandomize=True)

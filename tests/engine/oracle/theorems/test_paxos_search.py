@@ -22,7 +22,7 @@ from engine.run import Run
 from engine.timing.asynchronous import Asynchronous
 from tests.engine.oracle.armies import army
 from tests.engine.schedules import delivered, happened, survey
-from tests.soak import scaled, soak
+from tests.soak import scaled, soak, soak_except
 
 TWO = (ATTACK, RETREAT)
 PROMISES = ("agreement", "validity", "promises-kept", "proposals-safe", "termination")
@@ -66,7 +66,7 @@ def soonest(mutant: str, quorum: Any = None) -> Answer:
 
 
 class TestTheKnownBreaks:
-    @pytest.mark.parametrize("about", PROMISES[:4])
+    @pytest.mark.parametrize("about", soak_except(PROMISES[:4], "agreement"))
     def test_two_ballots_keep_every_promise(self, about: str) -> None:
         found = answered(ask(paxos(), about))
         assert (found.verdict, found.states) == ("impossible", 500)
@@ -74,7 +74,7 @@ class TestTheKnownBreaks:
 
     @pytest.mark.parametrize(
         ("mutant", "steps"),
-        [("ignore-accepted", 12), soak("accept-below-promise", 12), soak("small-quorum", 8)],
+        [soak("ignore-accepted", 12), soak("accept-below-promise", 12), ("small-quorum", 8)],
     )
     def test_no_schedule_breaks_a_mutant_sooner(self, mutant: str, steps: int) -> None:
         """And so says a breadth-first walk of the same configurations that counts steps as they are made."""
@@ -104,7 +104,7 @@ class TestTheKnownBreaks:
         }
         assert pars == {"ignore-accepted": 21, "accept-below-promise": 22, "small-quorum": 18}
 
-    @pytest.mark.parametrize("mutant", ["lowest-accepted", "forget-at-restart"])
+    @pytest.mark.parametrize("mutant", [soak("lowest-accepted"), "forget-at-restart"])
     def test_two_ballots_without_a_crash_do_not_show_these(self, mutant: str) -> None:
         """The highest among one is the lowest; and nobody forgets who does not fall."""
         assert answered(ask(paxos(mutant=mutant))).verdict == "impossible"
@@ -124,8 +124,9 @@ class TestTheKnownBreaks:
         found = answered(ask(paxos(), "termination"))
         assert (found.verdict, found.cost) == ("winnable", 14)
 
-    def test_a_crash_of_acceptors_breaks_no_promise_either(self) -> None:
-        found = answered(ask(paxos(Faults(crashes=1)), measure=None))
+    @pytest.mark.parametrize("acceptors", [2, soak(3)])
+    def test_a_crash_of_acceptors_breaks_no_promise_either(self, acceptors: int) -> None:
+        found = answered(ask(paxos(Faults(crashes=1), acceptors=acceptors), measure=None))
         assert found.verdict == "impossible"
 
 
@@ -140,7 +141,7 @@ class TestAgainstThePlainSearch:
         ours, plain = answered(question), search.answer(question)
         assert (ours.verdict, ours.cost) == (plain.verdict, plain.cost)
 
-    @pytest.mark.parametrize("ballots", [2, (2, 1)])
+    @pytest.mark.parametrize("ballots", [soak(2), (2, 1)])
     @pytest.mark.parametrize("about", ["agreement", "termination"])
     def test_more_ballots_and_timers(self, ballots: Any, about: str) -> None:
         question = ask(paxos(acceptors=1, ballots=ballots, mutant="ignore-accepted"), about)

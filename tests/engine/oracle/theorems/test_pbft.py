@@ -66,6 +66,7 @@ def test_agreement_against_traitors_who_say_everything() -> None:
     assert broken
 
 
+@pytest.mark.soak
 def test_every_schedule_of_the_first_view() -> None:
     """What the third line of the proof says, over all orders of letters and all ends of patience."""
     assert first_view(("r1", "r2", "r2"), "none").found is None

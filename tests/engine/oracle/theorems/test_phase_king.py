@@ -15,6 +15,7 @@ from engine.orders import ATTACK, ORDERS, RETREAT
 from engine.protocols.synchronous.phase_king import PhaseKing
 from engine.run import Run
 from engine.timing.synchronous import Rounds
+from tests.soak import soak
 
 
 def question(
@@ -33,7 +34,7 @@ def test_it_agrees_with_a_search_of_all_inputs_and_lies(n: int, variant: int) ->
             assert answer(question(machine, about, traitors=(traitor,))).verdict == "impossible"
 
 
-@pytest.mark.parametrize(("about", "retreats"), [("agreement", 2), ("validity", 0), ("validity", 2)])
+@pytest.mark.parametrize(("about", "retreats"), [soak("agreement", 2), ("validity", 0), ("validity", 2)])
 def test_it_agrees_with_the_plain_search(about: str, retreats: int) -> None:
     asked = question(PhaseKing(5, 1, 2), about, retreats, traitors=(4,))
     assert answer(asked).verdict == search.answer(asked).verdict

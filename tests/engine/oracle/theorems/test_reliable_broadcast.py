@@ -25,7 +25,7 @@ from engine.run import Run
 from engine.timing.asynchronous import Asynchronous
 from tests.engine.oracle.armies import army
 from tests.engine.protocols.asynchronous.test_reliable_broadcast import all_behaviours
-from tests.soak import scaled
+from tests.soak import scaled, soak
 
 PROMISES = ("agreement", "totality", "validity")
 
@@ -66,10 +66,11 @@ def boldest(n: int, f: int, t: int) -> bool:
     return any(one[2] and other[2] for one, other in reached)
 
 
-def test_agreement_against_the_boldest_traitors() -> None:
+@pytest.mark.parametrize("largest", [7, soak(8)])
+def test_agreement_against_the_boldest_traitors(largest: int) -> None:
     """Where the inequalities prove it nobody breaks it; within n > 3f and t <= f they always do."""
     proved = broken = 0
-    for n, f, t in product(range(2, 9), range(3), range(4)):
+    for n, f, t in product(range(2, largest + 1), range(3), range(4)):
         if t >= n:
             continue
         built = ReliableBroadcast(n, f)

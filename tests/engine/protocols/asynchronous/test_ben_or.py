@@ -295,7 +295,7 @@ class TestValency:
         for x in product((0, 1), repeat=3):
             assert "".join(map(str, sorted(valence(x, 1, rule)))) == self.RULES[rule][sum(x)]
 
-    @pytest.mark.parametrize("rule", soak_except(RULES, "parity", "zero"))
+    @pytest.mark.parametrize("rule", soak_except(RULES, "parity"))
     def test_two_rounds_letter_by_letter_are_enough_to_see_it(self, rule: str) -> None:
         """Every schedule of the machine up to the first decision gives the same table."""
         for ones in range(3):

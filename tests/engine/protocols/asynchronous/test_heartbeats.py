@@ -121,7 +121,7 @@ class TestABound:
 
 class TestCompleteness:
     @pytest.mark.parametrize("captures", [0, 2])
-    @pytest.mark.parametrize("patience", [1, 2, 3])
+    @pytest.mark.parametrize("patience", [1, 2, soak(3)])
     @pytest.mark.parametrize("eventual", [False, True])
     def test_who_crashed_is_suspected_at_every_end(self, patience: int, captures: int, eventual: bool) -> None:
         beats = 1 if eventual else 2

@@ -15,6 +15,7 @@ from engine.run import Run
 from engine.scripted_agents import Script, Step
 from engine.timing.asynchronous import Asynchronous
 from tests.engine.worlds import entries, merged_ends
+from tests.soak import soak
 
 C1, C2, LOCK, STORE = range(4)
 
@@ -118,12 +119,13 @@ class TestEverySchedule:
         run = told(model, *steps)
         assert run.now.states[STORE].writes == (34, 33)
 
-    def test_fencing_holds_through_losses_and_crashes(self) -> None:
+    @pytest.mark.parametrize("seeds", [20, soak(100)])
+    def test_fencing_holds_through_losses_and_crashes(self, seeds: int) -> None:
         for captures, crashes in ((1, 0), (0, 1)):
             model = service(fencing=True, captures=captures, crashes=crashes)
             assert all(judged(model, now, "no-overwrite").holds for now in merged_ends(model)[0])
         model = service(fencing=True, captures=2, crashes=2, restarts=2)
-        for seed in range(100):
+        for seed in range(seeds):
             run = play(model, dict.fromkeys(("scheduler", "network"), Seeded(seed)))
             assert judged(model, run.now, "no-overwrite").holds
 

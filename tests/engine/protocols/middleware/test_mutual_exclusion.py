@@ -115,6 +115,7 @@ class TestEverySchedule:
         assert len(broken) == 13
         assert judged(model, broken[0]).why == "G0 and G1 were on the bridge at once"
 
+    @pytest.mark.soak
     def test_three_generals_never_meet_under_ricart_agrawala(self) -> None:
         """All 27,938 states without FIFO links, searched without the engine's configurations."""
         army = machine("ricart-agrawala", generals=3)

@@ -132,7 +132,7 @@ class TestInjectedSets:
         assert violations(expected) > 0 if broken is None else violations(expected) == broken
 
     @pytest.mark.parametrize(
-        ("m", "traitors", "histories", "sets"), [(3, (0, 1, 2), 164, 26_896), (2, (0, 1), 360, 129_600)]
+        ("m", "traitors", "histories", "sets"), [(3, (0, 1, 2), 164, 26_896), soak(2, (0, 1), 360, 129_600)]
     )
     def test_five_generals(self, m: int, traitors: tuple[int, ...], histories: int, sets: int) -> None:
         expected = outcomes(5, m, traitors)

@@ -215,6 +215,7 @@ class TestEarlyDeciding:
         if n * f < 6:
             assert +engine_counted("early-deciding", n, f, rounds) == +found
 
+    @pytest.mark.soak
     def test_four_processes_and_two_crashes_through_the_engine(self) -> None:
         """All runs from R A A A. The 12 are 3 for each of the four positions of the R."""
         found = engine("early-deciding", 4, 2, 3, attacks=3)

@@ -165,7 +165,8 @@ class TestEveryBehaviour:
         assert found == Counter(expected)
 
     @pytest.mark.parametrize(
-        ("variant", "n", "traitors"), [(2, 4, (1, 2)), (3, 3, (0, 1, 2)), soak(2, 5, (4,))]
+        ("variant", "n", "traitors"),
+        [(2, 4, (1,)), (3, 3, (0,)), soak(2, 4, (2,)), soak(3, 3, (1, 2)), soak(2, 5, (4,))],
     )
     def test_through_the_engine(self, variant: int, n: int, traitors: tuple[int, ...]) -> None:
         for traitor in traitors:
@@ -183,6 +184,7 @@ class TestEveryBehaviour:
         kings = sum(traitor < 3 for traitor in traitors)
         assert found["runs"] == 2**5 * (2**20) ** 3 * (2**5) ** kings
 
+    @pytest.mark.soak
     def test_nine_processes_and_two_traitors(self) -> None:
         """Two rounds per phase and a traitor as king.
 

@@ -133,7 +133,12 @@ class TestAgreement:
 
     @pytest.mark.parametrize(
         ("multicast", "crashes", "states"),
-        [("best-effort", 0, 97), ("reliable", 1, 812), ("reliable", 2, 1033), ("view-synchronous", 2, 1112)],
+        [
+            ("best-effort", 0, 97),
+            ("reliable", 1, 812),
+            soak("reliable", 2, 1033),
+            ("view-synchronous", 2, 1112),
+        ],
     )
     def test_the_others_keep_it_on_every_schedule(self, multicast: str, crashes: int, states: int) -> None:
         found = breaking(group(multicast, crashes=crashes), "agreement")
@@ -161,7 +166,7 @@ class TestViews:
             "P1 and P2 go on together, but in view 1 only P1 heard P0's 1st message, not P2"
         )
 
-    @pytest.mark.parametrize(("crashes", "states"), [(0, 305), (1, 838), (2, 1112)])
+    @pytest.mark.parametrize(("crashes", "states"), [(0, 305), (1, 838), soak(2, 1112)])
     def test_with_it_no_schedule_does(self, crashes: int, states: int) -> None:
         found = breaking(group("view-synchronous", crashes=crashes), "view-synchrony")
         assert found.found is None
