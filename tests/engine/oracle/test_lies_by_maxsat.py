@@ -26,7 +26,7 @@ def test_a_solver_finds_the_same(n: int, m: int) -> None:
 
 
 @pytest.mark.parametrize("traitors", [(0, 4, 5), (2, 4), (0, 3), (1, 3, 5)])
-@pytest.mark.parametrize("n", [6, 7])
+@pytest.mark.parametrize("n", [6, soak(7)])
 def test_a_solver_finds_the_same_from_any_position(n: int, traitors: tuple[int, ...]) -> None:
     """Words thrown with a die, most of them honest, up to the middle of the last round."""
     random = Random(n)

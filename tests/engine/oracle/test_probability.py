@@ -81,7 +81,7 @@ def test_it_stops_at_the_limit() -> None:
         assert (found.limit, found.probability) == ("states", None)
 
 
-@pytest.mark.parametrize("rounds", [2, 3])
+@pytest.mark.parametrize("rounds", [2, soak(3)])
 def test_the_bound_for_a_secret_key_is_that_of_the_best_captures(rounds: int) -> None:
     model = Rounds(InformationLevels(rounds), (ATTACK, ATTACK), Faults(captures=None))
     asked = Question(Run(model), "agreement", False, frozenset({"network"}))

@@ -188,7 +188,7 @@ class TestMutants:
         ("mutant", "mutants", "broken"),
         [
             ("ignore-accepted", (1,), "proposals-safe"),
-            ("small-quorum", (1,), "proposals-safe"),
+            soak("small-quorum", (1,), "proposals-safe"),
             ("accept-below-promise", (2,), "promises-kept"),
         ],
     )

@@ -11,6 +11,7 @@ from engine.scripted_agents import Crashes, Impossible, Script
 from engine.timing.synchronous import Rounds, subsets
 from tests.engine.machines import Coin, Flood
 from tests.engine.worlds import decided, ends, entries, om, runs
+from tests.soak import soak
 
 A, R = ATTACK, RETREAT
 
@@ -26,7 +27,7 @@ def all_inputs(n: int) -> list[tuple[str, ...]]:
 class TestCrashes:
     @pytest.mark.parametrize(
         ("n", "f", "rounds", "count", "broken"),
-        [(3, 1, 2, 200, 0), (4, 1, 2, 1040, 0), (3, 1, 1, 104, 6), (3, 2, 2, None, 0)],
+        [(3, 1, 2, 200, 0), soak(4, 1, 2, 1040, 0), (3, 1, 1, 104, 6), (3, 2, 2, None, 0)],
     )
     def test_flooding_over_every_crash_schedule(
         self, n: int, f: int, rounds: int, count: int | None, broken: int

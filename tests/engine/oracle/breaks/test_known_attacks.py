@@ -77,7 +77,7 @@ def test_the_duel_can_be_continued_from_each_of_its_positions() -> None:
         attack(asked.at(asked.start.then(*picks[:length])))
 
 
-@pytest.mark.parametrize(("n", "views"), [(4, 2), (4, 3), (7, 2)])
+@pytest.mark.parametrize(("n", "views"), [(4, 2), (4, 3), soak(7, 2)])
 def test_timeouts_replace_a_loyal_primary(n: int, views: int) -> None:
     assert all(state.view > 0 for state in attack(pbft("office", "scheduler", n, views)).now.states)
 

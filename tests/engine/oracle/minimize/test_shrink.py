@@ -155,7 +155,9 @@ def redone(case: Play, deeds: tuple[Deed, ...], model: Any) -> Run[Configuration
     return stage.again(deeds).run
 
 
-@pytest.mark.parametrize("case", PLAYS, ids=lambda case: case.name)
+@pytest.mark.parametrize(
+    "case", [soak(case) if case.name == "pbft, crashes" else case for case in PLAYS], ids=lambda case: case.name
+)
 def test_the_outcome_stays_and_nothing_more_can_go(case: Play) -> None:
     whole, found = once(case.name)
     reached = outcome(whole.model, case.broken)

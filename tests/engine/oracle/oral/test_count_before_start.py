@@ -47,7 +47,7 @@ def test_there_are_840_settings_to_ten_generals_and_three_rounds_of_notes() -> N
     assert len(ALL) == 840
 
 
-@pytest.mark.parametrize("n", soak_except(range(3, 11), *range(3, 8)))
+@pytest.mark.parametrize("n", soak_except(range(3, 11), *range(3, 6)))
 def test_by_heads_it_is_what_it_is_path_by_path(n: int) -> None:
     for setting in ALL:
         if setting[0] == n:

@@ -34,7 +34,7 @@ def test_one_whisper_breaks_seals_where_traitors_exceed_rounds(n: int, m: int, t
     assert assess(sm(n, m), Enemy(traitors=m)).verdict == "holds"
 
 
-@pytest.mark.parametrize("n", [4, 5, 7])
+@pytest.mark.parametrize("n", [4, 5, soak(7)])
 def test_the_order_retreat_is_harder_to_break_under_seals(n: int) -> None:
     """1 lie, then n-1, then n: the victim must not hear RETREAT at all."""
     for m, lies in ((0, 1), (1, n - 1), (2, n)):

@@ -12,6 +12,7 @@ from engine.oracle.question import Patience
 from engine.properties import named
 from engine.protocols import machine
 from engine.timing.synchronous import Rounds
+from tests.soak import soak
 
 
 def recruits(n: int, m: int, protocol: str = "oral-messages", default: str = "retreat") -> Recruit:
@@ -83,7 +84,7 @@ def test_a_purse_that_is_too_small_buys_nobody_who_could() -> None:
 
 @pytest.mark.parametrize("order", ["attack", "retreat"])
 @pytest.mark.parametrize("default", ["attack", "retreat"])
-@pytest.mark.parametrize(("n", "m"), [(3, 1), (4, 1), (4, 2), (5, 1)])
+@pytest.mark.parametrize(("n", "m"), [(3, 1), (4, 1), (4, 2), soak(5, 1)])
 def test_the_same_as_asking_about_every_coalition(n: int, m: int, default: str, order: str) -> None:
     """All subsets, each by the fewest lies from the tables; at prices that make hardly anybody like another."""
     prices: Sequence[int] = [4, 3, 2, 3, 1][:n]

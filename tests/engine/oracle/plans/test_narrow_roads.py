@@ -16,6 +16,7 @@ from engine.oracle.question import PATIENT
 from engine.orders import ATTACK
 from engine.properties import named
 from engine.run import Run
+from tests.soak import soak
 
 
 def oral(generals: int, depth: int, capacity: int | None = None) -> Plan:
@@ -44,7 +45,7 @@ def test_the_busiest_road_is_counted_in_an_honest_run(generals: int, depth: int)
     assert busiest(plan.machine) == max(loads.values())
 
 
-@pytest.mark.parametrize(("generals", "depth", "capacity"), [(3, 1, 1), (4, 1, 1), (4, 2, 1), (5, 1, 3)])
+@pytest.mark.parametrize(("generals", "depth", "capacity"), [(3, 1, 1), (4, 1, 1), (4, 2, 1), soak(5, 1, 3)])
 def test_a_road_that_is_never_full_is_a_perfect_one(generals: int, depth: int, capacity: int) -> None:
     plan, enemy = oral(generals, depth, capacity), Enemy(traitors=1)
     found = assess(plan, enemy)

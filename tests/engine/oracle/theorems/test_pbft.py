@@ -22,7 +22,7 @@ from engine.protocols.pbft import Pbft
 from engine.run import Run
 from tests.engine.oracle.armies import army as orals
 from tests.engine.protocols.test_pbft import Chatter, army, first_view, verdict
-from tests.soak import scaled
+from tests.soak import scaled, soak
 
 PROMISES = ("agreement", "validity")
 
@@ -123,7 +123,7 @@ def test_nobody_names_what_no_client_signed(seed: int, mutant: str, traitors: in
 
 @pytest.mark.parametrize(
     ("n", "traitors", "mutant"),
-    [(4, (0, 1), "none"), (4, (0, 3), "none"), (7, (0, 1, 2), "none"), (4, (0,), "small-quorum")],
+    [(4, (0, 1), "none"), (4, (0, 3), "none"), soak(7, (0, 1, 2), "none"), (4, (0,), "small-quorum")],
 )
 def test_one_traitor_too_many_tells_two_stories(n: int, traitors: tuple[int, ...], mutant: str) -> None:
     """Each half of the loyal makes a quorum with them; how few lies that takes is another question."""

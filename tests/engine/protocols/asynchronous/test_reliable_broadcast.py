@@ -37,7 +37,7 @@ from engine.protocols.asynchronous.reliable_broadcast import (
 from engine.run import Run
 from engine.timing.asynchronous import Asynchronous
 from tests.engine.worlds import decided, entries
-from tests.soak import scaled
+from tests.soak import scaled, soak
 
 A, R = ATTACK, RETREAT
 SUBSETS: list[frozenset[str]] = [frozenset(), frozenset(A.split()), frozenset(R.split()), frozenset((A, R))]
@@ -225,7 +225,7 @@ class TestATraitorCommands:
 class TestALoyalCommander:
     @pytest.mark.parametrize("order", [A, R])
     @pytest.mark.parametrize("habit", [Silent, Flip, Split])
-    @pytest.mark.parametrize("who", [1, 2, 3])
+    @pytest.mark.parametrize("who", [1, soak(2), soak(3)])
     def test_his_order_is_delivered_by_all(self, order: str, habit: type[Agent], who: int) -> None:
         model = Asynchronous(reliable_broadcast(4), (order, None, None, None), Faults((who,)))
         for seed in range(3):

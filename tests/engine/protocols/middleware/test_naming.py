@@ -18,6 +18,7 @@ from engine.run import Run
 from engine.scripted_agents import Crashes, Script
 from engine.timing.synchronous import Rounds
 from tests.engine.worlds import entries
+from tests.soak import soak
 
 DIRECTORY, OLD, NEW, R1 = range(4)
 
@@ -52,7 +53,7 @@ class TestTheVector:
         why = "the directory named the old camp until tick 9; the last request to it: 14"
         assert judged(model, run.now, "staleness").why == why
 
-    @pytest.mark.parametrize("ttl", [1, 2, 3, 5, 8])
+    @pytest.mark.parametrize("ttl", [1, 2, soak(3), soak(5), soak(8)])
     def test_never_longer_than_ttl_and_sometimes_as_long(self, ttl: int) -> None:
         """For every time of the move there are at most ttl such requests, and in the worst case exactly ttl."""
         counts = []

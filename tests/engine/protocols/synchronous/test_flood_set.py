@@ -141,7 +141,7 @@ class TestFloodSet:
             (4, 1, 2, 1040, 0),
             (3, 1, 1, 104, 6),
             (3, 2, 2, 1352, 0),
-            (4, 2, 2, 19_472, 24),
+            soak(4, 2, 2, 19_472, 24),
         ],
     )
     def test_every_schedule(self, n: int, f: int, rounds: int, runs: int, bad: int) -> None:
@@ -156,6 +156,7 @@ class TestFloodSet:
         found = engine("flood-set", 4, 2, 2, attacks=3)
         assert found == Counter({(): 19_472 // 16 - 6, ("agreement", "uniform-agreement"): 6})
 
+    @pytest.mark.soak
     def test_four_processes_two_crashes_three_rounds(self) -> None:
         found, last = counted(4, 2, 3)
         assert +found == Counter({"runs": 38_416})

@@ -173,6 +173,7 @@ class TestEveryBehaviour:
             expected = count(n, 1, variant, (traitor,), all_orders(n - 1))
             assert engine(n, 1, variant, traitor) == expected
 
+    @pytest.mark.soak
     @pytest.mark.parametrize("traitors", [(0, 1), (0, 2), (1, 2), (0, 6), (1, 6), (2, 6), (5, 6)])
     def test_seven_processes_and_two_traitors(self, traitors: tuple[int, ...]) -> None:
         """Three rounds per phase.

@@ -23,6 +23,7 @@ from engine.run import Run
 from engine.scripted_agents import Script, Step
 from engine.timing.asynchronous import Asynchronous
 from tests.engine.worlds import entries, merged_ends
+from tests.soak import soak
 
 ORDERINGS = ("none", "fifo", "causal", "total")
 ANOMALIES = ("fifo-order", "causal-order", "total-order")
@@ -254,10 +255,10 @@ class TestQuality:
             (1, 2, 2, True, {0, 1, 2}),
             (2, 2, 0, True, {1}),
             (2, 2, 1, True, {1}),
-            (2, 3, 2, True, {1}),
+            soak(2, 3, 2, True, {1}),
             (2, 2, 2, True, {0, 1}),
             (2, 2, 0, False, {1, 2}),
-            (2, 3, 0, False, {1, 2, 3}),
+            soak(2, 3, 0, False, {1, 2, 3}),
         ],
     )
     def test_how_often_one_letter_is_read(
