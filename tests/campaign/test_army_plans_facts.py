@@ -6,6 +6,7 @@ import pytest
 
 from tests.campaign.test_machines_facts import holding, plan
 from tests.levels.scenes.look import boards, picture
+from tests.soak import soak
 
 pytestmark = pytest.mark.usefixtures("shared_plans")
 
@@ -44,14 +45,18 @@ def connected(camps: set[int], roads: list[set[int]]) -> bool:
     return reached == camps
 
 
-def test_a_map_holds_exactly_if_no_two_camps_cut_it() -> None:
+@pytest.mark.parametrize("step", [7, soak(1)])
+def test_a_map_holds_exactly_if_no_two_camps_cut_it(step: int) -> None:
     task, camps = plan("one-bridge-burns", 1), set(range(7))
     with_three_roads_each = set()
-    for _, picks in task.settings:
+    for number, (_, picks) in enumerate(task.settings):
         roads = [set(road) for road in task.setting(picks).scenario["edges"]]
+        three_each = all(sum(camp in road for road in roads) >= 3 for camp in camps)
+        if number % step and not three_each:
+            continue
         holds = all(connected(camps - set(cut), roads) for cut in combinations(camps, 2))
         assert task.outcome(picks).holds == holds, picks
-        if all(sum(camp in road for road in roads) >= 3 for camp in camps):
+        if three_each:
             with_three_roads_each.add(holds)
     assert with_three_roads_each == {True, False}
 

@@ -11,17 +11,21 @@ from tests.levels.player_data.test_released_plays import EXPECTED
 from tests.released.test_saved_games import GAMES
 from tests.soak import soak
 
+SLOW = ("instant", "secure", "spot-the-mutant", "the-last-hand", "the-stolen-seal", "three-all", "toss-a-coin")
 
-def play(*ids: str, patch: str = "") -> subprocess.CompletedProcess[str]:
-    code = f"from tests.levels.nonsense import main\n{patch}\nmain({list(ids)})"
+
+def play(*ids: str, patch: str = "", skip: tuple[str, ...] = ()) -> subprocess.CompletedProcess[str]:
+    code = f"from tests.levels.nonsense import main\n{patch}\nmain({list(ids)}, {skip})"
     root = Path(__file__).parents[2]
     return subprocess.run([sys.executable, "-c", code], cwd=root, capture_output=True, text=True, check=False)
 
 
-def test_references_win_and_saved_games_replay_with_nonsense_for_text() -> None:
-    result = play()
+@pytest.mark.parametrize("skip", [SLOW, soak(())], ids=["quick", "all"])
+def test_references_win_and_saved_games_replay_with_nonsense_for_text(skip: tuple[str, ...]) -> None:
+    result = play(skip=skip)
     assert result.returncode == 0, result.stderr
-    assert result.stdout.split() == [*REAL.ids, *EXPECTED, *(file.name for file in GAMES)]
+    names = [*REAL.ids, *EXPECTED, *(file.name for file in GAMES)]
+    assert result.stdout.split() == [name for name in names if not name.startswith(skip)]
 
 
 @pytest.mark.parametrize(

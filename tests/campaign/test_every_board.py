@@ -18,7 +18,7 @@ from levels.stage.snapshot import NOTES, SUSPICIONS
 from tests.campaigns import REAL
 from tests.levels.boards.reading import begun, ids, strings
 from tests.levels.scenes.look import picture
-from tests.soak import SAMPLE_LEVELS, soak_except
+from tests.soak import SAMPLE_LEVELS, soak, soak_except
 
 pytestmark = pytest.mark.usefixtures("shared_plans")
 
@@ -163,7 +163,10 @@ def places(match: LevelSession, board: Board) -> None:
         assert letter.label in offered or letter.place is not None or letter.by_row
 
 
-@pytest.mark.parametrize("id", REAL.ids)
+SLOW = ("the-last-hand", "toss-a-coin", "buried-alive")
+
+
+@pytest.mark.parametrize("id", [soak(id) if id in SLOW else id for id in REAL.ids])
 def test_the_boards_of_the_reference(id: str) -> None:
     boards = list(played_well(id))
     assert boards
@@ -173,7 +176,7 @@ def test_the_boards_of_the_reference(id: str) -> None:
         assert picture(board.scene, 40, 15, glyphs=ASCII).isascii()
 
 
-@pytest.mark.parametrize("id", soak_except(REAL.ids, *SAMPLE_LEVELS))
+@pytest.mark.parametrize("id", soak_except(REAL.ids, *SAMPLE_LEVELS[1::2]))
 @pytest.mark.parametrize("seed", [1, pytest.param(2, marks=pytest.mark.soak)])
 def test_the_boards_of_a_careless_play(id: str, seed: int) -> None:
     played_anyhow(id, seed)

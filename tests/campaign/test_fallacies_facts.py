@@ -94,11 +94,15 @@ def test_three_of_36_pairs_of_late_letters_turn_all_three_lieutenants() -> None:
 def test_five_generals_fall_to_two_late_letters_and_six_do_not() -> None:
     safe = {generals for generals in range(4, 7) if set(pairs(generals)) == {0}}
     assert safe == {6}
+
+
+@pytest.mark.soak
+def test_the_earlier_plan_needs_six_generals_or_three_hours() -> None:
     # Two rounds, 5 gold an hour, 1 a letter. Only three hours wait for every letter.
     assert holding(earlier_plan("instant")) == {
         (str(generals), f"{hours} hour{'s' if hours > 1 else ''}"): (generals - 1) ** 2 + 10 * hours
         for generals, hours in product(range(4, 7), range(1, 4))
-        if generals in safe or hours == 3
+        if generals == 6 or hours == 3
     }
 
 
@@ -183,6 +187,13 @@ def test_ten_generals_are_broken_by_one_man_who_could_not_break_them_on_wide_roa
 # secure
 
 
+def test_the_date_alone_keeps_an_old_letter_out() -> None:
+    task = earlier_plan("secure")
+    assert task.outcome((0, 0, 1)).holds
+    assert not task.outcome((1, 1, 0)).holds
+
+
+@pytest.mark.soak
 def test_only_the_date_keeps_an_old_letter_out() -> None:
     prices = (12, 6, 2)
     good = {

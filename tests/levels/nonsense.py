@@ -76,9 +76,9 @@ def scramble() -> None:
             setattr(kind, method, _forbidden(method))
 
 
-def main(ids: list[str]) -> None:
-    """Play these levels; without any, all levels and all stored games."""
-    levels = [shipped().level(id) for id in ids or shipped().ids]
+def main(ids: list[str], skip: tuple[str, ...] = ()) -> None:
+    """Play these levels; without any, all levels and stored games whose names do not start with `skip`."""
+    levels = [shipped().level(id) for id in ids or shipped().ids if not id.startswith(skip)]
     scramble()
     for level in levels:
         match = LevelSession(level)
@@ -91,8 +91,12 @@ def main(ids: list[str]) -> None:
         assert LevelSession(level).board.panels
         print(level.id)
     for name in () if ids else released.EXPECTED:
+        if name.startswith(skip):
+            continue
         released.test_every_play_comes_to_the_same_end(name)
         print(name)
     for file in () if ids else saved.GAMES:
+        if file.name.startswith(skip):
+            continue
         saved.test_a_saved_win_replays_to_the_same_stars(file)
         print(file.name)

@@ -14,7 +14,7 @@ from levels.commands.simulate import simulate, simulate_files
 from levels.format.scenario_file import read_scenario
 from levels.io.errors import LevelErrors
 from tests.levels.examples import changed, example, least
-from tests.soak import soak_except
+from tests.soak import soak, soak_except
 
 ALL = tuple(PROTOCOLS)
 
@@ -66,11 +66,22 @@ def bounds() -> list[tuple[str, Parameter, Any, str]]:
     return found
 
 
+def sampled_bounds() -> list[Any]:
+    """Protocols share many parameters. `make test` checks each distinct refusal once."""
+    cases, seen = [], set()
+    for case in bounds():
+        _, parameter, value, bound = case
+        key = (parameter.name, repr(value), bound)
+        cases.append(soak(*case) if key in seen else case)
+        seen.add(key)
+    return cases
+
+
 def names(case: Any) -> str:
     return case.name if isinstance(case, Parameter) else str(case)
 
 
-@pytest.mark.parametrize(("id", "parameter", "value", "bound"), bounds(), ids=names)
+@pytest.mark.parametrize(("id", "parameter", "value", "bound"), sampled_bounds(), ids=names)
 def test_what_is_out_of_bounds_is_refused_with_the_bound(
     tmp_path: Path, id: str, parameter: Parameter, value: Any, bound: str
 ) -> None:

@@ -19,12 +19,18 @@ from tests.levels.classroom.samples import SEVEN
 from tests.soak import soak
 
 KEY = b"0123456789abcdef"
-SHIPPED = campaign.shipped().levels
-VARIED = [level for level in SHIPPED if len(variants(level)) > 1]
+VARIED = (
+    "the-order", "three-tents", "twin-worlds", "count-the-notes", "three-all", "another-round", "hold-the-line",
+    "seven-tents", "twenty-five-notes", "who-lied", "ask-them-twice", "one-may-fall", "dominoes",
+    "seal-and-wax", "broken-wax", "shared-seals", "late-letter", "the-stolen-seal", "by-hand",
+    "never-changing", "endless",
+)  # fmt: skip
+"""The frozen levels that have variants, listed so that collecting the tests builds none."""
 
 
-def _ids(level: Level) -> str:
-    return level.id
+@pytest.fixture
+def level(id: str) -> Level:
+    return campaign.shipped().level(id)
 
 
 READ = {
@@ -37,10 +43,11 @@ READ = {
 
 def test_levels_with_variants_and_without():
     assert len(variants(campaign.shipped().level("seven-tents"))) == 6
-    assert len(VARIED) >= 15
+    levels = campaign.shipped().levels
+    assert tuple(level.id for level in levels if len(variants(level)) > 1) == VARIED
     # It has a question to a lecture hall, which its variants do without.
     assert len(variants(campaign.shipped().level("three-tents"))) == 2
-    assert all(why_alike(level) for level in SHIPPED if level not in VARIED)
+    assert all(why_alike(level) for level in levels if level.id not in VARIED)
 
 
 @pytest.mark.soak
@@ -49,7 +56,7 @@ def test_somebody_has_read_the_texts_of_the_variants():
 
     Read one of `variants(level)`. If its texts are true, add the level to `READ`.
     """
-    assert {level.id for level in VARIED} <= READ
+    assert set(VARIED) <= READ
 
 
 def _answers(level: Level) -> list[tuple[str, int | None]]:
@@ -57,11 +64,11 @@ def _answers(level: Level) -> list[tuple[str, int | None]]:
     return [(answer.verdict, answer.par) for answer in answers]
 
 
-SLOW = ("never-changing", "the-stolen-seal", "three-all", "twin-worlds")
+SLOW = ("late-letter", "endless", "never-changing", "the-stolen-seal", "three-all", "twin-worlds")
 
 
 @pytest.mark.parametrize(
-    "level", [soak(each) if each.slow or each.id in SLOW else each for each in VARIED], ids=_ids
+    "id", [soak(id) if id in SLOW or campaign.shipped().level(id).slow else id for id in VARIED]
 )
 def test_the_par_of_every_variant_is_equal(level):
     assert len({tuple(_answers(each)) for each in variants(level)}) == 1
@@ -72,7 +79,7 @@ def _decisions(stage: Stage) -> tuple[object, ...]:
     return play_out(build(stage.scenario, None, stage.cast), steadied(stage, 0)).now.decisions
 
 
-@pytest.mark.parametrize("level", VARIED, ids=_ids)
+@pytest.mark.parametrize("id", VARIED)
 def test_everybody_does_what_the_general_did_in_whose_place_he_is(level):
     exchange = Exchange(level)
     seats = list(range(exchange.size))
@@ -85,7 +92,7 @@ def test_everybody_does_what_the_general_did_in_whose_place_he_is(level):
         assert [_decisions(after)[seats[p]] for p in range(len(done))] == list(done)
 
 
-@pytest.mark.parametrize("level", VARIED, ids=_ids)
+@pytest.mark.parametrize("id", VARIED)
 def test_the_texts_name_the_players_new_seat(level):
     for changed in variants(level):
         for stage in changed.stages[:1]:
@@ -219,7 +226,7 @@ def test_knobs_move_with_their_generals():
 
 
 def test_variants_do_not_contain_the_solution():
-    for level in VARIED:
+    for level in map(campaign.shipped().level, VARIED):
         for changed in variants(level)[1:]:
             assert "reference" not in str(changed.data)
             assert "expect" not in str(changed.data)

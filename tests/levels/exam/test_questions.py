@@ -16,8 +16,10 @@ from levels.panels.body import Room, drawn
 from levels.panels.prose import Prose
 from levels.session.opening import open_match
 from tests.campaigns import REAL
+from tests.soak import soak
 
 EVERY = tuple(name for _, group in GROUPS for name in group)
+SLOW = ("the_fall", "the_tally", "the_letter")
 
 
 class Places:
@@ -57,7 +59,12 @@ def check(name: str, seed: int, places: Places) -> str:
     return "; ".join(ask.right for ask in question.asks)
 
 
-@pytest.mark.parametrize("name", EVERY)
+@pytest.mark.parametrize("name", SLOW)
+def test_a_slow_generator_makes_short_questions_with_different_answers(name: str) -> None:
+    assert len({check(name, seed, Places()) for seed in range(6)}) > 1
+
+
+@pytest.mark.parametrize("name", [soak(name) if name in SLOW else name for name in EVERY])
 def test_each_generator_makes_short_questions_with_different_answers(name: str) -> None:
     places = Places()
     answers = Counter(check(name, seed, places) for seed in range(40))

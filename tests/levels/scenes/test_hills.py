@@ -14,6 +14,7 @@ from levels.war_room.examples import example
 from levels.war_room.session import Sandbox
 from levels.war_room.setting import Setting
 from tests.levels.scenes.look import boards, picture
+from tests.soak import soak
 
 GO, CAPTURE = Dispatch(), Draft(0, "capture")
 PASS = (Draft(0, "let through"), GO)
@@ -51,7 +52,7 @@ def check(before: Scene | None, scene: Scene | None) -> None:
         "reliable",
         "chain-of-worlds",
         "the-tired-city",
-        "twenty-envoys",
+        soak("twenty-envoys"),
         "crashed-or-slow",
         "honest-for-profit",
     ],

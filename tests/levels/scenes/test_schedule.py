@@ -11,6 +11,7 @@ from levels.panels.glyphs import ASCII
 from levels.session.moves import Dispatch, Draft
 from levels.war_room import Sandbox, example
 from tests.levels.scenes.look import boards, picture
+from tests.soak import soak
 
 
 def scenes(level):
@@ -34,7 +35,15 @@ def check(scene):
 
 @pytest.mark.parametrize(
     "level",
-    ["two-towers", "the-receipt", "the-crier", "the-choir", "duelling-proposers", "toss-a-coin", "dominoes"],
+    [
+        "two-towers",
+        "the-receipt",
+        "the-crier",
+        "the-choir",
+        "duelling-proposers",
+        soak("toss-a-coin"),
+        "dominoes",
+    ],
 )
 def test_levels_can_be_navigated_and_end_with_a_film(level):
     found = scenes(level)

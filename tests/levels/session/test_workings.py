@@ -60,7 +60,7 @@ def told(replayed: Replayed) -> tuple[object, ...]:
 @pytest.mark.parametrize("draws", [1, pytest.param(30, marks=pytest.mark.soak)])
 def test_plays_that_share_their_stages_come_out_as_alone(draws: int) -> None:
     shared = SharedWorkings()
-    for level in map(shipped().level, SAMPLE_LEVELS[::2] if draws == 1 else shipped().ids):
+    for level in map(shipped().level, SAMPLE_LEVELS[::4] if draws == 1 else shipped().ids):
         plays = [*(drawn(level, seed) for seed in range(draws)), won(level)]
         alone = [told(replay(play, level)) for play in plays]
         assert alone[-1][:2] == (True, 3)

@@ -12,7 +12,9 @@ from levels.stage.playable import PlayableStage
 from tests.soak import soak
 
 DAYS = [
-    pytest.param(stage, id=f"{level.id}-{number}")
+    pytest.param(
+        stage, id=f"{level.id}-{number}", marks=[pytest.mark.soak] if level.id == "toss-a-coin" else []
+    )
     for level in map(campaign.shipped().level, ("toss-a-coin", "change-of-view"))
     for number, stage in enumerate(level.stages)
     if stage.task is not None and stage.task.kind == "day"

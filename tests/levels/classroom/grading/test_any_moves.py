@@ -85,7 +85,7 @@ def test_any_moves_have_a_verdict(runs: int) -> None:
     random, grader = Random(1), Grader(Homework("the campaign"))
     plays: list[Transcript] = []
     pack = campaign.shipped()
-    for level in map(pack.level, SAMPLE_LEVELS if runs == 100 else pack.ids):
+    for level in map(pack.level, SAMPLE_LEVELS[1::2] if runs == 100 else pack.ids):
         plays += (won(level), drawn(level, 2))
     for number in range(runs):
         one = random.choice(plays)

@@ -60,10 +60,16 @@ def roster(tmp_path: Path) -> Roster:
     return read_roster(tmp_path / "students.csv")
 
 
+_PLAYED: dict[tuple[str, ...], str] = {}
+
+
 def hand_in(homework: Homework, student: str, name: str = "") -> str:
     assert homework.pack is not None
     levels = [assigned_level(homework.pack, id, KEY, student) for id in homework.pack.ids]
-    return play(levels[0], name or student, "helped") + play(levels[1], name or student, "left")
+    key = (name or student, *(level.digest for level in levels))
+    if key not in _PLAYED:
+        _PLAYED[key] = play(levels[0], name or student, "helped") + play(levels[1], name or student, "left")
+    return _PLAYED[key]
 
 
 def at_gradescope(root: Path, archive: Path, text: str, *emails: str) -> Path:
@@ -81,11 +87,15 @@ def results(root: Path) -> dict:
     return json.loads((root / "results" / "results.json").read_text("utf-8"))
 
 
-def test_gradescope_gets_a_test_for_each_level(tmp_path, homework, roster):
+@pytest.mark.parametrize("as_script", [False, soak(True)])
+def test_gradescope_gets_a_test_for_each_level(tmp_path, homework, roster, as_script):
     (archive,) = write_autograder("gradescope", str(tmp_path / "out"), homework, roster, KEY)
     root = at_gradescope(tmp_path / "autograder", archive, hand_in(homework, "ada"))
-    # As run_autograder starts it, but with this Python, which has the libraries.
-    subprocess.run([sys.executable, "source/grade.py", str(root)], cwd=root, check=True)
+    if as_script:
+        # As run_autograder starts it, but with this Python, which has the libraries.
+        subprocess.run([sys.executable, "source/grade.py", str(root)], cwd=root, check=True)
+    else:
+        gradescope(root / "source", root)
     assert results(root) == {
         "output": "",
         "output_format": "text",
@@ -218,7 +228,7 @@ def roster_from(folder: Path, text: str) -> Roster:
 
 
 @pytest.mark.parametrize(
-    ("members", "scores"), [("ada bob", [8, 10]), ("bob ada", [8, 10]), ("ada cleo", [8, 0])]
+    ("members", "scores"), [("ada bob", [8, 10]), soak("bob ada", [8, 10]), ("ada cleo", [8, 0])]
 )
 def test_a_gradescope_group_gets_the_best_attempts_of_its_members_only(tmp_path, homework, members, scores):
     roster = roster_from(tmp_path, "id,email\nada,ada@x.org\nbob,bob@x.org\ncleo,cleo@x.org\n")
