@@ -1,11 +1,12 @@
 """What the screens' tests share: an environment with no opinions, a guard for the UI thread, a picture."""
 
 from collections.abc import Callable, Iterator
+from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
 import pytest
-from textual import constants
+from textual import _callback, constants
 from textual._compositor import Compositor
 from textual.css.stylesheet import Stylesheet
 
@@ -31,6 +32,14 @@ def _shared_css() -> Iterator[None]:
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Stylesheet, "_parse_rules", cached)
+        yield
+
+
+@pytest.fixture(autouse=True, scope="session")
+def _cached_signatures() -> Iterator[None]:
+    """Textual inspects a callback's signature again for each widget that Pilot waits for."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(_callback, "_count_parameters", lru_cache(32)(_callback._count_parameters))
         yield
 
 

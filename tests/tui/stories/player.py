@@ -120,11 +120,12 @@ class Player:
         assert isinstance(self.screen, CampaignScreen)
         road = self.screen.road
         self.screen._move(road.ids.index(id) - road.cursor)
-        await self.press("enter")
+        await self.strike("enter")
         await self.bet(bet)
 
     async def bet(self, bet: str | None = None) -> None:
         """Begins from a briefing, with the bet whose words begin so. Some levels have no briefing."""
+        await self.settled()
         if self.match.level.intro:
             assert isinstance(self.screen, PlayScreen)
             return

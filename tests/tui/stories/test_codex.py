@@ -92,6 +92,7 @@ async def test_a_click_shows_an_entry_and_two_open_a_level() -> None:
         assert isinstance(app.screen, BriefingScreen)
 
 
+@pytest.mark.soak
 async def test_the_palette_of_a_board_opens_its_entry() -> None:
     async with studio((80, 24)) as there:
         there.app.start_level("last-word")
@@ -104,6 +105,7 @@ async def test_the_palette_of_a_board_opens_its_entry() -> None:
         assert codex(there.app).found[codex(there.app).cursor].id == "two-generals"
 
 
+@pytest.mark.soak
 async def test_the_entry_is_about_the_panel_with_the_keys(tmp_path: Path) -> None:
     async with player(tmp_path) as there:
         app, pilot = there.app, there.pilot
@@ -117,6 +119,7 @@ async def test_the_entry_is_about_the_panel_with_the_keys(tmp_path: Path) -> Non
             await pilot.press("escape")
 
 
+@pytest.mark.soak
 async def test_the_help_leads_from_a_debrief_to_its_entry() -> None:
     match = LevelSession(shipped().level("another-round"))
     match.bet(0)

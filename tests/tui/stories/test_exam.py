@@ -34,6 +34,7 @@ async def answer(student: Player, rightly: bool = True) -> None:
         await student.press("enter")
 
 
+@pytest.mark.soak
 async def test_an_exam_is_answered_by_keys_and_nothing_can_be_undone(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

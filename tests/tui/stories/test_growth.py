@@ -7,8 +7,8 @@ from tests.tui.stories.player import player
 
 
 async def test_a_turn_of_a_knob_is_seen_in_the_panel(tmp_path: Path) -> None:
-    async with player(tmp_path) as you:
-        await you.play("the-price")
+    async with player(tmp_path, start="the-price") as you:
+        await you.bet()
         page = next(panel for panel in you.match.board.panels if isinstance(panel.body, Growth))
         for keys, size in (("", "6"), ("escape right", "7")):
             await you.press(f"{keys} tab {list(you.board.drawer.pages).index(page.id) + 1}")

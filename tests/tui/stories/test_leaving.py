@@ -11,8 +11,8 @@ from tui.widgets.header import HeaderLine
 
 
 async def test_marked_text_of_a_panel_is_copied(tmp_path: Path) -> None:
-    async with player(tmp_path) as city:
-        await city.play("last-word", bet="the last")
+    async with player(tmp_path, start="last-word") as city:
+        await city.bet("the last")
         panel = city.board.panel_view("hand")
         x, y = panel.content_region.offset
         await city.pilot.mouse_down(offset=(x + 9, y))

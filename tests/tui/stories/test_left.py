@@ -2,6 +2,8 @@
 
 from pathlib import Path
 
+import pytest
+
 from levels.format import campaign
 from levels.player_data.home import Home
 from levels.player_data.students import Students
@@ -48,6 +50,7 @@ async def test_a_play_is_left_and_gone_on_with_drafts_and_all(tmp_path: Path) ->
         assert third.sentence == "There is no game to resume."
 
 
+@pytest.mark.soak
 async def test_a_play_left_between_stages_lost_or_in_an_argument_goes_on_there(tmp_path: Path) -> None:
     async with player(tmp_path) as city:
         await city.play("last-word", bet="the last")

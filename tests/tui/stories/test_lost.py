@@ -2,10 +2,13 @@
 
 from pathlib import Path
 
+import pytest
+
 from tests.tui.stories.player import PlayScreen, player
 from tui.screens.dialogs import Argue
 
 
+@pytest.mark.soak
 async def test_the_city_takes_the_wrong_letter_goes_back_one_key_and_wins(tmp_path: Path) -> None:
     async with player(tmp_path) as city:
         await city.play("last-word", bet="the first")
@@ -27,6 +30,7 @@ async def test_the_city_takes_the_wrong_letter_goes_back_one_key_and_wins(tmp_pa
         assert city.stars == 2
 
 
+@pytest.mark.soak
 async def test_an_honest_traitor_loses_and_one_lie_later_wins(tmp_path: Path) -> None:
     async with player(tmp_path) as traitor:
         await traitor.play("retreat-to-be-safe", bet="only from a lieutenant")
@@ -49,8 +53,8 @@ async def test_an_honest_traitor_loses_and_one_lie_later_wins(tmp_path: Path) ->
 
 
 async def test_a_stage_without_undo_is_lost_and_begun_again(tmp_path: Path) -> None:
-    async with player(tmp_path) as city:
-        await city.play("last-word", bet="the last")
+    async with player(tmp_path, start="last-word") as city:
+        await city.bet("the last")
         await city.press("cccx enter*2")
         assert city.match.stage == 1
         # Here nothing is taken back, and the game says so.
@@ -73,6 +77,7 @@ async def test_a_stage_without_undo_is_lost_and_begun_again(tmp_path: Path) -> N
         assert city.stars == 3
 
 
+@pytest.mark.soak
 async def test_whoever_loses_may_still_say_that_it_cannot_be_done(tmp_path: Path) -> None:
     async with player(tmp_path) as traitor:
         await traitor.play("the-fourth-general", bet="from none")

@@ -2,14 +2,15 @@
 
 from pathlib import Path
 
+import pytest
 from textual import events
 
 from tests.tui.stories.player import CampaignScreen, PlayScreen, keys, player
 
 
 async def test_a_letter_dealt_with_at_once_is_taken_back_at_once(tmp_path: Path) -> None:
-    async with player(tmp_path) as city:
-        await city.play("last-word", bet="the last")
+    async with player(tmp_path, start="last-word") as city:
+        await city.bet("the last")
         await city.press("c u")
         assert (city.match.run.picks, dict(city.match.drafts)) == ((), {})
         assert "There is nothing to undo." not in city.sentence
@@ -25,6 +26,7 @@ async def test_a_letter_dealt_with_at_once_is_taken_back_at_once(tmp_path: Path)
         assert "Letter 2 from Narses to Belisarius: ‹let through›" in city.shown()
 
 
+@pytest.mark.soak
 async def test_a_screen_may_be_left_before_it_is_drawn(tmp_path: Path) -> None:
     async with player(tmp_path) as hasty:
         # All at once, as a player types who knows the level: no key waits for a picture.
@@ -37,8 +39,8 @@ async def test_a_screen_may_be_left_before_it_is_drawn(tmp_path: Path) -> None:
 
 
 async def test_at_the_gate_enter_does_what_is_shown(tmp_path: Path) -> None:
-    async with player(tmp_path) as city:
-        await city.play("last-word", bet="the last")
+    async with player(tmp_path, start="last-word") as city:
+        await city.bet("the last")
         assert city.footer["enter"] == "confirm"
         assert "‹let through›" in city.shown()
         await city.press("enter")

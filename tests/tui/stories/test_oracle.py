@@ -132,6 +132,7 @@ async def test_three_hints_are_read_one_after_the_other(tmp_path: Path) -> None:
         assert traitor.stars == 2
 
 
+@pytest.mark.soak
 async def test_the_window_of_a_hint_is_asked_for_the_next_one(tmp_path: Path) -> None:
     async with at_the_tents(tmp_path) as traitor:
         await traitor.press("h enter h h")
@@ -164,6 +165,7 @@ async def test_the_first_question_to_the_oracle_says_that_it_costs_a_star(tmp_pa
         assert traitor.match.hints_used == 1
 
 
+@pytest.mark.soak
 async def test_a_hint_after_a_wrong_tent_says_what_lost_it(tmp_path: Path) -> None:
     async with at_the_tents(tmp_path) as traitor:
         await traitor.press("enter")
@@ -289,6 +291,7 @@ async def test_the_help_of_a_level_has_no_key_of_the_war_room(tmp_path: Path) ->
         assert "to the end" not in traitor.shown()
 
 
+@pytest.mark.soak
 async def test_what_was_missed_need_not_be_watched(tmp_path: Path) -> None:
     async with at_the_tents(tmp_path) as traitor:
         await traitor.press("i 1 enter")
@@ -367,6 +370,7 @@ async def test_a_move_made_while_it_thinks_of_a_hint_is_made_and_the_hint_is_of_
         assert traitor.match.run.picks in slow.asked
 
 
+@pytest.mark.soak
 async def test_the_line_is_thought_of_silently_and_of_where_one_is_in_the_end(
     tmp_path: Path, slow: Slow
 ) -> None:

@@ -35,8 +35,8 @@ def moves(home: Path) -> list[dict[str, Any]]:
 
 
 async def test_the_last_word_is_won_through_a_pipe_as_on_the_screen(tmp_path: Path) -> None:
-    async with player(tmp_path / "screen") as city:
-        await city.play("last-word", bet="the last")
+    async with player(tmp_path / "screen", start="last-word") as city:
+        await city.bet("the last")
         await city.press("cccx enter*2 ccccx")
         assert city.stars == 3
     out = typed(tmp_path / "pipe", "last-word", lines="3\nc\nc\nc\nx\nc\nc\nc\nc\nx\n")

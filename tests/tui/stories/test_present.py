@@ -59,6 +59,7 @@ async def test_the_hall_votes_and_the_game_answers_for_all(tmp_path: Path, size:
         assert again.screen.show.page.kind == "title"
 
 
+@pytest.mark.soak
 async def test_up_and_down_choose_the_row_that_is_counted(tmp_path: Path) -> None:
     async with player(tmp_path) as lecturer:
         await show(lecturer, "three-tents")

@@ -69,8 +69,8 @@ async def test_a_won_play_has_the_oracle_beside_it_and_goes_on_by_itself(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(replay, "PACE", 3600.0)
-    async with player(tmp_path) as city:
-        await city.play("last-word", bet="the last")
+    async with player(tmp_path, start="last-word") as city:
+        await city.bet("the last")
         await city.press("cccx enter*2 ccccx escape")
         assert city.home.progress().won("last-word")
         await city.press("r")
@@ -140,8 +140,8 @@ async def test_a_lecturer_walks_through_a_hand_in(tmp_path: Path, monkeypatch: p
 
 
 async def test_in_a_play_its_keys_say_where_they_act(tmp_path: Path) -> None:
-    async with player(tmp_path) as city:
-        await city.play("last-word", bet="the last")
+    async with player(tmp_path, start="last-word") as city:
+        await city.bet("the last")
         for key in "lp":
             await city.press(key)
             assert city.sentence == f"{key} only works in a replay."

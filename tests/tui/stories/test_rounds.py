@@ -8,8 +8,8 @@ from tests.tui.stories.player import CampaignScreen, PlayScreen, player
 
 
 async def test_a_round_begins_on_the_first_receiver(tmp_path: Path) -> None:
-    async with player(tmp_path) as traitor:
-        await traitor.play("another-round", bet="no number")
+    async with player(tmp_path, start="another-round") as traitor:
+        await traitor.bet("no number")
         await traitor.press("4")
         assert traitor.chosen[1] == (4, 0)
         await traitor.press("enter")
@@ -57,8 +57,8 @@ async def test_the_counting_follows_the_cursor_of_the_table(tmp_path: Path) -> N
 
 
 async def test_undo_is_in_the_footer_only_where_it_acts(tmp_path: Path) -> None:
-    async with player(tmp_path) as city:
-        await city.play("last-word", bet="the last")
+    async with player(tmp_path, start="last-word") as city:
+        await city.bet("the last")
         assert "u" not in city.footer
         await city.press("c")
         assert city.footer["u"] == "undo"

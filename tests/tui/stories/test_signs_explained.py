@@ -22,6 +22,7 @@ def explained(somebody: Player) -> list[tuple[str, str]]:
     return [(name, means) for name, means in MEANINGS if f"{name}  {means} " in shown]
 
 
+@pytest.mark.soak
 async def test_each_sign_is_explained_where_it_is_first_seen_and_not_again(tmp_path: Path) -> None:
     told = []
     async with player(tmp_path, WIDE) as newcomer:
@@ -41,8 +42,8 @@ async def test_each_sign_is_explained_where_it_is_first_seen_and_not_again(tmp_p
 
 
 async def test_a_sign_that_appears_is_explained_at_once(tmp_path: Path) -> None:
-    async with player(tmp_path, WIDE) as traitor:
-        await traitor.play("three-all", bet="from neither")
+    async with player(tmp_path, WIDE, start="three-all") as traitor:
+        await traitor.bet("from neither")
         await traitor.press("tab 2 r r")
         before = explained(traitor)
         await traitor.press("a")
@@ -52,8 +53,8 @@ async def test_a_sign_that_appears_is_explained_at_once(tmp_path: Path) -> None:
 @pytest.mark.parametrize("size", [soak(WIDE), (60, 20)])
 @pytest.mark.parametrize("id", soak_except(LESSON, "three-all"))
 async def test_there_is_room_for_it_in_the_drawer(id: str, size: tuple[int, int], tmp_path: Path) -> None:
-    async with player(tmp_path, size) as newcomer:
-        await newcomer.play(id)
+    async with player(tmp_path, size, start=id) as newcomer:
+        await newcomer.bet()
         for _ in range(len(newcomer.board.drawer.pages) + 1):
             await newcomer.press("tab")
             if explained(newcomer):

@@ -11,8 +11,8 @@ SIZES = ((120, 36), (60, 20), (58, 18), (80, 24))
 
 
 async def test_selection_drafts_and_focus_survive_every_size(tmp_path: Path) -> None:
-    async with player(tmp_path) as traitor:
-        await traitor.play("another-round")
+    async with player(tmp_path, start="another-round") as traitor:
+        await traitor.bet()
         await traitor.press("6 r 7 s")
         standing = (traitor.chosen, dict(traitor.match.drafts))
         assert standing == (("scene", (7, 0), 5), {4: "retreat", 5: "silence"})

@@ -19,8 +19,8 @@ async def test_what_was_won_since_is_shown_at_once(tmp_path: Path) -> None:
 
 
 async def test_a_key_that_comes_first_knows_the_plays(tmp_path: Path) -> None:
-    async with player(tmp_path) as somebody:
-        await somebody.play("the-order")
+    async with player(tmp_path, start="the-order") as somebody:
+        await somebody.bet()
         await somebody.press("r")
     async with player(tmp_path) as somebody:
         await somebody.press("enter")

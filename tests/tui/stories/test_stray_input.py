@@ -115,8 +115,8 @@ async def test_text_can_be_typed_ahead_and_is_pasted_only_into_a_field(tmp_path:
 
 
 async def test_a_key_that_waited_for_the_oracle_does_not_act_under_a_new_dialog(tmp_path: Path) -> None:
-    async with player(tmp_path) as you:
-        await you.play("last-word")
+    async with player(tmp_path, start="last-word") as you:
+        await you.bet()
         you.screen.think(lambda _: None, you.screen.do_describe, judging=True)
         you.screen.action_command("letter-c")
         await you.settled()
@@ -131,6 +131,7 @@ def test_an_impatient_second_press_does_not_act_on_a_slow_screen() -> None:
     assert [guard.accepts("enter", at) for at in (2, 3.1, 4)] == [False, False, True]
 
 
+@pytest.mark.soak
 async def test_every_screen_explains_an_unused_key(tmp_path: Path) -> None:
     async with player(tmp_path) as you:
         for way in ("", "?", "escape f4", "escape c", "escape w", "s", "escape*2 enter", "enter", "d"):

@@ -2,6 +2,8 @@
 
 from pathlib import Path
 
+import pytest
+
 from tests.tui.stories.player import Player, PlayScreen, player
 
 
@@ -15,6 +17,7 @@ def branches(player: Player) -> list[tuple[str, int]]:
     return [(step.title.rpartition(": ")[2], step.branch) for step in player.body("timeline").steps]
 
 
+@pytest.mark.soak
 async def test_undo_and_redo_walk_all_the_way_and_back(tmp_path: Path) -> None:
     async with player(tmp_path) as city:
         await city.play("last-word", bet="the last")
@@ -31,6 +34,7 @@ async def test_undo_and_redo_walk_all_the_way_and_back(tmp_path: Path) -> None:
         assert city.sentence == "There is nothing to redo; u undoes. Is Caps Lock on?"
 
 
+@pytest.mark.soak
 async def test_the_steps_of_time_are_walked_and_an_old_branch_stays(tmp_path: Path) -> None:
     async with player(tmp_path) as city:
         await city.play("last-word", bet="the last")
@@ -69,8 +73,8 @@ async def test_the_steps_of_time_are_walked_and_an_old_branch_stays(tmp_path: Pa
 
 
 async def test_votes_are_live(tmp_path: Path) -> None:
-    async with player(tmp_path) as traitor:
-        await traitor.play("three-all", bet="only from L1")
+    async with player(tmp_path, start="three-all") as traitor:
+        await traitor.bet("only from L1")
         await traitor.press("i 4 enter")
         await traitor.onwards()
         before = ["4:3 ATTACK"] * 6
@@ -94,8 +98,8 @@ async def test_votes_are_live(tmp_path: Path) -> None:
 
 
 async def test_old_branches_are_reached_by_keys_in_the_timeline(tmp_path: Path) -> None:
-    async with player(tmp_path) as city:
-        await city.play("last-word", bet="the last")
+    async with player(tmp_path, start="last-word") as city:
+        await city.bet("the last")
         await city.press("cc [ x u t")
         assert city.match.run.picks == (0,)
         await city.press("right")
@@ -107,8 +111,8 @@ async def test_old_branches_are_reached_by_keys_in_the_timeline(tmp_path: Path) 
 
 
 async def test_the_chronicle_is_searched_and_shown_whole_again(tmp_path: Path) -> None:
-    async with player(tmp_path) as city:
-        await city.play("last-word", bet="the last")
+    async with player(tmp_path, start="last-word") as city:
+        await city.bet("the last")
         await city.press("cc")
         await city.press("/ reached enter")
         view = city.board.panel_view("chronicle")

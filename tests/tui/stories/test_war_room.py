@@ -114,6 +114,7 @@ async def test_a_part_changes_hands_and_the_desk_is_found_again_as_it_was_left(t
         assert sandbox_plays(again) == {"traitor:0": "you", "traitor:1": "loyal"}
 
 
+@pytest.mark.soak
 async def test_new_traitors_are_the_players_and_can_be_typed_by_name(tmp_path: Path) -> None:
     async with player(tmp_path) as somebody:
         screen = await to_the_desk(somebody, "oral-messages")
@@ -139,6 +140,7 @@ def sandbox_plays(screen: WarRoomScreen) -> dict[str, str]:
     return {owner: who for owner, who in screen.desk.setting.plays.items() if owner.startswith("traitor")}
 
 
+@pytest.mark.soak
 async def test_a_play_goes_on_to_its_end_and_its_account_says_what_was_kept(tmp_path: Path) -> None:
     async with player(tmp_path) as somebody:
         await to_the_desk(somebody, "lamport-mutex")

@@ -9,12 +9,11 @@ from tests.soak import soak_except
 from tests.tui.stories.player import CampaignScreen, Player, player
 from tests.tui.stories.reference_keys import assert_selection_is_visible, assert_shows, routes, win_stage
 
-ONE_PER_SCENE = (
-    "reliable", "twenty-envoys", "chain-of-worlds", "rule-forge", "twin-worlds", "cowards-not-liars",
-    "count-the-notes", "who-lied", "retreat-to-be-safe", "the-price", "crashed-or-slow", "toss-a-coin",
-    "one-may-fall", "seal-and-wax", "broken-wax", "live-with-it", "honest-for-profit", "the-last-hand",
-    "one-administrator", "already-chosen",
+SAMPLE = (
+    "reliable", "chain-of-worlds", "cowards-not-liars", "count-the-notes", "retreat-to-be-safe", "the-price",
+    "crashed-or-slow", "one-may-fall", "broken-wax", "live-with-it",
 )  # fmt: skip
+"""Short levels with different scenes. The snapshots show the start and result of every scene."""
 
 
 def check_first_board(someone: Player) -> None:
@@ -26,11 +25,10 @@ def check_first_board(someone: Player) -> None:
 
 
 @pytest.mark.usefixtures("real_campaign")
-@pytest.mark.parametrize("id", soak_except(REAL.ids, *ONE_PER_SCENE))
+@pytest.mark.parametrize("id", soak_except(REAL.ids, *SAMPLE))
 async def test_a_level_is_won_with_keys_alone(id: str, tmp_path: Path) -> None:
     level = REAL.level(id)
     async with player(tmp_path, start=id) as someone:
-        await someone.settled()
         await someone.bet(level.bet.answer if level.bet else None)
         for stage in range(len(level.stages)):
             if stage:
