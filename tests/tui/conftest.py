@@ -61,15 +61,20 @@ def fast_readers(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture
 def unpainted(monkeypatch: pytest.MonkeyPatch) -> None:
-    """For what looks at the state of the game, and at no picture.
+    """Paint the screen only when the test reads it or takes a screenshot.
 
     Without a terminal each change is painted and thrown away; that took a third of the time of the stories.
     """
 
-    def nothing(compositor: Compositor, *given: object, **named: object) -> None:
-        compositor._dirty_regions.clear()
+    render = Compositor.render_update
 
-    monkeypatch.setattr(Compositor, "render_update", nothing)
+    def screenshots_only(compositor: Compositor, *given: Any, **named: Any) -> Any:
+        if named.get("full"):
+            return render(compositor, *given, **named)
+        compositor._dirty_regions.clear()
+        return None
+
+    monkeypatch.setattr(Compositor, "render_update", screenshots_only)
 
 
 @pytest.fixture

@@ -10,6 +10,7 @@ from tests.tui.stories.player import player
 from tui.screens.confirm import Confirm
 
 
+@pytest.mark.usefixtures("unpainted")
 async def test_hjkl_applies_at_once_and_can_be_turned_off(tmp_path: Path) -> None:
     async with player(tmp_path) as you:
         await you.press("f4 down*3 enter escape jjk")
@@ -26,6 +27,7 @@ async def test_hjkl_applies_at_once_and_can_be_turned_off(tmp_path: Path) -> Non
         assert isinstance(you.screen, Confirm)
 
 
+@pytest.mark.usefixtures("unpainted")
 async def test_own_keys_take_priority_over_hjkl(tmp_path: Path) -> None:
     Home(tmp_path).save_settings({"hjkl": True, "key.codex": "k", "key.undo": "H"})
     async with player(tmp_path) as you:
@@ -39,7 +41,7 @@ async def test_own_keys_take_priority_over_hjkl(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("start", "steps"),
     [
-        (None, ["down", "end", "up", "f4", "down", "escape"]),
+        soak(None, ["down", "end", "up", "f4", "down", "escape"]),
         soak(None, ["w", "end", "tab", "down"]),
         soak(None, ["c", "down*25", "enter"]),
         soak(None, ["p enter*3", "down"]),

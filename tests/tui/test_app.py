@@ -143,6 +143,7 @@ async def test_the_bet_is_picked_with_the_mouse_and_begun_in_the_footer(small_ap
 # Playing.
 
 
+@pytest.mark.soak
 async def test_letters_set_what_is_under_the_cursor_and_enter_dispatches(small_app: Make) -> None:
     app = small_app(start="lies")
     async with app.run_test(size=SMALL) as pilot:
@@ -195,6 +196,7 @@ async def test_letters_of_the_gate_act_at_once_and_a_settled_letter_cannot_be_se
         assert match_of(app).run.picks == (0,)
 
 
+@pytest.mark.soak
 async def test_between_two_stages_a_word_is_said(small_app: Make) -> None:
     app = small_app(start="last-word")
     async with app.run_test(size=SMALL) as pilot:
@@ -281,6 +283,7 @@ async def test_leaving_keeps_the_play_and_comes_to_the_campaign(small_app: Make)
         assert app.screen.road.ids[app.screen.road.cursor] == "lies"
 
 
+@pytest.mark.soak
 async def test_the_mouse_points_and_turns(small_app: Make) -> None:
     app = small_app(start="lies")
     async with app.run_test(size=SMALL) as pilot:
@@ -291,6 +294,7 @@ async def test_the_mouse_points_and_turns(small_app: Make) -> None:
         assert match_of(app).drafts == {1: "retreat"}
 
 
+@pytest.mark.soak
 async def test_nonsense_harms_nothing(small_app: Make) -> None:
     app = small_app(start="lies")
     async with app.run_test(size=SMALL) as pilot:
@@ -313,6 +317,7 @@ async def test_one_key_goes_back_to_the_move_that_lost(small_app: Make) -> None:
         assert match_of(app).status == "playing"
 
 
+@pytest.mark.soak
 async def test_enter_on_a_lost_level_is_the_way_back_and_never_the_next_level(small_app: Make) -> None:
     app = small_app(start="lies")
     async with app.run_test(size=SMALL) as pilot:

@@ -46,7 +46,7 @@ def standing(somebody: Player) -> tuple[Any, ...]:
         soak("three-all", "i 3 backspace 4 enter"),
         # Each of these plans is judged while the next key arrives.
         ("never-changing", "space down space down*2 space up right"),
-        ("", "w tab down*2 enter backspace 7 enter*2"),
+        soak("", "w tab down*2 enter backspace 7 enter*2"),
         soak("", "w s enter*2"),
         soak("", "w s m i n e escape*2"),
         soak("", "? escape ? escape enter"),

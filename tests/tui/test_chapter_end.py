@@ -41,6 +41,7 @@ def test_each_level_has_a_line_with_a_tick_once_it_is_won() -> None:
     assert len({sum(map(len, cells)) for cells in (heads, *(line.cells for line in lines))}) == 1
 
 
+@pytest.mark.usefixtures("unpainted")
 async def test_after_the_last_level_of_the_road_one_for_the_curious_can_be_chosen(monkeypatch) -> None:
     async with studio((80, 24), home=Nowhere(road(but="reliable"))) as there:
         app, pilot = there.app, there.pilot

@@ -86,11 +86,12 @@ def test_headless_commands_import_no_screen(arguments: list[str], tmp_path: Path
 
 def test_the_plain_mode_begins_by_itself_without_a_terminal(tmp_path: Path) -> None:
     check = "assert not {'textual'} & set(sys.modules)"
-    done = in_new_process("play", "last-word", home=tmp_path, stdin="", check=check)
+    done = strategikon("play", "last-word", home=tmp_path, stdin="")
     assert done.returncode == 0, done.stderr
     assert "Game saved." not in done.stdout, "nothing was begun"
     assert done.stderr == ""
-    done = in_new_process("play", "last-word", home=tmp_path, stdin="1\n1\n")
+    done = in_new_process("play", "last-word", home=tmp_path, stdin="1\n1\n", check=check)
+    assert (done.returncode, done.stderr) == (0, "")
     assert "Game saved." in done.stdout
     done = strategikon("play", "last-word", home=tmp_path, stdin="1\n")
     assert "You left " in done.stdout

@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from tests.soak import soak
 from tests.tui.pseudo_terminal import PseudoTerminal
 
 pytest.importorskip("termios", reason="Windows has no pseudo terminals")
@@ -27,7 +28,7 @@ def test_plain_mode_wraps_at_columns(tmp_path):
         assert 30 < max(map(len, terminal.written.decode().splitlines())) <= 40
 
 
-@pytest.mark.parametrize(("value", "coloured"), [("", True), ("0", False)])
+@pytest.mark.parametrize(("value", "coloured"), [soak("", True), ("0", False)])
 def test_no_color_counts_unless_it_is_empty(tmp_path, value, coloured):
     with PseudoTerminal(tmp_path, NO_COLOR=value, COLORTERM="truecolor") as terminal:
         terminal.shows("quit")

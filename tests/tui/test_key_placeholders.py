@@ -13,6 +13,7 @@ from levels.format import campaign
 from levels.hall.pages import paragraphs
 from levels.player_data.home import Home
 from levels.session import opening
+from tests.soak import soak
 from tests.tui.stories.player import Player
 from tui.app import StrategikonApp
 from tui.keymap import Keyring
@@ -94,9 +95,10 @@ def test_no_first_board_loses_or_leaks_a_placeholder():
     ("level", "screens"),
     [
         ("one-bad-day", ("F9 lets them strike", "F9 ", "Backspace changes the one")),
-        ("columns-of-truth", ("", "z rewrite row", "press F9 to check them")),
+        soak("columns-of-truth", ("", "z rewrite row", "press F9 to check them")),
     ],
 )
+@pytest.mark.usefixtures("unpainted")
 async def test_briefing_board_and_help_show_rebound_keys(tmp_path, level, screens):
     keys = {"act": "f9", "cycle": "backspace", "letter-x": "z"}
     app = StrategikonApp(matches=opening, home=Home(tmp_path), pack=campaign.shipped(), start=level, keys=keys)

@@ -7,6 +7,7 @@ import pytest
 from levels.format.campaign import LESSON, shipped
 from levels.session import opening
 from levels.session.level_session import LevelSession
+from tests.soak import soak
 from tui.plain import Ended, PlainGame, campaign
 from tui.screens.briefing import BriefingScreen
 from tui.screens.campaign import CampaignScreen
@@ -28,7 +29,7 @@ def won() -> LevelSession:
     return match
 
 
-@pytest.mark.parametrize(("key", "leads_to"), [("enter", BriefingScreen), ("escape", CampaignScreen)])
+@pytest.mark.parametrize(("key", "leads_to"), [("enter", BriefingScreen), soak("escape", CampaignScreen)])
 async def test_it_comes_once_when_the_last_debrief_is_left(key, leads_to, monkeypatch) -> None:
     async with studio((80, 24), home=Nowhere(ALL_BUT_THE_LAST)) as there:
         app, pilot = there.app, there.pilot
@@ -48,7 +49,7 @@ async def test_it_comes_once_when_the_last_debrief_is_left(key, leads_to, monkey
         assert isinstance(app.screen, leads_to)
 
 
-@pytest.mark.parametrize("complete", [True, False])
+@pytest.mark.parametrize("complete", [True, soak(False)])
 async def test_the_palette_opens_it_again_once_the_lesson_is_won(complete) -> None:
     home = Nowhere(dict.fromkeys(LESSON, 1) if complete else ALL_BUT_THE_LAST)
     async with studio((80, 24), home=home) as there:

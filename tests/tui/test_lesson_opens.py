@@ -18,13 +18,17 @@ from tui.widgets.board import BoardView
 pytestmark = pytest.mark.usefixtures("unpainted", "ordered_keys")
 
 
-@pytest.mark.parametrize("size", [soak((80, 24)), soak((120, 36)), (60, 20)])
-async def test_every_level_opens_with_its_goal_in_sight(size: tuple[int, int], tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    ("size", "levels"), [((60, 20), 2), *(soak(size, None) for size in ((60, 20), (80, 24), (120, 36)))]
+)
+async def test_every_level_opens_with_its_goal_in_sight(
+    size: tuple[int, int], levels: int | None, tmp_path: Path
+) -> None:
     pack = campaign.shipped()
     app = StrategikonApp(home=Home(tmp_path), pack=pack, matches=opening, lesson=campaign.LESSON)
     app.animation_level = "none"
     async with app.run_test(size=size) as pilot:
-        for id in campaign.LESSON:
+        for id in campaign.LESSON[:levels]:
             app.open_level(pack.level(id))
             await pilot.pause()
             assert isinstance(app.screen, BriefingScreen), id

@@ -17,6 +17,7 @@ ROAD = [id for chapter in shipped().chapters for id in chapter.names if id not i
     ("left", "words"),
     [("the-bridge", "Next up: The lock."), ("", "Next (optional): The tired city.")],
 )
+@pytest.mark.usefixtures("unpainted")
 async def test_only_a_level_of_the_road_is_called_the_next_on_it(left: str, words: str) -> None:
     match = LevelSession(shipped().level("reliable"))
     follow(match)

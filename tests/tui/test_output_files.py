@@ -12,6 +12,7 @@ from tui.cli import run
 from tui.screenshots import draw_play
 
 
+@pytest.mark.usefixtures("unpainted")
 def test_frames_of_a_longer_replay_are_removed(tmp_path):
     session = LevelSession(campaign.shipped().level("the-order"))
     (tmp_path / "logo.svg").write_bytes(b"<svg/>")

@@ -14,6 +14,7 @@ from levels.player_data.home import Home
 from levels.session import opening
 from levels.session.opening import Refused, open_match
 from levels.war_room import example, open_war_room
+from tests.soak import soak
 from tests.tui.boards import BOARDS
 from tests.tui.small_pack import PACK, leave_unfinished
 from tui.plain import Ended, PlainGame, campaign, options, play_level
@@ -96,7 +97,9 @@ def test_letters_that_act_at_once_dispatch() -> None:
     assert ended == "won"
 
 
-@pytest.mark.parametrize("nonsense", ["99", "-1", "abc", "", "forge", "goto 9", "9" * 30, "\x1b[A", "²"])
+@pytest.mark.parametrize(
+    "nonsense", ["99", "", "goto 9", "²", *map(soak, ("-1", "abc", "forge", "9" * 30, "\x1b[A"))]
+)
 def test_nonsense_is_answered_and_harms_nothing(nonsense: str) -> None:
     _, ended = played(f"1\n{nonsense}\n2\ndispatch\n", "lies")
     assert ended == "won"

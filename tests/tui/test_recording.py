@@ -59,6 +59,7 @@ def test_a_recording_shows_every_step_and_is_always_the_same(
     assert "› 5 letter 4: let through" in seen[-1]
 
 
+@pytest.mark.usefixtures("unpainted")
 def test_what_cannot_be_written_is_said(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     play = lost(tmp_path)
     assert run(["replay", str(play), "--cast", str(play / "x.cast")]) == 2

@@ -23,6 +23,7 @@ def played(home: Home, id: str = "last-word") -> Path:
     return best
 
 
+@pytest.mark.usefixtures("unpainted")
 def test_replay_draws_every_step_and_the_end(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -39,6 +40,8 @@ def test_replay_draws_every_step_and_the_end(
     assert "Belisarius marches alone and is beaten." in (folder / "012.svg").read_text(encoding="utf-8")
 
 
+@pytest.mark.usefixtures("unpainted")
+@pytest.mark.soak
 def test_every_play_of_a_hand_in_is_drawn_with_its_end(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -53,6 +56,7 @@ def test_every_play_of_a_hand_in_is_drawn_with_its_end(
     assert ["Your run" in picture for picture in drawn[:half]] == [False] * (half - 1) + [True]
 
 
+@pytest.mark.usefixtures("unpainted")
 def test_a_play_that_diverges_is_drawn_as_far_as_it_goes(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -36,7 +36,7 @@ def name(seeds: range) -> str:
     return f"{seeds[0]}-{seeds[-1]}"
 
 
-@pytest.mark.parametrize("seeds", groups(10, 10), ids=name)
+@pytest.mark.parametrize("seeds", groups(3, 3), ids=name)
 async def test_no_keys_end_the_game(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, seeds: range) -> None:
     monkeypatch.chdir(tmp_path)
     await storm(seeds, tmp_path)

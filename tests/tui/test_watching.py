@@ -160,6 +160,7 @@ async def test_a_file_that_begins_with_errors_or_is_not_written_yet(
         assert play_of(app).board.header.title == "mine"
 
 
+@pytest.mark.usefixtures("few_random_plays")
 async def test_what_does_not_hold_is_said_beside_the_play(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -77,9 +77,13 @@ def lost(session: LevelSession) -> None:
 
 
 def board(level: str, stage: int = 1, state: Callable[[LevelSession], None] | None = None) -> Step:
-    """Reach a stage by the reference solution, and optionally a later state of it."""
+    """Reach a stage by the reference solution, and optionally a later state of it.
 
-    def step(studio: Studio) -> None:
+    Snapshots that share the step also share its session, until one of them makes a move.
+    """
+    shared = position = None
+
+    def reach(studio: Studio) -> LevelSession:
         session = _session(studio, level)
         if bet := session.level.bet:
             session.play(moves.Bet(bet.options.index(bet.answer)))
@@ -88,7 +92,14 @@ def board(level: str, stage: int = 1, state: Callable[[LevelSession], None] | No
             session.play(moves.NextStage())
         if state:
             state(session)
-        _show(studio, session)
+        return session
+
+    def step(studio: Studio) -> None:
+        nonlocal shared, position
+        if shared is None or shared.step.position is not position:
+            shared = reach(studio)
+            position = shared.step.position
+        _show(studio, shared)
 
     return step
 

@@ -111,12 +111,15 @@ SHOTS = {
 
 
 @pytest.mark.parametrize("name", SHOTS)
-async def test_screen(name, compare, tmp_path, monkeypatch):
+async def test_screen(name, compare, tmp_path, monkeypatch, request):
     def without_colour(**options) -> StrategikonApp:
         monkeypatch.setenv("NO_COLOR", "1")  # The studio has just unset it.
         return StrategikonApp(**options)
 
     shot = SHOTS[name]
+    # Earlier frames matter behind a dialog, and after a key, where they reveal a missing refresh.
+    if not name.startswith("screen-") and not any(isinstance(step, str) for step in shot.steps):
+        request.getfixturevalue("unpainted")
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr("levels.session.fooled.randbelow", lambda _: 99)
     if not shot.colour:
