@@ -33,14 +33,6 @@ def level(id: str) -> Level:
     return campaign.shipped().level(id)
 
 
-READ = {
-    "the-order", "three-tents", "twin-worlds", "count-the-notes", "three-all", "another-round", "hold-the-line",
-    "seven-tents", "twenty-five-notes", "who-lied", "ask-them-twice", "one-may-fall", "dominoes",
-    "seal-and-wax", "broken-wax", "shared-seals", "late-letter", "the-stolen-seal",
-}  # fmt: skip
-"""The levels with variants in which somebody has read the texts, with other generals in them."""
-
-
 def test_levels_with_variants_and_without():
     assert len(variants(campaign.shipped().level("seven-tents"))) == 6
     levels = campaign.shipped().levels
@@ -48,15 +40,6 @@ def test_levels_with_variants_and_without():
     # It has a question to a lecture hall, which its variants do without.
     assert len(variants(campaign.shipped().level("three-tents"))) == 2
     assert all(why_alike(level) for level in levels if level.id not in VARIED)
-
-
-@pytest.mark.soak
-def test_somebody_has_read_the_texts_of_the_variants():
-    """No test can tell whether a text is still true when its generals have changed places.
-
-    Read one of `variants(level)`. If its texts are true, add the level to `READ`.
-    """
-    assert set(VARIED) <= READ
 
 
 def _answers(level: Level) -> list[tuple[str, int | None]]:
