@@ -69,7 +69,7 @@ def _loyal_among(model: Model, configuration: Configuration, processes: Sequence
 
 def agreement(
     processes: Sequence[int],
-    kept: str = "all loyal lieutenants decide alike",
+    kept: str = "all loyal lieutenants agree",
     broken: str = "two loyal lieutenants decide differently",
 ) -> Property:
     """Agreement (IC1): no two loyal ones of these processes decide differently."""
@@ -133,7 +133,7 @@ def consistency(parts: Sequence[Property]) -> Property:
         return stated[0] if stated else Verdict(True, verdicts[0].why, stated=False)
 
     kept = "all loyal lieutenants agree, and obey a loyal commander"
-    broken = "two loyal lieutenants differ, or one disobeys a loyal commander"
+    broken = "two loyal lieutenants disagree, or one disobeys a loyal commander"
     return Property("consistency", "always", judge, kept, broken)
 
 

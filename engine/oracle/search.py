@@ -22,8 +22,8 @@ COVERED: Final = "every behaviour covered"
 LIMIT: Final = "limit"
 MOST_HONEST: Final = 3_000
 """The most picks of an honest end, since a run without rounds may have no end."""
-CHANCE: Final = Because("chance", "A coin decides here, and a coin has no best play.")
-DRAWN: Final = Because("chance", "Somebody in the cast acts by chance, so there is no single answer.")
+CHANCE: Final = Because("chance", "A coin toss decides this, so there is no best move.")
+DRAWN: Final = Because("chance", "One of the other characters acts at random, so there is no single answer.")
 
 
 class Thrown(Exception):

@@ -255,7 +255,7 @@ class Paxos(Machine):
         if type(payload) is Promise:
             return f"promises to refuse all numbers below {payload.ballot}"
         if type(payload) is Accept:
-            return f"asks for votes; who has promised a number above {payload.ballot} refuses"
+            return f"asks for votes; anyone who promised a number above {payload.ballot} refuses"
         return "is a vote"
 
     def facts(self, process: int, state: Any) -> tuple[tuple[str, str], ...]:

@@ -246,7 +246,7 @@ class Pbft(Machine):
         )
 
     def elapsed(self, process: int, key: Any) -> str:
-        return f"waits no longer for {key}"
+        return f"stops waiting for {key}"
 
     def words(self, payload: Any) -> str:
         return words(payload, self.names)
@@ -258,7 +258,7 @@ class Pbft(Machine):
             case Prepare(_, number, request):
                 return f"confirms what its sender was told: {_entry(number, request)}"
             case Commit(_, number, request):
-                return f"says that {self.quorum} stand behind this: {_entry(number, request)}"
+                return f"says that {self.quorum} agree on this: {_entry(number, request)}"
             case ViewChange(view):
                 return f"asks for view {view}, which {self.names[self.primary(view)]} leads"
             case NewView(view, changes):

@@ -45,7 +45,7 @@ def _validity(requests: Sequence[str], model: Model, configuration: Configuratio
         for request in executed(state.committed):
             if request not in requests:
                 return Verdict(False, f"{model.name(p)} executed {request}, which no client asked for")
-    return Verdict(True, "only requests of clients were executed, each once")
+    return Verdict(True, "only client requests were executed, once each")
 
 
 def _answered(requests: Sequence[str], faults: int, model: Model, configuration: Configuration) -> Verdict:
@@ -54,7 +54,9 @@ def _answered(requests: Sequence[str], faults: int, model: Model, configuration:
         by = [model.name(p) for p, state in states if request in executed(state.committed)]
         if len(by) <= faults:
             who = f"only {listing(by)}" if by else "no loyal replica"
-            return Verdict(False, f"{who} executed {request}, but its client needs {faults + 1} equal replies")
+            return Verdict(
+                False, f"{who} executed {request}, but its client needs {faults + 1} matching replies"
+            )
     return Verdict(True, f"at least {faults + 1} loyal replicas executed each request")
 
 
@@ -101,7 +103,7 @@ def promised(requests: Sequence[str], faults: int) -> tuple[Property, ...]:
             "answered",
             "eventually",
             lambda model, now: _answered(requests, faults, model, now),
-            "every client gets enough equal replies",
+            "every client gets enough matching replies",
             "a client waits forever",
         ),
         Property(
@@ -116,7 +118,7 @@ def promised(requests: Sequence[str], faults: int) -> tuple[Property, ...]:
             "eventually",
             _office,
             "the first leader stays in office",
-            "the first leader loses the office",
+            "the first leader is voted out",
             promised=False,
         ),
     )

@@ -28,9 +28,9 @@ def unanimity(processes: Sequence[int]) -> Property:
         premise = f"all started with {order.upper()}"
         return Verdict(True, f"{premise}: {did}", premise=premise)
 
-    kept = "if all start with the same order, nobody decides another"
+    kept = "if all start with the same order, nobody decides differently"
     return Property(
-        "validity", "always", judge, kept, "all start with the same order, and somebody decides another"
+        "validity", "always", judge, kept, "all start with the same order, and somebody decides differently"
     )
 
 

@@ -22,7 +22,7 @@ def question(playing: PlayableStage, claim: Claim) -> str:
     about = " says of ".join(model.name(p) for p in reversed(claim.about))
     text = f"of the votes that {inside} counts about {about}, how many{which} can you not change?"
     if playing.stage.player.choose:
-        return f"Sit as {listing([model.name(p) for p in argued_seats(playing)])}: {text}"
+        return f"Suppose you are {listing([model.name(p) for p in argued_seats(playing)])}: {text}"
     return capital(text)
 
 

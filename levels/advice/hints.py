@@ -162,7 +162,7 @@ def _whom(asked: Asked, turn: _Turn) -> Hint:
     model = playing.model
     assert isinstance(model, Model)
     if turn.kind == "seat":
-        return Hint(1, "Compare the seats: who would hear you from each of them?")
+        return Hint(1, "Compare the tents: who would you write to from each one?")
     if turn.kind == "decision":
         return Hint(1, "Look at what you were told, and who could have lied to you.")
     for process in _shown(asked):
@@ -220,7 +220,7 @@ def _impossible(asked: Asked, tier: Tier) -> Hint:
     match tier:
         case 1:
             found = _counted(asked)
-            return found or Hint(1, "Look at what you cannot change, whatever you choose.")
+            return found or Hint(1, "Look at what stays the same, whatever you choose.")
         case 2:
             # The first line only says that everything was searched, which does not help the player.
             covered = asked.now.because.rule == "every behaviour covered" and len(proof) > 1
@@ -250,7 +250,7 @@ def _lost(asked: Asked, tier: Tier) -> Hint:
             again = "go back" if asked.returns else "restart this stage"
             return Hint(1, f"You can no longer win from here. At the start you could: {again}.")
         case 2:
-            where = f" The losing step was “{asked.back}”." if asked.back else ""
+            where = f" The losing move was “{asked.back}”." if asked.back else ""
             return Hint(2, f"You can no longer win from here.{where}")
         case _:
             if not asked.returns:

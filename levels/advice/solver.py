@@ -16,7 +16,7 @@ from levels.stage.preview import secrets
 from levels.stage.solution import Pick, Solution, amount, line_of
 from levels.stage.task import Task
 
-UNTOLD: Final = Because("chance", "A secret random choice was made, and any answer would reveal it.")
+UNTOLD: Final = Because("chance", "Any answer would give away a secret random choice.")
 
 
 def solve(playing: PlayableStage, run: Run[Any] | None = None, patience: Patience = PATIENT) -> Solution:

@@ -8,12 +8,12 @@ from levels.board_model import Goal, Panel
 from levels.boards.visibility import Visibility
 from levels.stage.snapshot import Snapshot
 
-HELP = "The goal, whether it is reached now, and why. Below it is what you have spent."
+HELP = "Your goal, whether you have reached it, and what you have spent so far."
 PROMISES_HELP = (
-    "The properties of the protocol, whether they hold now, and why. You have no goal here. Below is what your "
-    "parts have spent."
+    "The properties of the protocol, whether they hold now, and why. You have no goal here. Below is what you "
+    "have spent so far."
 )
-AT_DAWN = "not known before dawn"
+AT_DAWN = "unknown until dawn"
 
 
 def panel(scene: Snapshot, sight: Visibility | None, facts: Iterable[tuple[str, str]] = ()) -> Panel:

@@ -64,16 +64,16 @@ def act(batch: Sequence[Choice], drafts: Mapping[int, str]) -> str:
     if len(batch) == 1 and isinstance(batch[0].option(drafts.get(0)).action, Capture):
         return "capture"
     if not batch:
-        return "go on"
+        return "continue"
     kinds = {choice.subject.kind for choice in batch}
     for kind, word in (
         ("seat", "take it"),
         ("decision", "decide"),
         ("fate", "confirm"),
         ("delivery", "deliver"),
-        ("crash", "go on"),
-        ("utterance", "go on"),
+        ("crash", "continue"),
+        ("utterance", "continue"),
     ):
         if kind in kinds:
             return word
-    return "dispatch"
+    return "send"

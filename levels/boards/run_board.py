@@ -76,11 +76,11 @@ def seat(sight: Visibility) -> Work:
     takes = sight.model.faults.takes
     status = "You are the traitor. Choose your tent."
     if takes > 1:
-        status = f"You are {takes} traitors: choose their tents, one after the other."
+        status = f"You control {takes} traitors. Choose their tents, one at a time."
     if sight.seats:
         status = f"You are {listing([sight.name(p) for p in sight.seats])}: choose the next tent."
     if drafted:
-        status = KeyText(f"You would sit in the tent of {drafted}: {{act}} takes it.")
+        status = KeyText(f"Press {{act}} to take {drafted}'s tent.")
     live = votes.panel(sight) if scene.preview is not None and sight.viewers is None else None
     return [decision.seats(sight), live, goal.panel(scene, sight)], status
 
@@ -118,9 +118,11 @@ def decide(sight: Visibility) -> Work:
     drafted = any(
         choice.subject.kind == "decision" and p in scene.drafts for p, choice in enumerate(scene.batch)
     )
-    status = KeyText("All letters are in. Decide: {letter-attack} attacks, {letter-retreat} retreats.")
+    status = KeyText(
+        "All letters are in. Choose {letter-attack} (attack) or {letter-retreat} (retreat), then press {act}."
+    )
     if drafted:
-        status = KeyText("{Act} makes this your decision.")
+        status = KeyText("Press {act} to confirm your decision.")
     # With three generals, or men who misread each other, no letter says anything about who is a traitor.
     misread = sight.model.faults.roads.mirrored
     suspicious = sight.model.machine.processes > 3 and sight.viewers is not None and not misread

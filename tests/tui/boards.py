@@ -217,7 +217,7 @@ def last_word() -> Board:
     dispatches = Rows(
         columns=("no", "from", "to", "what it says", "fate"),
         rows=tuple(rows),
-        below=(Line("Belisarius marches if he holds letter 4. Narses, if he holds letter 5.", "muted"),),
+        below=(Line("Belisarius marches if he gets letter 4. Narses, if he gets letter 5.", "muted"),),
     )
     knowledge = Ladder(
         (
@@ -407,7 +407,7 @@ def three_tents() -> Board:
                 Goal(
                     "Obey a loyal commander, and never part from a loyal colleague",
                     None,
-                    "not known before dawn",
+                    "unknown until dawn",
                     (("default", "RETREAT"),),
                 ),
                 "more",

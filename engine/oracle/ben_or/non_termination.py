@@ -69,13 +69,13 @@ class Cycle:
             f"{deliveries} deliveries later, of which {self.matter} matter, round {first + self.rounds} begins"
             f" with {stand} again. Nobody has decided, and no older letter is left.",
             *([_OF_COINS] if self.coins else []),
-            "Only the number of the round has changed, so the same can happen again and again.",
+            "Only the round number has changed, so the same can happen again and again.",
             f"Nobody crashes, and no letter ever waits for more than {self.waits} picks.",
-            *([] if last is None else [f"Only the rule to give up after round {last} ends it."]),
+            *([] if last is None else [f"It only ends because the generals give up after round {last}."]),
         )
 
 
-_OF_COINS = "The coins must fall the right way; that they always do has probability 0."
+_OF_COINS = "The coins must keep landing the right way, and the probability that they do so forever is 0."
 
 
 class _Round(NamedTuple):

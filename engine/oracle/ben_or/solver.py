@@ -67,13 +67,13 @@ def _safe(question: Question) -> Answer:
     n, f = machine.processes, machine.faults
     lines: tuple[str, ...] = (
         f"In a round only one order can have a majority of {n} votes: two majorities would share a voter.",
-        f"A decision takes more than {f} who saw it, so whoever hears {machine.wait} hears one of them.",
+        f"Deciding takes more than {f} reports of it, so any {machine.wait} reports include one of them.",
         "So all others then hold that order, and decide it in the next round.",
     )
     if question.about == "validity":
         lines = (
             "All began with one order, so every vote of every round is for it.",
-            f"Whoever hears {machine.wait} votes hears a majority of {n} for it, and decides it.",
+            f"Any {machine.wait} votes are a majority of {n}, so every general decides on that order.",
         )
     return impossible("one majority", *lines)
 
@@ -118,7 +118,7 @@ class _NeverDeciding:
                 return gave_up(len(self.known))
         except _OutOfPatience:
             return gave_up(len(self.known))
-        text = f"All {len(self.known):,} ways through the phases were searched: all who are up decide."
+        text = f"All {len(self.known):,} ways through the phases were searched: every survivor decides."
         return impossible("every phase covered", text, states=len(self.known))
 
     def good(self, among: Graph) -> Callable[[Board], bool]:
@@ -204,7 +204,7 @@ class _BackToStart:
         assert last is not None
         if now.crashed or self.board.decided is not None:
             what = "crashed" if now.crashed else "decided"
-            text = f"Somebody has {what}, so the army cannot stand again as it began."
+            text = f"Somebody has {what}, so the army cannot return to its starting state."
             return impossible("too late", text)
         if self.board.machine.coin == "parity" and last % 2:
             text = (
@@ -219,7 +219,7 @@ class _BackToStart:
                     return _answered(self.question, events, Because("all letters", text), self.states)
         except _OutOfPatience:
             return gave_up(self.states)
-        text = f"All {self.states:,} undecided positions were searched, and none ends as the army began."
+        text = f"All {self.states:,} undecided positions were searched, and none returns to the starting state."
         return impossible("every schedule covered", text, states=self.states)
 
     def _search(self, every: bool) -> list[Event] | None:

@@ -38,11 +38,11 @@ def answer(question: Question, patience: Patience = PATIENT) -> Answer:
     if not isinstance(model.machine, BenOr) or question.wanted or model.held:
         raise Unanswerable("only breaking a property of Ben-Or's agreement is answered here")
     if question.about not in ("agreement", "validity") or model.faults.most_traitors < model.machine.enough:
-        raise Unanswerable("there are too few traitors to make anybody take over an order")
+        raise Unanswerable("there are too few traitors to make anybody adopt an order")
     line = staged(question, _plans, lambda general: model.inputs[general])
     text = (
-        f"{model.machine.enough} reports of a majority make a general take over its order. The traitors are so"
-        " many, and tell each general what they like."
+        f"{model.machine.enough} reports of a majority make a general adopt its order. There are that many "
+        "traitors, and they tell each general what they like."
     )
     return Answer("winnable", Because(TOO_MANY, text), None, line)
 

@@ -54,7 +54,7 @@ def duty(run: Run[Configuration], general: int) -> Duty:
     if not deeds:
         return Duty(None, False, "nobody else is loyal")
     if len(deeds) > 1:
-        return Duty(None, True, f"the others differ: {camps(model, now, others)}")
+        return Duty(None, True, f"the others disagree: {camps(model, now, others)}")
     return Duty(deeds.pop(), False, camps(model, now, others))
 
 

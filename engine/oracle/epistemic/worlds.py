@@ -110,7 +110,7 @@ class World:
             if model.machine.has_commander:
                 parts.append(f"C ordered {str(self.order).upper()}")
             elif model.machine.processes == 2 and self.order == RETREAT:
-                parts.append(f"{first} did not wish to attack")
+                parts.append(f"{first} did not want to attack")
         return ", ".join(parts)
 
 

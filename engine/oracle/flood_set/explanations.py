@@ -30,16 +30,14 @@ def because_kept(about: str, machine: FloodSet, order: Order) -> tuple[Because, 
     if about == "validity":
         rule = "one order"
         first = f"All began with {order.upper()}, and letters only name orders that their sender knows."
-        second = "So nobody ever hears of another order, and everybody decides for this one."
+        second = "So nobody ever hears of another order, and everybody decides on this one."
     elif about == "termination":
         rule = "the last round"
-        first = f"Everybody who is up decides by the end of round {machine.rounds}, the last one."
+        first = f"Every survivor decides by the end of round {machine.rounds}, the last one."
         second = "A crash only removes a general who would have decided."
     else:
         rule = "each round of waiting is a crash"
-        first = (
-            "Whoever stays undecided hears from fewer generals each round, and each time that takes a crash."
-        )
+        first = "A general who stays undecided hears from fewer generals each round, and each time that takes a crash."
         second = "So with t crashes nobody waits beyond round t + 1."
     return Because(rule, first), (first, second)
 
@@ -92,11 +90,11 @@ def because_covered(case: Case, states: int) -> tuple[Because, tuple[str, ...]]:
         return _covered(states)
     loyal = question.model.loyal(now)
     if all(now.decisions[p] is not None for p in loyal):
-        text = "All who are up have decided the same, so a crash comes too late."
+        text = "The survivors have already agreed, so a crash comes too late."
         return Because("all have decided", text), (text,)
     held = {order for p in loyal for order in _orders(now, p)}
     if len(held) == 1 and held.issuperset({*now.decisions} - {None}):
-        text = f"All who are up know only {held.pop().upper()}, so nobody can hear of another order."
+        text = f"The survivors know only {held.pop().upper()}, so nobody can hear of another order."
         return Because("one order", text), (text,)
     if len(set(machine.defaults)) > 1:
         return _covered(states)
@@ -126,10 +124,12 @@ def _default(case: Case, after: int) -> tuple[Because, tuple[str, ...]]:
     who = "the one who holds it" if holders == 1 else f"all {holders} who hold it"
     later = f", and one more in each of the {number(after, 'round')} after" if after > 1 else ""
     later = ", and one more in the round after" if after == 1 else later
-    few = f"only {case.left} can still happen" if case.left else "none can happen any more"
+    few = f"only {case.left} can still happen" if case.left else "no more are allowed"
     if needs <= case.left:
-        few = f"then fewer than two of the {case.up} generals are left to differ"
-    first = f"Every tent that hears of {default}, the default, obeys it. To differ, one must never hear of it."
+        few = f"then fewer than two of the {case.up} generals are left to disagree"
+    first = (
+        f"Every tent that hears of {default}, the default, obeys it. For a split, one must never hear of it."
+    )
     second = f"So {who} must crash in this round{later}. That takes {number(needs, 'crash')}, but {few}."
     return Because("the default is heard of", first), (first, second)
 
@@ -146,8 +146,8 @@ def _crash_free_round(coming: int, left: int) -> tuple[Because, tuple[str, ...]]
     first = f"{upper(number(coming, 'round'))} to go and {most}: there is a round in which nobody crashes."
     lines = (
         first,
-        "In that round all who are up hear from each other, so they hold the same orders after it.",
-        "After that nobody hears anything new, and all who are up at the end decide the same.",
+        "In that round all survivors hear from each other, so they end up knowing the same orders.",
+        "After that nobody hears anything new, so the survivors agree.",
     )
     return Because("a round without a crash", first), lines
 
@@ -158,8 +158,8 @@ def _crash_free_round_early(coming: int, left: int) -> tuple[Because, tuple[str,
     lines = (
         *clean[:2],
         "A general decides early after hearing from the same generals in two rounds running, or from one who"
-        " did. Such a general knows every order that anybody who is up knows, so all decide by the same"
-        " orders.",
+        " did. Such a general knows every order that any survivor knows, so all decide from the same "
+        "orders.",
     )
     return because, lines
 
@@ -169,7 +169,7 @@ def _single_crash(machine: FloodSet) -> tuple[Because, tuple[str, ...]]:
     first = "There is only 1 crash, in round 1 or later."
     lines = (
         first,
-        "If it comes later, all hear from each other in round 1 and decide the same before the crash.",
+        "If it comes later, all hear from each other in round 1 and agree before the crash.",
         "If it comes in round 1, the general who crashes has decided nothing, and the others only differ if"
         f" somebody crashes in each of the {machine.rounds} rounds.",
     )

@@ -47,7 +47,7 @@ def answer(question: Question, patience: Patience = PATIENT) -> Answer:
         return _kept(question, machine)
     case = Crashes(question, machine)
     if question.about == "agreement" and case.up < 2:
-        return not_applicable("there are no two who could differ")
+        return not_applicable("it takes two generals to disagree")
     return case.answer(patience)
 
 
@@ -81,7 +81,7 @@ def _over(question: Question) -> Answer:
     """The answer at the end of a run, where the promise is kept or broken for good."""
     now = question.start.now
     verdict = named(question.model, question.about).judge(question.model, now)
-    because = Because("it is over", f"Nothing is left to choose: {verdict.why}.")
+    because = Because("it is over", f"There are no choices left: {verdict.why}.")
     if question.reached(now):
         return Answer("winnable", because, reported_cost(question, 0), question.start)
     return impossible(because.rule, because.text) if verdict.stated else not_applicable(verdict.why)

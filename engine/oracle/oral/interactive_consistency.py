@@ -97,8 +97,8 @@ def _over(question: Question) -> Answer:
     if not verdict.stated:
         return not_applicable(verdict.why)
     if verdict.holds:
-        return impossible("it is over", "Nothing is left to say, and the promise is kept.")
-    because = Because("it is over", "It is done already.")
+        return impossible("it is over", "All letters have been sent, and the guarantee holds.")
+    because = Because("it is over", "The goal has already been reached.")
     return Answer("winnable", because, reported_cost(question, 0), question.start)
 
 
@@ -190,7 +190,7 @@ class _Found:
         if self.unknown:
             return gave_up(states)
         if self.vacuous:
-            text = "There are no two loyal generals who could differ."
+            text = "It takes two loyal generals to disagree."
             return Answer("vacuous", Because("vacuous", text), states=states)
         if self.breach is None:
             return self._impossible()
@@ -198,7 +198,7 @@ class _Found:
         name = model.name(self.about)
         where = " and ".join(model.name(p) for p in breach.watched)
         does = "no further lie is needed" if not breach.lies else f"{breach.lies} more will do"
-        text = f"The order of {name} takes the fewest lies to falsify: {does}, and it shows in {where}."
+        text = f"The order of {name} takes the fewest lies to falsify: {does}; look at {where}."
         turn = None if self.seats else first_lie(breach.says)
         cost = reported_cost(question, breach.lies)
         line = LazyRun(lambda: played_by(Script.of(breach.says, seat=self.seats).pick, question))
@@ -218,9 +218,9 @@ class _Found:
             return impossible(
                 "two lemmas", first, *dict.fromkeys(s.text for s in self.steps), states=self.states
             )
-        text = f"All 3^{self.words} ways to fill your {self.words} letters were checked: none breaks it."
+        text = f"All 3^{self.words} ways to write your {self.words} letters were checked: none breaks it."
         if self.words < 2:
-            text = "All ways to fill your remaining letters were checked: none breaks it."
+            text = "All ways to write your remaining letters were checked: none breaks it."
         return impossible("every behaviour covered", text, states=self.states)
 
 

@@ -112,7 +112,7 @@ def _traitor_sender(
     """Add the lines for a traitor as the sender; `traitors` are those among the receivers."""
     who = "the traitor commander" if commander else "a traitor lieutenant"
     if receivers - traitors < 2:
-        steps.append(Step(f"Fewer than two loyal tents listen to {who}: they cannot differ.", True))
+        steps.append(Step(f"Fewer than two loyal tents listen to {who}: they cannot disagree.", True))
         return
     if depth == 0:
         text = f"{upper(who)} is the last to speak: each tent believes what it hears."
@@ -146,7 +146,7 @@ def _traitor_sender(
         steps.append(Step(text, False))
     if all(step.holds for step in steps):
         text = (
-            f"So all loyal tents count the same {quantity(receivers, 'vote')}, and decide alike."
+            f"So all loyal tents count the same {quantity(receivers, 'vote')}, and make the same decision."
             if commander
             else f"So all loyal tents agree on what {who} passes on."
         )

@@ -254,17 +254,17 @@ def _tables(
 
 def _summary(model: Model, found: Fewest) -> str:
     if not found.watched:
-        return "It is done already."
+        return "The goal has already been reached."
     where = ", ".join(model.name(p) for p in found.watched)
     if not found.lies:
-        return f"No further lie is needed; it shows in {where}."
-    return f"{found.lies} {'lie does' if found.lies == 1 else 'lies do'} it; it shows in {where}."
+        return f"No further lie is needed; look at {where}."
+    return f"{found.lies} {'lie does' if found.lies == 1 else 'lies do'} it; look at {where}."
 
 
 def _proof_by_search(question: Question, now: Configuration) -> tuple[str, ...]:
     """The proof if the lemmas do not apply: how many behaviours the tables cover."""
     if now.phase is Phase.OVER:
-        return ("Nothing is left to say, and the promise is kept.",)
+        return ("All letters have been sent, and the guarantee holds.",)
     model, counts = question.model, []
     for seating in seatings(model, now, _kind(model, question.owns)):
         army = seating.taken(model, now)
@@ -273,16 +273,16 @@ def _proof_by_search(question: Question, now: Configuration) -> tuple[str, ...]:
         counts.append(tables.open_words())
     most = max(counts)
     if most == 0:
-        return ("You have nothing left to say, and the promise is kept.",)
+        return ("You have no letters left to send, and the guarantee holds.",)
     if now.phase is Phase.SEAT:
         left = model.seats_to_take(now)
         seats = "seat" if left == 1 else f"{left} seats"
         return (
-            f"You cannot break it from any {seats}: all ways to fill your letters were tried, up to 3^{most}.",
+            f"You cannot break it from any {seats}: all ways to write your letters were tried, up to 3^{most}.",
         )
     if most == 1:
-        return ("All 3 ways to fill your last letter were checked: none breaks it.",)
-    return (f"All 3^{most} ways to fill your {most} letters were checked: none breaks it.",)
+        return ("All 3 ways to write your last letter were checked: none breaks it.",)
+    return (f"All 3^{most} ways to write your {most} letters were checked: none breaks it.",)
 
 
 __all__ = ["Condition", "Fewest", "Unanswerable", "answer", "fewest_lies", "lever"]

@@ -241,11 +241,11 @@ def _by_lot(plan: Plan, enemy: Enemy, costs: dict[str, int], meter: Meter) -> As
             best = min([*attacks, *([best] if best else [])], key=lambda attack: attack.cost)
         elif any(each.verdict == "unknown" for each in found):
             unsure += count
-    chance = Risk(Fraction(broken, total), None, f"{broken} of {total} ways to sit")
+    chance = Risk(Fraction(broken, total), None, f"{broken} of {total} placements")
     if unsure and broken <= enemy.risk * total < broken + unsure:
         return Assessment(plan, "unknown", meter.reason(), best, costs, None, meter.states)
     verdict: Verdict = "holds" if chance.disaster <= enemy.risk else "broken"
-    text = f"{broken} of the {total} ways to seat the traitors let them break the army."
+    text = f"{broken} of the {total} ways to place the traitors let them defeat the plan."
     return Assessment(plan, verdict, Because("lot", text), best, costs, chance, meter.states)
 
 
@@ -261,7 +261,7 @@ def _attack_in_words(found: Attack) -> str:
         (found.spent.get(measure, 0), _meddled(found) if measure == "letters" else words)
         for measure, words in _DEEDS.items()
     ]
-    counts.append((len(found.cuts), ("fallen road", "fallen roads")))
+    counts.append((len(found.cuts), ("cut road", "cut roads")))
     deeds = listing([f"{count:,} {words[count > 1]}" for count, words in counts if count])
     crowded = "" if model.faults.roads.capacity is None else crowding(found.run)
     if names and crowded and not found.least:
@@ -302,7 +302,7 @@ def _only_lie(found: Attack) -> str:
 
 def _fallen(model: Model, cuts: tuple[Cut, ...]) -> str:
     """The roads that fail, and when: "C-L1 falls in round 2"."""
-    return listing([f"{model.name(cut.a)}-{model.name(cut.b)} falls in round {cut.since}" for cut in cuts])
+    return listing([f"{model.name(cut.a)}-{model.name(cut.b)} is cut in round {cut.since}" for cut in cuts])
 
 
 def _break(count: int) -> str:
@@ -313,7 +313,7 @@ _DEEDS: Final = {
     "lies": ("lie", "lies"),
     "captures": ("capture", "captures"),
     "crashes": ("crash", "crashes"),
-    "letters": ("letter meddled with", "letters meddled with"),
+    "letters": ("letter tampered with", "letters tampered with"),
 }
 """What the enemy does, by measure: singular and plural."""
 

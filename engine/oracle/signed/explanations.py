@@ -17,7 +17,7 @@ def reasons(
     """
     goal = _goal(question)
     if not army.loyal:
-        return "nobody", (f"There is no loyal lieutenant, so it cannot happen that {goal}.",)
+        return "nobody", (f"There is no loyal lieutenant, so it is impossible that {goal}.",)
     if not army.seals:
         return "unforgeable", _unforgeable(question, army)
     lines = [_out(out)] if out else []
@@ -28,13 +28,13 @@ def reasons(
     if out == BOTH or late:
         same = f"So in the end all {len(army.loyal)} loyal tents hold the same orders"
         if _alike(question, army, wanted, {0, 1, 2, BOTH} if late else {BOTH}):
-            return rule, (*lines, f"{same} and decide alike.")
+            return rule, (*lines, f"{same} and make the same decision.")
         if not tried:
-            return rule, (*lines, f"{same}, and it cannot happen that {goal}.")
+            return rule, (*lines, f"{same}, and it is impossible that {goal}.")
     elif out and _alike(question, army, wanted, {out, BOTH}, one=True):
         (word,) = orders_in(out)
         line = (
-            f"A loyal general does the same with {word.upper()} alone as with both orders, so all decide alike."
+            f"A loyal general does the same with {word.upper()} alone as with both orders, so they all agree."
         )
         return rule, (*lines, line)
     if question.about == "split" and question.wanted and len(army.loyal) % 2:
@@ -42,9 +42,9 @@ def reasons(
             f"There are {len(army.loyal)} loyal lieutenants, an odd number: they cannot split in half.",
         )
     if not tried:
-        return rule, (f"Whichever orders the loyal tents hold in the end, it cannot happen that {goal}.",)
+        return rule, (f"Whichever orders the loyal tents hold in the end, it is impossible that {goal}.",)
     positions = "1 position" if tried == 1 else f"{tried:,} positions"
-    line = f"Every letter that can still be sent was tried, in {positions}: it cannot happen that {goal}."
+    line = f"Every letter that can still be sent was tried, in {positions}: it is impossible that {goal}."
     return "every behaviour covered", (line,)
 
 
@@ -66,7 +66,7 @@ def lever(question: Question, army: Roles, cost: int) -> str:
         return f"No further lie is needed: as things stand, {_goal(question)}."
     commander = sealed_machine(question).names[0]
     if not army.commands and army.seals:
-        return f"Letters of earlier days are accepted, and {commander} once sealed the other order too."
+        return f"Letters from earlier days are accepted, and {commander} once sealed the other order too."
     if question.about == "proof":
         return f"{commander} is a traitor and can seal both orders."
     if army.last == 1:
@@ -76,7 +76,7 @@ def lever(question: Question, army: Roles, cost: int) -> str:
             f"{army.last} traitors can keep an order to themselves until the last round: a letter needs"
             f" {army.last} seals then, and they have that many."
         )
-    return "The loyal generals do not all decide the same from the same orders."
+    return "The loyal generals can reach different decisions from the same orders."
 
 
 def _goal(question: Question) -> str:
@@ -93,7 +93,7 @@ def _unforgeable(question: Question, army: Roles) -> tuple[str, ...]:
         f"{commander} is loyal and seals only {order.upper()}, and no traitor can forge the seal of"
         f" {commander}.",
         f"{tents} gets this letter from {commander} himself.",
-        f"A letter with another order has no seal of {commander} and is never accepted, so"
+        f"A letter with another order lacks {commander}'s seal and is never accepted, so"
         f" {'all loyal tents' if many else 'the tent'} {machine.decision_text(order, many)}.",
     )
 

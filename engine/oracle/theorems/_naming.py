@@ -24,5 +24,5 @@ def answer(question: Question, patience: Patience = PATIENT) -> Answer:
         raise Unanswerable("messages can be late or false")
     if not 0 < machine.moves <= machine.rounds:
         return not_applicable("the server never moves")
-    text = f"An answer arrives on time or never, and a client drops it when its ttl of {machine.ttl} is over."
+    text = f"An answer arrives on time or never, and a client drops it when its TTL of {machine.ttl} expires."
     return impossible("time to live", text)

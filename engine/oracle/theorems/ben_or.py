@@ -61,20 +61,20 @@ def proof(machine: BenOr, about: str, faults: Faults) -> tuple[str, ...]:
     who = quantity(t, "traitor")
     lasts = (
         f"Of the {wait} votes that a general waits for, at least {wait - t} are loyal, and {votes} make a"
-        " majority. So once all loyal generals hold the same order, they decide for it in that round."
+        " majority. So once all loyal generals hold the same order, they decide on it in that round."
     )
     if about == "validity":
-        return ("If all loyal generals start with the same order, they decide for it.", lasts)
+        return ("If all loyal generals start with the same order, they decide on it.", lasts)
     shared, heard = 2 * votes - n, machine.few + 1 - t
     left = heard - (n - wait)
     if shared <= t or left < enough or left <= t:
         return ()
     return (
-        "All loyal generals who decide, decide for the same order.",
+        "All loyal generals who decide choose the same order.",
         f"Two majorities of {votes} among {n} generals share at least {shared}. At most {who} can be among"
         " those, so one is loyal and votes only once. So all loyal reports of a round name the same order.",
         f"A general who decides has heard at least {heard} loyal reports. Everybody else hears at least {left}"
-        f" of them. That is enough to take over the order, and more than {who} can set against it.",
+        f" of them. That is enough to adopt the order, and too many for {who} to outvote.",
         lasts,
     )
 
@@ -90,7 +90,7 @@ def _forced(model: Model) -> tuple[str, ...]:
         return ()
     order = max(ORDERS, key=loyal.count)
     return (
-        f"All loyal generals who decide, decide for {order.upper()}.",
+        f"All loyal generals who decide choose {order.upper()}.",
         f"Each waits for {machine.wait} votes in the first round. At least {sure} of them are for"
         f" {order.upper()}, and {machine.half + 1} make a majority. So they all see it and decide so.",
     )

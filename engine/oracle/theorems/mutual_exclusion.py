@@ -96,8 +96,8 @@ def proof(model: Model, about: str) -> tuple[str, ...]:
         return (
             "No two generals are ever on the bridge at once.",
             total,
-            f"A general crosses only with a reply from {each}. Whoever is on the bridge, or has the older"
-            " request, does not reply yet. Whoever replies first and asks later has the younger request.",
+            f"A general crosses only with a reply from {each}. A general who is on the bridge, or has the "
+            "older request, delays his reply. One who replies first and asks later has the newer request.",
         )
     if not lossless or faults.crashes:
         return ()
@@ -107,7 +107,7 @@ def proof(model: Model, about: str) -> tuple[str, ...]:
         f"Each of the {machine.processes} asks {times}, and every letter arrives, so every"
         " run ends with no letter on the road.",
         total,
-        f"If somebody still waited then, take the oldest request: {each} has replied to it, and no older one"
+        f"If anybody is still waiting, take the oldest request: {each} has replied to it, and no older one"
         " is left. So that general has crossed.",
     )
 

@@ -66,8 +66,8 @@ def proof(machine: OralMessagesOnGraph, traitors: tuple[int, ...]) -> tuple[str,
     alike = {machine.defaults[k] for k in range(1, machine.processes) if k not in traitors}
     if t > m or p < 3 * m or len(alike) > 1:
         return ()
-    first = "All loyal lieutenants decide alike."
-    so = f"So all loyal tents count the same {p} values and decide alike."
+    first = "All loyal lieutenants agree."
+    so = f"So all loyal tents count the same {p} values and make the same decision."
     if m == 1:
         only = "Nobody else lies, so every tent learns exactly what each neighbour was told."
         return (first, only, so)

@@ -56,7 +56,7 @@ def _passed_by(question: Question) -> Answer:
         name = model.name(process)
         line = played_by(partial(_avoid, name), question)
         if question.reached(line.now) and sum(line.spent().values()) == before:
-            text = f"Each time the rumour is told, the lot can fall on somebody other than {name}."
+            text = f"Each time the rumour is told, the random choice can be somebody other than {name}."
             cost = reported_cost(question, 0)
             return Answer("winnable", Because(PASSED_BY, text), cost, line)
     raise Unanswerable("random draws alone cannot stop the rumour")

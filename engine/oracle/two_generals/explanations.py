@@ -24,16 +24,16 @@ def because_rule(question: Question, end: Run[Configuration], safe: bool) -> Bec
     """
     if ATTACK not in end.now.decisions:
         when = "Even if every letter from now on" if question.start.picks else "Even when every letter"
-        return Because("never attacks", f"{when} arrives nobody marches: so nobody marches alone.")
+        return Because("never attacks", f"{when} arrives, nobody marches, so nobody marches alone.")
     if safe:
-        return Because("always attacks", "Both march whatever arrives: so nobody marches alone.")
+        return Because("always attacks", "Both march whatever arrives, so nobody marches alone.")
     return None
 
 
 def because_whole(question: Question, why: str) -> Because:
     """Why no further capture is needed; `why` says what happens without one."""
     if question.about == "agreement" and not question.wanted and not question.start.picks:
-        text = f"Even when every letter arrives, {why}: the plan breaks itself."
+        text = f"Even when every letter arrives, {why}: the plan fails on its own."
         return Because("breaks itself", text)
     return Because("as it stands", f"If nothing more is captured, {why}.")
 
@@ -85,7 +85,7 @@ def because_budget(
         price = "is impossible" if cost is None else f"takes {captures(cost)}{city}"
         return Because("too few captures", first), (first, f"Keeping the other from marching {price}.")
     fewest = min(cost for cost in costs if cost is not None)
-    first = f"To make one march alone takes {captures(fewest)}{city}."
+    first = f"Making one march alone takes {captures(fewest)}{city}."
     lines = [first]
     for marching, cost in enumerate(costs):
         alone, other = model.name(marching), model.name(1 - marching)
@@ -94,10 +94,10 @@ def because_budget(
             lines.append(f"{alone} never marches alone: {other} marches in any case.")
         elif cost is None and sure:
             lines.append(
-                f"{alone} never marches alone: whatever keeps {other} from marching keeps {alone} too."
+                f"{alone} never marches alone: whatever keeps {other} from marching stops {alone} too."
             )
         elif cost is None:
-            lines.append(f"For {alone} to march alone takes more captures, or cannot be done.")
+            lines.append(f"Making {alone} march alone takes more captures, or cannot be done.")
         else:
             few = f"{other} must hold {'no letter' if needs == 1 else f'fewer than {needs} letters'}"
             lines.append(f"For {alone} to march alone, {few}: {captures(cost)}.")

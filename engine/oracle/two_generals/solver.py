@@ -82,7 +82,7 @@ def _as_it_stands(question: Question, end: Run[Configuration]) -> Answer:
     if not verdict.stated:
         return not_applicable(verdict.why)
     if question.start.over:
-        return impossible("it is over", f"Nothing is left to choose: {verdict.why}.")
+        return impossible("it is over", f"There are no choices left: {verdict.why}.")
     if question.about == "termination":
         return impossible("the last round", "Both decide after the last round, whatever they hold by then.")
     if question.model.inputs[0] != ATTACK:

@@ -2,7 +2,7 @@
 
 It begins with the run in which every letter arrives. Take away the last letter that arrives: only its receiver
 can notice. Its sender sees the same as before, and so does the same. Go on until no letter arrives. In the last
-world nobody wished to attack; the general who has heard nothing cannot notice that either.
+world nobody wanted to attack; the general who has heard nothing cannot notice that either.
 
 In the first world both must march. A general who cannot tell a world from the one before must do the same in
 both, and nobody may march alone. So both must march in every world, even in the last one, where they may not.
@@ -54,7 +54,7 @@ class Link:
 
 @dataclass(frozen=True, slots=True)
 class Chain:
-    """The chain of worlds of a plan, from "every letter arrives" to "nobody wished to attack".
+    """The chain of worlds of a plan, from "every letter arrives" to "no attack planned".
 
     Attributes:
         links: the worlds: one for each letter that arrives if none is captured, and two more.
@@ -94,14 +94,14 @@ def chain(model: Model) -> Chain:
     for number, (run, taken) in enumerate(worlds):
         before, views = views, tuple(run.view(p) for p in (0, 1))
         same = tuple(p for p, view in enumerate(before) if view == views[p])
-        title = _title(taken) if number + 1 < len(worlds) else "nobody wished it"
+        title = _title(taken) if number + 1 < len(worlds) else "no attack planned"
         links.append(Link(title, run, taken, same, tuple(run.now.decisions), _why(model, same)))
     return Chain(tuple(links), next(i for i, link in enumerate(links) if not link.kept))
 
 
 def _why(model: Model, same: tuple[int, ...]) -> str:
     if not same:
-        return f"{model.name(0)} wishes to attack, and every letter arrives: both must march."
+        return f"{model.name(0)} wants to attack, and every letter arrives: both must march."
     who = listing([model.name(p) for p in same])
     return f"{who} cannot tell this world from the one before, so must march; and nobody may march alone."
 

@@ -253,15 +253,15 @@ class BenOr(Machine):
     def properties(self) -> tuple[Property, ...]:
         everybody = range(self.processes)
         return (
-            agreement(everybody, "all loyal generals decide alike", "two loyal generals decide differently"),
+            agreement(everybody, "all loyal generals agree", "two loyal generals decide differently"),
             unanimity(everybody),
             Property("termination", "eventually", self._ended, "everybody decides", "somebody never decides"),
             Property(
                 "cycle",
                 "sometimes",
                 self._again,
-                "everybody holds his first order, and nobody has decided",
-                "after no round does everybody hold his first order",
+                "everybody is back at his starting order, and nobody has decided",
+                "no round ends with everybody back at his starting order",
             ),
         )
 
@@ -296,7 +296,7 @@ class BenOr(Machine):
             return Verdict(False, "the processes are not all at the start of the same round")
         rounds = passed.pop()
         if not rounds:
-            return Verdict(False, "no round is over")
+            return Verdict(False, "no round has ended yet")
         if self.coin == "parity" and rounds % 2:
             return Verdict(False, f"the coin rule gives another result in round {rounds + 1} than in round 1")
         changed = [p for p in everybody if states[p].x != model.inputs[p]]
@@ -308,7 +308,7 @@ class BenOr(Machine):
         if old:
             return Verdict(False, f"messages of earlier rounds are left: {old}")
         over = quantity(rounds, "round")
-        return Verdict(True, f"after {over} everybody holds his first order, and nobody has decided")
+        return Verdict(True, f"after {over} everybody is back at his starting order, and nobody has decided")
 
     def _passed(self, state: Voter) -> int | None:
         """How many rounds a process has finished, if it has just begun one or given up; else None."""

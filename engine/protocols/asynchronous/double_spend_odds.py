@@ -66,7 +66,7 @@ def exact(share: Fraction, confirmations: int) -> Fraction:
 Formula = Callable[[Fraction, int], Fraction | float]
 
 FORMULAS: Final[Mapping[str, tuple[str, Formula]]] = {
-    "nakamoto": ("Nakamoto 2008, an approximation by Poisson's law", nakamoto),
+    "nakamoto": ("Nakamoto 2008, Poisson approximation", nakamoto),
     "exact": ("Rosenfeld 2014, exact: negative binomial", exact),
 }
 """Name -> (label, formula). The label is shown with every number that the formula gives."""

@@ -123,7 +123,7 @@ class Heartbeats(Machine):
         return after, (Send(OUTPOST, Ask(after.number)), *timer)
 
     def elapsed(self, process: int, key: Any) -> str:
-        return "has heard nothing, and looks again"
+        return "hears nothing and checks again"
 
     def words(self, payload: Any) -> str:
         return f"are you there, {payload.number}?" if type(payload) is Ask else f"beat {payload.number}"

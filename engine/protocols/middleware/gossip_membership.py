@@ -239,8 +239,8 @@ class GossipMembership(Machine):
                 "accuracy",
                 "always",
                 self._accuracy,
-                "no member that is up is believed dead",
-                "a member that is up is believed dead",
+                "no live member is believed dead",
+                "a live member is believed dead",
             ),
             Property(
                 "completeness",
@@ -269,7 +269,7 @@ class GossipMembership(Machine):
             if wrong:
                 who = with_verb(wrong, "believes", "believe")
                 return Verdict(False, f"{who} that {model.name(member)} is dead, which is false")
-        return Verdict(True, "no member that is up is believed dead")
+        return Verdict(True, "no live member is believed dead")
 
     def _completeness(self, model: Model, configuration: Configuration) -> Verdict:
         if configuration.phase is not Phase.OVER:

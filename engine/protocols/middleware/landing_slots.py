@@ -158,7 +158,7 @@ class LandingSlots(Machine):
 
     def facts(self, process: int, state: Any) -> tuple[tuple[str, str], ...]:
         slots = " ".join(map(str, state.given))
-        return (("gave slots", slots or "none"), ("planes that circle", str(state.called - len(state.given))))
+        return (("gave slots", slots or "none"), ("planes circling", str(state.called - len(state.given))))
 
     def properties(self) -> tuple[Property, ...]:
         return (

@@ -228,8 +228,8 @@ class LockService(Machine):
                 "mutual-exclusion",
                 "always",
                 self._alone,
-                "no two clients ever think at once that they hold the lock",
-                "two clients think at once that they hold the lock",
+                "no two clients ever think they hold the lock at the same time",
+                "two clients think they hold the lock at the same time",
             ),
             Property(
                 "progress",

@@ -211,7 +211,7 @@ class Naming(Machine):
         return (("server at", camp), ("good until", str(state.until)), ("lookups", str(state.lookups)))
 
     def properties(self) -> tuple[Property, ...]:
-        stale = "ticks (the ttl) after the directory stopped naming it"
+        stale = "ticks (the TTL) after the directory stopped naming it"
         return (
             Property(
                 "staleness",

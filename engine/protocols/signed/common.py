@@ -87,12 +87,12 @@ class Sealing(Machine):
             return "it is from an earlier day"
         signers = chain.signers
         if signers[0] != 0:
-            return f"the first seal is not that of {self.names[0]}"
+            return f"the first seal is not {self.names[0]}'s"
         if process in signers and process not in self.shown:
             return f"it already has the seal of {self.names[process]}, its receiver"
         for signer in self.void:
             if signer in signers:
-                return f"it has the seal of {self.names[signer]}, which counts for nobody"
+                return f"it has the seal of {self.names[signer]}, which has been revoked"
         if signers[-1] != sender:
             return f"the last seal is not that of {self.names[sender]}, who sent it"
         if len(signers) != round_:

@@ -171,7 +171,7 @@ class FloodSet(Machine):
     def properties(self) -> tuple[Property, ...]:
         everybody = range(self.processes)
         return (
-            agreement(everybody, "all survivors decide alike", "two survivors decide differently"),
+            agreement(everybody, "all survivors agree", "two survivors decide differently"),
             uniformity(everybody),
             unanimity(everybody),
             termination(everybody),

@@ -227,7 +227,7 @@ class PhaseKing(Machine):
 
     def properties(self) -> tuple[Property, ...]:
         everybody = range(self.processes)
-        both = "all loyal processes decide alike", "two loyal processes decide differently"
+        both = "all loyal processes agree", "two loyal processes decide differently"
         return agreement(everybody, *both), unanimity(everybody)
 
 

@@ -153,7 +153,7 @@ class InformationLevels(Machine):
                 "always",
                 self._validity,
                 "nobody attacks unless both want to, and then both do if every message arrives",
-                "somebody attacks though not both want to, or retreats though both do and no message is lost",
+                "somebody attacks though one does not want to, or retreats though both do and no message is lost",
             ),
             termination((0, 1)),
         )
@@ -163,9 +163,11 @@ class InformationLevels(Machine):
         if set(model.inputs) != {ATTACK}:
             marching = [model.name(p) for p in (0, 1) if decisions[p] == ATTACK]
             if marching:
-                return Verdict(False, f"{marching[0]} attacks though not both wanted to")
+                return Verdict(False, f"{marching[0]} attacks though at least one did not want to")
             return Verdict(
-                True, "not both wanted to attack, and nobody does", premise="not both wanted to attack"
+                True,
+                "at least one did not want to attack, and nobody does",
+                premise="at least one did not want to attack",
             )
         if configuration.taken:
             return Verdict(True, "a message was captured, so nothing is promised", stated=False)

@@ -116,6 +116,9 @@ class Messengers(Machine):
     def words(self, payload: Any) -> str:
         return f"“{self.bundles[payload.bundle].words}”"
 
+    def message_text(self, payload: Any) -> str:
+        return self.words(payload).replace("I have your", "Got letter").replace("I have it", "Got it")
+
     def number(self, payload: Any, serial: int) -> int:
         """The place in the plan. After a capture serial numbers differ from it: some letters are never sent."""
         return 1 + sum(bundle.copies for bundle in self.bundles[: payload.bundle])

@@ -164,7 +164,7 @@ def _told(sight: Visibility, entry: Entry) -> tuple[str, bool] | None:
     words = _words(sight, entry.payload) if entry.peer >= 0 else ""
     match entry.kind:
         case "seated":
-            return f"you took the tent of {who}", True
+            return f"you took {who}'s tent", True
         case "started":
             return None if entry.payload is None else (f"{who} begins with {shown(entry.payload)}", False)
         case "altered":

@@ -16,7 +16,7 @@ def told(sight: Visibility) -> Iterable[tuple[int, Event]]:
     if sight.commanded and sight.knows_order() and sight.round:
         order = shown(sight.model.inputs[0])
         whose = "true order" if sight.kind(0) == "traitor" else "order"
-        yield 1, Event(sight.model.machine.round_name(1), f"The {whose} of {sight.name(0)} is {order}.")
+        yield 1, Event(sight.model.machine.round_name(1), f"{sight.name(0)}'s {whose} is {order}.")
     # Letters at the gate have been sent already, so they are not drafts.
     said: dict[tuple[int, int], list[Told]] = {}
     for each in sight.told:
@@ -59,7 +59,7 @@ def _spoken(
             each = "a lie" if len(group) == 1 else "a lie to each"
             text += f": {each}, for {_truth(sight, path, group[0])}"
         if rule:
-            text += f"; by the rule it is {rule}"
+            text += f"; the rule says {rule}"
         if captured:
             text += "; the letter was taken" if len(group) == 1 else "; the letters were taken"
         yield f"{text}.", group

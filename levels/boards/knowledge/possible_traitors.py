@@ -17,7 +17,7 @@ def of_run(sight: Visibility, general: int, patience: Patience = LIVE) -> Panel 
     """The panel for one general's letters; None if nobody can lie in this protocol."""
     you = general in sight.seats
     who = "you" if you else sight.name(general)
-    title = f"Who can be a traitor, as far as {who} {'know' if you else 'knows'}"
+    title = f"Who could be a traitor, as far as {who} {'know' if you else 'knows'}"
     worlds = looked_for(sight, general, patience)
     if isinstance(worlds, str):
         return Panel("reckoning", title, Prose((Line(worlds, "muted"),)), "low", HELP)

@@ -19,7 +19,7 @@ from levels.boards.visibility import Visibility
 from levels.phrases import capital, shown
 
 RUN_HELP = (
-    "Two worlds that this general cannot tell apart. = marks what looks the same to him in both, and grey "
+    "Two possible worlds that this general cannot tell apart. = marks what looks the same to him in both, and grey "
     "lines are hidden from him. Below is the right decision in each world."
 )
 LIVE: Final = Patience(states=16_000)
@@ -56,8 +56,8 @@ def looked_for(sight: Visibility, general: int, patience: Patience = LIVE) -> Wo
         return f"You cannot see what {sight.name(general)} sees."
     if general in sight.run.now.traitors:
         if general in sight.seats:
-            return "You are a traitor, so there is nothing that you ought to do."
-        return f"{sight.name(general)} is a traitor, so there is nothing that he ought to do."
+            return "You are a traitor, so no decision is right or wrong for you."
+        return f"{sight.name(general)} is a traitor, so no decision is right or wrong for him."
     return _worlds(sight.run, len(sight.run.picks), general, sight.viewers is None, patience)
 
 
@@ -86,7 +86,7 @@ def _shown(run: Run[Any], picks: int, worlds: Worlds, who: str, real: bool) -> P
     if two is None:
         return Prose((Line(_alone(who, worlds), "gold"), *below))
     left, right = two
-    later = "" if run.over else ", if nobody lies any more"
+    later = "" if run.over else ", if there are no more lies"
     said = [
         Line(_ought(f"In the {side} world", who, world.duty(general), later))
         for side, world in (("left", left), ("right", right))
@@ -109,7 +109,7 @@ def _two(run: Run[Any], worlds: Worlds, real: bool) -> tuple[World, World] | Non
 
 def _ought(where: str, who: str, duty: Duty, later: str) -> str:
     if duty.parted:
-        return f"{where} nothing that {who} can decide is right{later}, since {duty.why}."
+        return f"{where} {who} cannot decide correctly{later}, since {duty.why}."
     if duty.order is None:
         return f"{where} {who} may decide anything{later}: {duty.why}."
     return f"{where} {who} ought to {shown(duty.order)}{later}: {duty.why}."
@@ -118,14 +118,14 @@ def _ought(where: str, who: str, duty: Duty, later: str) -> str:
 def _alone(who: str, worlds: Worlds) -> str:
     if worlds.complete:
         return f"No other world looks like this to {who}."
-    return f"No other world that looks like this to {who} was found in time."
+    return f"Time ran out before the oracle found another world that looks like this to {who}."
 
 
 def _alike(who: str, worlds: Worlds) -> str:
     order = shown(worlds.duty.order)
     if worlds.settled:
-        return f"There is no world that looks like this in which {who} ought to do anything but {order}."
-    return f"No world was found in time in which {who} ought to do anything but {order}."
+        return f"No world that looks like this requires {who} to do anything but {order}."
+    return f"Time ran out before the oracle found a world that requires {who} to do anything but {order}."
 
 
 def _cut(lines: Sequence[Seen]) -> tuple[tuple[Seen, ...], int]:

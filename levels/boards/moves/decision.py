@@ -10,12 +10,11 @@ from levels.boards.visibility import Visibility
 from levels.phrases import listing, shown
 
 HELP = KeyText(
-    "What you will do at dawn, and the case for it. {letter-attack} or {letter-retreat} chooses, and {act} "
+    "What you can do at dawn, with a reason for each choice. {letter-attack} or {letter-retreat} chooses, and {act} "
     "confirms. You do not have to follow the protocol."
 )
 SEAT_HELP = KeyText(
-    "The tents that you can take. The general in your tent is a traitor, and you write his letters. Choose "
-    "one, then {act} takes it."
+    "Choose a tent and press {act}. The general in that tent becomes a traitor, and you write his letters."
 )
 
 
@@ -24,11 +23,11 @@ def panel(sight: Visibility, why: str) -> Panel:
     for place, choice in enumerate(sight.scene.batch):
         if choice.subject.kind == "decision":
             name = sight.name(choice.subject.process)
-            title = "Your decision" if len(sight.seats) < 2 else f"The decision of {name}"
+            title = "Your decision" if len(sight.seats) < 2 else f"{name}'s decision"
             rows = _alternatives(sight, place, choice, choice.subject.process, why)
             return Panel("decision", title, Rows((), rows), "low", HELP, first=True)
     rows = tuple(
-        Row((sight.name(p), shown(sight.decided[p]) or "not decided"), why="This is decided.")
+        Row((sight.name(p), shown(sight.decided[p]) or "not decided"), why="This decision has been made.")
         for p in sight.seats
     )
     return Panel("decision", "Your decision", Rows((), rows), "low", HELP, first=True)
@@ -52,11 +51,11 @@ def _reason(sight: Visibility, process: int, label: str, root: Ballot | None) ->
     votes = dict(zip(root.voters, root.votes, strict=True))
     told = votes[process]
     if label == told:
-        alone = "and every note says so" if set(root.votes) == {label} and len(votes) > 1 else ""
+        alone = "and every note agrees" if set(root.votes) == {label} and len(votes) > 1 else ""
         return "obey what the commander told me" + (f", {alone}" if alone else "")
     saying = [sight.name(v) for v, vote in votes.items() if vote == label]
     if not saying:
-        return "nobody told me so"
+        return "nobody told me to"
     if root.tie and label == sight.default(process):
         return "the orders disagree: take the default"
     if label == root.result:
@@ -77,7 +76,7 @@ def seats(sight: Visibility, slot: Slot = "main") -> Panel:
         labels = tuple(option.label for option in choice.options)
         tents = [(option.label, _tent(sight, option.action)) for option in choice.options]
         rows = tuple(
-            option_row((label, tent), place, stands, labels, label, f"The tent of {label}: {tent}.")
+            option_row((label, tent), place, stands, labels, label, f"{label}'s tent: {tent}.")
             for label, tent in tents
         )
     return Panel("seat", title, Rows((), rows), slot, SEAT_HELP, first=True)

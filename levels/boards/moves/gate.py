@@ -15,9 +15,9 @@ from levels.boards.visibility import Visibility
 from levels.phrases import counted, listing, plural, quoted
 
 HELP = KeyText(
-    "You decide about each letter at the gate: {letter-x} takes it, {letter-c} lets it through. A letter "
-    "that you take is never answered. If several are at the gate, they go on after your last answer; {act} "
-    "lets the others through."
+    "You decide what happens to each letter at the gate: {letter-x} takes it, {letter-c} lets it through. A letter "
+    "that you take is never answered. If several are waiting, they leave once you have decided on the last; "
+    "{act} lets the rest through."
 )
 PASS = "let through"
 
@@ -64,7 +64,7 @@ def sheaves(sight: Visibility) -> tuple[Sheaf, ...]:
         for place, bundle in enumerate(machine.bundles):
             serials = tuple(e.serial for e in sent if e.payload == Letter(place))
             numbers = range(first, first + bundle.copies)
-            words = quoted(bundle.words)
+            words = quoted(machine.message_text(Letter(place)))
             found.append(Sheaf(numbers, bundle.sender, 1 - bundle.sender, words, bundle.after, serials))
             first += bundle.copies
         return tuple(found)
@@ -112,7 +112,7 @@ def _row(sight: Visibility, sheaf: Sheaf, all_sheaves: Sequence[Sheaf]) -> Row:
     if sheaf.serials and _count(sight, "late", sheaf):
         return Row((*head, "late"), state="sealed", why=f"{sheaf.subject} was delayed.")
     if sheaf.serials:
-        back = "{undo} goes back to it" if "undo" in sight.scene.moves else "it cannot be taken back"
+        back = "{undo} goes back to it" if "undo" in sight.scene.moves else "that cannot be undone"
         if not taken:
             were = "arrived" if len(sheaf.serials) == 1 else "all arrived"
             why = KeyText(f"{sheaf.subject} already arrived; {back}.")
@@ -124,7 +124,7 @@ def _row(sight: Visibility, sheaf: Sheaf, all_sheaves: Sequence[Sheaf]) -> Row:
         return Row(
             (*head, fate),
             state="sealed",
-            why=KeyText(f"Of {sheaf.subject.lower()} {taken} were taken; {back}."),
+            why=KeyText(f"Of {sheaf.subject.lower()}, {taken} were taken; {back}."),
         )
     dead = _never(sight, sheaf, all_sheaves)
     fate = "never sent" if dead else "not yet sent"
@@ -179,9 +179,9 @@ def _terms(sight: Visibility, all_sheaves: Sequence[Sheaf]) -> Iterable[Line]:
         if not needed:
             terms.append("in any case")
         elif is_chain(all_sheaves) and needed == len(due):
-            terms.append(f"if he holds letter {due[-1].name}")
+            terms.append(f"if he gets letter {due[-1].name}")
         else:
-            terms.append(f"if he holds {'a letter' if needed == 1 else f'{counted(needed)} letters'}")
+            terms.append(f"if he gets {'a letter' if needed == 1 else f'{counted(needed)} letters'}")
     one, other = sight.name(0), sight.name(1)
     yield Line(f"{one} marches {terms[0]}.  {other}, {terms[1]}.", "muted")
 

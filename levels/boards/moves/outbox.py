@@ -15,7 +15,7 @@ from levels.stage.letters import slots
 
 HELP = KeyText(
     "The letters that your generals are about to send. † marks a lie: a loyal general would not write this. "
-    "A letter key or {cycle} changes the letter under the cursor, and {act} sends all."
+    "A letter key or {cycle} changes the letter under the cursor, and {act} sends them all."
 )
 FEW = 3
 """The most senders for which the panel also shows what they heard and what they sent before."""
@@ -299,7 +299,7 @@ def status(sight: Visibility) -> str:
     names = listing([sight.name(p) for p in speakers])
     verb = "writes" if len(speakers) == 1 else "write"
     letters = plural(len(sight.scene.batch), "letter")
-    return brief(KeyText(f"{upper(names)} {verb} {letters}. Change any you like, then press {{act}}."))
+    return brief(KeyText(f"{upper(names)} {verb} {letters}. Choose what to say, then press {{act}} to send."))
 
 
 def brief(text: str, most: int = 150) -> str:

@@ -10,8 +10,8 @@ from levels.boards.moves.gate import marches
 from levels.boards.visibility import Visibility
 
 HELP = (
-    "What the two armies can do at dawn, and what comes of it. → marks what they do if every letter from now "
-    "on is let through; it does not tell what taking the next one would do. ✓ marks results that you have seen."
+    "What the two armies can do at dawn, and how each case ends. → marks what they do if every letter from now "
+    "on is let through; it does not show what taking the next one would do. ✓ marks results that you have seen."
 )
 DEEDS = ("stays", "marches")
 

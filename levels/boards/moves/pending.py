@@ -24,8 +24,8 @@ HELP = KeyText(
     "network is fair. {Act} confirms."
 )
 SCHEDULE_HELP = KeyText(
-    "What can happen next: a letter arrives, a timer runs out, somebody crashes or comes back. {Act} makes "
-    "the line under the cursor happen. Old letters no longer change anything."
+    "What can happen next: a letter arrives, a timer runs out, somebody crashes or comes back. {Act} "
+    "triggers the selected event. Old letters no longer change anything."
 )
 ALTERNATIVES = ("delivery", "utterance", "coin", "seat")
 """The kinds of choices that have a row for each option."""
@@ -128,7 +128,7 @@ def _dated(sight: Visibility, action: Action) -> str:
     """An old letter in a list of old letters: "RETREAT, sealed by C"."""
     if not isinstance(action, Resend):
         return "none"
-    machine, source = sight.model.machine, f", as from {sight.name(action.sender)}"
+    machine, source = sight.model.machine, f", supposedly from {sight.name(action.sender)}"
     if not (seals := machine.seals(action.payload)):
         return machine.message_text(action.payload) + source
     text = f"{shown(order_of(action.payload))}, sealed by {listing([sight.name(p) for p in seals])}"
@@ -223,10 +223,14 @@ def status(sight: Visibility) -> str:
     """The status line."""
     batch = sight.scene.batch
     if not batch:
-        return "The run is over." if sight.run.over else KeyText("You have nothing to choose: {act} goes on.")
+        return (
+            "The run is over."
+            if sight.run.over
+            else KeyText("You have nothing to choose. Press {act} to continue.")
+        )
     kinds = {choice.subject.kind for choice in batch}
     if kinds == {"delivery"}:
-        return KeyText("Choose what happens next; {act} lets it happen.")
+        return KeyText("Choose what happens next, then press {act}.")
     if kinds == {"word"}:
         return tricks.status(sight) or outbox.status(sight)
     if kinds == {"fate"}:
@@ -237,7 +241,7 @@ def status(sight: Visibility) -> str:
     if falls.fits(sight):
         return falls.STATUS
     if kinds == {"crash"}:
-        return KeyText("Choose who crashes, and whom his last letters reach; {act} goes on.")
+        return KeyText("Choose who crashes and who gets his last letters, then press {act}.")
     if len(batch) == 1:
         return brief(KeyText(f"{asked(batch[0].subject.text)} {{act}} confirms the selection."))
-    return KeyText("Make your choices; {act} confirms them.")
+    return KeyText("Make your choices, then press {act}.")

@@ -21,7 +21,7 @@ VOICES_HELP = (
 FEW_VOICES = 3
 """The most voices behind a vote that are written under it."""
 OWN_HELP = (
-    "Your votes: in brackets what the commander told you, then what each note says. "
+    "Your votes: the commander's order (in brackets), then what each note says. "
     "Below them is what the rule would decide. You can decide otherwise."
 )
 

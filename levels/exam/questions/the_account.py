@@ -104,8 +104,8 @@ def asked(payment: Payment) -> Question:
     happens = {
         "request lost": "The first request is lost on the road.",
         "receipt lost": "The first receipt is lost on the road.",
-        "request last": "The first request comes late: after all other letters.",
-        "receipt last": "The first receipt comes late: after all other letters.",
+        "request last": "The first request arrives late, after all the other letters.",
+        "receipt last": "The first receipt arrives late, after all the other letters.",
         "faints before": "The clerk crashes, misses the first request, and then recovers.",
         "faints between": f"The clerk crashes {_BETWEEN[rule]}. He recovers at once, and {memory}.",
     }[payment.mishap]

@@ -109,7 +109,7 @@ def asked(fall: Fall) -> Question:
     return Question(
         "One crashes",
         f"Each general writes to all others {times}, and names every order he knows. If he then knows only "
-        f"one order, he follows it; if both, he retreats. {name} crashes while he writes{when}: {reached}.",
+        f"one order, he follows it; if both, he retreats. {name} crashes while writing{when}: {reached}.",
         "What do the others do?",
         Rows((), rows),
         (Ask((ATTACKS, RETREATS, PARTED), fall.answer),),

@@ -55,9 +55,9 @@ LEVELS: Final[dict[Trouble, str]] = {
 }
 _WHY: Final[dict[Trouble, str]] = {
     "lost": "The staff counted on every letter, and two were lost.",
-    "late": "Every letter came, but two came too late to count.",
+    "late": "Every letter arrived, but two were too late to count.",
     "cut": "The plan was made for roads that are no longer there.",
-    "mirrored": "Every letter came in time, but not everybody reads a symbol the same way.",
+    "mirrored": "Every letter arrived on time, but not everybody reads a symbol the same way.",
 }
 
 
@@ -131,10 +131,10 @@ def _happened(evening: Evening) -> list[str]:
     """What was seen of the network."""
     if evening.trouble == "mirrored":
         name = _name(evening.letters[0][0])
-        return ["All letters came in time.", f"{name} reads the symbol for ATTACK as RETREAT."]
+        return ["All letters arrived on time.", f"{name} reads the symbol for ATTACK as RETREAT."]
     what = {"lost": "never came", "late": "came one round late", "cut": "the road was cut yesterday"}
     said = [f"{_name(a)} to {_name(b)}: {what[evening.trouble]}." for a, b in evening.letters]
-    return [*said, "All other letters came in time."]
+    return [*said, "All other letters arrived on time."]
 
 
 def asked(evening: Evening) -> Question:

@@ -81,7 +81,7 @@ def asked(army: Army) -> Question:
     may = "One general may lie." if liars == 1 else "Two generals may lie."
     return Question(
         "The smallest army",
-        "At least two generals are loyal. All loyal ones must do the same, and obey C if he is loyal. C counts "
+        "At least two generals are loyal. All loyal generals must agree, and obey C if he is loyal. C counts "
         "as a general, and may be a liar.",
         "What is the minimum number of generals?",
         Prose((Line(may), Line(after), Line(how))),

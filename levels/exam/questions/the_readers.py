@@ -86,7 +86,7 @@ def asked(read: Read) -> Question:
         Row((f"{name} reads", "  ".join(told))) for name, told in (("Dora", read.first), ("Emil", read.second))
     )
     kept = "both read A1 before A2, and B1 before B2"
-    swapped = "somebody reads a second letter before the first of the same writer"
+    swapped = "somebody reads a writer's second letter before the first"
     orders = "both read in the same order" if total else "the two read in different orders"
     return Question(
         "Two readers",

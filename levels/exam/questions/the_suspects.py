@@ -56,7 +56,7 @@ def asked(suspects: Suspects) -> Question:
     ]
     other = [_name(p) for p, vote in enumerate(suspects.votes, 1) if vote != own]
     if "traitor" in known.values():
-        why = f"{listing(other)} contradict C, and only one man lies: so it is C."
+        why = f"{listing(other)} contradict C, and there is only one traitor, so it is C."
     else:
         why = f"C and {other[0]} contradict each other and either may have lied, while all others say the same."
     return Question(

@@ -53,7 +53,7 @@ def question(draw: Draw) -> Question:
 def asked(tally: Tally) -> Question:
     """The question about a table."""
     name, own = f"L{tally.who}", tally.votes[tally.who - 1]
-    rows = [Row((f"C told {name} himself", shown(own)))]
+    rows = [Row((f"C told {name} directly", shown(own)))]
     rows += [
         Row((f"L{p} says that C told him", shown(vote)))
         for p, vote in enumerate(tally.votes, 1)

@@ -45,13 +45,14 @@ def asked(words: Words) -> Question:
         Row(("notes 1", "each passes on what C told him")),
     ]
     rows += [
-        Row((f"notes {i}", f"each passes on every word of notes {i - 1}")) for i in range(2, words.rounds + 1)
+        Row((f"notes {i}", f"each passes on every message from notes {i - 1}"))
+        for i in range(2, words.rounds + 1)
     ]
     return Question(
         "The price",
-        f"There are {n - 1} lieutenants. A word is what one man writes to one other about one order. Nobody "
-        "passes a word on to C, or to anyone who has already passed it on.",
-        "How many words are sent in total?",
+        f"There are {n - 1} lieutenants. Each order or note counts as one message per recipient. Nobody "
+        "passes a message on to C, or to anyone who has already passed it on.",
+        "How many messages are sent in total?",
         Rows((), tuple(rows)),
         (Ask(numbers(words.answer, [other for other in others if other > 0]), str(words.answer)),),
         f"It is {parts} = {words.answer:,}." if words.rounds else f"It is {words.answer:,}.",

@@ -189,7 +189,7 @@ def test_to_live_with_it_is_a_design() -> None:
     assert rows == [156, 6]
     one = assess(om(7, 1), Enemy(traitors=2, drawn=True))
     assert one.risk is not None
-    assert (one.risk.disaster, one.risk.label) == (Fraction(2, 7), "6 of 21 ways to sit")
+    assert (one.risk.disaster, one.risk.label) == (Fraction(2, 7), "6 of 21 placements")
     assert one.verdict == "broken"
     assert one.attack is not None
     replays(one.attack)

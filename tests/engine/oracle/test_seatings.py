@@ -231,7 +231,7 @@ def test_the_words_where_no_two_seats_help() -> None:
     assert any("2 yours" in line for line in seven.proof)
     covered = oral.answer(asked(army(5, 1, (), default=ATTACK, seats=(0, 1, 2), takes=2), "validity"))
     assert covered.proof == (
-        "You cannot break it from any 2 seats: all ways to fill your letters were tried, up to 3^7.",
+        "You cannot break it from any 2 seats: all ways to write your letters were tried, up to 3^7.",
     )
     first, *rest = signed.answer(asked(sealed(5, 2, seats=(0, 1, 2), takes=2), "agreement")).proof
     assert first == (

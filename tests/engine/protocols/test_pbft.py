@@ -170,7 +170,7 @@ class TestAnEquivocatingPrimary:
         )
         assert held(run, "committed")[1:] == ["r1 r1", "r1 r1", "r1 r1"]
         assert run.now.decisions[1] is None, "r2 is still to come"
-        assert "r2, but its client needs 2 equal replies" in verdict(run, "answered").why
+        assert "r2, but its client needs 2 matching replies" in verdict(run, "answered").why
 
 
 class TestWhatIsNotHeard:
@@ -682,12 +682,12 @@ class TestWhatIsPromised:
             False, "R0 executed r9, which no client asked for"
         )
         assert self.judged("validity", "r1 null r2 r1", ".", ".", ".") == Verdict(
-            True, "only requests of clients were executed, each once"
+            True, "only client requests were executed, once each"
         )
 
     def test_a_client_believes_f_plus_1(self) -> None:
         """This is one reply more than there can be traitors."""
-        waits = "but its client needs 2 equal replies"
+        waits = "but its client needs 2 matching replies"
         assert self.judged("answered", *["."] * 4) == Verdict(False, f"no loyal replica executed r1, {waits}")
         assert self.judged("answered", "r1 r2", "r2", ".", ".") == Verdict(
             False, f"only R0 executed r1, {waits}"

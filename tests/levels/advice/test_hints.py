@@ -142,7 +142,7 @@ def test_a_traitor_is_told_whom_when_and_what() -> None:
 
 def test_a_seat_is_the_first_thing_that_matters() -> None:
     whom, when, what = asked(opened("retreat-to-be-safe"))
-    assert whom.text == "Compare the seats: who would hear you from each of them?"
+    assert whom.text == "Compare the tents: who would you write to from each one?"
     assert (when.text, when.round) == ("What matters is which tent you choose at the start.", 0)
     assert what.text == "Your seat: L1."
 
@@ -221,7 +221,7 @@ def test_after_a_wrong_move_the_hint_says_that_it_is_lost_and_where() -> None:
     assert match.status == "playing"
     assert texts(match) == (
         "You can no longer win from here. At the start you could: go back.",
-        "You can no longer win from here. The losing step was “notes 1”.",
+        "You can no longer win from here. The losing move was “notes 1”.",
         "Press u to take back the losing move, then ask for a hint again.",
     )
     match.undo()
@@ -239,7 +239,7 @@ def test_it_is_lost_where_the_last_line_was_left_not_where_the_play_stands() -> 
         match.set(place, "retreat")
     match.dispatch()
     assert match.status == "lost"
-    assert texts(match)[1] == "You can no longer win from here. The losing step was “notes 1”."
+    assert texts(match)[1] == "You can no longer win from here. The losing move was “notes 1”."
     assert match.fatal == 0
 
 
@@ -247,7 +247,7 @@ def test_a_wrong_tent_is_what_lost_it() -> None:
     match = opened("retreat-to-be-safe")
     match.set(0, "C")
     match.dispatch()
-    assert texts(match)[1] == "You can no longer win from here. The losing step was “your seat: C”."
+    assert texts(match)[1] == "You can no longer win from here. The losing move was “your seat: C”."
 
 
 def test_where_nothing_can_be_taken_back_the_hint_says_to_begin_again() -> None:

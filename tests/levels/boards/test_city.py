@@ -54,13 +54,13 @@ def test_five_letters_with_the_fourth_at_the_gate() -> None:
     title = "Messages: five letters, each sent only if the one before it arrived"
     assert panel(made, "dispatches").title == title
     assert [row[-1] for row in cells(made, "dispatches")] == FATES
-    assert cells(made, "dispatches")[3] == ("4", "Narses", "Belisarius", "“I have your 3”", "at the gate")
+    assert cells(made, "dispatches")[3] == ("4", "Narses", "Belisarius", "“Got letter 3”", "at the gate")
     letters = rows(made, "dispatches")
     assert [row.state for row in letters.rows] == ["sealed"] * 3 + ["open", "waiting"]
     assert letters.rows[3].options == ("let through", "capture")
-    assert letters.rows[2].why == "Letter 3 already arrived; it cannot be taken back."
+    assert letters.rows[2].why == "Letter 3 already arrived; that cannot be undone."
     assert letters.rows[4].why == "Letter 5 is sent only if letter 4 arrives."
-    terms = "Belisarius marches if he holds letter 4.  Narses, if he holds letter 5."
+    terms = "Belisarius marches if he gets letter 4.  Narses, if he gets letter 5."
     assert [line.text for line in letters.below] == [terms]
     assert made.status == "Letter 4 is at your gate."
     assert [(key.key, key.label, key.immediate) for key in made.letters] == [
@@ -171,7 +171,7 @@ def test_the_last_letter_taken_leaves_one_army_alone() -> None:
     assert (goal.holds, goal.why) == (True, "Narses marches, Belisarius stays")
     assert goal.facts[0] == ("captures left", "0 of 1")
     assert events(match.board)[-4:] == [
-        "letter 4: Narses wrote letter 4: “I have your 3”.",
+        "letter 4: Narses wrote letter 4: “Got letter 3”.",
         "letter 4: Letter 4 was taken at the gate.",
         "dawn: Belisarius stays.",
         "dawn: Narses marches.",

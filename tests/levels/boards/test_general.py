@@ -86,12 +86,12 @@ def test_the_order_with_three_loyal_generals() -> None:
     ]
     assert table(made, "votes") == ["heard (A) A 2 : 0"]
     assert cells(made, "decision") == [
-        ("ATTACK", "obey what the commander told me, and every note says so"),
-        ("RETREAT", "nobody told me so"),
+        ("ATTACK", "obey what the commander told me, and every note agrees"),
+        ("RETREAT", "nobody told me to"),
     ]
     goal = panel(made, "goal").body
     assert isinstance(goal, Goal)
-    assert (goal.holds, goal.why) == (None, "not known before dawn")
+    assert (goal.holds, goal.why) == (None, "unknown until dawn")
     assert made.header.seat == "you: L1, loyal"
     assert made.act == ""
     match.set(0, "attack")

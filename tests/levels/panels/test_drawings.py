@@ -103,7 +103,7 @@ def test_letters_at_the_gate():
         '› 4    Narses       Belisarius   "I have your 3"   ‹at the gate›',
         '  5    Belisarius   Narses       "I have your 4"    not yet sent',
         "",
-        "Belisarius marches if he holds letter 4. Narses, if he holds letter 5.",
+        "Belisarius marches if he gets letter 4. Narses, if he gets letter 5.",
     ]
 
 

@@ -180,7 +180,7 @@ def test_a_lost_position_is_pondered_with_the_way_that_led_to_it(questions: list
     known = len(questions)
     for _ in range(3):
         match.hint()
-    assert match.hints_shown[1] == "You can no longer win from here. The losing step was “notes 1”."
+    assert match.hints_shown[1] == "You can no longer win from here. The losing move was “notes 1”."
     assert len(questions) == known
 
 

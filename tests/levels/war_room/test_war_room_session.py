@@ -296,4 +296,4 @@ def test_a_general_who_breaks_the_rule_is_no_traitor_and_is_told_apart() -> None
     assert row.why == "L1, to L2: RETREAT, though C told L1 ATTACK."
     assert not row.lie
     match.dispatch()
-    assert "notes: L1 told L2 that C said RETREAT; by the rule it is ATTACK." in events(match.board)
+    assert "notes: L1 told L2 that C said RETREAT; the rule says ATTACK." in events(match.board)

@@ -44,7 +44,7 @@ async def test_an_honest_traitor_loses_and_one_lie_later_wins(tmp_path: Path) ->
         assert isinstance(traitor.screen, PlayScreen)
         assert traitor.panel.panel is not None
         assert traitor.panel.panel.id == "scene"
-        assert traitor.footer["enter"] == "dispatch"
+        assert traitor.footer["enter"] == "send"
         await traitor.press("r enter")
         assert traitor.match.status == "won"
         assert traitor.stars == 3

@@ -173,7 +173,7 @@ async def test_a_hint_after_a_wrong_tent_says_what_lost_it(tmp_path: Path) -> No
         await traitor.press("h enter enter h")
         assert isinstance(traitor.screen, Notice)
         assert (
-            traitor.screen._lines[0] == "You can no longer win from here. The losing step was “your seat: C”."
+            traitor.screen._lines[0] == "You can no longer win from here. The losing move was “your seat: C”."
         )
 
 

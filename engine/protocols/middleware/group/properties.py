@@ -40,7 +40,9 @@ def _agreement(model: Model, now: Configuration) -> Verdict:
                 False, f"{model.name(has)} delivered {song(model, copy)}, {model.name(lacks)} never does"
             )
     names = listing([model.name(p) for p, _ in _survivors(model, now)])
-    return Verdict(True, f"{names or 'nobody'} survived, and members of the same view delivered the same")
+    return Verdict(
+        True, f"{names or 'nobody'} survived, and members of the same view delivered the same messages"
+    )
 
 
 def _view_synchrony(model: Model, now: Configuration) -> Verdict:
@@ -53,10 +55,10 @@ def _view_synchrony(model: Model, now: Configuration) -> Verdict:
                 has, lacks = (p, q) if copy in mine else (q, p)
                 return Verdict(
                     False,
-                    f"{model.name(p)} and {model.name(q)} go on together, but in view {view} only "
+                    f"{model.name(p)} and {model.name(q)} both remain, but in view {view} only "
                     f"{model.name(has)} heard {song(model, copy)}, not {model.name(lacks)}",
                 )
-    return Verdict(True, "members who go on together have heard the same in each view")
+    return Verdict(True, "members who stay in the group hear the same messages in each view")
 
 
 def _fifo(model: Model, now: Configuration) -> Verdict:
@@ -103,7 +105,7 @@ def promises(programme: tuple[int, ...]) -> tuple[Property, ...]:
                 if lacking:
                     what = f"{model.name(author)}'s {ordinal(piece)} message"
                     return Verdict(False, f"{with_verb(lacking, 'has', 'have')} not delivered {what}")
-        return Verdict(True, "all messages of those who survived were delivered to all in their view")
+        return Verdict(True, "every survivor's messages were delivered to everyone in its view")
 
     return (
         Property(
@@ -117,15 +119,15 @@ def promises(programme: tuple[int, ...]) -> tuple[Property, ...]:
             "view-synchrony",
             "always",
             _view_synchrony,
-            "members who go on together have heard the same in each view, that is, with each list of members",
-            "two who go on together heard the same message with different lists of members",
+            "members who stay in the group hear the same messages in each view (list of members)",
+            "two remaining members hear the same message under different member lists",
         ),
         Property(
             "fifo",
             "always",
             _fifo,
-            "nobody delivers a message before an earlier one of the same sender",
-            "somebody delivers a message before an earlier one of the same sender",
+            "nobody delivers a message before an earlier one from the same sender",
+            "somebody delivers a message before an earlier one from the same sender",
         ),
         Property(
             "total-order",

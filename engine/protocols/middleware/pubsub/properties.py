@@ -38,7 +38,10 @@ def promises(service: "PublishSubscribe") -> tuple[Property, ...]:
             "nobody reads an answer before its question",
             "somebody reads an answer before its question",
         ),
-        "total-order": ("all read messages in the same order", "two read messages in different orders"),
+        "total-order": (
+            "all read messages in the same order",
+            "two subscribers read messages in different orders",
+        ),
     }
     judges = (judge.least, judge.most, judge.newest, judge.fifo, judge.causal, judge.total)
     kinds: tuple[PropertyKind, ...] = ("eventually", "always", "eventually", "always", "always", "always")
@@ -122,7 +125,7 @@ class _Readers:
     def total(self, model: Model, configuration: Configuration) -> Verdict:
         readers = self._up(configuration)
         if len(readers) < 2:
-            return Verdict(True, "there are no two readers", stated=False)
+            return Verdict(True, "there are fewer than two readers", stated=False)
         for (p, one), (q, other) in combinations(readers, 2):
             mine, his = _first(one.read), _first(other.read)
             common = [ident for ident in mine if ident in his]

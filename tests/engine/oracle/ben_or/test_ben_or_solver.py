@@ -196,7 +196,7 @@ class TestStandingAgain:
         found = answer(asked(crashed, "cycle", None))
         assert (found.verdict, found.because.text) == (
             "impossible",
-            "Somebody has crashed, so the army cannot stand again as it began.",
+            "Somebody has crashed, so the army cannot return to its starting state.",
         )
         decided = Run(army("RRR", rounds=2)).honestly()
         assert answer(asked(decided, "cycle")).because.text.startswith("Somebody has decided")
@@ -257,4 +257,4 @@ class TestWhatItDoesNotAnswer:
         line = answer(asked(Run(army("RRA", rounds=2)), "cycle")).line
         assert line is not None
         verdict = named(line.model, "cycle").judge(line.model, line.now)
-        assert verdict.why == "after 2 rounds everybody holds his first order, and nobody has decided"
+        assert verdict.why == "after 2 rounds everybody is back at his starting order, and nobody has decided"

@@ -92,7 +92,7 @@ class TestTheLoop:
             "Round 1 begins with G1 RETREAT, G2 RETREAT and G3 ATTACK, and nobody has decided.",
             "24 deliveries later, of which 12 matter, round 3 begins with G1 RETREAT, G2 RETREAT and G3"
             " ATTACK again. Nobody has decided, and no older letter is left.",
-            "Only the number of the round has changed, so the same can happen again and again.",
+            "Only the round number has changed, so the same can happen again and again.",
             "Nobody crashes, and no letter ever waits for more than 10 picks.",
         )
         tired = cycle(Run(army("RRA", rounds=4)))

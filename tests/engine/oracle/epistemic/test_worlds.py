@@ -127,7 +127,7 @@ def test_slide_22_outside_the_bound_condemns_either_decision() -> None:
     real = play(army(8, 1, (0, 1)), {"traitor:0": two_faced(4, 8), "traitor:1": Split()})
     found = worlds(real, 2, enough=1000)
     assert found.duty.parted
-    assert found.duty.why == "the others differ: L3 and L4 attack, L5, L6 and L7 retreat"
+    assert found.duty.why == "the others disagree: L3 and L4 attack, L5, L6 and L7 retreat"
     assert found.complete
     near = {decision: found.against(decision) for decision in ORDERS}
     assert {d: w and w.distance for d, w in near.items()} == {ATTACK: (2, 4), RETREAT: (1, 3)}
@@ -216,7 +216,7 @@ class TestTwoGenerals:
     def test_he_who_hears_nothing_cannot_tell_whether_it_was_wished(self) -> None:
         real = Run(two("acknowledgements", depth=2)).then(1)
         found = worlds(real, 1)
-        assert "Belisarius did not wish to attack" in [w.title().rpartition(", ")[2] for w in found.found]
+        assert "Belisarius did not want to attack" in [w.title().rpartition(", ")[2] for w in found.found]
 
     def test_many_copies(self) -> None:
         found = worlds(Run(two("flooding-messengers", copies=30)).honestly(), 0)

@@ -205,8 +205,8 @@ class TestClosedForms:
         assert got.verdict == "impossible"
         assert got.proof == (
             "3 rounds to go and at most 2 crashes: there is a round in which nobody crashes.",
-            "In that round all who are up hear from each other, so they hold the same orders after it.",
-            "After that nobody hears anything new, and all who are up at the end decide the same.",
+            "In that round all survivors hear from each other, so they end up knowing the same orders.",
+            "After that nobody hears anything new, so the survivors agree.",
             "With 2 rounds instead, 2 crashes do it: G1 crashes in round 1 reaching G4 and G4 crashes in round"
             " 2 reaching G3.",
         )
@@ -229,13 +229,13 @@ class TestProofs:
         """Without a crash in round 1 early deciders are done, three rounds before they stop."""
         run = Run(army(EARLY, (R, A, A), 2, 4)).then(0, 0, 0)
         got = answer(asked(run, "uniform-agreement"))
-        assert got.because.text == "All who are up have decided the same, so a crash comes too late."
+        assert got.because.text == "The survivors have already agreed, so a crash comes too late."
 
     def test_a_single_crash(self) -> None:
         got = answer(asked(army(EARLY, (R, A, A, A), 1, 2), "uniform-agreement"))
         assert got.proof[:3] == (
             "There is only 1 crash, in round 1 or later.",
-            "If it comes later, all hear from each other in round 1 and decide the same before the crash.",
+            "If it comes later, all hear from each other in round 1 and agree before the crash.",
             "If it comes in round 1, the general who crashes has decided nothing, and the others only differ if"
             " somebody crashes in each of the 2 rounds.",
         )
@@ -243,9 +243,9 @@ class TestProofs:
     def test_too_few_to_differ(self) -> None:
         got = answer(asked(army(FLOOD, (R, A, A), 2, 2)))
         assert got.proof == (
-            "Every tent that hears of RETREAT, the default, obeys it. To differ, one must never hear of it.",
+            "Every tent that hears of RETREAT, the default, obeys it. For a split, one must never hear of it.",
             "So the one who holds it must crash in this round, and one more in the round after. That takes 2"
-            " crashes, but then fewer than two of the 3 generals are left to differ.",
+            " crashes, but then fewer than two of the 3 generals are left to disagree.",
             "With 1 round instead, 1 crash does it: G1 crashes in round 1 reaching G3.",
         )
 
@@ -264,7 +264,7 @@ class TestProofs:
     def test_a_lone_survivor(self) -> None:
         run = Run(army(FLOOD, (R, A), 1, 2)).then(1)
         got = answer(asked(run))
-        text = "It does not apply here: there are no two who could differ."
+        text = "It does not apply here: it takes two generals to disagree."
         assert (got.verdict, got.because.text) == ("vacuous", text)
         over = answer(asked(run.honestly()))
         assert over.verdict == "vacuous"
@@ -272,8 +272,8 @@ class TestProofs:
     def test_what_no_crash_breaks(self) -> None:
         proofs = {
             "validity": "All began with ATTACK, and letters only name orders that their sender knows.",
-            "termination": "Everybody who is up decides by the end of round 2, the last one.",
-            "promptness": "Whoever stays undecided hears from fewer generals each round, and each time that"
+            "termination": "Every survivor decides by the end of round 2, the last one.",
+            "promptness": "A general who stays undecided hears from fewer generals each round, and each time that"
             " takes a crash.",
         }
         for about, first in proofs.items():
@@ -290,7 +290,7 @@ class TestProofs:
         got = answer(asked(run.honestly()))
         assert (got.verdict, got.because.text) == (
             "impossible",
-            "Nothing is left to choose: G1, G2 and G3 retreat.",
+            "There are no choices left: G1, G2 and G3 retreat.",
         )
         broken = answer(asked(run)).line
         assert broken is not None

@@ -123,16 +123,16 @@ def test_somebody_else_may_take_the_seat() -> None:
 
 
 def test_the_words_of_an_answer() -> None:
-    assert answer(asked(army(7, 1, (0, 6)), "agreement")).because.text == "3 lies do it; it shows in L1, L2."
-    assert answer(asked(army(3, 1, (2,)), "validity")).because.text == "1 lie does it; it shows in L1."
+    assert answer(asked(army(7, 1, (0, 6)), "agreement")).because.text == "3 lies do it; look at L1, L2."
+    assert answer(asked(army(3, 1, (2,)), "validity")).because.text == "1 lie does it; look at L1."
     vacuous = answer(asked(army(4, 1, (0,)), "validity"))
     assert vacuous.because.text == "It does not apply here: the commander is a traitor."
     start = Run(army(3, 1, (2,)))
     told = start.then(1)
-    assert answer(asked(told, "validity")).because.text == "It is done already."
+    assert answer(asked(told, "validity")).because.text == "The goal has already been reached."
     assert said_of(answer(asked(told, "validity"))) == 0
     missed = answer(asked(start.then(0), "validity"))
-    assert missed.proof == ("Nothing is left to say, and the promise is kept.",)
+    assert missed.proof == ("All letters have been sent, and the guarantee holds.",)
 
 
 def test_an_impossible_one_is_proved_by_the_two_lemmas_with_its_numbers() -> None:
@@ -149,20 +149,20 @@ def test_where_no_lemma_speaks_the_behaviours_are_counted() -> None:
     cast = {"traitor:0": two_faced(4, 8)}
     found = answer(asked(army(8, 1, (0, 7)), "agreement", {"traitor:7"}, cast))
     assert found.because.rule == "every behaviour covered"
-    assert found.proof == ("All 3^6 ways to fill your 6 letters were checked: none breaks it.",)
+    assert found.proof == ("All 3^6 ways to write your 6 letters were checked: none breaks it.",)
     start = Run(army(7, 1, (0, 6)))
     honest = start.then(*(0,) * 9)
     assert answer(asked(honest, "agreement")).proof == (
-        "All 3^2 ways to fill your 2 letters were checked: none breaks it.",
+        "All 3^2 ways to write your 2 letters were checked: none breaks it.",
     )
     assert answer(asked(honest.then(0), "agreement")).proof == (
-        "All 3 ways to fill your last letter were checked: none breaks it.",
+        "All 3 ways to write your last letter were checked: none breaks it.",
     )
     nobody = answer(asked(army(7, 1, (0, 6)), "agreement", (), {"traitor": Loyal()}))
-    assert nobody.proof == ("You have nothing left to say, and the promise is kept.",)
+    assert nobody.proof == ("You have no letters left to send, and the guarantee holds.",)
     seats = answer(asked(army(5, 1, (1,), default=ATTACK, seats=(0, 2)), "validity"))
     assert seats.proof == (
-        "You cannot break it from any seat: all ways to fill your letters were tried, up to 3^7.",
+        "You cannot break it from any seat: all ways to write your letters were tried, up to 3^7.",
     )
 
 

@@ -273,7 +273,7 @@ class TestPositions:
         assert found.proof == (
             "ATTACK and RETREAT both reach loyal generals, who pass them on. In the end all loyal tents hold"
             " both.",
-            "So in the end all 4 loyal tents hold the same orders and decide alike.",
+            "So in the end all 4 loyal tents hold the same orders and make the same decision.",
         )
 
     def test_in_the_last_round_it_can_be_too_late(self) -> None:
@@ -319,7 +319,7 @@ class TestPositions:
         found = par(asked(sm(5, 1, RETREAT, (0, 1)), owners=("traitor:1",)))
         assert found.proof == (
             "RETREAT reaches a loyal general, who passes it on. In the end all loyal tents hold it.",
-            "A loyal general does the same with RETREAT alone as with both orders, so all decide alike.",
+            "A loyal general does the same with RETREAT alone as with both orders, so they all agree.",
         )
 
     def test_where_only_a_search_can_tell(self) -> None:
@@ -345,7 +345,7 @@ class TestPositions:
         )
         found = par(even)
         assert found.because.rule == "every behaviour covered"
-        assert "it cannot happen that the loyal lieutenants are split half and half" in found.proof[0]
+        assert "it is impossible that the loyal lieutenants are split half and half" in found.proof[0]
 
 
 class TestSeats:
@@ -384,7 +384,7 @@ class TestReasons:
             " sealed it, and has told all the others.",
             "A loyal general who accepts an order before the last round seals it and passes it on, so all loyal"
             " generals hold it one round later.",
-            "So in the end all 5 loyal tents hold the same orders and decide alike.",
+            "So in the end all 5 loyal tents hold the same orders and make the same decision.",
         )
         assert "there is only 1 traitor" in par(asked(sm(4, 1, ATTACK, (0,)))).proof[0]
 
@@ -427,19 +427,19 @@ class TestReasons:
                 sm(4, 1, ATTACK, (0,), default=(RETREAT, RETREAT, ATTACK, RETREAT)),
                 "agreement",
                 False,
-                "The loyal generals do not all decide the same from the same orders.",
+                "The loyal generals can reach different decisions from the same orders.",
             ),
             (
                 sm(5, 2, ATTACK, (4,), fresh=False),
                 "validity",
                 False,
-                "Letters of earlier days are accepted, and C once sealed the other order too.",
+                "Letters from earlier days are accepted, and C once sealed the other order too.",
             ),
             (
                 sm(4, 1, ATTACK, (0,)),
                 "agreement",
                 True,
-                "No further lie is needed: as things stand, all loyal lieutenants decide alike.",
+                "No further lie is needed: as things stand, all loyal lieutenants agree.",
             ),
         ],
     )
@@ -452,7 +452,10 @@ class TestReasons:
         nobody = par(asked(sm(3, 1, ATTACK, (1, 2)), "split", True))
         assert nobody.because.rule == "nobody"
         one_way = par(asked(sm(6, 2, ATTACK, (0, 5), choice="least", default=ATTACK), "split", True))
-        assert one_way.proof[-1] == "So in the end all 4 loyal tents hold the same orders and decide alike."
+        assert (
+            one_way.proof[-1]
+            == "So in the end all 4 loyal tents hold the same orders and make the same decision."
+        )
 
     def test_all_that_could_be_held_is_in_vain(self) -> None:
         """Whatever they hold, two loyal generals who never differ in what they make of it, and never agree."""
@@ -475,7 +478,10 @@ class TestOldLetters:
     def test_theorem_2_then_counts_the_commander_as_theirs(self) -> None:
         found = par(asked(sm(5, 2, ATTACK, (4,), fresh=False)))
         assert found.proof[0].startswith("ATTACK reaches a loyal general")
-        assert found.proof[-1] == "So in the end all 3 loyal tents hold the same orders and decide alike."
+        assert (
+            found.proof[-1]
+            == "So in the end all 3 loyal tents hold the same orders and make the same decision."
+        )
         assert par(asked(sm(5, 1, ATTACK, (4,), fresh=False))).cost == 1
 
 

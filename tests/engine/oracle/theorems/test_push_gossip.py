@@ -65,7 +65,9 @@ def test_a_large_army_is_no_harder() -> None:
     assert verdicts == ["impossible", "impossible", "winnable"]
     found = push_gossip.answer(asked(model, "termination"))
     assert found.cost == 0
-    assert found.because.text == "Each time the rumour is told, the lot can fall on somebody other than P1."
+    assert (
+        found.because.text == "Each time the rumour is told, the random choice can be somebody other than P1."
+    )
 
 
 def test_of_two_there_is_nobody_else_to_tell() -> None:

@@ -197,17 +197,17 @@ class TestWords:
             (
                 plan([(0, 0), (1, 1)], (5, 5)),
                 "never attacks",
-                "Even when every letter arrives nobody marches: so nobody marches alone.",
+                "Even when every letter arrives, nobody marches, so nobody marches alone.",
             ),
             (
                 plan([(0, 0), (1, 1)], (0, 0)),
                 "always attacks",
-                "Both march whatever arrives: so nobody marches alone.",
+                "Both march whatever arrives, so nobody marches alone.",
             ),
             (
                 plan([(0, 0)], (0, 2)),
                 "breaks itself",
-                "Even when every letter arrives, Belisarius marches, Narses stays: the plan breaks itself.",
+                "Even when every letter arrives, Belisarius marches, Narses stays: the plan fails on its own.",
             ),
             (
                 two("acknowledgements", depth=4),
@@ -238,13 +238,13 @@ class TestWords:
     def test_too_few_captures(self) -> None:
         got = answer(asked(two("act-on-acknowledgement", copies=3, acks=4, captures=2)))
         assert got.proof == (
-            "To make one march alone takes 4 captures; the city has 2.",
+            "Making one march alone takes 4 captures; the city has 2.",
             "Belisarius never marches alone: whatever keeps Narses from marching keeps Belisarius too.",
             "For Narses to march alone, Belisarius must hold no letter: 4 captures.",
         )
         got = answer(asked(two("flooding-messengers", copies=5, captures=4)))
         assert got.proof == (
-            "To make one march alone takes 5 captures; the city has 4.",
+            "Making one march alone takes 5 captures; the city has 4.",
             "For Belisarius to march alone, Narses must hold no letter: 5 captures.",
             "Narses never marches alone: Belisarius marches in any case.",
         )
@@ -253,7 +253,7 @@ class TestWords:
         run = Run(two("acknowledgements", depth=3)).then(0)
         lost = Run(two("act-on-acknowledgement", copies=3, acks=4)).then(3)
         assert lost.over
-        assert answer(asked(lost)).because.text == "Nothing is left to choose: Belisarius and Narses stay."
+        assert answer(asked(lost)).because.text == "There are no choices left: Belisarius and Narses stay."
         halted = Run(plan([(0, 0), (0, 0), (1, 1)], (1, 1))).then(1)
         assert answer(asked(halted)).because.text == (
             "If nothing more is captured, Narses marches, Belisarius stays."

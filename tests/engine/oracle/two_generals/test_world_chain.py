@@ -32,11 +32,11 @@ def test_the_mock_ups_three_letters() -> None:
         ("letter 3 is taken", (0,), (ATTACK, RETREAT)),
         ("letter 2 is taken", (1,), STAY),
         ("letter 1 is taken", (0,), STAY),
-        ("nobody wished it", (1,), STAY),
+        ("no attack planned", (1,), STAY),
     ]
     assert (found.parts_at, found.take) == (1, (3,))
     assert [link.kept for link in found.links] == [True, False, False, False, False]
-    assert found.links[0].why == "Belisarius wishes to attack, and every letter arrives: both must march."
+    assert found.links[0].why == "Belisarius wants to attack, and every letter arrives: both must march."
     assert found.links[1].why == (
         "Belisarius cannot tell this world from the one before, so must march; and nobody may march alone."
     )
@@ -65,7 +65,7 @@ def test_flooding_fails_where_all_are_taken() -> None:
         "letters 3 and 4 are taken",
         "letters 2, 3 and 4 are taken",
         "letters 1 to 4 are taken",
-        "nobody wished it",
+        "no attack planned",
     ]
     assert found.take == (1, 2, 3, 4)
     assert found.links[found.parts_at].does == (ATTACK, RETREAT)
@@ -86,7 +86,7 @@ def test_a_plan_that_never_attacks_fails_with_nothing_taken() -> None:
 
 def test_a_plan_without_letters_fails_where_nobody_wished_it() -> None:
     found = chain(two("messenger-plan", messages=(), marches=(0, 0)))
-    assert lines(found) == [("every letter arrives", (), MARCH), ("nobody wished it", (1,), (RETREAT, ATTACK))]
+    assert lines(found) == [("every letter arrives", (), MARCH), ("no attack planned", (1,), (RETREAT, ATTACK))]
     assert found.parts_at == 1
 
 

@@ -810,7 +810,7 @@ class TestWords:
         assert (*ben_or(3).reported(), "cycle") == protocol.promises
         goal = ben_or(3).properties()[0]
         assert (goal.kept, goal.broken) == (
-            "all loyal generals decide alike",
+            "all loyal generals agree",
             "two loyal generals decide differently",
         )
 
@@ -838,19 +838,25 @@ class TestStandingAgain:
         start = Run(Asynchronous(BenOr(3, 1, "parity", rounds=2), (R, R, A)))
         run = TestTheEndlessRun().cycle(start, 1)
         assert run.over
-        assert self.why(run) == (True, "after 2 rounds everybody holds his first order, and nobody has decided")
+        assert self.why(run) == (
+            True,
+            "after 2 rounds everybody is back at his starting order, and nobody has decided",
+        )
         before = [start.then(*run.picks[:number]) for number in range(24)]
         assert not any(self.why(earlier)[0] for earlier in before)
 
     def test_also_where_nobody_gives_up(self) -> None:
         start = Run(Asynchronous(BenOr(3, 1, "parity", rounds=None), (R, R, A)))
         run = TestTheEndlessRun().cycle(start, 1)
-        assert self.why(run) == (True, "after 2 rounds everybody holds his first order, and nobody has decided")
+        assert self.why(run) == (
+            True,
+            "after 2 rounds everybody is back at his starting order, and nobody has decided",
+        )
         assert self.why(TestTheEndlessRun().cycle(run, 3))[0]
 
     def test_every_other_instant_has_its_sentence(self) -> None:
         start = Run(Asynchronous(BenOr(3, 1, "parity", rounds=4), (R, R, A), Faults(crashes=1)))
-        assert self.why(start) == (False, "no round is over")
+        assert self.why(start) == (False, "no round has ended yet")
         one = deliver(start, [(1, 0)])
         assert self.why(one) == (False, "the processes are not all at the start of the same round")
         assert self.why(start.then(len(start.pending.options) - 1 if start.pending else 0)) == (
@@ -869,11 +875,14 @@ class TestStandingAgain:
         assert stands(2, (R, R, A)) == "the coin rule gives another result in round 2 than in round 1"
         assert stands(3, (R, A, A)) == "G2 holds ATTACK but began with RETREAT"
         assert stands(3, (R, R, A), 2) == "messages of earlier rounds are left: 2"
-        assert stands(3, (R, R, A)) == "after 2 rounds everybody holds his first order, and nobody has decided"
+        assert (
+            stands(3, (R, R, A))
+            == "after 2 rounds everybody is back at his starting order, and nobody has decided"
+        )
         kept = Asynchronous(BenOr(3, 1, "keep", rounds=1), (R, R, A))
         finished = replace(kept.initial(), states=tuple(Voter(1, DONE, x) for x in (R, R, A)), wire=())
         assert named(kept, "cycle").judge(kept, finished).why == (
-            "after 1 round everybody holds his first order, and nobody has decided"
+            "after 1 round everybody is back at his starting order, and nobody has decided"
         )
 
     def test_it_cannot_be_asked_among_traitors(self) -> None:

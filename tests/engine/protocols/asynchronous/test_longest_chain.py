@@ -208,7 +208,7 @@ class TestPlaying:
         assert told["double_spend"] == {
             "nakamoto": {
                 "chance": pytest.approx(0.0002428, abs=5e-8),
-                "formula": "Nakamoto 2008, an approximation by Poisson's law",
+                "formula": "Nakamoto 2008, Poisson approximation",
             },
             "exact": {
                 "chance": pytest.approx(0.0005914, abs=5e-8),

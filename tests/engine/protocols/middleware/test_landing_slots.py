@@ -83,8 +83,8 @@ def test_what_does_not_fit_is_refused() -> None:
 def test_the_words() -> None:
     model = towers(planes=(1, 1), rule="own", slots=1, north=1)
     now = day(model).run.now
-    assert model.machine.facts(0, now.states[0]) == (("gave slots", "1"), ("planes that circle", "0"))
-    assert model.machine.facts(1, now.states[1]) == (("gave slots", "none"), ("planes that circle", "1"))
+    assert model.machine.facts(0, now.states[0]) == (("gave slots", "1"), ("planes circling", "0"))
+    assert model.machine.facts(1, now.states[1]) == (("gave slots", "none"), ("planes circling", "1"))
     assert model.machine.words(Letter("taken", 3)) == "slot 3 is taken"
     assert model.machine.words(Letter("yes", 3)) == "give slot 3"
     assert model.machine.report(model, now) == {"slots": [[1], []], "circling": 1}

@@ -212,7 +212,7 @@ class TestWhatIsPromised:
 
     def test_the_goals_name_the_ttl(self) -> None:
         stale = named(country(ttl=7), "staleness")
-        more = "goes to the old camp more than 7 ticks (the ttl) after the directory stopped naming it"
+        more = "goes to the old camp more than 7 ticks (the TTL) after the directory stopped naming it"
         assert (stale.kept, stale.broken) == (f"no request {more}", f"a request {more}")
 
 

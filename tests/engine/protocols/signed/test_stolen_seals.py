@@ -148,7 +148,7 @@ def test_a_void_seal_is_refused_with_the_reason() -> None:
     machine = SignedMessages(4, 2, void=(1,))
     letter = Run(army(stolen=(1,))).honestly().now.states[2].seen[1]
     assert letter.signers == (0, 1)
-    assert machine.refusal(2, 2, 1, letter) == "it has the seal of L1, which counts for nobody"
+    assert machine.refusal(2, 2, 1, letter) == "it has the seal of L1, which has been revoked"
 
 
 def test_two_orders_under_a_stolen_seal_prove_nothing_against_its_owner() -> None:

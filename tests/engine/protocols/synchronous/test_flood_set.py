@@ -335,7 +335,7 @@ class TestPromises:
         flood, early = FloodSet(3, 1), EarlyDeciding(3, 1)
         promised = [(p.name, p.kind, p.kept, p.broken) for p in early.properties()]
         assert promised == [
-            ("agreement", "always", "all survivors decide alike", "two survivors decide differently"),
+            ("agreement", "always", "all survivors agree", "two survivors decide differently"),
             (
                 "uniform-agreement",
                 "always",
@@ -345,8 +345,8 @@ class TestPromises:
             (
                 "validity",
                 "always",
-                "if all start with the same order, nobody decides another",
-                "all start with the same order, and somebody decides another",
+                "if all start with the same order, nobody decides differently",
+                "all start with the same order, and somebody decides differently",
             ),
             ("termination", "eventually", "everybody decides", "somebody never decides"),
             (

@@ -381,11 +381,11 @@ class TestWords:
     def test_what_is_promised(self) -> None:
         king = PhaseKing(4, 1)
         assert [(p.name, p.kept, p.broken) for p in king.properties()] == [
-            ("agreement", "all loyal processes decide alike", "two loyal processes decide differently"),
+            ("agreement", "all loyal processes agree", "two loyal processes decide differently"),
             (
                 "validity",
-                "if all start with the same order, nobody decides another",
-                "all start with the same order, and somebody decides another",
+                "if all start with the same order, nobody decides differently",
+                "all start with the same order, and somebody decides differently",
             ),
         ]
         assert king.reported() == ("agreement", "validity")

@@ -122,7 +122,7 @@ class TestTheRule:
         for key, pattern in product((1, 2), patterns(2)):
             run = finished(coin(2, inputs), key, pattern)
             assert decided(run.now) == "RR"
-            assert model_says(run, "validity") == (True, "not both wanted to attack, and nobody does")
+            assert model_says(run, "validity") == (True, "at least one did not want to attack, and nobody does")
 
     def test_one_round_less_than_keys_would_part_them(self) -> None:
         """The bound is tight: if the key could be r+1, both might not attack although everything arrives."""
@@ -178,8 +178,8 @@ class TestTheRule:
             verdict = named(model, "validity").judge(model, end)
             return verdict.holds, verdict.why, verdict.stated
 
-        assert why((A, R), (A, R)) == (False, "Belisarius attacks though not both wanted to", True)
-        assert why((A, R), (R, A)) == (False, "Narses attacks though not both wanted to", True)
+        assert why((A, R), (A, R)) == (False, "Belisarius attacks though at least one did not want to", True)
+        assert why((A, R), (R, A)) == (False, "Narses attacks though at least one did not want to", True)
         idle = "retreats though both wanted to attack and every message arrived"
         assert why((A, A), (R, A)) == (False, f"Belisarius {idle}", True)
         assert why((A, A), (A, R)) == (False, f"Narses {idle}", True)

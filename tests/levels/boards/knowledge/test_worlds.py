@@ -116,7 +116,7 @@ def test_where_the_others_part_nothing_is_right() -> None:
     assert (pair(panel).left, pair(panel).right) == ("really: C and L1 are the traitors", "C is the traitor")
     assert len(pair(panel).lines) == 49
     assert below(panel) == [
-        "In the left world nothing that L2 can decide is right, since the others differ: L3 and L4 attack,"
+        "In the left world L2 cannot decide correctly, since the others disagree: L3 and L4 attack,"
         " L5, L6 and L7 retreat.",
         "In the right world L2 ought to ATTACK: L1, L3, L4, L5, L6 and L7 attack.",
         "7 of 29 sets of traitors fit what L2 has heard.",
@@ -125,7 +125,7 @@ def test_where_the_others_part_nothing_is_right() -> None:
 
 def test_an_unfinished_run_says_so() -> None:
     panel = worlds.of_run(sight(Run(army(4, 1, (0, 3))).then(0, 0, 1)), 1)
-    assert below(panel)[0].startswith("In the left world L1 ought to ATTACK, if nobody lies any more: ")
+    assert below(panel)[0].startswith("In the left world L1 ought to ATTACK, if there are no more lies: ")
     # Of the second round nothing is said yet, though a world without traitors runs on to its end.
     assert [line.left.split()[0] for line in pair(panel).lines] == ["C", "C", "C"]
 
@@ -157,10 +157,10 @@ def test_long_runs_are_cut() -> None:
 
 def test_a_traitor_owes_nothing() -> None:
     assert prose(worlds.of_run(sight(THREE), 2)) == [
-        "L2 is a traitor, so there is nothing that he ought to do."
+        "L2 is a traitor, so no decision is right or wrong for him."
     ]
     mine = worlds.of_run(sight(THREE, viewers=(2,), seats=(2,)), 2)
-    assert prose(mine) == ["You are a traitor, so there is nothing that you ought to do."]
+    assert prose(mine) == ["You are a traitor, so no decision is right or wrong for you."]
 
 
 def test_what_the_player_does_not_see_is_not_shown() -> None:
@@ -211,7 +211,7 @@ class TestReckoning:
         panel = self.of(play(army(4, 1, (3,)), {"traitor": Flip()}), 1)
         body = panel.body
         assert isinstance(body, Rows)
-        assert panel.title == "Who can be a traitor, as far as L1 knows"
+        assert panel.title == "Who could be a traitor, as far as L1 knows"
         assert [row.cells for row in body.rows] == [("loyal", "L2"), ("cannot tell", "C, L3")]
         assert body.meter == (2, 4)
         assert [line.text for line in body.above] == ["2 of 4 sets of traitors fit what L1 has heard."]

@@ -105,7 +105,7 @@ class TestTheSenderCrashesInItsMulticast:
         run = scripted(group(crashes=1), "crash 0")
         assert why(run, "agreement") == "P1 delivered P0's 1st message, P2 never does"
         holds = named(run.model, "delivery").judge(run.model, run.now)
-        assert holds.why == "all messages of those who survived were delivered to all in their view"
+        assert holds.why == "every survivor's messages were delivered to everyone in its view"
 
     def test_who_gets_nothing_at_all_agree_too(self) -> None:
         """Uniform agreement is not promised.
@@ -163,7 +163,7 @@ class TestViews:
         assert len(line(found)) == 3
         assert found.found is not None
         assert why(found.found, "view-synchrony") == (
-            "P1 and P2 go on together, but in view 1 only P1 heard P0's 1st message, not P2"
+            "P1 and P2 both remain, but in view 1 only P1 heard P0's 1st message, not P2"
         )
 
     @pytest.mark.parametrize(("crashes", "states"), [(0, 305), (1, 838), soak(2, 1112)])
@@ -502,7 +502,7 @@ class TestVerdicts:
         what = "delivered P0's 1st message"
         assert self.verdict("agreement", has, lacks, has) == (False, f"P0 {what}, P1 never does")
         assert self.verdict("agreement", lacks, lacks, has) == (False, f"P2 {what}, P0 never does")
-        ok = "P0, P1 and P2 survived, and members of the same view delivered the same"
+        ok = "P0, P1 and P2 survived, and members of the same view delivered the same messages"
         assert self.verdict("agreement", has, has, has) == (True, ok)
         assert self.verdict("agreement", has, lacks, has, over=False) == (
             True,
@@ -519,10 +519,10 @@ class TestVerdicts:
         )
         assert self.verdict("agreement", has, lacks, other, crashed=(1,))[1].startswith("P0 and P2 survived")
         gone = self.verdict("agreement", has, lacks, other, crashed=(0, 1, 2))
-        assert gone == (True, "nobody survived, and members of the same view delivered the same")
+        assert gone == (True, "nobody survived, and members of the same view delivered the same messages")
 
     def test_view_synchrony_looks_at_what_they_left_together(self) -> None:
-        why = "go on together, but in view 1 only"
+        why = "both remain, but in view 1 only"
         has = Member((self.ALL, self.YZ), log=((1, self.A),))
         late = Member((self.ALL, self.YZ), log=((2, self.A),))
         off = Member((self.ALL, self.XY))
@@ -539,7 +539,7 @@ class TestVerdicts:
     def test_not_at_the_view_they_are_in(self) -> None:
         one = Member((self.ALL, self.YZ), log=((1, self.A), (2, self.B)))
         other = Member((self.ALL, self.YZ), log=((1, self.A),))
-        ok = "members who go on together have heard the same in each view"
+        ok = "members who stay in the group hear the same messages in each view"
         assert self.verdict("view-synchrony", Member((self.ALL,)), one, other) == (True, ok)
 
     def test_also_when_one_has_gone_further(self) -> None:
@@ -551,7 +551,7 @@ class TestVerdicts:
         one = Member((self.ALL, self.XY, self.Y, self.Z), log=((3, self.A),))
         other = Member((self.ALL, self.YZ, self.Y, self.Z))
         holds, why_ = self.verdict("view-synchrony", Member((self.ALL,)), one, other)
-        assert (holds, why_.partition(" only")[0]) == (False, "P1 and P2 go on together, but in view 3")
+        assert (holds, why_.partition(" only")[0]) == (False, "P1 and P2 both remain, but in view 3")
 
     def test_fifo_and_total_order(self) -> None:
         second = Copy(0, 2, 0, 2, 1)
