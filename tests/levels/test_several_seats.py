@@ -52,9 +52,9 @@ def test_the_seats_are_taken_one_after_the_other() -> None:
     with pytest.raises(Refused, match="Choose your seat first"):
         match.dispatch()
     assert match.board.header.seat == "you: a traitor, no tent yet"
-    assert match.board.status == "You are 2 traitors: choose their tents, one after the other."
+    assert match.board.status == "You control 2 traitors. Choose their tents, one at a time."
     match.set(0, "L6")
-    assert match.board.status == "You would sit in the tent of L6: enter takes it."
+    assert match.board.status == "Press enter to take L6's tent."
     assert match.board.header.seat == "you: a traitor, no tent yet"
     match.dispatch()
     assert match.board.header.seat == "you: L6, traitor"
@@ -136,7 +136,7 @@ def test_the_question_of_a_claim_names_its_seats(
     assert claims.answer(match.playing, claim) == number
     names = " and ".join(", ".join(match.playing.model.name(p) for p in seats).rsplit(", ", 1))
     assert claims.question(match.playing, claim) == (
-        f"Sit as {names}: of the votes that L1 counts about C, how many can you not change?"
+        f"Suppose you are {names}: of the votes that L1 counts about C, how many can you not change?"
     )
 
 

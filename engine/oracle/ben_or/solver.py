@@ -67,7 +67,7 @@ def _safe(question: Question) -> Answer:
     n, f = machine.processes, machine.faults
     lines: tuple[str, ...] = (
         f"In a round only one order can have a majority of {n} votes: two majorities would share a voter.",
-        f"Deciding takes more than {f} reports of it, so any {machine.wait} reports include one of them.",
+        f"To decide, more than {f} must report it, and any {machine.wait} reports include one of them.",
         "So all others then hold that order, and decide it in the next round.",
     )
     if question.about == "validity":

@@ -53,11 +53,11 @@ def risk(plan: Plan, enemy: Enemy) -> Risk | None:
         return None
     if isinstance(machine, Messengers):
         odds = odds_of(machine, enemy.loss)
-        return Risk(odds.alone, odds, "added up over all letters")
+        return Risk(odds.alone, odds, "exact, over all possible losses")
     if isinstance(machine, InformationLevels) and machine.rounds <= MOST_WALKED:
         model = plan.model(inputs_for(plan, ATTACK), Faults(captures=None, roads=plan.roads))
         odds = Odds.of(enumerated(model, enemy.loss))
-        return Risk(odds.alone, odds, "added up over all keys and letters")
+        return Risk(odds.alone, odds, "exact, over all keys and losses")
     return None
 
 

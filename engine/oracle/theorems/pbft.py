@@ -90,8 +90,8 @@ def proof(machine: Pbft, about: str, faults: Faults) -> tuple[str, ...]:
     if about == "agreement" and machine.mutant == "forget-prepared" and not _may_lead(machine, faults):
         return (
             agreed,
-            "Only a primary assigns numbers, and every primary is loyal. Nobody reports earlier numbers to it, so"
-            " it gives each request the number that it had before.",
+            "Only a primary assigns numbers, and every primary is loyal. Nobody reports earlier numbers "
+            "to it, so it gives each request the number that it had before.",
         )
     shared = 2 * quorum - n
     who = quantity(t, "traitor")

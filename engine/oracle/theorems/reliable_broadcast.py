@@ -59,8 +59,8 @@ def proof(machine: ReliableBroadcast, about: str, faults: Faults) -> tuple[str, 
     if support <= t or shared <= t or readies <= t or faults.roads != PERFECT:
         return ()
     one = (
-        f"Becoming ready takes {echoes} echoes, or {support} others who are ready. The first loyal general to be"
-        f" ready has the echoes, since there are fewer than {support} traitors.",
+        f"Becoming ready takes {echoes} echoes, or {support} others who are ready. The first loyal "
+        f"general to be ready has the echoes, since there are fewer than {support} traitors.",
         f"Two sets of {echoes} echoes from {n} generals share at least {shared} generals. At most {who} can be"
         " among those, so one is loyal and echoes only once. So all loyal generals are ready for the same"
         " order.",

@@ -153,7 +153,8 @@ class InformationLevels(Machine):
                 "always",
                 self._validity,
                 "nobody attacks unless both want to, and then both do if every message arrives",
-                "somebody attacks though one does not want to, or retreats though both do and no message is lost",
+                "somebody attacks though one does not want to, or retreats though both do and no "
+                "message is lost",
             ),
             termination((0, 1)),
         )

@@ -19,8 +19,8 @@ from levels.boards.visibility import Visibility
 from levels.phrases import capital, shown
 
 RUN_HELP = (
-    "Two possible worlds that this general cannot tell apart. = marks what looks the same to him in both, and grey "
-    "lines are hidden from him. Below is the right decision in each world."
+    "Two possible worlds that this general cannot tell apart. = marks what looks the same to him in "
+    "both, and grey lines are hidden from him. Below is the right decision in each world."
 )
 LIVE: Final = Patience(states=16_000)
 """The limit for a search while a board is drawn. OM(3) with ten generals needs half of it."""

@@ -10,8 +10,8 @@ from levels.boards.visibility import Visibility
 from levels.phrases import listing, shown
 
 HELP = KeyText(
-    "What you can do at dawn, with a reason for each choice. {letter-attack} or {letter-retreat} chooses, and {act} "
-    "confirms. You do not have to follow the protocol."
+    "What you can do at dawn, with a reason for each choice. {letter-attack} or {letter-retreat} "
+    "chooses, and {act} confirms. You do not have to follow the protocol."
 )
 SEAT_HELP = KeyText(
     "Choose a tent and press {act}. The general in that tent becomes a traitor, and you write his letters."
@@ -57,7 +57,7 @@ def _reason(sight: Visibility, process: int, label: str, root: Ballot | None) ->
     if not saying:
         return "nobody told me to"
     if root.tie and label == sight.default(process):
-        return "the orders disagree: take the default"
+        return "the orders disagree: use the default order"
     if label == root.result:
         return f"the notes outvote it, {len(saying)} to {len(votes) - len(saying)}"
     return f"believe {listing(saying)}"

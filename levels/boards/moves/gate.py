@@ -15,9 +15,9 @@ from levels.boards.visibility import Visibility
 from levels.phrases import counted, listing, plural, quoted
 
 HELP = KeyText(
-    "You decide what happens to each letter at the gate: {letter-x} takes it, {letter-c} lets it through. A letter "
-    "that you take is never answered. If several are waiting, they leave once you have decided on the last; "
-    "{act} lets the rest through."
+    "You decide what happens to each letter at the gate: {letter-x} takes it, {letter-c} lets it "
+    "through. A letter that you take is never answered. If several are waiting, they leave once you "
+    "have decided on the last; {act} lets the rest through."
 )
 PASS = "let through"
 

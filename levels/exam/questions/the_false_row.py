@@ -80,8 +80,8 @@ def asked(row: FalseRow) -> Question:
     liar, about = f"L{row.liar}", listing([f"L{p}" for p in row.about])
     return Question(
         f"L{row.who}'s table",
-        "Each row is one lieutenant's report: which order C gave him, and which order the others say that C gave "
-        "them. A is ATTACK, R is RETREAT. One of them is a traitor, and two cells are false.",
+        "Each row is one lieutenant's report: which order C gave him, and which order the others say "
+        "that C gave them. A is ATTACK, R is RETREAT. One of them is a traitor, and two cells are false.",
         "Whose row is false?",
         Grid("", ("of C", *(f"of L{p}" for p in others)), rows),
         (Ask(tuple(f"L{p}" for p in others), liar, ordered=True),),

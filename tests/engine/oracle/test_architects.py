@@ -341,7 +341,7 @@ def test_never_changing_one_new_road_closes_the_ring(camps: int) -> None:
     attack = found.entries[camps - 1].assessment.attack
     assert attack is not None
     assert (attack.cost, len(attack.cuts)) == (1, 1)
-    assert " falls in round " in found.entries[camps - 1].assessment.because.text
+    assert " is cut in round " in found.entries[camps - 1].assessment.because.text
 
 
 # Chapter 8: the messenger service.

@@ -179,7 +179,7 @@ class TestTaking:
         assert self.take(army, 1, 1, 2, chain) == "it has 2 seals, but this is round 1"
         assert self.take(army, 1, 2, 3, chain) == "the last seal is not that of L3, who sent it"
         assert self.take(army, 2, 2, 2, chain) == "it already has the seal of L2, its receiver"
-        assert self.take(army, 1, 2, 3, sealed(wax, ATTACK, (2, 3))) == "the first seal is not that of C"
+        assert self.take(army, 1, 2, 3, sealed(wax, ATTACK, (2, 3))) == "the first seal is not C's"
         assert self.take(army, 1, 2, 2, altered(chain)) == "the seal of C does not match this letter"
         old = sealed(wax, ATTACK, (0, 2), TODAY - 1)
         assert self.take(army, 1, 2, 2, old) == "it is from an earlier day"

@@ -186,7 +186,7 @@ def test_equal_letters_stand_as_one_row() -> None:
     match = of_text(PLAN)
     assert cells(match.board, "dispatches") == [
         ("1-3", "Belisarius", "Narses", "“March at dawn”", "3 at the gate"),
-        ("4-5", "Narses", "Belisarius", "“I have it”", "not yet sent"),
+        ("4-5", "Narses", "Belisarius", "“Got it”", "not yet sent"),
     ]
     row = rows(match.board, "dispatches").rows[0]
     assert row.options == ("let through", "capture 1 of 3", "capture 2 of 3", "capture 3 of 3")

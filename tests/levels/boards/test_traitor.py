@@ -95,7 +95,7 @@ def test_seven_tents_as_in_the_mock_up() -> None:
     )
     assert made.header.seat == "you: C and L6, traitors"
     assert (made.header.clock, made.header.spent, made.header.par) == ("notes", "lies 3", "par hidden")
-    assert made.status == "L6 writes five letters. Change any you like, then press enter."
+    assert made.status == "L6 writes five letters. Choose what to say, then press enter to send."
     assert [key.key for key in made.letters] == ["a", "r", "s"]
 
 
@@ -103,7 +103,7 @@ def test_drafts_are_no_events_and_are_drawn_as_drafts() -> None:
     match = of_text(SEVEN)
     match.set(0, "retreat")
     match.set(1, "silence")
-    assert events(match.board) == ["order: The true order of C is ATTACK."]
+    assert events(match.board) == ["order: C's true order is ATTACK."]
     field = panel(match.board, "field").body
     assert isinstance(field, Field)
     assert [(r.sender, r.receiver, r.order, r.state, r.lie) for r in field.roads] == [
@@ -178,7 +178,7 @@ def test_the_tent_is_taken_first() -> None:
     match.dispatch()
     assert match.board.header.seat == "you: L1, traitor"
     assert cells(match.board, "dispatches") == [("to L2", "“C said”", "ATTACK")]
-    assert events(match.board)[0] == ": You took the tent of L1."
+    assert events(match.board)[0] == ": You took L1's tent."
 
 
 def test_l1_among_eight_moves_votes_but_no_tent_with_another_round() -> None:

@@ -132,7 +132,7 @@ def the_account(question: Question) -> Answers:
     how, happens = " ".join(lines(question)), question.text
     faints = "The clerk crashes after" in happens
     lost = "The first request is lost" in happens or "misses the first request" in happens
-    assert faints or lost or "The first receipt" in happens or "The first request comes late" in happens
+    assert faints or lost or "The first receipt" in happens or "The first request arrives late" in happens
     reached = ("retries" in how) + (not lost)
     listed, paid = False, 0
     for number in range(reached):

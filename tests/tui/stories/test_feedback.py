@@ -41,7 +41,7 @@ FEEDBACK = {
     "instant/2": [("", "2 late letters break it")],
     "endless": [("down*2 right*2", "Nobody lies, and every man obeys"), ("right", "They break it")],
     "secure": [("space*2", "old letter: RETREAT, sealed by C")],
-    "never-changing": [("down*2 space", "falls in round")],
+    "never-changing": [("down*2 space", "is cut in round")],
     "free/2": [("", "6 gold left for the others"), ("b", "5 gold left for the others")],
     "the-last-hand": [("down*3 x", "nobody reads anything twice"), ("down*3 x", "Bruno reads the news twice")],
     "the-directory": [("left*3", "Four letters go to the empty camp.")],

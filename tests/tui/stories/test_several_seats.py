@@ -12,7 +12,7 @@ async def test_two_tents_are_taken_and_the_army_is_broken(tmp_path: Path) -> Non
         traitors.app.open_level(loads(TWO_SEATS, "two-liars.toml"))
         await traitors.settled()
         await traitors.bet()
-        assert traitors.sentence == "You are 2 traitors: choose their tents, one after the other."
+        assert traitors.sentence == "You control 2 traitors. Choose their tents, one at a time."
         await traitors.press("3")
         assert "Be the traitor in the tent of L3 Tertius?" in traitors.shown()
         assert traitors.footer["enter"] == "take this tent"

@@ -208,7 +208,7 @@ class TestSafety:
         assert found.verdict == "impossible"
         assert found.proof == (
             "In a round only one order can have a majority of 3 votes: two majorities would share a voter.",
-            "A decision takes more than 1 who saw it, so whoever hears 2 hears one of them.",
+            "To decide, more than 1 must report it, and any 2 reports include one of them.",
             "So all others then hold that order, and decide it in the next round.",
         )
 

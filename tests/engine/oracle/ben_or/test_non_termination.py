@@ -97,7 +97,7 @@ class TestTheLoop:
         )
         tired = cycle(Run(army("RRA", rounds=4)))
         assert tired is not None
-        assert tired.lines()[-1] == "Only the rule to give up after round 4 ends it."
+        assert tired.lines()[-1] == "It only ends because the generals give up after round 4."
         with pytest.raises(ValueError, match="cannot happen"):
             tired.again(3)
 
@@ -139,7 +139,7 @@ class TestLoops:
             run = found.again(2)
             assert run.now.decisions == (None,) * 3
             assert found.coins == (coin == "fair")
-            assert ("The coins must fall the right way" in "".join(found.lines())) == (coin == "fair")
+            assert ("The coins must keep landing the right way" in "".join(found.lines())) == (coin == "fair")
 
     @pytest.mark.parametrize(("n", "f"), [soak(n, f) if n > 5 else (n, f) for n, f in SIZES])
     def test_both_graphs_know_the_same_endless_rounds(self, n: int, f: int) -> None:

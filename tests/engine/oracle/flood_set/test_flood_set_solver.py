@@ -217,7 +217,7 @@ class TestProofs:
         got = answer(asked(army(EARLY, (R, A, A, A), 2, 3)))
         assert got.because.rule == "a round without a crash"
         assert len(got.proof) == 4
-        assert "knows every order that anybody who is up knows" in got.proof[2]
+        assert "knows every order that any survivor knows" in got.proof[2]
 
     def test_who_decides_and_falls(self) -> None:
         got = answer(asked(army(EARLY, (R, A, A, A), 2, 3), "uniform-agreement"))
@@ -273,8 +273,8 @@ class TestProofs:
         proofs = {
             "validity": "All began with ATTACK, and letters only name orders that their sender knows.",
             "termination": "Every survivor decides by the end of round 2, the last one.",
-            "promptness": "A general who stays undecided hears from fewer generals each round, and each time that"
-            " takes a crash.",
+            "promptness": "A general who stays undecided hears from fewer generals each round, and each "
+            "time that takes a crash.",
         }
         for about, first in proofs.items():
             got = answer(asked(army(EARLY, (A, A, A), 1, 2), about))

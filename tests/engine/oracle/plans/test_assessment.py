@@ -225,7 +225,7 @@ def test_what_is_said() -> None:
         "2 captures break it: Belisarius marches, Narses stays.",
         "1 capture breaks it: Belisarius marches, Narses stays.",
         "The chance of a disaster is 0.09766 %, and the chance that both march is 99.9 %"
-        " (added up over all letters).",
+        " (exact, over all possible losses).",
         "6 of the 21 ways to place the traitors let them defeat the plan.",
         "C breaks it with 1 lie, RETREAT to L1: L2 attacks, L1 retreats.",
     ]

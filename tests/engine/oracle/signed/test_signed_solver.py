@@ -393,12 +393,12 @@ class TestReasons:
         assert found.proof == (
             "C is loyal and seals only RETREAT, and no traitor can forge the seal of C.",
             "Each of the 4 loyal tents gets this letter from C himself.",
-            "A letter with another order has no seal of C and is never accepted, so all loyal tents retreat.",
+            "A letter with another order lacks C's seal and is never accepted, so all loyal tents retreat.",
         )
         lone = par(asked(sm(3, 1, ATTACK, (2,)), "validity"))
         assert lone.proof[1:] == (
             "The only loyal tent gets this letter from C himself.",
-            "A letter with another order has no seal of C and is never accepted, so the tent attacks.",
+            "A letter with another order lacks C's seal and is never accepted, so the tent attacks.",
         )
 
     def test_theorem_2_holds_whoever_the_traitors_are(self) -> None:

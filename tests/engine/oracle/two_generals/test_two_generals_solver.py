@@ -239,7 +239,7 @@ class TestWords:
         got = answer(asked(two("act-on-acknowledgement", copies=3, acks=4, captures=2)))
         assert got.proof == (
             "Making one march alone takes 4 captures; the city has 2.",
-            "Belisarius never marches alone: whatever keeps Narses from marching keeps Belisarius too.",
+            "Belisarius never marches alone: whatever keeps Narses from marching stops Belisarius too.",
             "For Narses to march alone, Belisarius must hold no letter: 4 captures.",
         )
         got = answer(asked(two("flooding-messengers", copies=5, captures=4)))
@@ -309,7 +309,7 @@ class TestLimits:
         full = answer(question)
         cut = answer(question, Patience(states=full.states - 1))
         assert (cut.verdict, cut.proof[0], cut.proof[2]) == ("impossible", full.proof[0], full.proof[2])
-        assert cut.proof[1] == "For Belisarius to march alone takes more captures, or cannot be done."
+        assert cut.proof[1] == "Making Belisarius march alone takes more captures, or cannot be done."
 
     def test_patience_ends_in_unknown(self) -> None:
         question = asked(plan([(j % 2, j) for j in range(12)], (6, 6)))

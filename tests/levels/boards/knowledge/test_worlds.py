@@ -106,7 +106,7 @@ def test_two_generals() -> None:
 def test_the_rule_is_safe_within_the_bound() -> None:
     run = play(army(4, 1, (3,)), {"traitor": Flip()})
     panel = worlds.of_run(sight(run), 1)
-    assert "There is no world that looks like this in which L1 ought to do anything but ATTACK." in below(panel)
+    assert "No world that looks like this requires L1 to do anything but ATTACK." in below(panel)
 
 
 def test_where_the_others_part_nothing_is_right() -> None:
@@ -237,5 +237,5 @@ class TestReckoning:
         assert panel is not None
         assert prose(panel) == ["The oracle did not find the possible traitors in time."]
         assert prose(worlds.of_run(sight(run, viewers=(1,), seats=(1,)), 1, Patience(states=2))) == [
-            "No other world that looks like this to you was found in time."
+            "Time ran out before the oracle found another world that looks like this to you."
         ]
