@@ -1,4 +1,4 @@
-"""A siege seen from above: tents round a city, roads, letters and the march at dawn."""
+"""A siege seen from above: tents around a city, roads, letters and the march at dawn."""
 
 from collections.abc import Sequence
 from functools import lru_cache
@@ -80,7 +80,7 @@ class Siege(Sketch):
         ranks = path[: round(len(path) * min(1, part / 0.6))][-4:]
         for rank, (x, y) in enumerate(reversed(ranks)):
             fallen = beaten and part >= 0.65 + rank / 10
-            self.put(x, y, "x" if fallen else "ii", "muted" if fallen else "attack bold")
+            self.put(x, y, "x_" if fallen else "ii", "muted" if fallen else "attack bold")
 
     def scenery(self) -> None:
         """Plant woods on the empty ground in the corners."""

@@ -14,7 +14,7 @@ from levels._scenes.knobs import Dial, Draft
 from levels._scenes.people import full_name, given_name
 from levels._scenes.plans import props
 from levels.boards.visibility import decisions_of
-from levels.phrases import initial, listing, shown, upper
+from levels.phrases import initial, listing, order_of, shown, upper
 from levels.tasks.judges.oracle import plan_of
 
 Pair = tuple[int, int]
@@ -31,13 +31,22 @@ _MOST_LABELS: Final = 4
 
 
 class Camp(NamedTuple):
-    """A general. `order` is the decision, or "" if it is not known; `note` stands there until then."""
+    """A general. `order` is the decision, or "" if it is not known; `note` is shown until then."""
 
     name: str
     person: str
     traitor: bool
     order: str
     note: str
+
+
+class Ride(NamedTuple):
+    """A signed order that reaches a camp for the first time."""
+
+    night: int
+    sender: int
+    receiver: int
+    order: str
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -51,6 +60,7 @@ class Army(props.Questioning):
         links: (knob, its ends) for each road or interpreter that is for sale.
         sizes: the knobs that set the number of generals.
         harm: (sender and receiver, what happened) for the letters that break the plan.
+        rides: how signed orders spread along the roads.
     """
 
     camps: tuple[Camp, ...]
@@ -61,6 +71,7 @@ class Army(props.Questioning):
     sizes: tuple[Dial, ...]
     harm: tuple[tuple[Pair, str], ...]
     machines: bool
+    rides: tuple[Ride, ...] = ()
 
     @property
     def _loose(self) -> list[Dial]:
@@ -69,6 +80,11 @@ class Army(props.Questioning):
     @property
     def _foot(self) -> int:
         return len(self.dials[0].options if props.is_question(self.dials) else self._loose)
+
+    @property
+    def _nights(self) -> float:
+        """How many nights of the film have passed."""
+        return self.progress * max(ride.night for ride in self.rides)
 
     def least_height(self, width: int) -> int:
         return max(9, len(self.camps)) + self._foot
@@ -83,6 +99,8 @@ class Army(props.Questioning):
 
     def paint(self, sheet: Sketch) -> None:
         height = sheet.height - self._foot - (self._foot > 0 and sheet.height > 13)
+        listed = bool(self.roads and self.links) and sheet.width >= 16 + 11 * len(self.links)
+        height -= listed
         tall = height >= 18
         middle, points = (sheet.width // 2, height // 2), self._points(sheet.width, height, tall)
         self._paint_roads(sheet, points)
@@ -90,13 +108,7 @@ class Army(props.Questioning):
             self._paint_middle(sheet, middle, points, tall)
         for index, point in points.items():
             self._paint_camp(sheet, index, point, tall)
-        for dial, (a, b) in self.links:
-            text = f"{self.camps[a].name}-{self.camps[b].name}" if sheet.width >= 60 else ""
-            text = sheet.glyphs.check + text if dial.on else text or " "
-            x, y = _free(sheet, points[a], points[b], len(text) + 2) or between(points[a], points[b], 0.5)
-            dial.draw(sheet, x, y, text, "loyal bold" if dial.on else "muted")
-        if self.links and sheet.width >= 76:
-            sheet.write(1, 0, f"[ ] {'roads to build' if self.roads else 'interpreters to hire'}", "muted")
+        self._paint_links(sheet, points, height if listed else None)
         for a, b in self.burnt:
             text = f"{sheet.glyphs.cross} burnt"
             x, y = _free(sheet, points[a], points[b], len(text)) or between(points[a], points[b], 0.5)
@@ -108,6 +120,22 @@ class Army(props.Questioning):
             tents = () if self.machines else self.sizes
             icons = [sheet.glyphs.tent if dial in tents else sheet.glyphs.square for dial in self._loose]
             props.controls(sheet, sheet.height - self._foot, self._loose, icons)
+
+    def _paint_links(self, sheet: Sketch, points: dict[int, Point], row: int | None) -> None:
+        """Draw the links that are for sale, side by side in `row` or else on the map."""
+        left = (sheet.width - 14 - 11 * len(self.links)) // 2
+        for index, (dial, (a, b)) in enumerate(self.links):
+            text = f"{self.camps[a].name}-{self.camps[b].name}" if row or sheet.width >= 60 else ""
+            text = sheet.glyphs.check + text if dial.on else text or " "
+            if row:
+                x, y = left + 20 + 11 * index, row
+            else:
+                x, y = _free(sheet, points[a], points[b], len(text) + 2) or between(points[a], points[b], 0.5)
+            dial.draw(sheet, x, y, text, "loyal bold" if dial.on else "muted")
+        if row:
+            sheet.write(left, row, "Build a road:", "gold")
+        elif self.links and sheet.width >= 76:
+            sheet.write(1, 0, f"[ ] {'roads to build' if self.roads else 'interpreters to hire'}", "muted")
 
     def _points(self, width: int, height: int, tall: bool) -> dict[int, Point]:
         """Where each name stands: evenly spaced downwards, so that neighbours never share a line."""
@@ -148,7 +176,7 @@ class Army(props.Questioning):
 
     def _paint_camp(self, sheet: Sketch, index: int, point: Point, tall: bool) -> None:
         camp, (x, y), glyphs = self.camps[index], point, sheet.glyphs
-        order = camp.order if self.progress > 0.5 else ""
+        order = camp.order if (self.progress == 1 if self.rides else self.progress > 0.5) else ""
         style = "lie" if camp.traitor else "network" if camp.note else order if order in ORDERS else "plain"
         roof = ("█▀▀▀█", "█▄▪▄█") if self.machines else (glyphs.tent, glyphs.tent * 3)
         name, wide = camp.person, sheet.width >= 60
@@ -161,8 +189,10 @@ class Army(props.Questioning):
         sheet.centre(x, y, f" {name} ", style)
         word = ("faulty" if self.machines else "traitor") if camp.traitor else shown(order) or camp.note
         dial = next((dial for dial, seat in self.bribes if seat == index), None)
+        if self.rides and wide and index and not camp.traitor:
+            word = self._news(index, order)
         if dial is None:
-            sheet.centre(x, y + 1, word, style)
+            sheet.centre(x, y + 1, word and f" {word} ", style)
         else:
             dial.draw(
                 sheet, x, y + 1, "bribed" if dial.on else dial.price or "bribe", "lie" if dial.on else "muted"
@@ -170,7 +200,22 @@ class Army(props.Questioning):
             if order:
                 sheet.write(x + 3, y - 1, word if wide else initial(order), style)
 
+    def _news(self, index: int, order: str) -> str:
+        """Which orders have reached a camp so far."""
+        heard = [ride for ride in self.rides if ride.receiver == index and ride.night <= self._nights]
+        if len(heard) == 1:
+            return f"night {heard[0].night}: {shown(heard[0].order)}"
+        return ("both orders" if heard else "no order") + (order and f": {shown(order)}")
+
     def _paint_letters(self, sheet: Sketch, points: dict[int, Point]) -> None:
+        if self.rides and self.progress < 1:
+            past, part = divmod(self._nights, 1)
+            sheet.write(1, 0, f"Night {past + 1:.0f}", "gold")
+            for ride in self.rides:
+                if ride.night == past + 1:
+                    x, y = between(points[ride.sender], points[ride.receiver], 0.2 + 0.6 * part)
+                    sheet.centre(x, y, f"[{initial(ride.order)}]", f"{ride.order} bold")
+            return
         if self.progress <= 0.5:
             for a, b in dict(self.harm) or self.roads or [(0, index) for index in points if index]:
                 x, y = between(points[a], points[b], 0.15 + 1.4 * self.progress)
@@ -232,6 +277,14 @@ def _camps(draft: Draft, run: Run[Any] | None) -> tuple[Camp, ...]:
     )
 
 
+def _rides(run: Run[Any]) -> tuple[Ride, ...]:
+    first: dict[tuple[int, str], Ride] = {}
+    for entry in run.journal:
+        if entry.kind == "delivered" and (order := order_of(entry.payload)) in ORDERS:
+            first.setdefault((entry.peer, order), Ride(entry.round, entry.process, entry.peer, order))
+    return tuple(first.values())
+
+
 def build(draft: Draft) -> Army | None:
     """The army of a protocol with rounds."""
     scenario = draft.task.stage.scenario
@@ -257,7 +310,7 @@ def build(draft: Draft) -> Army | None:
     fields, machines = draft.fields("roads"), "computers" in draft.setting.goods
     if fields["headline"] and draft.task.terms.judge == "oracle":
         who = f"{draft.setting.goods['computers']} computers" if machines else f"{len(camps)} generals"
-        fields["headline"] = f"Your {who} hold together against every {'fault' if machines else 'attack'}."
+        fields["headline"] = f"Your {who} withstand every {'fault' if machines else 'attack'}."
     elif fields["headline"]:
         fields["headline"] = _split(camps) or fields["headline"]
     roads = tuple((a, b) for a, b in scenario.given.get("edges") or () if max(a, b) < len(camps))
@@ -277,6 +330,7 @@ def build(draft: Draft) -> Army | None:
         ),
         harm=tuple((ends, word) for ends, word in harm.items() if max(ends) < len(camps)),
         machines=machines,
+        rides=_rides(run) if run and offers("edges") and scenario.machine.id == "signed-messages" else (),
         **fields,
     )
 

@@ -1,4 +1,4 @@
-"""A law for two lieutenants, below the three tents and the silence that breaks it."""
+"""A rule for two lieutenants, below the three tents and the silence that breaks it."""
 
 from dataclasses import dataclass
 
@@ -27,7 +27,7 @@ class Law(PlanView):
         self._paint_tents(sheet, top, top + height - 7 - (height > 12))
         y, (head, *xs) = top + height - 4, columns(sheet.width, 4)
         sheet.put(1, y - 1, sheet.glyphs.rule * (sheet.width - 2), "line")
-        sheet.centre(sheet.width // 2, y - 1, " Your law (* changed, × fails here) ", "gold")
+        sheet.centre(sheet.width // 2, y - 1, " Your rule (* changed, × fails here) ", "gold")
         for index, heard in enumerate(HEARD):
             word = ("nothing" if heard == NOTHING else shown(heard)) if wide else initial(heard)
             sheet.centre(xs[index], y, f"other says {word}" if wide else f"other {word}", "muted")
@@ -70,5 +70,5 @@ class Law(PlanView):
 
 
 def build(draft: Draft) -> Law:
-    """The law and its counterexample."""
+    """The rule and its counterexample."""
     return Law(case=draft.evidence, **draft.fields())

@@ -122,7 +122,7 @@ def _wording(sight: Visibility, path: tuple[int, ...], said: Say) -> tuple[str, 
     if sight.hearsay and path:
         chain = " said ".join(map(sight.name, reversed(path)))
         if said.payload is None:
-            return f"On what {chain} said:", ""
+            return f"About what {chain} said:", ""
         return f"{chain} {'said' if path[1:] else 'told me'}", ""
     if said.payload is None or sight.hearsay:
         return "you send", ""

@@ -1,4 +1,4 @@
-"""Draws the tents round the city, or in columns if they do not fit."""
+"""Draws the tents around the city, or in columns if they do not fit."""
 
 from dataclasses import dataclass
 from typing import NamedTuple
@@ -25,6 +25,7 @@ class Tent(NamedTuple):
     captions: tuple[tuple[str, ...], ...]
     order: str = ""
     detail: str = ""
+    cross_check: str = ""
 
 
 class Rider(NamedTuple):

@@ -93,7 +93,7 @@ class Ring(Picture, Scene):
         tent, letters = self.tents[cursor[0]], self.letters_at(cursor[0])
         name = full_name(tent.name)
         if self.seats:
-            return Prose((Line(f"Be the traitor in the tent of {name}?", "gold"), Line(tent.detail)))
+            return Prose((Line(f"Play the traitor as {name}?", "gold"), Line(tent.detail)))
         sends = bool(letters) and letters[0].sender == cursor[0]
         title = (
             f"{'From' if sends else 'To'} {name}:" if letters else f"You have no letter for {name} this turn."
@@ -104,7 +104,8 @@ class Ring(Picture, Scene):
             )
         if sends:
             letters = tuple(e._replace(lead=f"to {self.tents[e.receiver].name}: {e.lead}") for e in letters)
-        return Hand(title, letters, (Line(tent.detail), *forecast) if tent.detail else forecast)
+        details = (Line(text) for text in (tent.cross_check, tent.detail) if text)
+        return Hand(title, letters, (*details, *forecast))
 
     def _new_riders(self, before: "Ring") -> tuple[Rider, ...]:
         """One rider for each road of this turn. If the player sent any, only those are shown."""

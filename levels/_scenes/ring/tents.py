@@ -11,6 +11,8 @@ from levels.phrases import capital, counted, initial, listing, shown, upper
 
 Count = tuple[tuple[str, ...], str]
 """Why a process decides as it does: a caption, and a sentence for the hand."""
+_MOST_VOTES = 6
+"""The most votes that a caption lists one by one."""
 
 
 def is_army(sight: Visibility) -> bool:
@@ -59,15 +61,21 @@ def _tent(sight: Visibility, process: int, state: Any) -> Tent:
     ballots = sight.ballots(process) if order and sight.commanded else ()
     if ballots and ballots[0].result == order:
         count, detail = _votes(sight, process, ballots[0])
-        captions = (_verdict(sight, process, order) if sight.run.over else (), count)
+        verdict = _verdict(sight, process, order) if sight.run.over else ()
+        votes = " ".join(map(initial, ballots[0].votes))
+        if verdict:
+            verdict = (f"{votes} → {verdict[0]}", *verdict)
+        elif len(ballots[0].votes) <= _MOST_VOTES:
+            count = (f"{votes}{' tie' * ballots[0].tie} → {shown(order)}", *count)
+        captions, check = (verdict, count), _cross_check(sight, ballots)
     else:
         count, detail = (
             _seals(sight, process, state)
             if sight.model.machine.id == "signed-messages"
             else _facts(sight, process, state)
         )
-        captions = (_verdict(sight, process, order), count)
-    return Tent(name, tone, rank, tuple(filter(None, captions)), order, detail)
+        captions, check = (_verdict(sight, process, order), count), ""
+    return Tent(name, tone, rank, tuple(filter(None, captions)), order, detail, check)
 
 
 def _rank(sight: Visibility, process: int) -> str:
@@ -87,6 +95,8 @@ def _job(sight: Visibility, process: int) -> str:
 
 def _verdict(sight: Visibility, process: int, order: str) -> tuple[str, ...]:
     if not order:
+        if is_army(sight) and sight.hearsay and not sight.run.over:
+            return ("decides at dawn", "waits")
         return ("undecided",) if is_army(sight) else ()
     if order not in ORDERS:
         return (sight.model.machine.decision_text(sight.ahead.now.decisions[process]), order)
@@ -94,7 +104,7 @@ def _verdict(sight: Visibility, process: int, order: str) -> tuple[str, ...]:
         return (f"{shown(order)}, voted out", "voted out")
     if not (sight.run.over and is_army(sight)):
         return (f"{'decides' if sight.decided[process] else 'will'} {shown(order)}", shown(order))
-    return ("marches",) if order == ATTACK else ("stays in camp", "stays")
+    return ("attacks",) if order == ATTACK else ("retreats",)
 
 
 def _voted_out(sight: Visibility) -> tuple[int, ...]:
@@ -106,16 +116,39 @@ def _voted_out(sight: Visibility) -> tuple[int, ...]:
     return tuple(p for p in vote(sight.ahead.now.states[voter]) if p in sight.loyal)
 
 
+def _named_votes(sight: Visibility, process: int, ballot: Ballot) -> list[tuple[str, str]]:
+    """(vote, source) pairs. The source of a general's own vote is whoever sent it to him."""
+    sources = (ballot.about[-1] if p == process and ballot.about else p for p in ballot.voters)
+    return [
+        (vote, "you" if sight.seats == (p,) else sight.name(p))
+        for p, vote in sorted(zip(sources, ballot.votes, strict=True))
+    ]
+
+
+def _sources(sight: Visibility, process: int, ballot: Ballot) -> str:
+    """Such as "ATTACK from C and L2; RETREAT from you"."""
+    groups: dict[str, list[str]] = {}
+    for vote, name in _named_votes(sight, process, ballot):
+        groups.setdefault(vote, []).append(name)
+    return "; ".join(f"{shown(vote)} from {listing(names)}" for vote, names in groups.items())
+
+
+def _cross_check(sight: Visibility, ballots: tuple[Ballot, ...]) -> str:
+    """How the second round settles a disputed note, preferably a loyal one; "" if none is disputed."""
+    disputed = [ballot for ballot in ballots if len(ballot.about) == 2 and len(set(ballot.votes)) > 1]
+    if not disputed:
+        return ""
+    ballot = min(disputed, key=lambda ballot: ballot.about[-1] not in sight.loyal)
+    whose = "your" if sight.seats == ballot.about[1:] else f"{sight.name(ballot.about[-1])}'s"
+    tally = f"{ballot.attacks} ATTACK, {len(ballot.votes) - ballot.attacks} RETREAT"
+    return (
+        f"Reports of {whose} note: {tally}. {'A tie' if ballot.tie else 'It'} counts as {shown(ballot.result)}."
+    )
+
+
 def _votes(sight: Visibility, process: int, ballot: Ballot) -> Count:
     most, total, order = ballot.votes.count(ballot.result), len(ballot.votes), shown(ballot.result)
-    names = {process: "own order"} | dict.fromkeys(
-        set(sight.seats) - {process} if len(sight.seats) == 1 else (), "you"
-    )
-    votes = (
-        f"{names.get(p) or sight.name(p)} {initial(v)}"
-        for p, v in zip(ballot.voters, ballot.votes, strict=True)
-    )
-    detail = f"He counts:  {'   '.join(votes)}"
+    detail = f"{sight.name(process)} counts {_sources(sight, process, ballot)}."
     if ballot.tie:
         return (f"a tie, so {order}", f"tie: {order}"), detail
     return (f"{most} of {total} say {order}", f"{order} {most}/{total}"), detail
@@ -152,12 +185,12 @@ def outcome(sight: Visibility, without: str = "") -> str:
     parts = []
     for decision, group in sorted(groups.items(), key=lambda item: (item[0] is None, str(item[0]))):
         many = len(group) > 1
-        deed = (
+        action = (
             "never decide" + "s" * (not many)
             if decision is None
             else sight.model.machine.decision_text(decision, many)
         )
-        parts.append(f"{_who(sight, group)} {deed}")
+        parts.append(f"{_who(sight, group)} {action}")
     return "; ".join(parts)
 
 

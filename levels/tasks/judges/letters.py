@@ -56,7 +56,7 @@ class Letters(Judge):
 
     def named(self, setting: Setting) -> str:
         march = setting.labels.count(MARCH)
-        return f"A rule with {march} times “{MARCH}”"
+        return f"“{upper(MARCH)}” in {march} of {len(setting.labels)} cases"
 
     def space(self) -> tuple[int, int]:
         return (72, len(self.worlds) + 1)
@@ -77,9 +77,9 @@ class Letters(Judge):
             if one != other:
                 found[number] = f"{self._model.name(0 if one == MARCH else 1)} marches alone"
             elif number == 0 and one == STAY:
-                found[number] = "all letters arrived, and nobody marches"
+                found[number] = "both stay and miss their chance"
             elif number == last and one == MARCH:
-                found[number] = "both march, and nobody wished it"
+                found[number] = "both march for no reason"
         return found
 
     def outcome(self, setting: Setting, patience: Patience = PATIENT) -> Outcome:
@@ -96,7 +96,7 @@ class Letters(Judge):
         for number, ((one, other), world) in enumerate(zip(self.does(labels), self.worlds, strict=True)):
             verdict = f"WRONG: {wrong[number]}" if number in wrong else "right"
             same = listing([self._model.name(p) for p in world.same_to])
-            why = f"{same} sees the same as on the evening above, so he does the same." if same else ""
+            why = f"{same} cannot tell this evening from the one above." if same else ""
             cells = (str(number + 1), world.title, one, other, verdict)
             rows.append(Row(cells, state="settled" if number in wrong else "waiting", why=why))
         return Rows(("", "evening", *(self._model.name(p) for p in (0, 1)), ""), tuple(rows))
@@ -108,7 +108,7 @@ class Letters(Judge):
             on = [str(n) for n, world in enumerate(self.worlds, 1) if world.run.view(general) == view]
             evenings = f"evening{'s' if len(on) > 1 else ''} {listing(on)}"
             label = labels[place]
-            why = f"{text}: {label}. This counts on {evenings}."
+            why = f"{text}: {label}. This applies to {evenings}."
             rows.append(choice_row((text, label, evenings), place, label, (MARCH, STAY), why, open_))
         return Rows((), tuple(rows))
 

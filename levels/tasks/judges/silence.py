@@ -1,4 +1,4 @@
-"""Judges a law for two lieutenants. Nobody lies, but one general may fall silent for ever at any moment."""
+"""Judges a rule for two lieutenants. Nobody lies, but one general may fall silent forever at any moment."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
@@ -16,7 +16,7 @@ HEARD = (*ORDERS, NOTHING)
 VIEWS = tuple(product(HEARD, repeat=2))
 """The cases of a lieutenant: (what C told him, what the other lieutenant says C told the other)."""
 OLD = {view: ATTACK if view == (ATTACK, ATTACK) else RETREAT for view in VIEWS}
-"""The initial law: attack only if both letters say ATTACK."""
+"""The initial rule: attack only if both letters say ATTACK."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,7 +26,7 @@ class Silence:
     Attributes:
         title: the way in words.
         seen: the cases of L1 and L2, or of the one who does not fall silent.
-        order: what they must do; None if they only must do the same.
+        order: what they must do; None if they only have to agree.
         left: the remaining lieutenant, if the other one falls silent.
     """
 
@@ -59,7 +59,7 @@ def silences() -> Iterator[Silence]:
 
 
 class Silent(Judge):
-    """There is one knob for each of nine cases. Each change of the initial law costs one."""
+    """There is one knob for each of nine cases. Each change of the initial rule costs one."""
 
     fixed = True
 
@@ -79,11 +79,11 @@ class Silent(Judge):
         views = [view for view, label in zip(VIEWS, setting.labels, strict=True) if label != OLD[view]]
         changed = [f"told {initial(told)}, hears {initial(other)}" for told, other in views]
         if len(changed) > 2:
-            return f"{len(changed)} boxes changed"
-        return f"Changed: {'; '.join(changed)}" if changed else "The old law"
+            return f"{len(changed)} cases changed"
+        return f"Changed: {'; '.join(changed)}" if changed else "The original rule"
 
     def sentence(self) -> str:
-        return "a law that no silence can break, with the fewest changes"
+        return "a rule that no silence can break, with the fewest changes"
 
     def goods(self, setting: Setting) -> dict[str, int]:
         return {"boxes": sum(label != OLD[view] for view, label in zip(VIEWS, setting.labels, strict=True))}
@@ -91,17 +91,19 @@ class Silent(Judge):
     def outcome(self, setting: Setting, patience: Patience = PATIENT) -> Outcome:
         law = dict(zip(VIEWS, setting.labels, strict=True))
         for silence in self.silences:
-            deeds = [law[view] for view in silence.seen]
-            if len({*deeds, silence.order or deeds[0]}) > 1:
-                return replace(self._broken(silence, deeds), evidence=silence)
-        return Outcome(True, f"None of the {len(self.silences)} ways to fall silent breaks this law.")
+            actions = [law[view] for view in silence.seen]
+            if len({*actions, silence.order or actions[0]}) > 1:
+                return replace(self._broken(silence, actions), evidence=silence)
+        return Outcome(True, f"None of the {len(self.silences)} ways to fall silent breaks this rule.")
 
-    def _broken(self, silence: Silence, deeds: list[str]) -> Outcome:
-        if len(deeds) == 1:
+    def _broken(self, silence: Silence, actions: list[str]) -> Outcome:
+        if len(actions) == 1:
             title, left = silence.title, silence.left
-            why = f"{title}: {left} {deeds[0]}s, and disobeys."
-            return Outcome(False, why, (Line(f"{title}."), Line(f"{left} {deeds[0]}s, and disobeys.", "lie")))
-        told = [f"{name} {deed}s" for name, deed in zip(("L1", "L2"), deeds, strict=True)]
+            why = f"{title}: {left} {actions[0]}s, against orders."
+            return Outcome(
+                False, why, (Line(f"{title}."), Line(f"{left} {actions[0]}s, against orders.", "lie"))
+            )
+        told = [f"{name} {action}s" for name, action in zip(("L1", "L2"), actions, strict=True)]
         return Outcome(
             False, f"{silence.title}: {', '.join(told)}.", (Line(f"{silence.title}."), *map(Line, told))
         )
@@ -119,12 +121,12 @@ class Silent(Judge):
                         options=ORDERS if open_ else (),
                         value=labels[place],
                         mark="" if labels[place] == OLD[told, other] else "changed",
-                        why=f"Told {_said(told)}, hearing {_said(other)}: {shown(labels[place])}.",
+                        why=f"C says {_said(told)}, the other says {_said(other)}: {shown(labels[place])}.",
                     )
                 )
             rows.append(GridRow(f"C told him {_said(told)}", tuple(cells)))
         columns = tuple(f"hears {initial(other)}" for other in HEARD)
-        return Grid("", columns, tuple(rows), below=(Line("! a box that you changed", "muted"),))
+        return Grid("", columns, tuple(rows), below=(Line("! a case that you changed", "muted"),))
 
 
 JUDGE = Silent

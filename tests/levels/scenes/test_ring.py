@@ -1,6 +1,7 @@
 """The ring: what it says, what it hides, and its films."""
 
 from functools import cache
+from itertools import pairwise
 
 import pytest
 
@@ -22,6 +23,14 @@ def test_lies_change_the_counts_at_the_tents():
     honest, lying, _ = scenes("three-all")[-3:]
     assert picture(honest).count("4 of 7 say ATTACK") == 6
     assert picture(lying).count("4 of 7 say RETREAT") == picture(lying).count("gets R†") == 3
+
+
+def test_a_tent_shows_its_votes_and_where_they_came_from():
+    lying, dawn = next(pair for pair in pairwise(scenes("ask-them-twice")) if pair[1].headline)
+    assert "A R R → RETREAT" in picture(lying)
+    assert "A R R → retreats" in picture(dawn)
+    assert lying.tents[1].detail == "L1 counts ATTACK from C; RETREAT from L2 and you."
+    assert lying.tents[1].cross_check == "Reports of L2's note: 1 ATTACK, 1 RETREAT. A tie counts as RETREAT."
 
 
 def test_hidden_counts_stay_hidden():
@@ -63,7 +72,7 @@ def test_letters_ride_and_then_a_split_army_falls():
     frames = [picture(after.frame(before, tick)) for tick in range(after.ticks(before))]
     assert len(frames) == 14
     assert "[R]" in frames[2]
-    assert "marches" not in frames[2]
+    assert "attacks" not in frames[2]
     assert "ii" in frames[9]
     assert "ii" not in frames[-1]
     assert after.frame(before, 13) == after

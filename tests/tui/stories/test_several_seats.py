@@ -14,7 +14,7 @@ async def test_two_tents_are_taken_and_the_army_is_broken(tmp_path: Path) -> Non
         await traitors.bet()
         assert traitors.sentence == "You control 2 traitors. Choose their tents, one at a time."
         await traitors.press("3")
-        assert "Be the traitor in the tent of L3 Tertius?" in traitors.shown()
+        assert "Play the traitor as L3 Tertius?" in traitors.shown()
         assert traitors.footer["enter"] == "take this tent"
         await traitors.press("enter")
         assert traitors.sentence == "You are L3: choose the next tent."
