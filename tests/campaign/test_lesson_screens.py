@@ -38,4 +38,4 @@ async def test_a_level_can_hide_the_outcome_until_the_letters_are_sent(id: str, 
     async with studio((80, 24), start=id) as game:
         await game.settled()
         await game.pilot.press("enter")
-        assert any("say ATTACK" in line.text for line in await game.settled()) == shown
+        assert any("→ ATTACK" in line.text for line in await game.settled()) == shown

@@ -100,6 +100,8 @@ def _letters(sight: Visibility, rows: list[Row]) -> Iterator[Letter]:
         if isinstance(action, Say):
             value, mark = "both orders" if row.value == BOTH else shown(row.value), _MARKS.get(row.value, "msg")
             lead, tail = _wording(sight, subject.path, action)
+            if action.payload is None:
+                value = "nothing"
             if tail == f"“{value}”":
                 tail = ""
             if several or sender != subject.process:
