@@ -135,6 +135,10 @@ class PlanView(ABC):
             return None
         return ((cursor[0] + dx + dy) % len(self.dials), 0)
 
+    def start(self) -> Place | None:
+        """The knob that needs attention, if any."""
+        return None
+
     def caption(self, dial: Dial) -> str:
         """What the hand calls a knob."""
         return upper(dial.title)
@@ -171,9 +175,13 @@ class KnobScene(Scene):
     def hand(self, cursor: Place | None) -> Body:
         return self.view.hand(cursor)
 
+    def start(self) -> Place | None:
+        return self.view.start() or super().start()
+
     def status(self, feedback: str) -> str:
         if self.view.why and self.view.holds is not True and feedback.endswith(f" {self.view.why}"):
-            return feedback.removesuffix(self.view.why) + "Change the plan and try again."
+            advice = "Change something and try again." if self.view.dials[1:] else "Try another answer."
+            return feedback.removesuffix(self.view.why) + advice
         return feedback
 
     def ticks(self, before: Scene) -> int:

@@ -45,7 +45,7 @@ class Chains(Scene):
         shop = max(5, min(column(self.confirmations), room.width - 29))
         delivered = self.lengths[0] >= self.confirmations
         sheet.stand(shop, top + 1, HOUSE, "attack")
-        goods = "you have the goods" if delivered else f"goods after block {self.confirmations}"
+        goods = "you have the goods" if delivered else f"delivery after block {self.confirmations}"
         sheet.stamp(shop + 6, top + 1, goods, "loyal" if delivered else "muted")
         sheet.stand(2, top + 8, ("  ╭", "  │", "■━│", "  │", "  │", "  ╰"), "muted")
         titles = ("Public chain: you paid", "Your chain: you never paid")
@@ -82,7 +82,11 @@ def build(snapshot: Snapshot, board: Board) -> Chains:
     race, run = task.race(picks), task.at(picks)
     stolen = not named(task.protocol, "finality").judge(task.protocol, run.now).holds if run.over else None
     rows = tuple(row for panel in board.panels if panel.id == "chains" for row in panel.body.choices().values())
-    ending = "Your chain wins: you keep the goods and the money." if stolen else "Your payment stands."
+    ending = (
+        "Your chain wins: you keep the goods and the money."
+        if stolen
+        else "The public chain wins, so the shop keeps your money."
+    )
     return Chains(
         (race.public, race.secret),
         task.machine.confirmations,

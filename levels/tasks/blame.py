@@ -1,4 +1,4 @@
-"""The liar's twin: every loyal lieutenant knows of a lie, and can explain it without the liar (slides 15-16).
+"""Framing others: every loyal lieutenant notices a lie, but could blame somebody else (slides 15-16).
 
 It is a run of oral messages with one round of notes. What counts is not what the others do in the end, but whom
 they must suspect. They know how many traitors there are. f traitors can hide among up to 3f generals.
@@ -63,11 +63,9 @@ class Blame(Task[Picks]):
     @classmethod
     def faults(cls, stage: StageTables) -> Iterator[Fault]:
         if stage.scenario.protocol != "oral-messages":
-            yield Fault(("scenario", "protocol"), "only in oral-messages can a lie be another man's")
+            yield Fault(("scenario", "protocol"), "this task needs the protocol oral-messages")
         elif stage.scenario.processes > MOST:
-            yield Fault(
-                ("scenario", "generals"), f"more than {MOST} generals have too many letters to look through"
-            )
+            yield Fault(("scenario", "generals"), f"this task supports at most {MOST} generals")
         elif stage.scenario.processes > 3 and stage.scenario.depth != 1:
             yield Fault(("scenario", "depth"), "more than 3 generals can only have one round of notes here")
 
@@ -118,12 +116,12 @@ class Blame(Task[Picks]):
     # The goal and the oracle.
 
     def sentence(self) -> str:
-        return "the loyal find a lie, and cannot tell whose it is"
+        return "the loyal lieutenants notice a lie, but cannot tell who told it"
 
     def judge(self, now: Picks, over: bool) -> Judgement:
         run = self.at(now)
         if not run.over:
-            return Judgement(None, "not all letters are written")
+            return Judgement(None, "you still have letters to send")
         loyal = self.loyal(run)
         exposed = [p for p in loyal if not self.hides_from(run, p)]
         if not exposed:
@@ -156,7 +154,7 @@ class Blame(Task[Picks]):
         liar = known[0]
         who = "it was you" if len(self.seats) == 1 else f"{self.protocol.name(liar)} lied"
         if any(lie.suspects == {liar} for lie in lies):
-            return f"knows that {who}: a loyal man is never silent"
+            return f"knows that {who}: a loyal general is never silent"
         against = sorted({p for lie in lies if liar in lie.suspects for p in lie.suspects - {liar}})
         most = len(self.seats)
         return (
@@ -193,7 +191,7 @@ class Blame(Task[Picks]):
             )
             return Solution("impossible", "lies", None, because, 1, argument=(because.text,))
         end = start.then(*best.picks[len(start.picks) :])
-        because = Because("least-cost search", "Fewer lies are not found, or give you away.")
+        because = Because("least-cost search", "Fewer lies either go unnoticed or give you away.")
         par = turns_spent(end) - turns_spent(start)
         return Solution("winnable", "lies", par, because, 1, end, told=lambda: line_of(turns, start, end))
 
@@ -201,15 +199,15 @@ class Blame(Task[Picks]):
         several = len(self.seats) > 1
         if tier == 1:
             if several:
-                return Hint(1, "Read the letters of the man you lie to: how many men contradict you?")
-            return Hint(1, "Read his letters as if you were loyal: who could have caused them?")
+                return Hint(1, "Pick a lieutenant you lie to. How many of his letters contradict you?")
+            return Hint(1, "Read his letters from his point of view. Who else could be lying?")
         if tier == 2:
             if several:
                 most = counted(len(self.seats))
-                return Hint(2, f"At most {most} lie. So each man needs {most} others to blame for all of it.")
-            return Hint(2, "A word can be another man's lie. A missing letter can only be its writer's fault.")
+                return Hint(2, f"At most {most} lie. So each lieutenant needs {most} others to blame.")
+            return Hint(2, "You can blame a false order on somebody else, but not a missing letter.")
         if self.best(run.picks) is None:
-            return Hint(3, "From here you are found out: take it back.")
+            return Hint(3, "Your letters have already given you away. Undo the last round.")
         batch = self.batch(run.now)
         drafted = [choice.option(drafts.get(place)).label for place, choice in enumerate(batch)]
         best = self._nearest(run.picks, batch, drafted)

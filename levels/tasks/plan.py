@@ -1,4 +1,4 @@
-"""The task of planning: set some knobs, and hand in the plan.
+"""The task of planning: set some knobs, and submit the plan.
 
 Architects, bribers and lawgivers decide in this way before a run. The level defines the knobs, and a judge
 (`levels.tasks.judges`) decides whether a plan works. A plan that does not work or is too expensive is refused
@@ -134,8 +134,8 @@ class PlanAt:
     """A position of the task.
 
     Attributes:
-        picked: the knobs set since the last plan was handed in.
-        handed: the plans that were handed in, each as the option indices of its knobs.
+        picked: the knobs set since the last plan was submitted.
+        handed: the plans that were submitted, each as the option indices of its knobs.
         holds: whether the last plan works.
     """
 
@@ -305,7 +305,7 @@ class Plan(Task[PlanAt]):
             over = next((name for name, most in purse.items() if goods.get(name, 0) > most), None)
             if over is None:
                 return ""
-            return f"It takes {amount(goods[over], GOODS.get(over, over))}, but you have only {purse[over]}."
+            return f"That needs {amount(goods[over], GOODS.get(over, over))}, but you have only {purse[over]}."
         cost = self.cost(picks)
         if purse is None or cost <= purse:
             return ""
@@ -365,13 +365,13 @@ class Plan(Task[PlanAt]):
 
     def judge(self, now: PlanAt, over: bool) -> Judgement:
         if not now.handed:
-            return Judgement(None, "no plan was submitted")
+            return Judgement(None, "you have not submitted a plan yet")
         if not now.holds:
-            return Judgement(None, "the last plan was refused")
+            return Judgement(None, "the last plan failed")
         return Judgement(True, self.outcome(now.handed[-1]).why.removesuffix("."))
 
     def answer(self, now: PlanAt) -> str:
-        return "" if now.holds or not now.handed else f"Refused. {self.outcome(now.handed[-1]).why}"
+        return "" if now.holds or not now.handed else f"Not yet. {self.outcome(now.handed[-1]).why}"
 
     def told(self, now: PlanAt) -> Told | None:
         if not now.handed:
@@ -471,16 +471,16 @@ class Plan(Task[PlanAt]):
         best = self.best()[0]
         if tier == 1:
             found = self.outcome(stands)
-            return Hint(1, "This plan holds; is there a cheaper one?" if found.holds else found.why)
+            return Hint(1, "This plan works. Is there a cheaper one?" if found.holds else found.why)
         if best is None:
-            ways = "Every setting of the knobs breaks." if tier == 2 else "No plan holds: it cannot be done."
+            ways = "Every combination fails." if tier == 2 else "No plan works: it is impossible."
             return Hint(tier, f"{ways} Claim it." if tier == 3 and self.stage.claim else ways)
         place = next((place for place, pick in enumerate(best) if pick != stands[place]), None)
         if place is None:
-            return Hint(tier, "This is the plan: submit it.")
+            return Hint(tier, "This plan is right. Submit it.")
         title, label = self.knobs[place].title, self.knobs[place].labels[best[place]]
         if tier == 2:
-            return Hint(2, f"Turn “{title}”.")
+            return Hint(2, f"Try changing “{title}”.")
         return Hint(3, f"{upper(title)}: {shown(label)}.", place=place, label=label)
 
     def misleads(self, turns: Turns, run: Run[PlanAt], hint: Hint) -> str:

@@ -1,6 +1,6 @@
-"""A thief who mines in secret: after each block he goes on, or gives up. Then he sees which habit pays.
+"""A thief who mines in secret: continue or give up after each block, then see which strategy pays.
 
-The run is that of the protocol `longest-chain`, and the scenario settles who finds each block.
+The run is that of the protocol `longest-chain`, and the scenario fixes who finds each block.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -29,7 +29,7 @@ from levels.stage.task import Hint, Judgement, Task, Tier
 Picks = tuple[int, ...]
 
 LEAVE: Final = "go home"
-"""The last choice, with a single option: so the player sees what his habit is worth before the stage ends."""
+"""The last choice, with a single option: so the player sees what the strategy earns before the stage ends."""
 REWARD: Final = 10
 """What a block on the chain that counts earns its finder, in gold."""
 
@@ -75,7 +75,7 @@ class Racing(Task[RaceAt]):
         if not isinstance(machine, LongestChain):
             yield Fault(("scenario", "protocol"), "this task needs the protocol longest-chain")
         elif len(machine.finders) != machine.blocks:
-            yield Fault(("scenario", "finders"), "say of each of the “blocks” who finds it")
+            yield Fault(("scenario", "finders"), "“finders” needs one entry for each block")
 
     @classmethod
     def of_stage(cls, stage: Stage, deal: Callable[[], Run[Any]]) -> Self:
@@ -97,7 +97,7 @@ class Racing(Task[RaceAt]):
         return state
 
     def habits(self, rows: int) -> tuple[Theft, ...]:
-        """What comes of always giving up when 1, 2, ... blocks behind; the gain in rewards of a block."""
+        """The result of always giving up when 1, 2, ... blocks behind. Gains are in block rewards."""
         share, waits = self.machine.share / 100, self.machine.confirmations
         return tuple(theft(share, waits, self.worth / REWARD, behind) for behind in range(1, rows + 1))
 

@@ -90,7 +90,7 @@ class Table(Task[TableAt]):
     results = ("table",)
     seat_keys = ("of", "blank", "foretell", "crosses")
     reads = ("cells",)
-    must = {"cell": "Every cell must be filled first."}
+    must = {"cell": "Fill in every cell first."}
     act = "check"
     step = "a check"
     hands_in = True
@@ -243,7 +243,7 @@ class Table(Task[TableAt]):
     def sentence(self) -> str:
         name = self.protocol.name
         if all(blank.kind == "decision" for blank in self.blanks):
-            return f"say what {listing([name(blank.voter) for blank in self.blanks])} do"
+            return f"say what {listing([name(blank.voter) for blank in self.blanks])} will do"
         return f"fill in what {name(self.of)} believes, and what he does"
 
     def judge(self, now: TableAt, over: bool) -> Judgement:
@@ -325,9 +325,9 @@ def _read(table: Table, blank: Blank) -> str:
     """A sentence that says where to find the answer for a blank cell."""
     name = table.protocol.name
     if blank.kind == "vote" and blank.voter == table.of:
-        return f"{name(table.of)}'s own vote is what he was told himself."
+        return f"{name(table.of)}'s own vote is the order that he received."
     if blank.kind == "vote":
-        return f"A vote is the note as it came, true or not: read what {name(blank.voter)} wrote."
+        return f"Every note counts, even a lie. Read what {name(blank.voter)} wrote."
     general = blank.voter if blank.kind == "decision" else table.of
     ballots = table.protocol.machine.ballots(general, table.dealt.now.states[general])
     ballot = next(each for each in ballots if each.about == blank.about)

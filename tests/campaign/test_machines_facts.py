@@ -165,7 +165,7 @@ def test_giving_up_two_behind_is_the_best_habit_for_horses() -> None:
     assert gold == [-0.5, 2.7, 2.2, -0.7, -4.6]
 
 
-def test_one_more_block_at_the_horse_dealer_stops_all_thefts() -> None:
+def test_eleven_blocks_of_waiting_stop_all_thefts() -> None:
     task = plan("honest-for-profit", 1)
     assert min(holding(task).items(), key=lambda each: each[1]) == (("1", "4", "6"), 11)
     assert list(holding(task).values()).count(11) == 1

@@ -1,4 +1,4 @@
-"""A traitor frames a loyal general: his letter lies at each tent, above whom its reader would suspect."""
+"""A traitor frames a loyal general: each tent shows the letter it gets and whom it would suspect."""
 
 from dataclasses import dataclass, replace
 from typing import Any, ClassVar
@@ -89,7 +89,7 @@ def build(snapshot: Snapshot, board: Board) -> Scene:
         if sender in (0, *task.seats)
     )
     more = len(ahead.picks) > len(run.picks) + len(rows)
-    caveat = (Line("This assumes that your next letters are honest. They need not be.", "muted"),) * more
+    caveat = (Line("This preview assumes no more lies, but you can lie again next round.", "muted"),) * more
     readers = tuple(Prose((*_reader(task, ahead, p).lines, *caveat)) for p in everyone)
     return Framing(Map(tuple(camps), roads), readers, rows=rows, headline=headline, covers=COVERS)
 

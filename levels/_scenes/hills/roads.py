@@ -1,9 +1,11 @@
 """A plan for two generals: a knob on each road says how many messengers take it."""
 
 from dataclasses import dataclass
+from fractions import Fraction
 from typing import Final
 
 from engine.oracle.plans.gates import odds
+from engine.oracle.two_generals.odds import Odds
 from engine.orders import ATTACK
 from engine.protocols.two_generals.messengers import Messengers
 from levels._scenes._sketch import Sketch
@@ -13,6 +15,7 @@ from levels._scenes.knobs import Dial, Draft, PlanView
 from levels._scenes.plans.props import controls
 from levels.phrases import upper
 from levels.tasks.judges.gates import EVENINGS, _chance
+from levels.tasks.judges.oracle import enemy_of
 
 _SENDERS: Final = {"copies": 0, "acks": 1}
 _RIDE: Final = 0.4
@@ -28,11 +31,12 @@ class Lane:
     sender: int
     captured: int
     arrived: int
+    closed: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
 class Roads(PlanView):
-    """`risk` is the number of evenings in a hundred on which nobody gets through, once it is known."""
+    """`risk` is the number of evenings in a hundred on which an army marches alone, once it is known."""
 
     camps: tuple[Camp, ...]
     lanes: tuple[Lane, ...]
@@ -77,7 +81,8 @@ class Roads(PlanView):
                 goal, look = max(start, end - count), ("i", "loyal bold")
             sheet.stamp(column(round(start + (goal - start) * part) + rider), y, *look)
         if lane.captured and part == 1 and sheet.width >= 60:
-            sheet.centre(column(gate + lane.captured + 6), y, " captured ", "lie")
+            fate = " road closed " if lane.closed else " captured "
+            sheet.centre(column(gate + lane.captured + 1 + len(fate) // 2), y, fate, "lie")
 
     def _draw_evenings(self, sheet: Sketch, y: int) -> None:
         across = EVENINGS // 2
@@ -86,8 +91,17 @@ class Roads(PlanView):
             if self.risk is not None and evening < EVENINGS * self.progress:
                 look = ("×", "lie bold") if evening < int(self.risk) else ("▪", "loyal")
             sheet.stamp((sheet.width - across) // 2 + evening % across, y + 1 + evening // across, *look)
-        result = "Submit to test it on" if self.risk is None else f"Fails on {self.risk:.3g} of"
-        sheet.centre(sheet.width // 2, y, f"{result} {EVENINGS} evenings", "muted")
+        result = f"Submit to test it on {EVENINGS} evenings"
+        if self.risk is not None:
+            result = f"Risk of marching alone: {self.risk:.3g}%"
+        sheet.centre(sheet.width // 2, y, result, "muted")
+
+
+def _likeliest_failure(chances: Odds, allowed: Fraction) -> tuple[bool, bool]:
+    """Who marches on a typical bad evening. If lone marches are rare enough, too many evenings are wasted."""
+    if chances.alone <= allowed and chances.neither:
+        return False, False
+    return chances.first > chances.second, chances.first <= chances.second
 
 
 def build(draft: Draft) -> Roads | None:
@@ -104,15 +118,28 @@ def build(draft: Draft) -> Roads | None:
         riders = [frozenset(gates) for gates in draft.setting.other.get("riders", ())]
         risk = float(EVENINGS * odds(riders, _chance(enemy, "closed"), _chance(enemy, "loss")).lost)
         marches = [True, fields["holds"]]
+    unlucky = isinstance(draft.evidence, Odds) and not fields["holds"]
+    if isinstance(draft.evidence, Odds):
+        risk = float(EVENINGS * draft.evidence.alone)
+    if unlucky:
+        marches = [*_likeliest_failure(draft.evidence, enemy_of(dict(enemy)).risk)]
     lanes = []
     for knob, dial in zip(task.knobs, draft.dials, strict=True):
         if by_chance and knob.add.get("riders"):
             count, title = int(dial.value), ", ".join(knob.add["riders"][0])
-            lanes.append(Lane(dial, title, 0, count * (marches[1] is False), count * (marches[1] is True)))
+            # Show the likelier of the two ways to lose everybody on this road.
+            shut = _chance(enemy, "closed")
+            closed = shut > (1 - shut) * _chance(enemy, "loss") ** count
+            lanes.append(
+                Lane(dial, title, 0, count * (marches[1] is False), count * (marches[1] is True), closed)
+            )
         elif knob.sets in _SENDERS:
             sender = _SENDERS[knob.sets]
             kinds = [entry.kind for entry in run.journal if entry.process == sender] if run else []
+            if unlucky:
+                sent = int(dial.value) if sender == 0 or marches[1] else 0
+                kinds = ["delivered" if marches[1 - sender] else "captured"] * sent
             lanes.append(Lane(dial, dial.title, sender, kinds.count("captured"), kinds.count("delivered")))
     names = [task.stage.names.get(name, name) for name in machine.names]
     camps = tuple(Camp(name, marches=does) for name, does in zip(names, marches, strict=True))
-    return Roads(camps=camps, lanes=tuple(lanes), by_chance=by_chance, risk=risk, **fields)
+    return Roads(camps=camps, lanes=tuple(lanes), by_chance=by_chance or "loss" in enemy, risk=risk, **fields)

@@ -30,7 +30,7 @@ class Airport(PlanView):
         sheet.centre(middle, top + 5, "landing slots", "muted")
         y = top + 6
         for (north, south), slots, circling in self.hours:
-            sheet.centre(middle, y, f"{north} call North, {south} South: {circling} circling", "muted")
+            sheet.centre(middle, y, f"North gets {north}, South {south}: {circling} left circling", "muted")
             for index, x in enumerate(columns(sheet.width, len(slots))):
                 by = slots[index] if index < self.progress * len(slots) else FREE
                 text = {CLASH: "CRASH", FREE: "     "}.get(by, f"-={by}=-")

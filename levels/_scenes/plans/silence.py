@@ -17,6 +17,9 @@ class Law(PlanView):
 
     case: Silence | None
 
+    def start(self) -> Place | None:
+        return (VIEWS.index(self.case.seen[0]), 0) if self.case else None
+
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
         row, column = divmod(cursor[0], 3)
         return ((row + dy) % 3 * 3 + (column + dx) % 3, 0)

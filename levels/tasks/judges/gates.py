@@ -52,7 +52,7 @@ class Gates(Judge):
             why = f"No {enemy['gates']} gates stop them all."
             return Outcome(True, why, (Line(why, "loyal"), *_by_chance(chances, _chance(enemy, "closed"))))
         holds = chances.lost < _chance(enemy, "risk")
-        why = f"Nobody gets through on {float(chances.lost) * 100:.3g} % of evenings."
+        why = f"Nobody gets through on {float(chances.lost) * 100:.3g}% of evenings."
         return Outcome(holds, why, (*_dots(chances), Line(why, "loyal" if holds else "lie")))
 
     def drawn(self, labels: tuple[str, ...], open_: bool) -> Body | None:
@@ -88,8 +88,8 @@ def _dots(chances: Odds) -> tuple[Line, ...]:
     rows = (Line(dots[start : start + ACROSS]) for start in range(0, EVENINGS, ACROSS))
     legend = (
         Line("100 evenings.  X nobody got through", "muted"),
-        Line("o a road was closed, the order came", "muted"),
-        Line(". all roads open, the order came", "muted"),
+        Line("o a road was closed, order arrived", "muted"),
+        Line(". all roads open, order arrived", "muted"),
     )
     return (*rows, *legend)
 

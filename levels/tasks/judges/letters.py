@@ -132,7 +132,7 @@ def _held(run: Run[Configuration], general: int) -> str:
         return f"holding letter{'s' if len(letters) > 1 else ''} {listing(letters)}"
     assert isinstance(run.model, Model)
     wish = run.model.inputs[general]
-    return {RETREAT: "with no wish to attack", ATTACK: "with no answer"}.get(wish, "holding nothing")
+    return {RETREAT: "not planning to attack", ATTACK: "with no answer"}.get(wish, "holding nothing")
 
 
 JUDGE = Letters

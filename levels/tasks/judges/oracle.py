@@ -72,13 +72,17 @@ class Oracle(Judge):
         plan = plan_of(setting)
         found = assess(plan, enemy_of(dict(setting.enemy)), patience)
         holds = {"holds": True, "broken": False, "unknown": None}[found.verdict]
+        if found.attack is None and found.risk and (odds := found.risk.odds):
+            alone, both = (f"{float(100 * chance):.3g}%" for chance in (odds.alone, odds.both))
+            why = f"One army marches alone on {alone} of evenings. Both march on {both}."
+            return Outcome(holds, why, evidence=odds)
         if found.attack is None:
             return Outcome(holds, self._renamed(found.because.text, plan.machine))
         run = self._played(found.attack.run)
         taken = _taken(run)
         if taken:
-            # Only between two armies there is a city.
-            who = "road loses" if plan.machine.timing is Timing.ASYNC else "city takes"
+            # Only the two generals have a city between them.
+            who = "road loses" if plan.machine.timing is Timing.ASYNC else "city captures"
             why = f"The {who} {taken}: {_end(run, found.attack.condition)}."
         else:
             why = found.because.text
@@ -124,14 +128,14 @@ class Oracle(Judge):
     def sentence(self) -> str:
         captures = self.task.enemy.get("captures", 0)
         if captures and set(self.task.enemy) == {"captures"}:
-            return f"nobody marches alone, even if the city takes {plural(captures, 'letter')}"
+            return f"nobody marches alone, even if the city captures {plural(captures, 'letter')}"
         letters = [
             plural(count, f"{kind} letter") for key, kind in _LETTERS if (count := self.task.enemy.get(key, 0))
         ]
         if letters and not self.task.enemy.get("traitors"):
             return f"{listing(letters)} cannot break the plan"
         if self.task.enemy == {"conditions": ("validity",)} or self.task.enemy == {"conditions": ["validity"]}:
-            return "all obey the commander, whatever he orders"
+            return "everyone obeys the commander, whatever he orders"
         if set(self.task.enemy) == {"conditions"} and len(self.task.enemy["conditions"]) == 1:
             promised = {each.name: each for each in self.stage.scenario.machine.properties()}
             return promised[self.task.enemy["conditions"][0]].kept

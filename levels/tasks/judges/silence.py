@@ -71,7 +71,11 @@ class Silent(Judge):
     def knobs(self) -> tuple[Knob, ...]:
         choices = tuple(KnobChoice(label=order) for order in ORDERS)
         return tuple(
-            Knob(title=f"told {_said(told)}, hearing {_said(other)}", choices=choices, start=OLD[told, other])
+            Knob(
+                title=f"if C says {_said(told)} and the other lieutenant says {_said(other)}",
+                choices=choices,
+                start=OLD[told, other],
+            )
             for told, other in VIEWS
         )
 

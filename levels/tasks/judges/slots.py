@@ -28,7 +28,7 @@ class Slots(Oracle):
         return (38, 4 + len(self.task.worlds))
 
     def sentence(self) -> str:
-        return "no two planes get one slot, and at most one circles, even if the radio is dead"
+        return "no two planes share a slot, and at most one circles, even if the radio is dead"
 
     def calm(self, setting: Setting) -> Run[Any] | None:
         return None
@@ -36,7 +36,7 @@ class Slots(Oracle):
     def outcome(self, setting: Setting, patience: Patience = PATIENT) -> Outcome:
         hours = [{**setting.scenario, **world} for world in self.task.worlds or ({},)]
         holds: bool | None = True
-        why = "No two planes get one slot, and at most one circles."
+        why = "No two planes share a slot, and at most one circles."
         rows, given = [], []
         for keys in hours:
             hour = replace(setting, scenario=keys)
@@ -55,7 +55,7 @@ class Slots(Oracle):
         return Outcome(
             holds,
             why,
-            (Line(why, tone), Line("Slots given while the radio is dead:"), heads, *rows, legend),
+            (Line(why, tone), Line("Slots assigned with a dead radio:"), heads, *rows, legend),
             evidence=tuple(given),
         )
 
@@ -83,7 +83,7 @@ def silent(setting: Setting) -> tuple[Line, str]:
     row = Line(f"{f'{north} N, {south} S':<10}{' '.join(signs)}  {circle}")
     if clash:
         return row, f"Two planes get slot {clash}."
-    return row, f"{count(circle, 'plane')} circle{'s' if circle == 1 else ''}."
+    return row, f"{count(circle, 'plane')} {'is' if circle == 1 else 'are'} left circling."
 
 
 JUDGE = Slots

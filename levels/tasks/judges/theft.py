@@ -26,14 +26,14 @@ class Thefts(Judge):
         self._best = cache(best_theft)
 
     def sentence(self) -> str:
-        return "no theft pays, whenever the thief gives up"
+        return "no theft pays, no matter when the thief gives up"
 
     def space(self) -> tuple[int, int]:
         return (46, 3 + len(self.task.enemy["goods"]))
 
     def outcome(self, setting: Setting, patience: Patience = PATIENT) -> Outcome:
         share = self.stage.scenario.value("share") / 100
-        lines = [Line(f"{'':<8}{'gives up':>9}{'works':>7}{'gold a try':>12}", "muted")]
+        lines = [Line(f"{'':<8}{'gives up':>9}{'works':>7}{'mean profit':>12}", "muted")]
         paying, gains = [], {}
         for shop in (knob.sets for knob in self.knobs() if knob.sets):
             found = self._best(share, setting.other[shop], setting.enemy["goods"][shop] / REWARD)

@@ -61,8 +61,8 @@ def _lieutenants(task: Blame, run: Run[Configuration]) -> Sequence[Panel]:
     for general in loyal:
         said = {path[-1]: initial(order) for path, order in heard(run, general).items()}
         rows.append(Row((name(general), *(said.get(p, "·") for p in everybody), task.suspects(run, general))))
-    columns = ("", *(name(p) for p in everybody), "the liars can be")
-    return [Panel("suspects", "What each is told", Rows(columns, tuple(rows)), "side", ALL_HELP)]
+    columns = ("", *(name(p) for p in everybody), "possible liars")
+    return [Panel("suspects", "What they hear", Rows(columns, tuple(rows)), "side", ALL_HELP)]
 
 
 def _concludes(task: Blame, run: Run[Configuration], general: int) -> Panel:
@@ -78,4 +78,4 @@ def _concludes(task: Blame, run: Run[Configuration], general: int) -> Panel:
 
 def _suspects(task: Blame, run: Run[Configuration], general: int) -> Line:
     tone: Tone = "loyal" if task.hides_from(run, general) else "lie"
-    return Line(f"the liar can be   {task.suspects(run, general)}", tone)
+    return Line(f"possible liar   {task.suspects(run, general)}", tone)

@@ -49,7 +49,7 @@ def board(scene: Snapshot, task: Dawn) -> Board:
     if task.safe:
         clock = f"try {len(now.decided) + (not scene.over)}" if now.decided else ""
         return made(rest, sight, _alone(scene, task, sight), _said(task, now), clock=clock)
-    met = f"worlds met {len(task.met(now))} of {task.enough}"
+    met = f"worlds seen {len(task.met(now))} of {task.enough}"
     voted = votes.own(sight, task.general)
     if voted is None:
         # Without votes nothing speaks for either decision, and the worlds are too long to stand beside it.
@@ -69,7 +69,7 @@ def board(scene: Snapshot, task: Dawn) -> Board:
     if now.decided and not scene.drafts:
         status = revealed(task, now.decided[-1], now.met[-1])
         if now.met.count(now.met[-1]) > 1 and not scene.over:
-            status = f"The same world again, for the same decision. {status}"
+            status = f"Same decision, same world. {status}"
         if not scene.over:
             status += " Decide again."
         # The world that dawn has just shown gets the focus.
@@ -120,7 +120,7 @@ def panel(dawn: Dawn, now: DawnAt) -> Panel:
     if not met:
         text = "After dawn, this page shows every letter that was sent."
         return Panel("worlds", "Worlds", Prose((Line(text, "muted"),)), "more", HELP)
-    title = "Worlds" if dawn.safe else f"Worlds met: {len(met)} of {dawn.enough}"
+    title = "Worlds" if dawn.safe else f"Worlds seen: {len(met)} of {dawn.enough}"
     return Panel("worlds", title, pair(dawn, now), "more", HELP, news="second-world" if met[1:] else "")
 
 
@@ -137,7 +137,7 @@ def pair(dawn: Dawn, now: DawnAt) -> Pair:
         if index >= 0 and index not in now.met[: night - 1]
     ]
     if right is not None:
-        below.append(Line("You chose first. Both worlds were open until you did.", "gold"))
+        below.append(Line("You chose first. Until then, either world was possible.", "gold"))
     return Pair(name, _title(dawn, left), _title(dawn, right), lines, tuple(below))
 
 

@@ -48,7 +48,7 @@ def review_lines(answers: Iterable[Answered]) -> Iterable[Line]:
             yield Line(f"Right: {each.answer}.", "loyal")
         else:
             yield from (Line(line, "muted") for line in each.told)
-            yield Line(f"You said: {each.given}. Right is: {each.answer}.", "lie")
+            yield Line(f"You said: {each.given}. Correct answer: {each.answer}.", "lie")
         yield Line(each.why, "muted")
 
 

@@ -12,8 +12,8 @@ from levels.tasks.panels import letters
 from levels.tasks.panels.exam import review_lines
 
 ANSWER_HELP = KeyText(
-    "What you do, and who lied. {letter-attack} or {letter-retreat} decides; the arrows turn the liar's "
-    "name. {Act} hands both in, once."
+    "What you do, and who lied. {letter-attack} or {letter-retreat} decides; the arrows choose the liar. "
+    "{Act} submits both answers. You get one try."
 )
 ANSWERS_HELP = "Your answers, what the letters prove, and why."
 
@@ -27,7 +27,7 @@ def board(scene: Snapshot, task: Inbox) -> Board:
         return made(scene, sight, [letters.panel(sight, task.general), last], "")
     answer = Panel("answer", "Your answer", _answer(scene, task), "low", ANSWER_HELP, first=True)
     missing = len(scene.batch) - len(scene.drafts)
-    status = "Decide, and name a liar." if missing else "Submit when you are sure: that is final."
+    status = "Decide, and name a liar." if missing else "Submit when you are sure: you get one try."
     return made(scene, sight, [letters.panel(sight, task.general), answer], status)
 
 

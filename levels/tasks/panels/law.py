@@ -174,7 +174,7 @@ def world_panel(drawn: Draft) -> Panel:
         texts = ("traitor", "C tells both", "he says C said")
     values = (NAMES[world.traitor], world.first, world.second)
     whys = (
-        "Choose the traitor, then the orders on the roads.",
+        "Choose the traitor, then move down to change the letters.",
         "What C tells L1." if world.traitor == 0 else "What C, who is loyal, tells both lieutenants.",
         "What C tells L2." if world.traitor == 0 else f"What {NAMES[world.traitor]} says that C told him.",
     )
@@ -183,7 +183,7 @@ def world_panel(drawn: Draft) -> Panel:
         for i, (text, value, why) in enumerate(zip(texts, values, whys, strict=True))
     )
     body = Rows((), rows, below=tuple(_outcome(drawn)))
-    return Panel("world", "The world you name", body, "side", WORLD_HELP, first=not drawn.now.struck)
+    return Panel("world", "Your world", body, "side", WORLD_HELP, first=not drawn.now.struck)
 
 
 def _outcome(drawn: Draft) -> Iterable[Line]:
@@ -227,15 +227,15 @@ def fallen(drawn: Draft) -> Panel:
     struck = strikes(drawn.scene)
     for number, (world, law, fell) in enumerate(struck, 1):
         name = law_name(law)
-        broke = name or "no simple law"
+        broke = name or "a custom law"
         why = KeyText(f"World {number} broke {fell} laws. {{Undo}} takes it back.")
         rows.append(Row((f"world {number}", short(world), broke, str(fell)), state="sealed", why=why))
     if drawn.open:
-        cells = (f"world {len(struck) + 1}", short(drawn.world), "named, not yet struck", "?")
+        cells = (f"world {len(struck) + 1}", short(drawn.world), "not used yet", "?")
         rows.append(Row(cells, state="waiting"))
     columns = ("", "the world", "the law it broke", "fell")
     body = Rows(columns if rows else (), tuple(rows), meter=(256 - drawn.left, 256))
-    return Panel("fallen", "Fallen", body, "low", FALLEN_HELP)
+    return Panel("fallen", "Worlds used", body, "low", FALLEN_HELP)
 
 
 def status(drawn: Draft) -> str:

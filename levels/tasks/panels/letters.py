@@ -6,8 +6,8 @@ from levels.boards.moves import inbox
 from levels.boards.visibility import Told, Visibility
 from levels.phrases import NOTHING, heard, initial, listing, shown
 
-HELP = "Your letters, as they were written. Nothing in them can be changed."
-TABLE_HELP = "Each row is what one general says. Each column is the general whom he quotes on the order."
+HELP = "The letters that you received. You cannot change them."
+TABLE_HELP = "Each row is one general's report. Each column is the general he is quoting."
 
 
 def panel(sight: Visibility, general: int) -> Panel | None:

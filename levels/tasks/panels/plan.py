@@ -1,4 +1,4 @@
-"""The board of the task "plan": the knobs, the result, and the plans handed in so far."""
+"""The board of the task "plan": the knobs, the result, and the plans submitted so far."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -25,7 +25,7 @@ from levels.tasks.plan import TICK, Knob, Plan, PlanAt
 HELP = KeyText("The settings of your plan. {Cycle} changes the one under the cursor; {act} submits the plan.")
 COMES_HELP = "The result of your current plan."
 UNSEEN = "Submit the plan to see its result."
-ROADS_HELP = "The camps around the city, and the roads between them as your plan stands."
+ROADS_HELP = "The camps around the city, and the roads between them in your current plan."
 TRIED_HELP = "The plans you submitted and their results, latest first."
 
 TRIED_SPACE = (38, 4)
@@ -177,7 +177,7 @@ def _tried(task: Plan, now: PlanAt) -> Panel:
         lines.append(Line(f"{task.judge_.named(task.setting(picks))}{cost}:"))
         lines += (Line(f"  {part}", "muted") for part in _parts(task.outcome(picks).why))
     drawn = task.judge_.history([task.setting(picks) for picks in now.handed])
-    body = drawn or Prose(tuple(lines) or (Line("No plan was submitted yet.", "muted"),))
+    body = drawn or Prose(tuple(lines) or (Line("You have not submitted a plan yet.", "muted"),))
     return Panel("tried", "Tried", body, "low", TRIED_HELP, plans=TRIED_SPACE)
 
 
@@ -219,12 +219,12 @@ def _status(task: Plan, outcome: Outcome | None, over: bool, terms: str) -> str:
         return outcome.why
     if outcome is not None and outcome.holds:
         return KeyText(f"{upper(task.judge_.verdicts[True])}: {{act}} submits the plan.")
-    lost = "A refused plan costs a star." if task.hands_in else "A refused plan costs nothing."
+    lost = "A failed plan costs a star." if task.hands_in else "A failed plan costs nothing."
     if terms:
         lost = "" if len(task.knobs) == 1 and task.knobs[0].choices else "{Act} submits it."
     if len(task.knobs) == 1 and task.knobs[0].choices:
         choose = "Choose an answer; {act} submits it."
         return KeyText(choose if task.terms.live else f"{choose} {lost}".strip())
     numbers = any(labels[0].isdecimal() for labels in task.labels)
-    change = "{Left-right} change the value" if numbers else "{Cycle} changes the plan"
+    change = "{Left-right} change the value" if numbers else "{Cycle} changes your choice"
     return KeyText(f"{change}; you see the result at once." if task.terms.live else f"{change}. {lost}")

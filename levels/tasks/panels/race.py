@@ -16,15 +16,15 @@ from levels.tasks.race import LEAVE, REWARD, Picks, RaceAt, Racing
 
 HELP = "The chain that everybody sees, and yours. A block is found after each of your choices."
 HABIT_HELP = (
-    "What a thief gains on average who always gives up at the same point, compared with honest work. Your own "
+    "A thief's average profit over honest mining, if he always gives up at the same point. Your own "
     "point is marked."
 )
-UNSEEN = "You see it when the theft is over."
+UNSEEN = "This appears after the race."
 WHYS: Final = {
-    GO_ON: "Go on: then the next block is found.",
+    GO_ON: "Keep mining. Who will find the next block?",
     GIVE_UP: "Give up: your blocks are worth nothing, and the payment stands.",
-    PUBLISH: "Publish your chain: it is the longer one, so everybody takes it.",
-    LEAVE: "Go home: the theft is over.",
+    PUBLISH: "Publish your chain: it is longer, so everybody will switch to it.",
+    LEAVE: "The race is over. Time to go home.",
 }
 HABITS: Final = 5
 """How many points to give up are compared."""
@@ -53,13 +53,13 @@ def _stands(race: Race) -> str:
 
 
 def _earned(task: Racing, picks: Picks) -> str:
-    """What always holding out so long is worth."""
+    """The average profit of the player's strategy."""
     behind = task.held_out(picks)
     if not behind:
         return "You were never behind."
     gold = REWARD * task.habits(behind)[-1].gain
     does = "earns" if gold > 0 else "loses"
-    return f"Always giving up when {count(behind, 'block')} behind {does} {abs(gold):.1f} gold a try."
+    return f"A thief who quits when {count(behind, 'block')} behind {does} {abs(gold):.1f} gold on average."
 
 
 def _chains(scene: Snapshot, task: Racing) -> Panel:
@@ -67,12 +67,12 @@ def _chains(scene: Snapshot, task: Racing) -> Panel:
     delivered = now.public >= task.machine.confirmations
     blocks = [" ".join(f"{block:>2}" for block in range(1, size + 1)) for size in (now.public, now.secret)]
     goods = (
-        "You have the goods. Now yours must become the longer one."
+        "You have the goods. Now overtake the public chain."
         if delivered
         else f"The goods come after block {task.machine.confirmations}."
     )
     above = (
-        Line(f"everybody's  {blocks[0]}"),
+        Line(f"public       {blocks[0]}"),
         Line(f"yours        {blocks[1]}", "gold"),
         Line(""),
         Line(goods, "muted"),
@@ -93,13 +93,13 @@ def _habits(task: Racing, over: Picks | None) -> Panel:
     lines = [Line(UNSEEN, "muted")]
     if over is not None:
         own = min(task.held_out(over), HABITS)
-        lines = [Line("when behind by  works  gold a try", "muted")]
+        lines = [Line("when behind by   wins  mean profit", "muted")]
         for habit in task.habits(HABITS):
             mark, gold = ">" if habit.behind == own else " ", round(REWARD * habit.gain, 1)
             blocks = count(habit.behind, "block")
             text = f"{mark} {blocks:<13} {habit.works:>4.0%}   {gold:>+5}"
             lines.append(Line(text, "gold" if mark == ">" else "plain"))
-        lines += [Line(""), Line("> this is you", "muted")] if own else []
+        lines += [Line(""), Line("> your strategy", "muted")] if own else []
     return Panel(
         "habits",
         "When to give up",

@@ -125,7 +125,7 @@ def _cell(filled: Filling, place: int, own: bool, why: str) -> Cell:
 
 
 def _does(sight: Visibility, filled: Filling) -> Iterator[GridRow]:
-    """What the table's owner does, and those whose deeds are to be foretold."""
+    """What the table's owner does, and the others whose decisions the player predicts."""
     for general, place in filled.deeds.items():
         name = sight.name(general)
         default = sight.default(general)
@@ -145,13 +145,13 @@ def _ballot(sight: Visibility, filled: Filling) -> Panel:
     for voter, vote in zip(table.root.voters, table.root.votes, strict=True):
         name, own = sight.name(voter), voter == table.of
         if voter not in filled.at:
-            why = f"{name} was told {shown(vote)}." if own else f"The note of {name} says {shown(vote)}."
+            why = f"{name} was told {shown(vote)}." if own else f"{name}'s note says {shown(vote)}."
             cells.append(Cell(initial(vote), mark="own" if own else "", why=why))
             continue
         why = (
             f"{name}'s own vote: what did the commander tell him?"
             if own
-            else f"The vote of {name}: what does his note say?"
+            else f"{name}'s vote: what does his note say?"
         )
         cells.append(_cell(filled, filled.at[voter], own, why))
     rows = (GridRow("votes", tuple(cells)), *_does(sight, filled))
@@ -160,7 +160,7 @@ def _ballot(sight: Visibility, filled: Filling) -> Panel:
     if default:
         below.append(Line(f"A tie or a missing letter counts as {shown(default)}.", "muted"))
     grid = Grid("", tuple(sight.name(v) for v in table.root.voters), rows, below=tuple(below))
-    title = f"The votes of {me}: {counted(len(table.root.voters))} of them"
+    title = f"{me}'s {counted(len(table.root.voters))} votes"
     return Panel("table", title, grid, "main", BALLOT_HELP, first=True)
 
 
@@ -179,7 +179,7 @@ def _columns(sight: Visibility, filled: Filling) -> Panel:
     rows.append(_majorities(sight, filled, voters))
     rows += _does(sight, filled)
     names = tuple(sight.name(v) for v in voters)
-    title = f"Table of {sight.name(filled.table.of)}: who says what of whom"
+    title = f"{sight.name(filled.table.of)}'s table: who says what about whom"
     return Panel("table", title, Grid("about", names, tuple(rows)), "main", HELP, first=True)
 
 
@@ -274,5 +274,5 @@ def status(sight: Visibility, filled: Filling) -> str:
         cells = (
             "One cell is" if len(filled.wrong) == 1 else f"{counted(len(filled.wrong)).capitalize()} cells are"
         )
-        return f"{cells} wrong. Fix what is marked and check again."
+        return f"{cells} wrong. Fix the marked cells and check again."
     return KeyText("Every cell is filled: {act} checks them.")

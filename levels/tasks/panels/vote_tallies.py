@@ -47,8 +47,8 @@ def _next_column(sight: Visibility, filled: Filling) -> Panel:
         name = sight.name(filled.table.of)
         votes = len(filled.columns) + 1
         lines = (
-            Line(f"It holds the {votes} votes of {name}{tie}."),
-            Line(f"More than half for ATTACK: {name} attacks."),
+            Line(f"These are {name}'s {votes} votes{tie}."),
+            Line(f"{name} attacks if more than half say ATTACK."),
         )
     return Panel("column", title, Prose(lines), "low", HELP)
 
@@ -62,7 +62,7 @@ def _counted(sight: Visibility, filled: Filling, voter: int) -> tuple[Line, ...]
     if voter in filled.at and not filled.values[filled.at[voter]]:
         # Counting is left to the player.
         return tuple(lines)
-    return (*lines, Line(f"voices {tally(votes)}, of {len(votes)}", "muted"))
+    return (*lines, Line(f"{len(votes)} reports: {tally(votes)}", "muted"))
 
 
 def _tallied(sight: Visibility, filled: Filling, voter: int) -> Line:

@@ -126,7 +126,7 @@ def test_three_tents_as_in_the_mock_up() -> None:
     ]
     assert [row.place for row in rows(made, "suspects").rows] == [NOTES, NOTES + 2]
     assert made.status == "Attack or retreat? At dawn you will see who lied."
-    assert (made.header.clock, made.header.spent) == ("night 1 of 5", "worlds met 0 of 2")
+    assert (made.header.clock, made.header.spent) == ("night 1 of 5", "worlds seen 0 of 2")
     match.set(NOTES + 2, "traitor")
     assert rows(match.board, "suspects").rows[1].value == "traitor"
 
@@ -154,7 +154,7 @@ def test_two_dawns_put_two_worlds_side_by_side() -> None:
     assert [line.text for line in pair.below] == [
         "Night 1, you chose ATTACK: L1 attacks, L2 retreats.",
         "Night 2, you chose RETREAT: L1 retreats though the loyal commander said ATTACK.",
-        "You chose first. Both worlds were open until you did.",
+        "You chose first. Until then, either world was possible.",
     ]
     assert events(match.board)[3:] == [
         "night 1: You chose ATTACK.",

@@ -52,7 +52,7 @@ def test_the_mock_up_after_one_strike() -> None:
     assert outcome == ["L1 sees A, R: attacks.", "L2 sees R, A: retreats.", "They split: this breaks it."]
     assert cells(made, "fallen") == [
         ("world 1", "L2 lies: order A, he says R", "majority, ties retreat", "128"),
-        ("world 2", "C lies: A to L1, R to L2", "named, not yet struck", "?"),
+        ("world 2", "C lies: A to L1, R to L2", "not used yet", "?"),
     ]
     assert rows(made, "fallen").meter == (128, 256)
     free, fixed = grid(made, "law").rows[2].cells[2], grid(made, "law").rows[1].cells[1]

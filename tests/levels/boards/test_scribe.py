@@ -131,7 +131,7 @@ def test_the_check_marks_what_is_wrong_until_it_is_changed() -> None:
     fill(match, ("tie", "attack", "attack", "retreat", "retreat", "retreat", "retreat"))
     match.dispatch()
     assert table(match.board, "table")[7] == "majority =✓ A✓ A✓ R× (R) R✓ R✓ (R) his own order"
-    assert match.board.status == "One cell is wrong. Fix what is marked and check again."
+    assert match.board.status == "One cell is wrong. Fix the marked cells and check again."
     assert column(match) == ("Columns", ["L4   5 A, 0 R, 1 x, of 6: you wrote R"])
     assert events(match.board)[-1] == "check 1: One cell was wrong."
     match.set(4, "attack")
@@ -155,7 +155,7 @@ def test_the_ballot_of_l1_among_four() -> None:
     match = whole(BALLOTS)
     made = match.board
     assert ids(made) == ["table", "inbox", "goal", "field", "timeline", "chronicle", "messages", "outcome"]
-    assert panel(made, "table").title == "The votes of L1: three of them"
+    assert panel(made, "table").title == "L1's three votes"
     assert table(made, "table") == ["votes _ _ _", "he does _"]
     assert cells(made, "inbox") == [
         ("order", "from C", "“ATTACK”"),
@@ -206,7 +206,7 @@ def test_what_another_tent_does_is_foretold() -> None:
     match.next_stage()
     assert table(match.board, "table") == ["votes R A A A (R) R R", "L5 does _", "L2 does _"]
     assert grid(match.board, "table").below[0].text == "L1 told L2 ATTACK."
-    assert match.scene.sentence == "Say what L5 and L2 do"
+    assert match.scene.sentence == "Say what L5 and L2 will do"
     match.set(0, "retreat")
     match.set(1, "retreat")
     match.dispatch()

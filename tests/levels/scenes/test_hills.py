@@ -13,6 +13,7 @@ from levels.session.moves import Dispatch, Draft
 from levels.war_room.examples import example
 from levels.war_room.session import Sandbox
 from levels.war_room.setting import Setting
+from tests.campaigns import REAL
 from tests.levels.scenes.look import boards, picture
 from tests.soak import soak
 
@@ -20,8 +21,8 @@ GO, CAPTURE = Dispatch(), Draft(0, "capture")
 PASS = (Draft(0, "let through"), GO)
 
 
-def play(level: str, *moves: Draft | Dispatch) -> Scene:
-    session = LevelSession(campaign.shipped().level(level))
+def play(level: str, *moves: Draft | Dispatch, current: bool = False) -> Scene:
+    session = LevelSession((REAL if current else campaign.shipped()).level(level))
     if session.bet_options:
         session.bet(0)
     for move in moves:
@@ -115,11 +116,27 @@ def test_a_lone_army_marches_and_then_falls() -> None:
 
 @pytest.mark.parametrize(
     ("level", "text"),
-    [("the-tired-city", "marches alone"), ("twenty-envoys", "10 of 100"), ("crashed-or-slow", "rider arrives")],
+    [
+        ("the-tired-city", "marches alone"),
+        ("twenty-envoys", "alone: 10%"),
+        ("twenty-envoys", "road closed"),
+        ("crashed-or-slow", "rider arrives"),
+    ],
 )
 def test_the_counterexample_shows_only_after_submitting(level: str, text: str) -> None:
     assert text not in picture(play(level))
     assert text in picture(play(level, GO))
+
+
+@pytest.mark.parametrize(("orders", "receipts", "staying"), [("4", "3", 1), ("1", "6", 2), ("3", "4", 0)])
+def test_a_risky_plan_shows_the_evening_that_fails_it(orders: str, receipts: str, staying: int) -> None:
+    text = picture(play("acting-on-the-ack", Draft(0, orders), Draft(1, receipts), GO, current=True))
+    assert f"alone: {100 * (1 - 0.25 ** int(orders)) * 0.25 ** int(receipts):.3g}%" in text
+    assert (text.count("stays in camp"), text.count("captured")) == (staying, min(staying, 1))
+
+
+def test_the_cursor_starts_on_the_cell_that_failed() -> None:
+    assert play("cowards-not-liars", GO).start() == (2, 0)
 
 
 def test_fixing_one_evening_breaks_the_next() -> None:

@@ -78,7 +78,7 @@ def test_the_reason_for_a_refusal_is_only_in_the_hand() -> None:
     session.bet(0)
     scene = session.play(Dispatch()).board.scene
     assert "Nobody gets through" in picture(scene.hand(scene.start()))
-    assert scene.status(session.feedback) == "Refused. Change the plan and try again."
+    assert scene.status(session.feedback) == "Not yet. Change something and try again."
 
 
 def test_the_city_falls_at_the_end_of_the_film() -> None:

@@ -124,7 +124,7 @@ def test_what_must_be_chosen_is_not_chosen_by_enter() -> None:
         ("retreat-to-be-safe", "Choose your seat first."),
         ("the-order", "Choose first: a to attack, r to retreat."),
         ("last-word", "Decide first: x captures, c lets through."),
-        ("count-the-notes", "Every cell must be filled first."),
+        ("count-the-notes", "Fill in every cell first."),
     ):
         match = opened(id)
         with pytest.raises(Refused, match=sentence.replace(".", r"\.")):

@@ -55,7 +55,7 @@ def test_a_refused_plan_is_free_and_says_why() -> None:
     match = LevelSession(loads(ARCHITECT, "a.toml"))
     match.dispatch()
     assert match.status == "playing"
-    assert match.feedback.startswith("Refused. L1 and L2 break it with ")
+    assert match.feedback.startswith("Not yet. L1 and L2 break it with ")
     assert match.spent_by_stage == ()
     # The knobs stay where they were, and the price follows them.
     assert match.drafts == {0: "4", 1: "1"}
@@ -80,7 +80,7 @@ def test_what_is_too_dear_is_refused_before_anybody_judges_it() -> None:
     match.set(0, "7")
     match.set(1, "2")
     match.dispatch()
-    assert match.feedback == "Refused. It costs 156 words, but you have only 100."
+    assert match.feedback == "Not yet. It costs 156 words, but you have only 100."
 
 
 def test_hints_lead_to_the_cheapest_plan() -> None:
@@ -88,7 +88,7 @@ def test_hints_lead_to_the_cheapest_plan() -> None:
     solution = match.solution_of(0)
     for _ in range(9):
         third = [match.hint() for _ in range(3)][-1]
-        if third == "This is the plan: submit it.":
+        if third == "This plan is right. Submit it.":
             break
         shown = match.counsel.shown()[-1]
         match.set(shown.place, shown.label)

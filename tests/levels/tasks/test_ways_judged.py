@@ -47,7 +47,7 @@ def test_a_refusal_names_the_letter_that_breaks_it(answer: str, why: str) -> Non
     assert "1,024" not in comes(match.board)
     match.dispatch()
     assert match.status == "playing"
-    assert match.feedback.startswith(f"Refused. {why}")
+    assert match.feedback.startswith(f"Not yet. {why}")
 
 
 def test_the_right_answer_wins() -> None:

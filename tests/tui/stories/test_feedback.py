@@ -13,8 +13,8 @@ from tests.tui.stories.reference_keys import assert_shows, win_stage
 # "level" or "level/stage" -> (keys, a text that is then on the screen), in order.
 FEEDBACK = {
     "last-word": [("ccc", "Letter 4"), ("x", "Stage 1 of 2 won")],
-    "twenty-envoys": [("enter", "Refused."), ("", "Nobody gets through on 10 % of evenings.")],
-    "the-tired-city": [("enter", "The city takes 1 letter from Narses")],
+    "twenty-envoys": [("enter", "Not yet."), ("", "Nobody gets through on 10% of evenings.")],
+    "the-tired-city": [("enter", "The city captures 1 letter from Narses")],
     "three-tents": [("a enter", "Caesar was the traitor"), ("r enter", "Secundus was the traitor")],
     "retreat-to-be-safe": [("down enter r", "RETREAT † lie")],
     "twin-worlds/3": [("r enter enter", "knows that C lied: L2, L3, L4 and L5 contradict him")],
@@ -33,9 +33,9 @@ FEEDBACK = {
     "the-stolen-seal": [("enter r", "as L1: you send RETREAT")],
     "the-stolen-seal/2": [("down enter*2", "112 of 1,024 cases: C tells L1 RETREAT.")],
     "four-computers/3": [("right*2 enter", "K1 attacks, K6 retreats.")],
-    "two-towers/2": [("", "Two planes get slot 1."), ("right*2", "2 planes circle.")],
+    "two-towers/2": [("", "Two planes get slot 1."), ("right*2", "2 planes are left circling.")],
     "live-with-it": [("down*4 space down space down space", "Total: 3 gold")],
-    "honest-for-profit": [("enter*3 down enter", "3 blocks behind earns 2.2 gold a try.")],
+    "honest-for-profit": [("enter*3 down enter", "3 blocks behind earns 2.2 gold on average.")],
     "reliable/2": [("right", "It breaks without a lost letter")],
     "instant": [("enter", "Decide first"), ("xxx", "At most 2 of these can be delayed."), ("", "As it stands")],
     "instant/2": [("", "2 late letters break it")],
@@ -99,7 +99,7 @@ async def test_scene_and_hand_stay_in_place_while_plans_are_tried(id: str, tmp_p
 async def test_a_refused_plan_costs_a_star(tmp_path: Path) -> None:
     async with playing("spot-the-mutant", tmp_path) as someone:
         await someone.press("enter")
-        assert someone.sentence.startswith("Refused.")
+        assert someone.sentence.startswith("Not yet.")
         assert_shows(someone, "It breaks without a lost letter: ATTACK is chosen at 1")
         assert all(f"{line} " in someone.shown() for line in ("1 Scribes:", "5 Who asks:"))
         await win_stage(someone)
