@@ -201,11 +201,11 @@ class LawGiving(Task[LawAt]):
     # The goal and the oracle.
 
     def sentence(self) -> str:
-        return "name worlds that between them break every law"
+        return "find worlds that together break every law"
 
     def judge(self, now: LawAt, over: bool) -> Judgement:
         left = len(standing(frozenset(now.struck)))
-        return Judgement(left == 0 or None, f"{left} of 256 laws stand")
+        return Judgement(left == 0 or None, f"{left} of 256 laws still stand")
 
     def solve(self, turns: Turns, start: Run[LawAt], patience: Patience) -> Solution:
         size, sets = fewest_worlds(frozenset(start.now.struck))
@@ -215,7 +215,7 @@ class LawGiving(Task[LawAt]):
             run = turns.dispatch(run, law_labels(run, world))
             picks.append(Pick("lawgiver", "strike", world.words(), 1))
         if start.now.struck:
-            text = f"{amount(len(worlds), 'worlds')} more can break all laws that still stand. Fewer cannot."
+            text = f"It takes {amount(len(worlds), 'worlds')} to break the remaining laws."
         else:
             text = f"No {size - 1} of the 12 worlds break all 256 laws; {len(sets)} sets of {size} do."
         because = Because("every set of worlds", text)
@@ -270,7 +270,7 @@ def law_hint(run: Run[LawAt], tier: int) -> tuple[str, Named | None]:
     """A hint, and the world that it is about: one of a smallest set that breaks all remaining laws."""
     chosen = fewest_worlds(frozenset(run.now.struck))[1][0]
     if not chosen:
-        return "Every rule fails.", None
+        return "Every law is already broken.", None
     world = chosen[0]
     if tier == 1:
         return f"Look for a world in which {NAMES[world.traitor]} is the traitor.", world
@@ -278,8 +278,8 @@ def law_hint(run: Run[LawAt], tier: int) -> tuple[str, Named | None]:
         general = 1 if world.traitor != 1 else 2
         told, other = VIEWS[world.seen(general) % 4]
         seen = f"{NAMES[general]} is told {shown(told)} and hears {shown(other)}"
-        return f"In that world {seen}: what must he do, and which law does not do it?", world
-    return f"Strike this world, with a law that it breaks: {world.words()}.", world
+        return f"In that world, {seen}. What should he do? Write a law that gets it wrong.", world
+    return f"Set up this world, and write a law that fails in it: {world.words()}.", world
 
 
 @lru_cache(maxsize=256)

@@ -20,7 +20,7 @@ from levels.tasks.panels.law import draft, law_name
 WHO, FIRST, SECOND = ((CELLS + part, 0) for part in range(3))
 TABLE = 39
 """The width of the law's table."""
-_TERMS = Line("A law is a rule for deciding. A world is a traitor and the orders sent.", "muted")
+_TERMS = Line("A law tells each lieutenant what to do. A world says who lies, and how.", "muted")
 
 
 def _cells_used(world: Named) -> list[int]:

@@ -1,17 +1,18 @@
 """A Paxos proposer faces the acceptors, and knows only what they answered."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from engine.model import Model
 from engine.protocols.paxos_messages import Accepted
+from engine.protocols.paxos_properties import chosen, voters
 from levels._scenes._sketch import Sketch, between, columns
 from levels._scenes.knobs import Draft, PlanView
 from levels._scenes.plans import props
-from levels.phrases import shown
+from levels.board_model import Body
+from levels.panels.lines import Place
+from levels.phrases import listing, shown, upper
 from levels.tasks.judges.play import Play
-
-_NO_VOTE = "I never voted"
 
 
 class Scribe(NamedTuple):
@@ -24,9 +25,13 @@ class Scribe(NamedTuple):
 
 @dataclass(frozen=True, kw_only=True)
 class Council(PlanView):
-    """Scribes at their desks, and the proposal below them."""
+    """Scribes at their desks, and the proposal below them. `reason` explains an unsafe proposal."""
 
     scribes: tuple[Scribe, ...]
+    reason: str
+
+    def hand(self, cursor: Place | None) -> Body:
+        return PlanView.hand(replace(self, why=self.reason or self.why), cursor)
 
     def paint(self, sheet: Sketch) -> None:
         height = min(sheet.height, 17)
@@ -48,8 +53,7 @@ class Council(PlanView):
                 sheet.put(*between(*road, self.progress), sheet.glyphs.square, "gold")
             elif self.progress == 1:
                 for index, vote in enumerate(scribe.votes):
-                    text = f" {'then' if index or scribe.answer == _NO_VOTE else 'voted'} {vote} "
-                    sheet.centre(x, top + 6 + index, text if width > 14 else vote)
+                    sheet.centre(x, top + 6 + index, f" {vote} " if width > 14 else vote.split()[-1])
         sheet.cutout(middle, bottom - 2, ("    (o_o) you", "/|_|\\"), "gold")
         props.controls(sheet, bottom, self.dials)
 
@@ -65,15 +69,24 @@ def build(draft: Draft) -> Council | None:
     except ValueError:
         return None
     assert isinstance(run.model, Model)
+    player = run.now.states[keys["mutants"][0]]
     answers = {
-        p: f"I voted {shown(value)} in try {ballot}" if ballot else _NO_VOTE
-        for p, ballot, value in run.now.states[keys["mutants"][0]].promises
+        p: f"I voted {shown(value)} in try {ballot}" if ballot else "I never voted"
+        for p, ballot, value in player.promises
     }
     sent = [entry for entry in run.journal if entry.kind == "sent"] if draft.judged else []
-    votes = dict.fromkeys((e.process, shown(e.payload.value)) for e in sent if isinstance(e.payload, Accepted))
+    votes = dict.fromkeys(
+        (e.process, f"{'voted' if e.payload.ballot < player.ballot else 'now'} {shown(e.payload.value)}")
+        for e in sent
+        if isinstance(e.payload, Accepted)
+    )
+    acceptors = [p for p, state in enumerate(run.now.states) if hasattr(state, "accepted")]
     scribes = tuple(
         Scribe(run.model.name(p), answers.get(p, ""), tuple(vote for by, vote in votes if by == p))
-        for p, state in enumerate(run.now.states)
-        if hasattr(state, "accepted")
+        for p in acceptors
     )
-    return Council(scribes=scribes, **draft.fields())
+    final, reason = chosen(run.now, acceptors, len(acceptors) // 2 + 1), ""
+    if draft.judged and final and final[0][0] < player.ballot and final[0][1] != player.value:
+        names = listing([run.model.name(p) for p in voters(run.now, acceptors, final[0])])
+        reason = f"{upper(names)} had voted {shown(final[0][1])}, so it was already final."
+    return Council(scribes=scribes, reason=reason, **draft.fields())

@@ -5,11 +5,12 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from engine.model import Model
+from engine.protocols.paxos_messages import Accept, Accepted, Promise
 from levels._scenes._sketch import Sketch, columns
 from levels._scenes.knobs import Draft
 from levels._scenes.plans import props
 from levels.panels.lines import fit
-from levels.phrases import listing, upper
+from levels.phrases import initial, listing, upper
 
 
 class Letter(NamedTuple):
@@ -23,11 +24,15 @@ class Letter(NamedTuple):
 
 @dataclass(frozen=True, kw_only=True)
 class Post(props.Questioning):
-    """`texts` spell out the answers, if the level's rules have a line for each."""
+    """`texts` spell out the answers, if the level's rules have a line for each.
+
+    `histories` list what each house did. If present, they are drawn instead of the letters.
+    """
 
     names: tuple[str, ...]
     letters: tuple[Letter, ...]
     texts: tuple[str, ...]
+    histories: tuple[tuple[str, ...], ...] = ()
 
     @property
     def _foot(self) -> int:
@@ -45,7 +50,10 @@ class Post(props.Questioning):
             sheet.centre(x, top, fit(upper(name), max(1, width), glyphs))
             sheet.cutout(x, top + 1, props.HOUSE if width > 10 else props.HUT, "network")
             sheet.cutout(x, top + 4, [glyphs.wire_draft] * lanes, "line")
-        sent = self.letters[: round(self.progress * len(self.letters))]
+        for x, history in zip(xs, self.histories, strict=False):
+            for y, action in enumerate(history[: round(self.progress * len(history))][-lanes:], top + 4):
+                sheet.centre(x, y, fit(action, max(1, width - 1), glyphs))
+        sent = () if self.histories else self.letters[: round(self.progress * len(self.letters))]
         if len(sent) > lanes:
             sheet.centre(sheet.width // 2, top + 4, f" {len(sent) - lanes + 1} earlier letters ", "muted")
         cut = len(sent) > lanes
@@ -71,6 +79,17 @@ def _paint_letter(sheet: Sketch, start: int, end: int, y: int, letter: Letter) -
     sheet.put(end - 1 if end > start else end + 1, y, head, style)
 
 
+def _paxos_action(payload: object) -> str:
+    match payload:
+        case Promise():
+            return f"answers {payload.ballot}"
+        case Accept():
+            return f"proposes {initial(payload.value)}"
+        case Accepted():
+            return f"votes {initial(payload.value)} in {payload.ballot}"
+    return ""
+
+
 def build(draft: Draft) -> Post:
     """The houses, with the letters of the run that shows the verdict."""
     stage, run = draft.task.stage, draft.example()
@@ -91,6 +110,11 @@ def build(draft: Draft) -> Post:
         promises = {each.name: each.kept for each in stage.scenario.machine.properties()}
         if kept := [promises[name] for name in draft.setting.enemy.get("conditions", ()) if name in promises]:
             fields["headline"] = f"Your plan holds: {listing(kept)}."
+    if listed and run is not None and stage.scenario.machine.id == "paxos":
+        sent = dict.fromkeys((e.process, _paxos_action(e.payload)) for e in run.journal if e.kind == "sent")
+        fields["histories"] = tuple(
+            tuple(action for by, action in sent if by == p and action) for p in range(len(names))
+        )
     return Post(
         names=tuple(stage.names.get(name, name) for name in names),
         letters=tuple(letters),

@@ -168,6 +168,8 @@ def _facts(sight: Visibility, process: int, state: Any) -> Count:
     if not facts:
         return (), ""
     key, value = max(facts, key=lambda fact: any(map(str.isdigit, fact[1])))
+    if sight.model.machine.id == "reliable-broadcast" and (state.readied or any(state.readies)):
+        key, value = facts[-1]  # Once somebody is ready, that count decides who acts.
     return (f"{key} {value}", value), upper("; ".join(map(" ".join, facts)))
 
 

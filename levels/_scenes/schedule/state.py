@@ -5,6 +5,7 @@ from collections.abc import Collection
 from engine.configuration import Configuration
 from engine.model import Model
 from engine.orders import ORDERS
+from engine.protocols.paxos_messages import Acceptor, Proposer
 from levels._scenes.schedule.cast import Person, colour
 from levels.phrases import shown
 
@@ -12,7 +13,7 @@ from levels.phrases import shown
 def people(
     model: Model, now: Configuration, viewers: Collection[int] | None = None, usual: Configuration | None = None
 ) -> tuple[Person, ...]:
-    """Everybody, as far as `viewers` know them. Facts that differ from `usual` come first."""
+    """Everybody, as far as `viewers` know them. Facts that differ from `usual` come first, by default."""
     return tuple(
         Person(
             model.name(p), colour(p), _notes(model, p, now, usual or now), p in now.crashed, p in now.traitors
@@ -29,8 +30,40 @@ def _notes(model: Model, process: int, now: Configuration, usual: Configuration)
         return ("crashed",)
     if (read := machine.reads(process, now.states[process])) is not None:
         return tuple(read) or ("has read nothing",)
-    expected = machine.facts(process, usual.states[process])
-    facts = sorted(machine.facts(process, now.states[process]), key=lambda fact: fact in expected)
-    notes = tuple(f"{name}: {value}" for name, value in facts if value not in ("", "-", "none", "nobody"))
+    state = now.states[process]
+    facts = machine.facts(process, state)
+    if isinstance(state, Acceptor | Proposer):
+        notes = _paxos_notes(state)
+    elif machine.id == "raft":
+        notes = tuple(f"{name}: {value}" for name, value in facts)
+    elif machine.id == "pbft":
+        notes = _pbft_notes(dict(facts))
+    else:
+        expected = machine.facts(process, usual.states[process])
+        ranked = sorted(facts, key=lambda fact: fact in expected)
+        notes = tuple(f"{name}: {value}" for name, value in ranked if value not in ("", "-", "none", "nobody"))
     decision = now.decisions[process]
     return (f"decides {shown(str(decision))}", *notes) if decision in ORDERS else notes
+
+
+def _paxos_notes(state: Acceptor | Proposer) -> tuple[str, ...]:
+    """Short enough for five columns on the smallest screen."""
+    if isinstance(state, Acceptor):
+        ballot, value = state.accepted
+        vote = f"{shown(value)} at {ballot}" if ballot else "no vote"
+        return vote, f"promised {state.promised}" if state.promised else "no promise"
+    ballot_note = f"ballot {state.ballot}" if state.ballot else "no ballot"
+    if state.phase == "prepare":
+        return "needs promises", ballot_note, f"promises: {len(state.promises)}"
+    if state.phase == "accept":
+        return "needs votes", f"{shown(state.value)} at {state.ballot}", f"votes: {len(state.votes)}"
+    return (ballot_note,)
+
+
+def _pbft_notes(facts: dict[str, str]) -> tuple[str, ...]:
+    """The view and the ledger share the first line, which is often the only one that fits."""
+    view, ledger = facts["view"], facts["committed"]
+    prepared = f"prepared: {facts['prepared']}"
+    if view.isdigit():
+        return f"view {view}, has {ledger}", prepared
+    return f"wants view {view.split()[-1]}", f"has {ledger}", prepared

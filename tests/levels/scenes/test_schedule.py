@@ -89,6 +89,11 @@ def test_coins_show_all_throws_and_no_result():
     assert "AAA✓  AAR   ARA   ARR   RAA   RAR   RRA   RRR✓" in text
 
 
+def test_scribes_show_their_votes_in_full():
+    notes = picture(scenes("duelling-proposers")[0]).split("how the day will end")[1]
+    assert notes.count("RETREAT at 3") == 3
+
+
 def test_the_state_of_others_stays_hidden():
     run = Sandbox(example("ben-or").setting).run
     own, *others = people(run.model, run.now, viewers={0})
