@@ -1,5 +1,6 @@
 """An army around the city: its tents, the roads you build, the generals you bribe, and the attack on it."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from math import sin, tau
 from typing import Any, Final, NamedTuple
@@ -31,13 +32,17 @@ _MOST_LABELS: Final = 4
 
 
 class Camp(NamedTuple):
-    """A general. `order` is the decision, or "" if it is not known; `note` is shown until then."""
+    """A general. `order` is the decision, or "" if it is not known; `note` is shown until then.
+
+    `arrival` says when the order reaches him, and replaces the decision in a plan against cut roads.
+    """
 
     name: str
     person: str
     traitor: bool
     order: str
     note: str
+    arrival: str = ""
 
 
 class Ride(NamedTuple):
@@ -56,6 +61,7 @@ class Army(props.Questioning):
     Attributes:
         roads: the roads that exist without the plan; () if everybody reaches everybody.
         burnt: those of them that the plan removes.
+        cut: the roads that the attack cuts.
         bribes: (knob, general) for each general who is for sale.
         links: (knob, its ends) for each road or interpreter that is for sale.
         sizes: the knobs that set the number of generals.
@@ -66,6 +72,7 @@ class Army(props.Questioning):
     camps: tuple[Camp, ...]
     roads: tuple[Pair, ...]
     burnt: tuple[Pair, ...]
+    cut: tuple[Pair, ...]
     bribes: tuple[tuple[Dial, int], ...]
     links: tuple[tuple[Dial, Pair], ...]
     sizes: tuple[Dial, ...]
@@ -109,8 +116,8 @@ class Army(props.Questioning):
         for index, point in points.items():
             self._paint_camp(sheet, index, point, tall)
         self._paint_links(sheet, points, height if listed else None)
-        for a, b in self.burnt:
-            text = f"{sheet.glyphs.cross} burnt"
+        for a, b in self.burnt + self.cut:
+            text = f"{sheet.glyphs.cross} {'cut' if (a, b) in self.cut else 'burnt'}"
             x, y = _free(sheet, points[a], points[b], len(text)) or between(points[a], points[b], 0.5)
             sheet.centre(x, y, text, "lie bold")
         self._paint_letters(sheet, points)
@@ -189,7 +196,9 @@ class Army(props.Questioning):
         sheet.centre(x, y, f" {name} ", style)
         word = ("faulty" if self.machines else "traitor") if camp.traitor else shown(order) or camp.note
         dial = next((dial for dial, seat in self.bribes if seat == index), None)
-        if self.rides and wide and index and not camp.traitor:
+        if camp.arrival:
+            word = order and camp.arrival
+        elif self.rides and wide and index and not camp.traitor:
             word = self._news(index, order)
         if dial is None:
             sheet.centre(x, y + 1, word and f" {word} ", style)
@@ -210,7 +219,8 @@ class Army(props.Questioning):
     def _paint_letters(self, sheet: Sketch, points: dict[int, Point]) -> None:
         if self.rides and self.progress < 1:
             past, part = divmod(self._nights, 1)
-            sheet.write(1, 0, f"Night {past + 1:.0f}", "gold")
+            unit = "Hour" if self.camps[-1].arrival else "Night"
+            sheet.write(1, 0, f"{unit} {past + 1:.0f}", "gold")
             for ride in self.rides:
                 if ride.night == past + 1:
                     x, y = between(points[ride.sender], points[ride.receiver], 0.2 + 0.6 * part)
@@ -264,15 +274,29 @@ def _names(draft: Draft) -> list[str]:
     return [stage.names.get(usual[p] if p < len(usual) else name, name) for p, name in enumerate(names)]
 
 
+def _arrivals(model: Model, roads: Sequence[Pair]) -> dict[int, str]:
+    """When the order reaches each lieutenant at one road an hour, even if that is after the last round."""
+    count = model.machine.processes
+    arrivals, reached = dict.fromkeys(range(1, count), "cut off"), {0}
+    for hour in range(1, count):
+        usable = [road for road in roads if reached & set(road) and model.faults.roads.joins(hour, *road)]
+        for camp in {end for road in usable for end in road} - reached:
+            arrivals[camp] = f"hour {hour}" + (": too late" if hour > model.machine.rounds else "")
+            reached.add(camp)
+    return arrivals
+
+
 def _camps(draft: Draft, run: Run[Any] | None) -> tuple[Camp, ...]:
-    names = _names(draft)
+    names, arrivals = _names(draft), {}
     traitors, orders = draft.setting.enemy.get("seats") or (), {}
     if run is not None and isinstance(run.model, Model):
         traitors, orders = run.model.faults.traitors, dict(enumerate(decisions_of(run.model, run.now)))
+        if draft.setting.enemy.get("falls") and not traitors and (roads := draft.setting.scenario.get("edges")):
+            arrivals = _arrivals(run.model, roads)
     notes = dict.fromkeys(draft.setting.network.get("mirrored", ()), "foreign")
     notes |= dict.fromkeys(draft.setting.scenario.get("stolen", ()), "seal stolen")
     return tuple(
-        Camp(name, full_name(name), p in traitors, orders.get(p, ""), notes.get(p, ""))
+        Camp(name, full_name(name), p in traitors, orders.get(p, ""), notes.get(p, ""), arrivals.get(p, ""))
         for p, name in enumerate(names)
     )
 
@@ -315,7 +339,11 @@ def build(draft: Draft) -> Army | None:
         fields["headline"] = _split(camps) or fields["headline"]
     roads = tuple((a, b) for a, b in scenario.given.get("edges") or () if max(a, b) < len(camps))
     kept = {frozenset(road) for road in draft.setting.scenario.get("edges") or roads}
+    cuts = run.model.faults.roads.cuts if run is not None and isinstance(run.model, Model) else ()
+    for cut in cuts:
+        harm = {ends: word for ends, word in harm.items() if set(ends) != {cut.a, cut.b}}
     return Army(
+        cut=tuple((cut.a, cut.b) for cut in cuts),
         camps=camps,
         roads=roads,
         burnt=tuple(road for road in roads if frozenset(road) not in kept),

@@ -3,6 +3,7 @@
 from typing import Any
 
 from engine.oracle.plans.assessment import assess
+from engine.oracle.plans.narrow_roads import crowding
 from engine.oracle.question import PATIENT, Patience
 from engine.run import Run
 from levels.tasks.judges import Judge, Outcome, Setting
@@ -28,7 +29,10 @@ class Bribes(Judge):
             return Outcome(None, found.because.text)
         if found.attack is None:
             if not enemy.seats:
-                return Outcome(False, "Nobody lies, and every man obeys.")
+                calm = self.calm(setting)
+                if calm is not None and setting.network.get("capacity") and (dropped := crowding(calm)):
+                    return Outcome(False, f"{dropped}, but everybody still obeys.")
+                return Outcome(False, "Nobody lies, and everybody obeys.")
             verb = "agree" if 0 in enemy.seats else "obey"
             return Outcome(False, f"Whatever lies you pay for, the loyal lieutenants all {verb}.")
         return Outcome(True, found.because.text, run=found.attack.run)

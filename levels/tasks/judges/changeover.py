@@ -1,4 +1,4 @@
-"""Judges on which evenings the camps of an army change to a new rule: two rules at once can split it."""
+"""Judges a schedule for switching to a new rule: two rules at once can split the army."""
 
 from engine._grammar import with_verb
 from engine.oracle.plans.adversary import Enemy
@@ -6,18 +6,17 @@ from engine.oracle.plans.assessment import Assessment, assess
 from engine.oracle.plans.plan import Plan
 from engine.oracle.question import PATIENT, Patience
 from levels.board_model import Line
-from levels.phrases import listing
 from levels.tasks.judges import Judge, Outcome, Setting
 
 EVENINGS = range(1, 11)
 OLD, NEW = "retreat", "attack"
-"""What silence and ties mean by the old rule and by the new one."""
+"""What silence and ties mean under the old rule and under the new one."""
 
 
 class Changeover(Judge):
-    """Each knob sets the evening of one lieutenant; `enemy.others` are the evenings of those of another master.
+    """Each knob sets the evening of one lieutenant; `enemy.others` lists the camps that somebody else runs.
 
-    Others are only named once a plan has failed because of them.
+    Those camps are revealed only after a plan has failed because of them.
     """
 
     verdicts = {True: "every evening is safe", False: "the army splits", None: "not known"}
@@ -35,7 +34,7 @@ class Changeover(Judge):
         for evening in EVENINGS:
             when = {**mine, **others}
             rules = tuple(NEW if name in when and when[name] <= evening else OLD for name in names)
-            # The commander holds no vote, so his rule is that of most.
+            # The commander does not vote, so he gets the majority's rule.
             rules = (max(set(rules[1:]), key=rules[1:].count), *rules[1:])
             found = self._assess(rules, patience)
             if found.verdict == "unknown":
@@ -43,7 +42,12 @@ class Changeover(Judge):
             if found.verdict == "broken":
                 alike = len({rules[names.index(name)] for name in mine}) == 1
                 known = when if alike else mine
-                why = f"On evening {evening} the army splits: {_mixed(when, evening, mine, alike)}."
+                why = f"On evening {evening} the army splits: {_mixed(known, evening)}."
+                if alike and others:
+                    rest = with_verb(list(others), "answers", "answer")
+                    why = (
+                        f"Your camps agree, but {rest} to somebody else. On evening {evening} the army splits."
+                    )
                 return Outcome(False, why, self._drawn(known, evening), evidence=(known, evening))
         return Outcome(True, "All camps switch together, so every evening is safe.", evidence=(when, 0))
 
@@ -52,26 +56,25 @@ class Changeover(Judge):
         plan = Plan.of(scenario.protocol, generals=scenario.processes, depth=scenario.depth, default=rules)
         return assess(plan, Enemy(traitors=self.task.enemy["traitors"]), patience)
 
-    def _drawn(self, when: dict[str, int], parted: int) -> tuple[Line, ...]:
+    def _drawn(self, when: dict[str, int], split: int) -> tuple[Line, ...]:
         """A line for each camp: the evenings with the old rule and with the new one."""
         head = "        " + "".join(f"{evening:>3}" for evening in EVENINGS)
         rows = [
             f"  {name:<6}" + "".join("  N" if at <= evening else "  ." for evening in EVENINGS)
             for name, at in when.items()
         ]
-        mark = "        " + "".join("  !" if evening == parted else "   " for evening in EVENINGS)
+        mark = "        " + "".join("  !" if evening == split else "   " for evening in EVENINGS)
         legend = Line(". old rule   N new rule   ! the army splits", "muted")
         return (Line(head, "muted"), *(Line(row) for row in rows), Line(mark, "lie"), legend)
 
 
-def _mixed(when: dict[str, int], evening: int, mine: dict[str, int], alike: bool) -> str:
-    """Who has which rule on this evening; others are named only if the player's camps agree."""
-    told = when if alike else mine
-    new = [name for name, at in told.items() if at <= evening]
-    old = [name for name, at in told.items() if at > evening]
+def _mixed(when: dict[str, int], evening: int) -> str:
+    """Which camps use which rule on this evening."""
+    new = [name for name, at in when.items() if at <= evening]
+    old = [name for name, at in when.items() if at > evening]
     if not new or not old:
-        return "not all camps follow one rule"
-    return f"{with_verb(new, 'has', 'have')} the new rule, {listing(old)} the old one"
+        return "the camps use different rules"
+    return f"{with_verb(new, 'uses', 'use')} the new rule, but {with_verb(old, 'does', 'do')} not"
 
 
 JUDGE = Changeover

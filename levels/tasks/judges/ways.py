@@ -1,4 +1,4 @@
-"""Judges a plan by all that the traitors can write: it works if none of it breaks the army."""
+"""Judges a plan against every possible lie: it works if none of them splits the army."""
 
 from typing import Any
 
@@ -14,12 +14,12 @@ from levels.tasks.judges.oracle import enemy_of, plan_of
 
 
 class Ways(Judge):
-    """The order is that of the scenario. A refusal names the fewest letters that break the plan."""
+    """Uses the scenario's order. A refusal names the fewest letters that break the plan."""
 
     slow = True
 
     def sentence(self) -> str:
-        return "nothing that a traitor writes can make loyal generals disagree"
+        return "no lie can split the loyal generals"
 
     def named(self, setting: Setting) -> str:
         return upper(", ".join(setting.labels))
@@ -61,7 +61,7 @@ class Ways(Judge):
 
 
 def _letters(run: Run[Any]) -> str:
-    """The lies of a run: "C tells L1 RETREAT", "C tells L2 RETREAT in the name of L1"."""
+    """The lies of a run: "C tells L1 RETREAT", "C tells L2 RETREAT in L1's name"."""
     told = []
     model = run.model
     assert isinstance(model, Model)
@@ -70,7 +70,7 @@ def _letters(run: Run[Any]) -> str:
         if option.cost and (writer := choice.owner.seat) is not None:
             speaker, name = choice.subject.process, model.name
             text = f"{name(writer)} tells {name(choice.subject.receiver)} {shown(option.label)}"
-            told.append(text if speaker == writer else f"{text} in the name of {name(speaker)}")
+            told.append(text if speaker == writer else f"{text} in {name(speaker)}'s name")
     return listing(told)
 
 
@@ -78,13 +78,13 @@ def _ends(run: Run[Any]) -> str:
     """What the loyal generals do: "L1 attacks, L2 and L3 retreat"."""
     model = run.model
     assert isinstance(model, Model)
-    deeds: dict[Any, list[int]] = {}
+    sides: dict[Any, list[int]] = {}
     for p in model.loyal(run.now):
-        deeds.setdefault(run.now.decisions[p], []).append(p)
+        sides.setdefault(run.now.decisions[p], []).append(p)
     machine = model.machine
     return ", ".join(
         f"{listing([model.name(p) for p in those])} {machine.decision_text(value, len(those) > 1)}"
-        for value, those in deeds.items()
+        for value, those in sides.items()
     )
 
 

@@ -48,6 +48,15 @@ def test_every_knob_can_be_seen_and_clicked(level: str) -> None:
         assert scene.frame(scene, scene.ticks(scene) - 1) == scene
 
 
+def test_a_refused_map_shows_the_cut_road_and_when_the_order_arrives() -> None:
+    ring = Draft(2, "yes")
+    refused = play("never-changing", ring, Dispatch())
+    assert "× cut" in refused
+    assert "hour 6: too late" in refused
+    assert refused.count("too late") == 2
+    assert play("never-changing", Dispatch()).count("cut off") == 3
+
+
 def test_the_army_grows_with_its_knob() -> None:
     assert "L6" not in play("the-price")
     assert "L6 Sextus" in play("the-price", Draft(0, "7"))

@@ -31,8 +31,7 @@ def comes(board: Board) -> str:
     [
         (
             NOTHING,
-            "The loyal generals disagree in 87 of 1,024 cases: "
-            "C tells L3 RETREAT in the name of L1. L1 attacks",
+            "The loyal generals disagree in 87 of 1,024 cases: C tells L3 RETREAT in L1's name. L1 attacks",
         ),
         (
             VOID,
