@@ -34,7 +34,6 @@ from levels.format.scenario import Scenario
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.io.faults import Fault, listed
-from levels.phrases import upper
 from levels.stage.build_model import build
 from levels.stage.playable import steadied
 from levels.stage.snapshot import Snapshot
@@ -49,20 +48,20 @@ KINDS: Final[Mapping[Literal["delays", "captures", "crashes"], Kind]] = {
 }
 """Key of `mishaps` -> kind of mishap."""
 WORDS: Final[Mapping[Kind, str]] = {
-    "delay": "make it late",
+    "delay": "delay it",
     "capture": "capture it",
-    "crash": "crash before it",
+    "crash": "crash here",
 }
 KEYS: Final = ("x", "o", "c")
 """The letter keys for the kinds of mishaps that a stage allows, in order."""
 END: Final = "end the day"
 FEW: Final = 60
-"""The days that are tried before a proof is searched for: where few mishaps are enough, that is quicker."""
+"""How many days to try before searching for a proof. This is quicker when a few faults are enough."""
 MOST_PROOF: Final = 2_000
-"""The most configurations that are searched for a proof before all days are tried."""
+"""How many configurations to search for a proof before trying every day."""
 
 ASKS: Final = "what goes wrong"
-"""What the player is asked, again and again, until he ends the day."""
+"""The prompt, repeated until the player ends the day."""
 
 
 class DayTask(TaskTables):
@@ -70,27 +69,27 @@ class DayTask(TaskTables):
 
     kind: Literal["day"]
     mishaps: dict[Literal["delays", "captures", "crashes", "restarts"], int] = Field(
-        description="The most mishaps of each kind; with `restarts`, who crashed is back at once."
+        description="The limit for each kind of fault. With `restarts`, a crashed process restarts at once."
     )
     frail: tuple[Process, ...] | None = Field(None, description="Who can crash; everybody, if absent.")
     guarded: tuple[tuple[Process, Process], ...] = Field(
-        (), description="Roads, as [from, to]: the first letter on each of them always arrives in time."
+        (), description="Roads, as [from, to]: the first letter on each of them always arrives on time."
     )
-    couriers: bool = Field(False, description="Whether one courier carries equal words to all.")
-    rehearsal: bool = Field(False, description="Whether the briefing shows the day without mishaps.")
+    couriers: bool = Field(False, description="Whether identical messages travel together.")
+    rehearsal: bool = Field(False, description="Whether the briefing shows the day without faults.")
 
 
 @dataclass(frozen=True, slots=True)
 class Repeat:
-    """A cycle: `day` ends in the same state as after step number `like`, so it can repeat for ever."""
+    """A cycle: `day` ends in the same state as after step number `like`, so it can repeat forever."""
 
     day: Day
     like: int
 
     @property
     def why(self) -> str:
-        """Why it can go on for ever."""
-        return f"all stand as they did after step {self.like}"
+        """Why it can go on forever."""
+        return f"everyone is back where they were after step {self.like}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,7 +115,7 @@ class FaultInjectionTask(Task[DayAt]):
     votable = False
     claims = ("sure",)
     act = END
-    step = "a mishap"
+    step = "a fault"
 
     def __init__(self, stage: Stage, tables: DayTask) -> None:
         self.stage, self.terms = stage, tables
@@ -124,7 +123,7 @@ class FaultInjectionTask(Task[DayAt]):
         self.allowed: dict[Kind, int] = {kind: count for kind, count in counts.items() if count}
         self.day: Callable[[frozenset[Mishap]], Day] = lru_cache(maxsize=4096)(self._day)
         self.chance: Callable[[frozenset[Mishap]], Fraction] = lru_cache(maxsize=4096)(self._chance)
-        """The probability that all hold the same after the coins of a day with these mishaps."""
+        """The probability that everybody agrees after the coin tosses of a day with these mishaps."""
         self.reached: Callable[[frozenset[Mishap]], tuple[bool, str]] = lru_cache(maxsize=4096)(self._reached)
         """Whether a day with these mishaps reaches the goal, and why."""
         self.repeats: Callable[[frozenset[Mishap]], Repeat | None] = lru_cache(maxsize=4096)(self._repeats)
@@ -141,7 +140,7 @@ class FaultInjectionTask(Task[DayAt]):
         if stage.scenario.machine.timing is not Timing.ASYNC:
             yield Fault(("scenario", "protocol"), "this task needs a protocol without rounds")
         if not any(task.mishaps.get(name) for name in KINDS):
-            yield Fault(("task", "mishaps"), f"no mishap is allowed: give a number for {listed(KINDS, 'or')}")
+            yield Fault(("task", "mishaps"), f"no fault is allowed: give a number for {listed(KINDS, 'or')}")
         last = stage.scenario.machine.processes - 1
         if any(end > last for road in task.guarded for end in road):
             yield Fault(("task", "guarded"), f"the last process of this scenario is {last}")
@@ -232,9 +231,9 @@ class FaultInjectionTask(Task[DayAt]):
 
     def sentence(self) -> str:
         if self.stage.goal.name == "doubt":
-            return "the smallest chance that all hold the same after the coins"
+            return "the smallest chance that everybody agrees after the coin tosses"
         if self._asks_again:
-            return "no order is ever settled"
+            return "nothing is ever decided"
         promise = named(self.protocol, self.stage.goal.name)
         return promise.broken if self.stage.goal.verb == "break" else promise.kept
 
@@ -275,7 +274,7 @@ class FaultInjectionTask(Task[DayAt]):
     def _reached(self, mishaps: frozenset[Mishap]) -> tuple[bool, str]:
         if self.stage.goal.name == "doubt":
             chance = self.chance(mishaps)
-            return chance <= self.rarest, f"all hold the same with a chance of {chance}"
+            return chance <= self.rarest, self._chance_text(mishaps)
         run = self.day(mishaps).run
         if self._asks_again:
             repeat = self.repeats(mishaps)
@@ -284,6 +283,10 @@ class FaultInjectionTask(Task[DayAt]):
             return True, repeat.why
         verdict = named(self.protocol, self.stage.goal.name).judge(self.protocol, run.now)
         return verdict.stated and verdict.holds is not (self.stage.goal.verb == "break"), verdict.why
+
+    def _chance_text(self, mishaps: frozenset[Mishap]) -> str:
+        chance = self.chance(mishaps)
+        return "everybody is sure to agree" if chance == 1 else f"the chance that everybody agrees is {chance}"
 
     def _repeats(self, mishaps: frozenset[Mishap]) -> Repeat | None:
         done = self.day(mishaps)
@@ -329,7 +332,7 @@ class FaultInjectionTask(Task[DayAt]):
             return Solution("impossible", "mishaps", None, because, 1, argument=proof)
         done = frozenset(start.now.mishaps)
         if best is None:
-            text = "No possible mishaps reach the goal."
+            text = "No combination of faults reaches the goal."
             because = Because("every day tried", text)
             return Solution("impossible", "mishaps", None, because, 1, argument=(text,))
         run, picks = start, []
@@ -337,7 +340,7 @@ class FaultInjectionTask(Task[DayAt]):
             run = turns.dispatch(run, {0: label(mishap)})
             picks.append(Pick("scheduler", ASKS, label(mishap), 1, brief=label(mishap)))
         run = turns.dispatch(run, {0: END})
-        because = Because("every day tried", "Fewer mishaps do not reach the goal.")
+        because = Because("every day tried", "It cannot be done with fewer faults.")
         return Solution("winnable", "mishaps", len(picks), because, 1, run, told=lambda: tuple(picks))
 
     def _least(self, now: DayAt, patience: Patience) -> tuple[frozenset[Mishap] | None, tuple[str, ...]]:
@@ -391,31 +394,31 @@ class FaultInjectionTask(Task[DayAt]):
         except _LimitReached as stopped:
             return Hint(tier, PATIENT.reason(*stopped.args).text)
         if proof:
-            return Hint(tier, proof[min(tier, len(proof)) - 1] if tier < 3 else "It cannot be done: claim it.")
+            return Hint(tier, proof[min(tier, len(proof)) - 1] if tier < 3 else "Claim that it is impossible.")
         if best is None:
-            return Hint(tier, "Further mishaps cannot win any more: take back the last one.")
+            return Hint(tier, "You cannot win from here. Undo your last move.")
         rest = next(self._orders(now, best - frozenset(now.mishaps)))
         if not rest:
             return Hint(tier, "That is enough: end the day.")
         names = self.protocol.name
         if rest[0].deed:
-            return self._hint_of_fall(now, rest[0], tier)
+            return self._crash_hint(now, rest[0], tier)
         line = next(each for each in self.day(frozenset(now.mishaps)).lines if each.number == rest[0].line)
         if tier == 1:
-            return Hint(1, f"Look at the letters of {names(line.message.sender)}.")
+            return Hint(1, f"Look at the letters from {names(line.message.sender)}.")
         if tier == 2:
-            return Hint(2, f"What must {names(line.message.receiver)} not read first?")
+            return Hint(2, f"Which letter should not reach {names(line.message.receiver)} on time?")
         return Hint(3, f"Letter {line.number}: {WORDS[rest[0].kind]}.", place=0, label=label(rest[0]))
 
-    def _hint_of_fall(self, now: DayAt, fall: Mishap, tier: Tier) -> Hint:
-        """A hint to a crash before something that a process does by itself."""
+    def _crash_hint(self, now: DayAt, fall: Mishap, tier: Tier) -> Hint:
+        """A hint about a crash before something that a process does by itself."""
         name = self.protocol.name(fall.process)
         deed = self.day(frozenset(now.mishaps)).deeds[fall.deed - 1]
         if tier == 1:
-            return Hint(1, f"Look at {name}, and at what happens without any letter.")
+            return Hint(1, f"Look at what {name} does between letters.")
         if tier == 2:
-            return Hint(2, f"What must {name} never come to do?")
-        return Hint(3, f"{upper(name)} must fall just before this: “{deed.text}”.", place=0, label=label(fall))
+            return Hint(2, f"What must you stop {name} from doing?")
+        return Hint(3, f"Crash {name} just before this step: “{deed.text}”.", place=0, label=label(fall))
 
     # The reference and the board.
 

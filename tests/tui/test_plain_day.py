@@ -9,7 +9,7 @@ def test_a_late_letter_is_chosen_by_number() -> None:
     listed = options(match.board)
     assert len(listed) == 12
     third = listed[2]
-    assert (third.text, third.immediate) == ("3 G2 G1 I say ATTACK arrives: make it late", True)
+    assert (third.text, third.immediate) == ("3 G2 G1 I say ATTACK arrives: delay it", True)
     match.set(third.place, third.label)
     match.dispatch()
     # A letter is late only once.

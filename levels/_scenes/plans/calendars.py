@@ -101,7 +101,7 @@ def changeover(draft: Draft) -> Calendar | None:
 
 def lookups(draft: Draft) -> Calendar | None:
     """Where each client's letter goes, day by day, and the days on which answers expire at once."""
-    ends = {"brief_from": "from", "brief_to": "until"}
+    ends = {"brief_from": "from day", "brief_to": "to day"}
     stage, keys = draft.task.stage, draft.setting.scenario
     service = stage.scenario.machine
     if not isinstance(service, Naming) or any(knob.sets not in ends for knob in draft.task.knobs):
@@ -111,16 +111,22 @@ def lookups(draft: Draft) -> Calendar | None:
         "=" if 0 < keys.get("brief_from", 0) <= day <= keys.get("brief_to", 0) else "" for day in days
     )
     knobs = [
-        Track(f"1-day {ends[knob.sets or '']}", brief, dial)
+        Track(ends[knob.sets or ""], brief, dial)
         for knob, dial in zip(draft.task.knobs, draft.dials, strict=True)
     ]
     names = [stage.names.get(name, name) for name in service.names]
-    clients = [Track(f"▲ {names[p]}", tuple(did.get((p, day), "·") for day in days)) for p in service.clients]
+    clients = [
+        Track(
+            f"▲ {names[p]}",
+            tuple(did.get((p, day), "·" if not did or did.get((p, day - 1)) == "?" else "") for day in days),
+        )
+        for p in service.clients
+    ]
     return Calendar(
         tracks=(*knobs, *clients),
         unit="day",
         day=service.moves,
         event="your camp moves",
-        legend="? asks   o finds you   x empty camp",
+        legend="? asks   · waits for the answer   o finds you   x empty camp",
         **draft.fields("comes"),
     )

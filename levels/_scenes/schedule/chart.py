@@ -196,8 +196,10 @@ def _wrapped(notes: tuple[str, ...], width: int, height: int) -> tuple[str, ...]
 def _text_gap(event: Event, lanes: Sequence[int], width: int) -> tuple[int, int]:
     """The position and width of an event's text: on its arrow if it fits there, or else beside it."""
     xs, size = [lanes[end.lane] for end in event.ends], cell_len(event.text)
+    # The word "crash" is wider than the other marks on a line.
+    pad = 5 if event.kind == "crash" and event.targets else 3
     gaps = [(max(a + 4, (a + b - size + 1) // 2), b - a - 8) for a, b in pairwise(xs)]
-    gaps += [(xs[-1] + 3, width - xs[-1] - 3), (max(0, xs[0] - 3 - size), xs[0] - 3)]
+    gaps += [(xs[-1] + pad, width - xs[-1] - pad), (max(0, xs[0] - pad - size), xs[0] - pad)]
     return next((gap for gap in gaps if gap[1] >= size), max(gaps, key=lambda gap: gap[1]))
 
 

@@ -96,7 +96,10 @@ def _person(sight: Visibility, process: int, crashed: bool) -> Person:
     state = sight.ahead.now.states[process]
     heard = "both" if len(state.orders) > 1 else shown("".join(state.orders))
     order = sight.leaning[process]
-    notes = ("crashed",) if crashed else (shown(order) if order else "undecided", f"knows {heard}")
+    notes: tuple[str, ...] = (shown(order) if order else "undecided", f"knows {heard}")
+    if crashed:
+        decision = sight.ahead.now.decisions[process]
+        notes = (shown(str(decision)), "then crashed") if decision else ("crashed",)
     return Person(sight.name(process), str(sight.model.inputs[process]), notes, crashed, tent=True)
 
 

@@ -1,11 +1,11 @@
-"""The chart of a day: all that will happen with the faults chosen so far."""
+"""The chart of a day: everything that will happen with the faults chosen so far."""
 
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Literal
 
 from engine.day import Day, Fate
-from levels._scenes.schedule import notes
+from levels._scenes.schedule import notes, services
 from levels._scenes.schedule.cast import colour
 from levels._scenes.schedule.chart import Chart, End, Event, merged
 from levels._scenes.schedule.state import people
@@ -38,14 +38,15 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
         events += (Event("heading", "and so on forever, with higher numbers", tone="gold"),)
     if task.stage.goal.name == "doubt":
         # Judging this goal would search all days.
-        won, why = False, f"the chance that everybody agrees is {task.chance(mishaps)}"
+        won, why = False, task._chance_text(mishaps)
     else:
         won, why = task.reached(mishaps)
     if repeat:
         why = "the proposers outbid each other forever, and nothing is decided"
     left = "   ".join(f"{FAULTS[kind]} left: {count}" for kind, count in task.left(now).items())
+    cast = people(task.protocol, day.run.now, usual=task.day(frozenset()).run.now)
     chart = Chart(
-        people(task.protocol, day.run.now, usual=task.day(frozenset()).run.now),
+        services.summarised(cast, task.protocol.machine, day.run.now),
         events,
         tuple(_rows(task, now, day, bool(snapshot.batch))),
         "at the end of the day" if now.ended else "how the day will end",
@@ -63,7 +64,7 @@ def _rows(task: FaultInjectionTask, now: DayAt, day: Day, playing: bool) -> Iter
     name, machine = task.protocol.name, task.protocol.machine
     guarded, keys = task.guarded(day), task._keys(now)
     whys = {}
-    texts = machine.message_texts([line.message.payload for line in day.lines])
+    texts = services.message_texts(machine, day)
     for line, text in zip(day.lines, texts, strict=True):
         messages = (line.message, *line.more)
         senders = listing([name(p) for p in sorted({message.sender for message in messages})])
@@ -92,7 +93,7 @@ def _events(task: FaultInjectionTask, day: Day) -> Iterator[tuple[tuple[int, int
         doer = End(deed.process, at=(0, deed.number))
         yield (deed.step, 0), Event("action", deed.text, (doer,), tone=colour(deed.process))
     lies = {entry.serial for entry in day.run.journal if entry.kind == "altered"}
-    texts = task.protocol.machine.message_texts([line.message.payload for line in day.lines])
+    texts = services.message_texts(task.protocol.machine, day)
     for line, text in zip(day.lines, texts, strict=True):
         messages, number = (line.message, *line.more), str(line.number)
         readers = sorted({message.receiver for message in messages})
@@ -109,3 +110,5 @@ def _events(task: FaultInjectionTask, day: Day) -> Iterator[tuple[tuple[int, int
                 (line.step, 0),
                 Event("arrival", "arrives late", tuple(End(p, number) for p in readers), (), "gold"),
             )
+    for step, event in services.server_steps(task.protocol.machine, day):
+        yield (step, 0), event

@@ -91,8 +91,10 @@ class Notes(Scene):
             if p != reader:
                 sheet.spots += [Spot(desk.places[0], y, x - column // 2, column) for y in range(top + 1)]
         sheet.put(0, top + 1, room.glyphs.rule * room.width, "line")
-        up = room.glyphs.up
-        sheet.in_lane(lanes[reader], top + 1, f" {up} his inbox {up} " if column > 14 else up, "gold", column)
+        up, left, right = room.glyphs.up, room.glyphs.left, room.glyphs.right
+        sheet.in_lane(
+            lanes[reader], top + 1, f" {left} his inbox {right} " if column > 14 else up, "gold", column
+        )
         bottom = self._desk(sheet, self.desks[reader], top + 2)
         self._throws(sheet, bottom)
         return sheet.drawing()

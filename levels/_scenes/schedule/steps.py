@@ -8,8 +8,9 @@ from engine.configuration import Choice
 from engine.model import Model
 from levels._scenes.schedule.cast import colour
 from levels._scenes.schedule.chart import Chart, End, Event, merged
+from levels._scenes.schedule.services import summarised
 from levels._scenes.schedule.state import people
-from levels.board_model import Board, Row, Rows
+from levels.board_model import Board, Line, Row, Rows
 from levels.boards.visibility import Told, Visibility, sight_of_run
 from levels.panels._scene import Scene
 from levels.panels.lines import Place
@@ -56,12 +57,18 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
     else:
         waiting = {message.serial for message in sight.run.now.wire}
         title, ahead = "on the way", [_message(sight, told) for told in sight.told if told.serial in waiting]
+    cast, outlook = people(model, sight.run.now, sight.viewers), body.below
+    if sight.viewers is None and not sight.stepwise:
+        cast = summarised(cast, model.machine, sight.run.now)
+    if kinds == {"fate"} and model.faults.captures:
+        chosen = sum(end.fate == "lost" for event in ahead for end in event.targets)
+        outlook += (Line(f"Captures left: {model.faults.captures - sight.run.now.taken - chosen}", "muted"),)
     return Chart(
-        people(model, sight.run.now, sight.viewers),
+        cast,
         (*past, Event("heading", title, tone="gold"), *merged(ahead)) if ahead else past,
         tuple(rows.items()),
         f"after step {now}" if sight.stepwise else f"round {sight.round}",
-        body.below,
+        outlook,
         news=range(sum(step < now for step, _ in timed), len(past)),
         present=len(past),
         covers=("dispatches",),

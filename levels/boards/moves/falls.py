@@ -13,7 +13,7 @@ HELP = KeyText(
     "{letter-x} crashes him before he writes, {letter-c} keeps him up, {cycle} stops or sends the letter "
     "under the cursor."
 )
-STATUS = KeyText("Who crashes, and which of his letters still go out? {Act} plays the round.")
+STATUS = KeyText("{letter-x} crashes a general; {cycle} stops or sends one letter. {Act} plays the round.")
 MOST = 5
 """The most generals whose letters fit beside each other on a small screen."""
 

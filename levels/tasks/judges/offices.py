@@ -31,7 +31,7 @@ class Offices(Judge):
 
     together = True
     listed = False
-    verdicts = {True: "enough are ruined", False: "not enough", None: "not known"}
+    verdicts = {True: "enough are broken", False: "not enough", None: "not known"}
 
     def __init__(self, stage: Stage, task: PlanTask) -> None:
         super().__init__(stage, task)
@@ -54,7 +54,7 @@ class Offices(Judge):
         wanted = self.task.enemy["ruined"]
         return Outcome(
             ruined >= wanted,
-            f"{ruined} of {len(self.task.worlds)} are ruined; you need {wanted}.",
+            f"You broke {ruined} of {len(self.task.worlds)} services; the goal is {wanted}.",
             tuple(lines),
             evidence=tuple(fates),
         )

@@ -17,17 +17,15 @@ from levels.tasks.day import DayAt, FaultInjectionTask, Repeat
 from levels.tasks.panels import letter_table
 
 HELP = KeyText(
-    "Every letter of the day, in the order of writing. {letter-x} causes a fault at the selected one, and "
+    "Every letter of the day, in the order sent. {letter-x} causes a fault at the selected one, and "
     "the lines below change at once. {Act} ends the day."
 )
 TABLE_HELP = KeyText(
-    "Every letter of the day, by its number: a row for what one says, a column for each reader. {letter-x} "
+    "Every letter of the day, by its number: a row for each message, a column for each reader. {letter-x} "
     "causes a fault at the selected one, and what follows changes at once. {Act} ends the day."
 )
-HELD_HELP = (
-    "What each general holds before and after this day, as it stands now; below, the rule that he follows."
-)
-READ_HELP = "What each reader has read at the end of this day, as it stands now, in the order of reading."
+HELD_HELP = "Each general's vote before and after the day, given your faults so far. His rule is shown below."
+READ_HELP = "What each reader will have read by the end of the day, in order."
 WIDTH = 66
 """The columns that the list of letters needs where a letter's text and its number stand in it."""
 SPENT = {"delay": "late letters", "capture": "letters taken", "crash": "fallen"}
@@ -39,7 +37,7 @@ MOST_COLUMNS = 5
 """The most columns that leave room for the words on a small screen."""
 AGAIN = "The same can follow again and again."
 ENDLESS = KeyText("Everyone is back where they were, so this can repeat. {Act} ends the day.")
-STATUS = KeyText("Pick a letter and make something go wrong. {Act} plays out the day.")
+STATUS = KeyText("Use the arrows to pick where things go wrong. {Act} plays out the day.")
 
 
 def board(scene: Snapshot, task: FaultInjectionTask) -> Board:
@@ -138,7 +136,7 @@ def _letters(scene: Snapshot, task: FaultInjectionTask, now: DayAt, done: Day, r
         (deed.step, 0, deed.number): row((0, deed.number), ("", name(deed.process), "", deed.text, ""))
         for deed in done.deeds
     }
-    turns = {"crashed": "falls", "restarted": "is back"}
+    turns = {"crashed": "crashes", "restarted": "restarts"}
     rows |= {
         (entry.round, -1, entry.process): row((-1, -1), ("", name(entry.process), "", turns[entry.kind], ""))
         for entry in done.run.journal
@@ -163,7 +161,7 @@ def _letters(scene: Snapshot, task: FaultInjectionTask, now: DayAt, done: Day, r
         lied = any(letter.serial in lies for letter in letters)
         rows[line.sent, 1, line.number] = row((line.number, 0), cells, why, lied)
     if repeat:
-        cells = ("", "all", "", "stand as before, with higher numbers", "")
+        cells = ("", "all", "", "are back where they were, with higher numbers", "")
         rows[done.run.now.steps, 2, 0] = row((-1, -1), cells, AGAIN)
     listed = tuple(rows[at] for at in sorted(rows))
     if tabled:

@@ -105,3 +105,32 @@ def test_long_notes_are_wrapped():
     notes = picture(scenes("the-crier")[0]).split("how the day will end")[1]
     assert notes.count("Open the gate?") == 2
     assert "…" not in notes
+
+
+def test_the_clerk_is_seen_paying_twice_and_then_never():
+    twice, never = ([event.text for event in scene.events] for scene in scenes("the-receipt") if scene.headline)
+    assert twice[1:3] == ["pays 10", "crashes"]
+    assert twice.count("pays 10") == 2
+    assert never[1:3] == ["writes it down", "crashes"]
+    assert never[-2:] == ["has seen it before", "receipt"]
+
+
+def test_the_loaf_shows_each_share():
+    _, bruno, dora = ending("the-choir").people
+    assert bruno.notes == ("share: 1/3 (####........)", "among Anna, Bruno, Dora")
+    assert dora.notes == ("share: 1/2 (######......)", "among Bruno, Dora")
+
+
+def test_tokens_appear_only_with_leases():
+    first, *_, last = scenes("the-bridge")
+    assert "token" not in picture(first)
+    assert "token 33" in picture(last)
+    assert (first.people[-1].notes, last.people[-1].notes) == (("last entry: Bruno",), ("last entry: Anna",))
+
+
+@pytest.mark.soak
+def test_gossip_shows_beliefs_and_the_captures_left():
+    first, *_, last = scenes("buried-alive")
+    assert {person.notes for person in first.people} == {("suspects nobody",)}
+    assert first.outlook[-1].text == "Captures left: 3"
+    assert picture(last).count("is dead") == 1

@@ -131,12 +131,12 @@ def test_a_duel_without_end_shows_no_settled_order(second: int, like: int) -> No
     match.dispatch()
     assert match.status == "won"
     for board in (before, match.board):
-        assert cells(board, "day")[-1][1:4] == ("all", "", "stand as before, with higher numbers")
+        assert cells(board, "day")[-1][1:4] == ("all", "", "are back where they were, with higher numbers")
         assert not any("accepted RETREAT" in row[3] for row in cells(board, "day"))
         held = [row.cells for row in grid(board, "facts").rows]
         assert {cell.text for row in held for cell in row}.isdisjoint({"learned", "RETREAT"})
     assert match.debrief.why == f"All stand as they did after step {like}."
-    assert match.debrief.trace[-1][0].startswith(f"Now all stand as they did after step {like}, ")
+    assert match.debrief.trace[-1][0].startswith(f"Now everyone is back where they were after step {like}, ")
     assert not any("retreats" in event for event, _ in match.debrief.trace)
 
 
