@@ -118,7 +118,7 @@ def lookups(draft: Draft) -> Calendar | None:
     clients = [
         Track(
             f"▲ {names[p]}",
-            tuple(did.get((p, day), "·" if not did or did.get((p, day - 1)) == "?" else "") for day in days),
+            tuple(did.get((p, day), "·" if did.get((p, day - 1)) == "?" else "") for day in days),
         )
         for p in service.clients
     ]

@@ -134,3 +134,10 @@ def test_gossip_shows_beliefs_and_the_captures_left():
     assert {person.notes for person in first.people} == {("suspects nobody",)}
     assert first.outlook[-1].text == "Captures left: 3"
     assert picture(last).count("is dead") == 1
+
+
+def test_the_endings_bear_out_the_predictions():
+    treasury, clerk = scenes("the-receipt")[-1].people
+    assert (treasury.notes[0], clerk.notes[0]) == ("has a receipt", "has paid nothing")
+    *_, bruno, guard = scenes("the-crier")[-1].people
+    assert bruno.notes == guard.notes[:2] == ("“Close it!”", "“Open the gate?”")
