@@ -135,7 +135,7 @@ def test_a_duel_without_end_shows_no_settled_order(second: int, like: int) -> No
         assert not any("accepted RETREAT" in row[3] for row in cells(board, "day"))
         held = [row.cells for row in grid(board, "facts").rows]
         assert {cell.text for row in held for cell in row}.isdisjoint({"learned", "RETREAT"})
-    assert match.debrief.why == f"All stand as they did after step {like}."
+    assert match.debrief.why == f"Everyone is back where they were after step {like}."
     assert match.debrief.trace[-1][0].startswith(f"Now everyone is back where they were after step {like}, ")
     assert not any("retreats" in event for event, _ in match.debrief.trace)
 
