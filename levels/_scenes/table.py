@@ -72,9 +72,7 @@ class TableScene(Scene):
             lines.append(Line("    ".join(f"{word} from {', '.join(who)}" for word, who in reports.items())))
         lines.append(Line(f"A is ATTACK, R is RETREAT. A tie (=) counts as {shown(self.default)}.", "muted"))
         if self.liar:
-            tip = KeyText(
-                "An x can be any order. Press {letter-x} to rewrite that row: does a majority change?"
-            )
+            tip = KeyText("The traitor's row could say anything. Press {letter-x} to rewrite it.")
             lines.append(Line(tip, "muted"))
         return Prose(tuple(lines))
 

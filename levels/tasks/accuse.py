@@ -1,6 +1,6 @@
-"""The task of accusing: say of each other general what the letters prove of him (slides 25-28).
+"""The accusation task: say what the letters prove about each of the other generals (slides 25-28).
 
-The player is loyal and knows the most traitors that there can be. A general must be a traitor if he is in every
+The player is loyal and knows the maximum number of traitors. A general must be a traitor if he is in every
 set of traitors that explains the letters, and he must be loyal if he is in none. A wrong answer is refuted with
 another set that explains them.
 """
@@ -11,6 +11,7 @@ from typing import Any, ClassVar, Literal, Self
 
 from pydantic import Field
 
+from engine._grammar import with_verb
 from engine.cached import cached_property
 from engine.configuration import Choice, Configuration, Option, Subject
 from engine.journal import Entry
@@ -33,6 +34,7 @@ from levels.format.level import Stage, StageTables
 from levels.format.stage_checks import lieutenant
 from levels.format.task_tables import TaskTables
 from levels.io.faults import Fault
+from levels.phrases import plural
 from levels.stage.snapshot import Snapshot
 from levels.stage.solution import Pick, Solution
 from levels.stage.task import Hint, Judgement, Task, Tier
@@ -46,7 +48,7 @@ class AccuseTask(TaskTables):
 
     kind: Literal["accuse"]
     general: Process = Field(description="The general whose letters the player has.")
-    most: Process = Field(description="The most traitors that there can be.")
+    most: Process = Field(description="The maximum number of traitors.")
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,8 +56,8 @@ class AccuseAt:
     """A position of the task.
 
     Attributes:
-        picked: the marks set since the last list was handed in, as indices of `MARKS`.
-        handed: the lists that were handed in, each with a mark for every other general.
+        picked: the marks set since the last list was submitted, as indices of `MARKS`.
+        handed: the lists that were submitted, each with a mark for every other general.
         right: whether the last list is right.
     """
 
@@ -119,8 +121,7 @@ class Accuse(Task[AccuseAt]):
     def refutes(self, picks: tuple[int, ...]) -> str:
         """Why a list is wrong, in one or two sentences; "" if it is right.
 
-        A claim that goes too far is answered first. If more can be proved, it is not said of whom: that is the
-        task.
+        A claim that goes too far is answered first. If more can be proved, the reply does not say about whom.
         """
         name = self.protocol.name
         for p, pick in zip(self.others, picks, strict=True):
@@ -134,7 +135,7 @@ class Accuse(Task[AccuseAt]):
                 )
         if picks == self.right:
             return ""
-        return "What you say is true, but your letters prove more. Suppose that a man is loyal: who lied then?"
+        return "True so far, but your letters prove more. Assume one general is loyal: who must have lied?"
 
     # The transition relation.
 
@@ -170,12 +171,12 @@ class Accuse(Task[AccuseAt]):
     # The goal and the oracle.
 
     def sentence(self) -> str:
-        return "say of each man what your letters prove"
+        return "say what your letters prove about each general"
 
     def judge(self, now: AccuseAt, over: bool) -> Judgement:
         if now.right:
-            return Judgement(True, "this is all that your letters prove")
-        return Judgement(None, self.answer(now).removesuffix(".") or "no list was submitted")
+            return Judgement(True, "you found everything that your letters prove")
+        return Judgement(None, self.answer(now).removesuffix(".") or "you have not submitted your verdicts")
 
     def answer(self, now: AccuseAt) -> str:
         return self.refutes(now.handed[-1]) if now.handed and not now.right else ""
@@ -188,8 +189,8 @@ class Accuse(Task[AccuseAt]):
             Pick(f"general:{self.general}", self.protocol.name(p), MARKS[pick], 0)
             for p, pick in zip(self.others, self.right, strict=True)
         )
-        who = listing(proved) or "nobody"
-        text = f"{len(self.sets)} sets of traitors fit the letters; {who} is in all of them."
+        who = with_verb(proved or ["nobody"], "is", "are")
+        text = f"The letters fit {plural(len(self.sets), 'set')} of traitors; {who} in every set."
         because = Because("every set of traitors", text)
         return Solution("winnable", "none", None, because, len(self.sets), end, told=lambda: line)
 
@@ -199,10 +200,11 @@ class Accuse(Task[AccuseAt]):
             first = self.contradictions[0].suspects if self.contradictions else frozenset[int]()
             who = listing([name(p) for p in sorted(first)])
             return Hint(
-                1, f"Suppose that one of {who} is loyal: who must then be a traitor?" if who else "All agree."
+                1, f"Look at {who}. If one is loyal, who must be lying?" if who else "All the letters agree."
             )
         if tier == 2:
-            return Hint(2, f"{len(self.sets)} sets of at most {self.most} traitors fit. Who is in all of them?")
+            sets = plural(len(self.sets), "set")
+            return Hint(2, f"Your letters fit {sets} of traitors. Who is in every set?")
         wrong = (p for p, pick in enumerate(self.right) if drafts.get(p) != MARKS[pick])
         place = next(wrong, None)
         if place is None:
@@ -212,7 +214,7 @@ class Accuse(Task[AccuseAt]):
 
     def misleads(self, turns: Turns, run: Run[AccuseAt], hint: Hint) -> str:
         right = hint.place < 0 or MARKS[self.right[hint.place]] == hint.label
-        return "" if hint.text and right else "says something else than the letters"
+        return "" if hint.text and right else "contradicts the letters"
 
     def board(self, scene: Snapshot) -> Board:
         from levels.tasks.panels.accuse import board

@@ -62,9 +62,9 @@ class DawnTask(TaskTables):
 
     kind: Literal["dawn"]
     general: Process = Field(description="The general who decides.")
-    nights: int = Field(5, ge=1, le=20, description="The most nights.")
+    nights: int = Field(5, ge=1, le=20, description="The maximum number of nights.")
     most: Process | None = Field(
-        None, description="The most traitors that he considers possible, if more than the protocol tolerates."
+        None, description="The maximum number of traitors, if it is more than the protocol tolerates."
     )
     why: Literal["votes"] | None = Field(None, description="Also ask how many votes support a safe decision.")
 
@@ -72,8 +72,8 @@ class DawnTask(TaskTables):
 class Dawn(Task[DawnAt]):
     """A general decides night after night, always with the same letters.
 
-    There are two goals. With `enough` above 0, the player has to meet that many different worlds in which he is
-    wrong. With 0, he has to find the decision that is right in every world.
+    There are two goals. With `enough` above 0, the player has to find that many worlds in which a decision is
+    wrong. With 0, they have to find the decision that is right in every world.
     `dealt` is the finished run with the letters; `DawnTask` describes the other arguments.
     """
 
@@ -143,7 +143,7 @@ class Dawn(Task[DawnAt]):
         return condemning(self.worlds, self.general, order)
 
     def met(self, configuration: DawnAt) -> tuple[World, ...]:
-        """The worlds met so far, one for each set of traitors."""
+        """The worlds seen so far, one for each set of traitors."""
         seen: dict[tuple[int, ...], World] = {}
         for index in configuration.met:
             if index >= 0:
@@ -219,26 +219,26 @@ class Dawn(Task[DawnAt]):
 
     def sentence(self) -> str:
         if self.safe:
-            return "be right in every world that fits your letters"
-        return "meet two worlds that fit your letters and make you wrong"
+            return "make the decision that is right no matter who lied"
+        return "see how each decision can go wrong"
 
     def judge(self, now: DawnAt, over: bool) -> Judgement:
         if self.question(now):
             return Judgement(None, "your decision is right; now count the votes")
         if self.safe:
             if self._reached(now):
-                return Judgement(True, "no world that fits your letters makes you wrong")
-            return Judgement(False if over else None, "a world that fits makes you wrong" if now.met else "")
+                return Judgement(True, "your decision is right no matter who lied")
+            return Judgement(False if over else None, "your decision can go wrong" if now.met else "")
         met = len(self.met(now))
         if met >= self.enough:
-            return Judgement(True, "both worlds were open until you chose")
-        return Judgement(False if over else None, f"{met} of {self.enough} worlds met")
+            return Judgement(True, "either decision can be wrong with the same letters")
+        return Judgement(False if over else None, f"{met} of {self.enough} worlds seen")
 
     def told(self, now: DawnAt) -> Told | None:
         if not now.met:
             return None
         if now.met[-1] < 0:
-            return Told("were right", ("No world that fits your letters condemns it",), True)
+            return Told("were right", ("It is right no matter who lied",), True)
         world, decision = self.worlds[now.met[-1]], now.decided[-1]
         did = deed(self.protocol, world.end.now, self.general, decision)
         return Told(did, (world.title(), world.verdict(self.general, decision).why), not self.safe, False)
@@ -260,7 +260,7 @@ class Dawn(Task[DawnAt]):
         if self.safe:
             return "" if hint.tier < 3 or self.against(hint.label) is None else "names a wrong decision"
         after = turns.dispatch(run, {0: hint.label})
-        return "" if len(self.met(after.now)) > len(self.met(run.now)) else "meets no new world"
+        return "" if len(self.met(after.now)) > len(self.met(run.now)) else "leads to no new world"
 
     # The reference and the board.
 
@@ -286,14 +286,14 @@ def _safe_hint(dawn: Dawn, tier: Tier) -> Hint:
     if right is None or wrong is None:
         return Hint(tier, "Both decisions are safe." if wrong is None else "No decision is safe.")
     if tier == 1:
-        return Hint(1, "Do not ask whom you trust. Ask what the other loyal generals will do.")
+        return Hint(1, "Never mind whom you trust. What will the other loyal generals do?")
     if tier == 2:
         return Hint(2, f"Suppose that {wrong.title()}: then {wrong.duty(dawn.general).why}.")
-    return Hint(3, f"{shown(right)}: no world that fits your letters condemns it.", place=0, label=right)
+    return Hint(3, f"{shown(right)} is right no matter who lied.", place=0, label=right)
 
 
 def dawn_hint(dawn: Dawn, run: Run[DawnAt], tier: int) -> tuple[str, str]:
-    """A hint, and the decision that leads to a world that was not met yet."""
+    """A hint, and the decision that leads to a world that the player has not seen yet."""
     now = run.now
     met = {world.traitors for world in dawn.met(now)}
     pending = dawn.choice(now)
@@ -303,11 +303,11 @@ def dawn_hint(dawn: Dawn, run: Run[DawnAt], tier: int) -> tuple[str, str]:
             continue
         who = listing([dawn.protocol.name(p) for p in dawn.worlds[index].traitors]) or "nobody"
         if tier == 1:
-            return f"Read your letters as if {who} were the traitor.", each.label
+            return f"Read your letters again, and assume that {who} lied.", each.label
         if tier == 2:
             return f"If {who} lied, one of your two decisions is wrong: which one?", each.label
-        return f"Decide {shown(each.label)}, and meet the world in which that is wrong.", each.label
-    return "There is no other world to meet.", ""
+        return f"Choose {shown(each.label)}, and see how it can go wrong.", each.label
+    return "You have seen every way it can go wrong.", ""
 
 
 __all__ = ["TASK", "Dawn", "DawnAt", "DawnTask", "dawn_hint"]

@@ -54,7 +54,7 @@ class InboxAt:
 
 
 class Inbox(Task[InboxAt]):
-    """One decision and one accusation, handed in together and once."""
+    """One decision and one accusation, submitted together in a single attempt."""
 
     tables = InboxTask
     roles = ("general",)
@@ -65,7 +65,7 @@ class Inbox(Task[InboxAt]):
     refuses: ClassVar[Mapping[Move, str]] = {
         **dict.fromkeys(("undo", "redo", "restart"), "Submitted answers are final."),
         "hint": "There are no hints: the general had none.",
-        "consult": "The oracle speaks when you have answered.",
+        "consult": "You can ask the oracle after you answer.",
     }
 
     def __init__(self, letters: Letters) -> None:
@@ -128,13 +128,13 @@ class Inbox(Task[InboxAt]):
 
     @cached_property
     def known(self) -> dict[int, Mark]:
-        """What the letters prove of each other general."""
+        """What the letters prove about each of the other generals."""
         sets = consistent(self.dealt, self.general, self.given.most) or ()
         return marks(sets, self.given.generals, self.general)
 
     @property
     def proved(self) -> tuple[int, ...]:
-        """The generals of whom the letters prove that they lied."""
+        """The generals who provably lied."""
         return tuple(p for p, mark in self.known.items() if mark == "traitor")
 
     # The transition relation.
@@ -163,7 +163,7 @@ class Inbox(Task[InboxAt]):
     # What was answered.
 
     def reply(self, now: InboxAt) -> Reply | None:
-        """The answer that goes back to the friend; None before it is handed in."""
+        """The answer that goes back to the friend; None before it is submitted."""
         if len(now.picked) < 2:
             return None
         decided, named = now.picked
@@ -181,9 +181,9 @@ class Inbox(Task[InboxAt]):
         if len(self.safe) == 1:
             right, other = self.safe[0], self.against(next(o for o in ORDERS if o not in self.safe))
             assert other is not None
-            why = f"No world that fits the letters makes it wrong. The other is wrong if {_told(other, self)}."
+            why = f"It is right no matter who lied. The other order is wrong if {_told(other, self)}."
         elif self.safe:
-            right, why = "both", "No world that fits the letters makes either wrong."
+            right, why = "both", "Both orders are safe, no matter who lied."
         else:
             right = "nobody can know"
             worlds = {order: self.against(order) for order in ORDERS}
@@ -197,9 +197,9 @@ class Inbox(Task[InboxAt]):
         given = NOBODY if named is None else self.name(named)
         if self.proved:
             right = listing([self.name(p) for p in self.proved])
-            why = "Without him nobody can explain the letters."
+            why = "The letters make sense only if he lied."
             if len(self.proved) > 1:
-                why = "Without each of them nobody can explain the letters."
+                why = "The letters make sense only if they all lied."
         else:
             right = NOBODY
             why = "More than one set of liars explains the letters, and nobody is in all of them."
@@ -213,14 +213,17 @@ class Inbox(Task[InboxAt]):
 
     def judge(self, now: InboxAt, over: bool) -> Judgement:
         if len(now.picked) < 2:
-            return Judgement(None, "nothing is submitted")
+            return Judgement(None, "you have not answered yet")
         decision, accusation = self.answered(now)
         if not self.safe:
             return Judgement(True, "nobody could have known what to do")
         if decision.right and accusation.right:
-            return Judgement(True, "you have seen all that the letters prove")
+            return Judgement(True, "you found everything that the letters prove")
         return Judgement(
-            True, "you could have known more" if decision.right else "you could have known what to do"
+            True,
+            "right decision, but wrong about who lied"
+            if decision.right
+            else "the other decision was the safe one",
         )
 
     def solve(self, turns: Turns, start: Run[InboxAt], patience: Patience) -> Solution:

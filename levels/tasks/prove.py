@@ -50,8 +50,8 @@ class ProveAt:
     """A position of the task.
 
     Attributes:
-        picked: the letters ticked or not since the last proof was handed in.
-        handed: the proofs that were handed in, each with a tick for every letter.
+        picked: the letters ticked or not since the last proof was submitted.
+        handed: the proofs that were submitted, each with a tick for every letter.
         proved: whether the last one is a valid proof.
     """
 
@@ -89,7 +89,7 @@ class Prove(Task[ProveAt]):
 
     @cached_property
     def cards(self) -> tuple[Chain, ...]:
-        """The general's letters of today, then the commander's orders of earlier days."""
+        """Today's letters, then the commander's orders from earlier days."""
         state: Any = self.dealt.now.states[self.general]
         old = (chain for who, chain in self.machine.recorded(self.general) if who == 0)
         return (*state.held, *old)
@@ -176,8 +176,8 @@ class Prove(Task[ProveAt]):
     def judge(self, now: ProveAt, over: bool) -> Judgement:
         if now.proved:
             who = self.machine.names[self.cards[now.handed[-1].index(1)].signers[0]]
-            return Judgement(True, f"two orders of one day under the seal of {who}")
-        return Judgement(None, self.answer(now).removesuffix(".") or "nothing was shown yet")
+            return Judgement(True, f"{who} sealed two different orders on the same day")
+        return Judgement(None, self.answer(now).removesuffix(".") or "you have not shown any letters yet")
 
     def answer(self, now: ProveAt) -> str:
         return self.refutes(now.handed[-1]) if now.handed and not now.proved else ""
@@ -189,19 +189,20 @@ class Prove(Task[ProveAt]):
         end = turns.answered(start, {place: TICKS[pick] for place, pick in enumerate(self.right)})
         laid = [self.words(card) for card, pick in zip(self.cards, self.right, strict=True) if pick]
         line = tuple(Pick(f"general:{self.general}", words, "yes", 0) for words in laid)
-        because = Because("every pair", "One day, one seal, two orders.")
+        because = Because("every pair", "The proof is two different orders with the same seal and date.")
         return Solution("winnable", "none", None, because, len(self.cards), end, told=lambda: line)
 
     def hint(self, run: Run[ProveAt], drafts: Mapping[int, str], tier: Tier) -> Hint:
         if tier == 1:
-            return Hint(1, "Which two letters can no honest commander have written?")
+            return Hint(1, "Which pair of letters would an honest commander never write?")
         if tier == 2:
-            return Hint(2, "One day, one seal, two orders.")
+            return Hint(2, "The proof is two different orders with the same seal and date.")
         place = next((p for p, pick in enumerate(self.right) if drafts.get(p, TICKS[0]) != TICKS[pick]), None)
         if place is None:
             return Hint(3, "These two are the proof: show them.")
         label = TICKS[self.right[place]]
-        return Hint(3, f"{self.words(self.cards[place])}: {label}.", place=place, label=label)
+        move = "Put this letter on the table" if self.right[place] else "Take this letter back"
+        return Hint(3, f"{move}: {self.words(self.cards[place])}.", place=place, label=label)
 
     def misleads(self, turns: Turns, run: Run[ProveAt], hint: Hint) -> str:
         right = hint.place < 0 or TICKS[self.right[hint.place]] == hint.label
@@ -240,7 +241,7 @@ class Prove(Task[ProveAt]):
         laid = [card for card, pick in zip(self.cards, picks, strict=True) if pick]
         if self.proof(picks) is not None:
             return ()
-        named = " and ".join(f"{shown(card.written)} of {self.when(card)}" for card in laid)
+        named = " and ".join(f"{shown(card.written)} from {self.when(card)}" for card in laid)
         return Line(f"{named}:"), Line(f"  {self.refutes(picks)}", "muted")
 
     def _rows(self, scene: Snapshot) -> Rows:

@@ -318,7 +318,7 @@ def table_hint(table: Table, run: Run[TableAt], drafts: Mapping[int, str], tier:
         if tier == 2:
             return _read(table, table.blanks[place - (table.crosses is not None)]), place, ""
         return f"{upper(what)}: {shown(right)}.", place, right
-    return "Every cell is right: submit it.", -1, ""
+    return "Every cell is right. Submit the table.", -1, ""
 
 
 def _read(table: Table, blank: Blank) -> str:

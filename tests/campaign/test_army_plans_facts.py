@@ -64,3 +64,9 @@ def test_a_map_holds_exactly_if_no_two_camps_cut_it(step: int) -> None:
 def test_the_map_marks_the_bridge_once_it_is_burnt() -> None:
     scenes = [board.scene for _, board in islice(boards("one-bridge-burns"), 3)]
     assert [picture(scene).count("burnt") for scene in scenes if scene] == [0, 1, 1]
+
+
+def test_a_failed_map_names_the_camps_that_cut_it() -> None:
+    task, picks = plan("one-bridge-burns", 1), (1, 1, 1, 1, 0, 1)
+    assert task.outcome(picks).why.endswith("Every route from L1 to L5 passes through C or L4.")
+    assert not connected({1, 2, 3, 5, 6}, [set(road) for road in task.setting(picks).scenario["edges"]])

@@ -94,7 +94,7 @@ def _evidence(task: Accuse, general: int) -> Prose:
                 text += f", but {name(found.teller)} says that {speaker} told him {shown(found.told)}"
             lines.append(Line(f"{text}."))
     if len(lines) > 5:
-        lines[4:] = [Line(f"Contradictions lists {len(lines) - 4} more.", "muted")]
+        lines[4:] = [Line(f"See the Contradictions panel for {len(lines) - 4} more.", "muted")]
     return Prose(tuple(lines) if lines[1:] else (*lines, Line("Nobody contradicts him.", "muted")))
 
 

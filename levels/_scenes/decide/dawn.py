@@ -20,7 +20,7 @@ from levels.panels._scene import Scene
 from levels.panels.body import Room
 from levels.panels.drawing import Drawing
 from levels.panels.lines import Place
-from levels.phrases import listing, shown
+from levels.phrases import counted, listing, shown
 from levels.stage.deeds import deed
 from levels.stage.snapshot import Snapshot
 
@@ -45,7 +45,7 @@ class Decision(Animated, Scene):
         width = 5 if self.counting else 14
         x = room.width // 2 - width * (len(self.rows) - 1) // 2
         if x > 28 and not self.counting:
-            sketch.label(x - 18, y, "Same letters. Now:" if self.revealed else "At dawn you will", "gold")
+            sketch.label(x - 18, y, "This time you will" if self.revealed else "At dawn you will", "gold")
         for at, row in self.rows.items():
             if framed:
                 sketch.card(x, y - 1, width - 1 + self.counting, "", "gold" if at == room.cursor else "line")
@@ -117,12 +117,12 @@ def _legend(sight: Visibility, general: int) -> Iterator[Line]:
     sealed = [letter for letter in letters if machine.seals(letter.payload)]
     for letter in sealed[:4]:
         seals = listing([sight.name(p) for p in machine.seals(letter.payload)])
-        source = f"{machine.round_name(letter.round).capitalize()}, from {sight.name(letter.sender)}"
+        source = f"From {sight.name(letter.sender)} ({machine.round_name(letter.round)})"
         yield Line(f"{source}: {shown(letter.order)}, sealed by {seals}.")
     if sealed[4:]:
-        yield Line(f"Messages lists {len(sealed) - 4} more.", "muted")
+        yield Line(f"See the Messages panel for {len(sealed) - 4} more.", "muted")
     if sight.hearsay and any(len(letter.path) > 1 for letter in letters):
-        yield Line("says: the order he passed on to you; quoted: what others say he told them")
+        yield Line("Under each tent: what he told you, then what the others say he told them.")
     elif sight.viewers and not sealed:
         yield Line("You cannot see what the others told each other.", "muted")
 
@@ -138,7 +138,8 @@ def _dawn(sight: Visibility, general: int, world: Run[Any], order: str) -> tuple
     falls = right and order == ATTACK
     if right:
         allies = [given_name(sight.name(p)) for p in deeds if p != general and deeds[p] == order]
-        company = f" with {listing(allies) if len(allies) < 3 else f'{len(allies)} others'}" if allies else ""
+        names = listing(allies) if len(allies) < 3 else f"{counted(len(allies))} others"
+        company = f" with {names}" if allies else ""
         story = f"You {verb}{company}{', and the city fell' if falls else ' and saved your army'}."
     else:
         story = f"You {deed(model, world.now, general, order)}."

@@ -45,7 +45,7 @@ def _testimony(sight: Visibility, general: int, sender: int) -> Label:
     if not echoes:
         return quote(sight.model, [letter.payload for letter in direct])
     own = initial(direct[0].order if direct else None)
-    return Label(f"says {own}, quoted {' '.join(echoes)}", f"{own} / {' '.join(echoes)}")
+    return Label(f"to you {own}, others {' '.join(echoes)}", f"{own} / {' '.join(echoes)}")
 
 
 def view(

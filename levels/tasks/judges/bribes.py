@@ -13,14 +13,14 @@ from levels.tasks.judges.oracle import enemy_of, plan_of, undisturbed
 class Bribes(Judge):
     """The ticked generals are the `seats` of the enemy. The order is that of the scenario."""
 
-    verdicts = {True: "they break it", False: "not enough", None: "not known"}
+    verdicts = {True: "the army breaks", False: "not enough", None: "not known"}
 
     def calm(self, setting: Setting) -> Run[Any] | None:
         seats = tuple(sorted(setting.enemy.get("seats") or ()))
         return undisturbed(plan_of(setting), seats, setting.scenario["order"])
 
     def sentence(self) -> str:
-        return "the men you pay can break this army"
+        return "the generals you bribe can break this army"
 
     def outcome(self, setting: Setting, patience: Patience = PATIENT) -> Outcome:
         enemy = enemy_of({**setting.enemy, "orders": (setting.scenario["order"],)})

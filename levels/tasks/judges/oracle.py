@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from copy import copy
 from dataclasses import fields
 from fractions import Fraction
+from itertools import combinations
 from typing import Any, Final
 
 from engine.machine import Machine, Timing
@@ -18,6 +19,7 @@ from engine.oracle.question import PATIENT, Patience
 from engine.orders import ATTACK
 from engine.properties import named
 from engine.protocols import PROTOCOLS
+from engine.protocols.graph import neighbours, path_between
 from engine.run import Run
 from levels.format.network import roads_of
 from levels.phrases import amount, listing, plural, upper
@@ -85,7 +87,7 @@ class Oracle(Judge):
             who = "road loses" if plan.machine.timing is Timing.ASYNC else "city captures"
             why = f"The {who} {taken}: {_end(run, found.attack.condition)}."
         else:
-            why = found.because.text
+            why = f"{found.because.text} {_bottleneck(setting, plan.machine)}".rstrip()
         return Outcome(holds, self._renamed(why, plan.machine), run=run)
 
     def calm(self, setting: Setting) -> Run[Any] | None:
@@ -155,6 +157,20 @@ def undisturbed(
     return Run(plan.model(begun, Faults(seats, roads=plan.roads))).honestly()
 
 
+def _bottleneck(setting: Setting, machine: Machine) -> str:
+    """Name one or two camps that cut the road network, so a liar cannot be outvoted; "" if there are none."""
+    edges, names, camps = setting.scenario.get("edges"), machine.names, range(machine.processes)
+    if machine.id != "oral-messages-on-graph" or not edges or not setting.enemy.get("traitors"):
+        return ""
+    roads = neighbours(machine.processes, edges)
+    for cut in (*combinations(camps, 1), *combinations(camps, 2)):
+        for start, end in combinations((camp for camp in camps if camp not in cut), 2):
+            if path_between(roads, start, end) and not path_between(roads, start, end, cut):
+                through = " or ".join(names[camp] for camp in cut)
+                return f"Every route from {names[start]} to {names[end]} passes through {through}."
+    return ""
+
+
 def _end(run: Run[Any], condition: str) -> str:
     """How the condition is broken at the end of an attack."""
     assert isinstance(run.model, Model)
@@ -162,7 +178,7 @@ def _end(run: Run[Any], condition: str) -> str:
 
 
 def _taken(run: Run[Any]) -> str:
-    """The letters that were taken, by their writers: "1 letter from Narses"; "" if none were."""
+    """The captured letters, by sender: "1 letter from Narses"; "" if none were."""
     model = run.model
     assert isinstance(model, Model)
     taken = Counter(entry.process for entry in run.journal if entry.kind == "captured")

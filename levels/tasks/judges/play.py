@@ -22,7 +22,7 @@ class Play(Judge):
     verdicts = {True: "it is right", False: "it is wrong", None: "not known"}
 
     def sentence(self) -> str:
-        return "your answer does no harm, whatever lies in the other tents"
+        return "your answer is safe, whatever the others have accepted"
 
     def space(self) -> tuple[int, int]:
         return (44, self.stage.scenario.processes + 1)

@@ -115,7 +115,7 @@ def _nights(task: Dawn, now: DawnAt) -> Iterable[Event]:
 
 
 def panel(dawn: Dawn, now: DawnAt) -> Panel:
-    """The panel with the worlds met so far."""
+    """The panel with the worlds seen so far."""
     met = dawn.met(now)
     if not met:
         text = "After dawn, this page shows every letter that was sent."
@@ -157,5 +157,5 @@ def _dawn(dawn: Dawn, order: str, index: int) -> str:
 def revealed(dawn: Dawn, order: str, index: int) -> str:
     """What dawn showed after a decision, in one sentence. `index` is the world's, or -1 if there was none."""
     if index < 0:
-        return "That is right in every world that fits your letters."
+        return "That is right no matter who lied."
     return f"Dawn: {_title(dawn, dawn.worlds[index])}. {_dawn(dawn, order, index)}"

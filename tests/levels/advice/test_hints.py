@@ -195,7 +195,7 @@ def test_a_table_that_is_right_is_to_be_handed_in() -> None:
     match = opened("count-the-notes")
     for place, choice in enumerate(match.batch):
         match.set(place, choice.options[choice.honest].label)
-    assert set(texts(match)) == {"Every cell is right: submit it."}
+    assert set(texts(match)) == {"Every cell is right. Submit the table."}
 
 
 def test_where_honesty_is_enough_the_hint_says_so() -> None:

@@ -97,7 +97,7 @@ def test_of_each_man_all_that_the_letters_prove_is_to_be_said() -> None:
     for said, answer in (
         (("loyal", "loyal", "loyal"), "C may be a traitor: if C lied, every letter fits."),
         (("traitor", "traitor", "loyal"), "L2 may be loyal: if C lied, every letter fits."),
-        (("cannot tell", "loyal", "loyal"), "What you say is true, but your letters prove more."),
+        (("cannot tell", "loyal", "loyal"), "True so far, but your letters prove more."),
     ):
         for place, mark in enumerate(said):
             match.set(place, mark)

@@ -39,7 +39,7 @@ FEEDBACK = {
     "reliable/2": [("right", "It breaks without a lost letter")],
     "instant": [("enter", "Decide first"), ("xxx", "At most 2 of these can be delayed."), ("", "As it stands")],
     "instant/2": [("", "2 late letters break it")],
-    "endless": [("down*2 right*2", "loses 2 of 4 letters"), ("right", "They break it")],
+    "endless": [("down*2 right*2", "loses 2 of 4 letters"), ("right", "The army breaks")],
     "secure": [("space*2", "old letter: RETREAT, sealed by C")],
     "never-changing": [("down*2 space", "is cut in round")],
     "free/2": [("", "6 gold left for the others"), ("b", "5 gold left for the others")],
