@@ -68,7 +68,8 @@ class Draft:
     def _dial(self, place: int) -> Dial:
         knob, terms = self.task.knobs[place], self.task.terms
         cost = sum(terms.price.get(name, 0) * count for name, count in knob.buy.items())
-        price = amount(cost, terms.unit) if knob.tick and cost else ""
+        obvious = knob.buy == {terms.unit: cost} and cost == 1  # A road costs one road.
+        price = amount(cost, terms.unit) if knob.tick and cost and not obvious else ""
         return Dial(
             place, knob.title, self.setting.labels[place], knob.labels, price, bool(self.snapshot.batch)
         )

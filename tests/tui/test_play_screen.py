@@ -124,6 +124,17 @@ async def test_news_opens_its_page_once_unless_that_would_cover_the_scene(play, 
         assert you.board.panel_view("goal") is None
 
 
+async def test_unread_news_is_dropped_when_the_next_board_has_none(play, monkeypatch):
+    monkeypatch.setattr(Column, "LEAST", 60)
+    async with play() as you:
+        board = you.match.board
+        news = replace(board, panels=tuple(replace(p, news="n") if p.id == "goal" else p for p in board.panels))
+        you.board.show(news)
+        assert you.board.drawer.unread == "goal"
+        you.board.show(board)
+        assert you.board.drawer.unread == ""
+
+
 async def test_the_rules_are_below_the_hand_until_the_first_move(play):
     async with play("twenty-five-notes") as you:
         rule = you.match.board.rules[:20]

@@ -50,7 +50,8 @@ class Drawer:
         known = set(news) if self._news is None else self._news
         self.unread = next((id for key, id in news.items() if key not in known), self.unread)
         self._news = known | set(news)
-        self.page, self.unread = (id if id in self.pages else "" for id in (self.page, self.unread))
+        self.page = self.page if self.page in self.pages else ""
+        self.unread = self.unread if self.unread in news.values() else ""
 
     def open(self, id: str) -> None:
         self.page = id
