@@ -70,7 +70,7 @@ def _conflicts(model: Model, now: Configuration) -> Iterator[str]:
     for a, b in combinations(_history(now, "committed"), 2):
         for ours, theirs in zip(a.log, b.log, strict=False):
             if ours != theirs:
-                first, second = model.name(a.server), model.name(b.server)
+                first, second = model.name(a.server), "later" if a.server == b.server else model.name(b.server)
                 yield f"{first} committed {ours.command}, but {second} committed {theirs.command} in its place"
 
 

@@ -264,7 +264,7 @@ class Paxos(Machine):
             return (
                 ("ballot", str(state.ballot or "none")),
                 ("phase", state.phase),
-                ("value", state.value.upper() or "open"),
+                ("value", state.value.upper() or "none yet"),
                 ("heard from", f"{heard} of {self.quorums[process]}"),
             )
         ballot, value = state.accepted

@@ -33,7 +33,7 @@ def agreement(proposers: Sequence[int], acceptors: Sequence[int], majority: int)
         if len({value for _, value in found}) > 1:
             two = [next(entry for entry in found if entry[1] == value) for value in model.machine.verdicts]
             (one, first), (other, second) = ((value.upper(), ballot) for ballot, value in two)
-            return Verdict(False, f"{one} is chosen at {first}, {other} at {second}")
+            return Verdict(False, f"{one} is chosen in ballot {first}, {other} in ballot {second}")
         learned = [p for p in proposers if configuration.decisions[p] is not None]
         values = {value for _, value in found} | {configuration.decisions[p] for p in learned}
         if len(values) > 1:

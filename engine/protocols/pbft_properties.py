@@ -37,7 +37,7 @@ def _agreement(model: Model, configuration: Configuration) -> Verdict:
     if not first:
         return Verdict(True, "nobody has committed anything")
     what = [f"{k} is {'empty' if request == NULL else request}" for k, (_, request) in sorted(first.items())]
-    return Verdict(True, f"no number has two requests: {listing(what)}")
+    return Verdict(True, f"the logs agree: {listing(what)}")
 
 
 def _validity(requests: Sequence[str], model: Model, configuration: Configuration) -> Verdict:
@@ -75,7 +75,7 @@ def _office(model: Model, configuration: Configuration) -> Verdict:
     gone = [model.name(p) for p, state in _loyal(configuration) if state.view > 0]
     first = model.name(0)
     if len(gone) == len(_loyal(configuration)):
-        return Verdict(False, f"all have left {first}'s view")
+        return Verdict(False, f"nobody follows {first} any more")
     return Verdict(True, f"only {listing(gone)} asked for another leader" if gone else f"{first} still leads")
 
 

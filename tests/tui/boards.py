@@ -373,7 +373,7 @@ def three_tents() -> Board:
                 why="Whatever you decide, dawn shows you a world that fits all you have seen.",
             ),
             Row(
-                ("RETREAT", "the orders disagree: use the default order"),
+                ("RETREAT", "the orders disagree, so play it safe"),
                 place=0,
                 sets="RETREAT",
                 value="ATTACK",

@@ -37,7 +37,7 @@ def because_kept(about: str, machine: FloodSet, order: Order) -> tuple[Because, 
         second = "A crash only removes a general who would have decided."
     else:
         rule = "each round of waiting is a crash"
-        first = "A general who stays undecided hears from fewer generals each round, and each time that takes a crash."
+        first = "A general who stays undecided hears from fewer generals each round, and that takes a crash."
         second = "So with t crashes nobody waits beyond round t + 1."
     return Because(rule, first), (first, second)
 

@@ -276,8 +276,8 @@ def _attack_in_words(found: Attack) -> str:
         return f"{deeds} {_break(sum(count for count, _ in counts))} it: {found.why}."
     if crowded:
         return f"{crowded}: {found.why}."
-    calm = "without a lost letter" if model.machine.timing is Timing.ASYNC else "even if nothing goes wrong"
-    return f"It breaks {calm}: {found.why}."
+    calm = "even though no letter is lost" if model.machine.timing is Timing.ASYNC else "with no enemy at all"
+    return f"The plan fails {calm}: {found.why}."
 
 
 def _meddled(found: Attack) -> tuple[str, str]:
@@ -287,7 +287,7 @@ def _meddled(found: Attack) -> tuple[str, str]:
 
 
 def _only_lie(found: Attack) -> str:
-    """What the only lie of an attack says, and to whom, such as ", RETREAT to L5"; "" if there are more."""
+    """An attack's only lie, such as " (sending RETREAT to L5)"; "" if there are several."""
     run = found.run
     lies = [
         (c, c.options[pick]) for c, pick in zip(run.choices, run.picks, strict=True) if c.options[pick].cost
@@ -297,7 +297,7 @@ def _only_lie(found: Attack) -> str:
     choice, option = lies[0]
     assert isinstance(run.model, Model)
     said = option.label.upper() if option.label in ORDERS else option.label
-    return f", {said} to {run.model.name(choice.subject.receiver)}"
+    return f" (sending {'nothing' if said == 'silence' else said} to {run.model.name(choice.subject.receiver)})"
 
 
 def _fallen(model: Model, cuts: tuple[Cut, ...]) -> str:

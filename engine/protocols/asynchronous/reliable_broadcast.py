@@ -142,6 +142,9 @@ class ReliableBroadcast(Machine):
         lead = {"send": "my order", "echo": "he said", "ready": "ready to"}[payload.kind]
         return f"{lead} {payload.order.upper()}"
 
+    def message_text(self, payload: Any) -> str:
+        return f"echo {payload.order.upper()}" if payload.kind == "echo" else self.words(payload)
+
     def label(self, payload: Any) -> str:
         return "silence" if payload is None else str(payload.order)
 
@@ -210,7 +213,7 @@ class ReliableBroadcast(Machine):
         done = [model.name(p) for p in loyal if configuration.decisions[p] is not None]
         waiting = [model.name(p) for p in loyal if configuration.decisions[p] is None]
         if not done:
-            return Verdict(True, "nobody has delivered anything")
+            return Verdict(True, "nobody has delivered an order")
         if waiting:
             without = self._without(model, configuration, waiting)
             return Verdict(False, f"{with_verb(done, 'has', 'have')} delivered an order, and {without}")

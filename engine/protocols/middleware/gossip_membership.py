@@ -220,7 +220,7 @@ class GossipMembership(Machine):
 
     def facts(self, process: int, state: Any) -> tuple[tuple[str, str], ...]:
         return tuple(
-            (name, f"{STATUSES[status]} {incarnation}")
+            (name, STATUSES[status] + (f" #{incarnation}" if incarnation else ""))
             for name, (incarnation, status) in zip(self.names, state.members, strict=True)
         )
 

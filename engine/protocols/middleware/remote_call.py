@@ -215,9 +215,8 @@ class RemoteCall(Machine):
 
     def facts(self, process: int, state: Any) -> tuple[tuple[str, str], ...]:
         if process == CLIENT:
-            left = self.requests - len(state.receipts)
-            waiting = f"try {state.tries} of {self.tries}" if state.request <= self.requests else "no more"
-            return (("receipts", f"{len(state.receipts)}, wants {left}" if left else "all"), ("calls", waiting))
+            waiting = f"try {state.tries} of {self.tries}" if state.request <= self.requests else "finished"
+            return (("receipts", f"{len(state.receipts)} of {self.requests}"), ("calls", waiting))
         balance = -DEBIT * sum(state.debits)
         table = " ".join(map(str, state.table)) or "empty" if self.table else "none kept"
         return (("account", str(balance)), ("list", table))

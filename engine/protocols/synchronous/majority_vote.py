@@ -116,6 +116,9 @@ class MajorityVote(Machine):
     def words(self, payload: Any) -> str:
         return f"{'reading' if payload.kind == READING else 'I put out'} {payload.order.upper()}"
 
+    def message_text(self, payload: Any) -> str:
+        return f"{'reading' if payload.kind == READING else 'output'}: {payload.order.upper()}"
+
     def label(self, payload: Any) -> str:
         return "silence" if payload is None else str(payload.order)
 

@@ -57,7 +57,7 @@ def _reason(sight: Visibility, process: int, label: str, root: Ballot | None) ->
     if not saying:
         return "nobody told me to"
     if root.tie and label == sight.default(process):
-        return "the orders disagree: use the default order"
+        return "the orders disagree, so play it safe"
     if label == root.result:
         return f"the notes outvote it, {len(saying)} to {len(votes) - len(saying)}"
     return f"believe {listing(saying)}"

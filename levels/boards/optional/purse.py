@@ -46,7 +46,7 @@ def _account(sight: Visibility) -> tuple[Row, ...]:
     for process in sorted(paid | unpaid):
         missing = f", {unpaid[process]} not paid" if unpaid[process] else ""
         rows.append(Row((f"{what} of {sight.name(process)}", f"- {paid[process] * roads.price}{missing}")))
-    left = "left" if viewers is None else "left for the others"
+    left = "left" if viewers is None else "left for other letters"
     rows.append(Row((left, amount(roads.purse - roads.price * paid.total(), "gold"))))
     return tuple(rows)
 

@@ -82,7 +82,7 @@ def test_a_plan_that_never_marches_holds_nothing() -> None:
     assert found.verdict == "broken"
     assert (
         found.because.text
-        == "It breaks even if nothing goes wrong: Belisarius stays though every message arrived."
+        == "The plan fails with no enemy at all: Belisarius stays though every message arrived."
     )
 
 

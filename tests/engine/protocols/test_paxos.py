@@ -169,14 +169,14 @@ class TestMutants:
         found = walked(("agreement",), ballots=1, mutant=mutant).found
         assert found is not None
         assert found.now.steps == steps
-        assert why(found) == "ATTACK is chosen at 1, RETREAT at 2"
+        assert why(found) == "ATTACK is chosen in ballot 1, RETREAT in ballot 2"
 
     def test_one_proposer_with_a_quorum_of_one(self) -> None:
         """The fifth fallacy: only P2 has another configuration."""
         found = walked(("agreement",), ballots=1, quorum=(2, 1)).found
         assert found is not None
         assert found.now.steps == 10
-        assert why(found) == "ATTACK is chosen at 1, RETREAT at 2"
+        assert why(found) == "ATTACK is chosen in ballot 1, RETREAT in ballot 2"
 
     @pytest.mark.soak
     def test_one_acceptor_that_breaks_its_promise_is_enough(self) -> None:
@@ -226,7 +226,7 @@ class TestMutants:
         run = prepared(run, "P1", 1, ("A1", "A2"))
         run = accepted(run, "P1", 1, ATTACK, ("A1", "A2"))
         run = accepted(run, "P2", 2, RETREAT, ("A2", "A3"))
-        assert why(run) == "ATTACK is chosen at 1, RETREAT at 2"
+        assert why(run) == "ATTACK is chosen in ballot 1, RETREAT in ballot 2"
         assert run.now.steps == 12
 
     def test_the_lowest_accepted_instead_of_the_highest(self) -> None:
@@ -239,7 +239,7 @@ class TestMutants:
         run = happened(run, "timeout 0")
         run = prepared(run, "P1", 3, ("A1", "A2"))
         run = accepted(run, "P1", 3, ATTACK, ("A1", "A2"))
-        assert why(run) == "ATTACK is chosen at 3, RETREAT at 2"
+        assert why(run) == "ATTACK is chosen in ballot 3, RETREAT in ballot 2"
         assert why(run, "proposals-safe") == "no majority allows ATTACK to be proposed at 3"
 
     def test_an_acceptor_without_stable_storage(self) -> None:
@@ -250,7 +250,7 @@ class TestMutants:
         assert run.now.states[3] == Acceptor(log=((1, ATTACK),), sworn=1), "what it did is done"
         run = happened(run, "timeout 1")
         run = accepted(prepared(run, "P2", 4, ("A2", "A3")), "P2", 4, RETREAT, ("A2", "A3"))
-        assert why(run) == "ATTACK is chosen at 1, RETREAT at 4"
+        assert why(run) == "ATTACK is chosen in ballot 1, RETREAT in ballot 4"
         assert why(run, "promises-kept") == "A2 promised 4 and did not say that it had accepted ATTACK at 1"
 
     def test_a_promise_is_broken_though_nobody_relies_on_it_any_more(self) -> None:
@@ -507,7 +507,7 @@ class TestWords:
         assert built.forgeries(0, Prepare(3), 2) == (Prepare(3), None)
         asking = delivered(prepared(Run(model), "P1", 1, ("A1",)), "P2", "A2", "prepare 2").now.states
         assert built.facts(0, asking[0]) == (
-            ("ballot", "1"), ("phase", "prepare"), ("value", "open"), ("heard from", "1 of 2")
+            ("ballot", "1"), ("phase", "prepare"), ("value", "none yet"), ("heard from", "1 of 2")
         )  # fmt: skip
         assert built.facts(3, asking[3]) == (("promised", "2"), ("accepted", "nothing"))
         assert built.facts(0, built.begin(0))[0] == ("ballot", "none")

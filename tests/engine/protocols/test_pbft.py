@@ -139,7 +139,7 @@ class TestAnEquivocatingPrimary:
     def test_it_commits_only_if_the_primary_says_commit_as_well(self) -> None:
         run = quiet(Run(army(Faults((0,)))), {"traitor": Liar(EQUIVOCATION)})
         assert held(run, "committed")[1:] == ["r1", "r1", "nothing"]
-        assert verdict(run, "agreement").why == "no number has two requests: 1 is r1"
+        assert verdict(run, "agreement").why == "the logs agree: 1 is r1"
 
     def test_the_next_view_brings_everybody_together(self) -> None:
         run = play(army(Faults((0,))), {"traitor": Liar(EQUIVOCATION)})
@@ -670,7 +670,7 @@ class TestWhatIsPromised:
 
     def test_agreement(self) -> None:
         assert self.judged("agreement", ".", "r1", "r1 r2", ".") == Verdict(
-            True, "no number has two requests: 1 is r1 and 2 is r2"
+            True, "the logs agree: 1 is r1 and 2 is r2"
         )
         parted = Verdict(False, "R1 committed r1 as 1, R2 committed r2")
         assert self.judged("agreement", ".", "r1", "r2", ".") == parted

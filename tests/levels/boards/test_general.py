@@ -122,7 +122,7 @@ def test_three_tents_as_in_the_mock_up() -> None:
     assert grid(made, "votes").below[0].text == "The rule would say RETREAT."
     assert cells(made, "decision") == [
         ("ATTACK", "obey what the commander told me"),
-        ("RETREAT", "the orders disagree: use the default order"),
+        ("RETREAT", "the orders disagree, so play it safe"),
     ]
     assert [row.place for row in rows(made, "suspects").rows] == [NOTES, NOTES + 2]
     assert made.status == "Attack or retreat? At dawn you will see who lied."

@@ -8,9 +8,9 @@ ARMY = {"protocol": "oral-messages", "generals": 4, "depth": 1, "order": "attack
 
 def test_a_traitor_sees_what_his_letters_leave_for_the_others_and_at_the_end_who_had_none() -> None:
     match = opened("free")
-    assert cells(match.board, "purse")[1:] == [("letters of C", "- 3"), ("left for the others", "4 gold")]
+    assert cells(match.board, "purse")[1:] == [("letters of C", "- 3"), ("left for other letters", "4 gold")]
     match.set(2, "attack and retreat")
-    assert cells(match.board, "purse")[1:] == [("letters of C", "- 4"), ("left for the others", "3 gold")]
+    assert cells(match.board, "purse")[1:] == [("letters of C", "- 4"), ("left for other letters", "3 gold")]
     match.dispatch()
     assert cells(match.board, "purse") == [
         ("the army has", "7 gold"),

@@ -38,7 +38,7 @@ def test_the_round_is_in_the_title_whoever_writes() -> None:
 def test_a_plan_that_holds_says_how_to_go_on() -> None:
     match = opened("the-long-road")
     assert title(match, "comes") == "Outcome: it breaks"
-    assert "C breaks it with 1 lie, RETREAT to L5:" in panel(match.board, "comes").body.text()
+    assert "C breaks it with 1 lie (sending RETREAT to L5):" in panel(match.board, "comes").body.text()
     assert match.board.status == "Space changes your choice; you see the result at once."
     match.set(5, "yes")
     assert title(match, "comes") == "Outcome: it holds"

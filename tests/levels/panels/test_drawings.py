@@ -114,7 +114,7 @@ def test_marks_and_alternatives_show_all_answers():
     ]
     assert text(body("three-tents", "decision"), 74, 2, (1, 0)) == [
         "  (●) ATTACK    obey what the commander told me",
-        "› ( ) RETREAT   the orders disagree: use the default order",
+        "› ( ) RETREAT   the orders disagree, so play it safe",
     ]
 
 

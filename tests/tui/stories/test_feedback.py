@@ -36,13 +36,13 @@ FEEDBACK = {
     "two-towers/2": [("", "Two planes get slot 1."), ("right*2", "2 planes are left circling.")],
     "live-with-it": [("down*4 space down space down space", "Total: 3 gold")],
     "honest-for-profit": [("enter*3 down enter", "3 blocks behind earns 2.2 gold on average.")],
-    "reliable/2": [("right", "It breaks without a lost letter")],
+    "reliable/2": [("right", "The plan fails even though no letter is lost")],
     "instant": [("enter", "Decide first"), ("xxx", "At most 2 of these can be delayed."), ("", "As it stands")],
     "instant/2": [("", "2 late letters break it")],
     "endless": [("down*2 right*2", "loses 2 of 4 letters"), ("right", "The army breaks")],
     "secure": [("space*2", "old letter: RETREAT, sealed by C")],
     "never-changing": [("down*2 space", "is cut in round")],
-    "free/2": [("", "6 gold left for the others"), ("b", "5 gold left for the others")],
+    "free/2": [("", "6 gold left for other letters"), ("b", "5 gold left for other letters")],
     "the-last-hand": [("down*3 x", "nobody reads anything twice"), ("down*3 x", "Bruno reads the news twice")],
     "the-directory": [("left*3", "Four letters go to the empty camp.")],
     "one-bad-day": [("enter", "The account ends at -10.")],
@@ -100,7 +100,7 @@ async def test_a_refused_plan_costs_a_star(tmp_path: Path) -> None:
     async with playing("spot-the-mutant", tmp_path) as someone:
         await someone.press("enter")
         assert someone.sentence.startswith("Not yet.")
-        assert_shows(someone, "It breaks without a lost letter: ATTACK is chosen at 1")
+        assert_shows(someone, "The plan fails even though no letter is lost: ATTACK is chosen in ballot 1")
         assert all(f"{line} " in someone.shown() for line in ("1 Scribes:", "5 Who asks:"))
         await win_stage(someone)
         assert someone.stars == 2

@@ -266,7 +266,7 @@ async def test_over_a_long_list_one_line_says_how_the_promises_stand(tmp_path: P
         await to_the_desk(somebody, "pbft")
         await somebody.press("p enter")
         assert "✓ agreement  ✓ validity  · answered  · termination" in somebody.shown().splitlines()[0]
-        assert somebody.sentence == "R0 may speak: enter confirms the selection."
+        assert somebody.sentence == "R0 may speak: Choose, then press enter."
         await somebody.press("down")
         assert "R0 may speak: view 0:" in somebody.shown()
 

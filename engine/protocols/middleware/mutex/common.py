@@ -115,6 +115,9 @@ class CriticalSection(Machine):
     def words(self, payload: Letter) -> str:
         return f"{payload.what} at {payload.at}"
 
+    def message_text(self, payload: Letter) -> str:
+        return f"{payload.what}, time {payload.at}"
+
     def facts(self, process: int, state: Any) -> tuple[tuple[str, str], ...]:
         stage = {"away": "away", "waiting": f"asked at {state.stamp}", "inside": "on the bridge"}
         crossed = f"{state.entered - (state.stage == 'inside')} of {self.entries}"

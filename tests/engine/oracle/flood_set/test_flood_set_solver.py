@@ -273,8 +273,8 @@ class TestProofs:
         proofs = {
             "validity": "All began with ATTACK, and letters only name orders that their sender knows.",
             "termination": "Every survivor decides by the end of round 2, the last one.",
-            "promptness": "A general who stays undecided hears from fewer generals each round, and each "
-            "time that takes a crash.",
+            "promptness": "A general who stays undecided hears from fewer generals each round, and that "
+            "takes a crash.",
         }
         for about, first in proofs.items():
             got = answer(asked(army(EARLY, (A, A, A), 1, 2), about))

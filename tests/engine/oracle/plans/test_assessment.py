@@ -227,7 +227,7 @@ def test_what_is_said() -> None:
         "The chance of a disaster is 0.09766 %, and the chance that both march is 99.9 %"
         " (exact, over all possible losses).",
         "6 of the 21 ways to place the traitors let them defeat the plan.",
-        "C breaks it with 1 lie, RETREAT to L1: L2 attacks, L1 retreats.",
+        "C breaks it with 1 lie (sending RETREAT to L1): L2 attacks, L1 retreats.",
     ]
 
 

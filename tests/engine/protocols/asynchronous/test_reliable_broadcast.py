@@ -186,7 +186,7 @@ class TestATraitorCommands:
         assert decided(run.now) == "----"
         assert outcomes((M, M, OTHER), 4, 1) == {(frozenset(),) * 3}
         verdict = named(run.model, "totality").judge(run.model, run.now)
-        assert (verdict.holds, verdict.why) == (True, "nobody has delivered anything")
+        assert (verdict.holds, verdict.why) == (True, "nobody has delivered an order")
 
     def test_and_an_echo_to_two_of_them(self) -> None:
         behaviour = (M_AND_ECHO, M_AND_ECHO, OTHER)
@@ -335,6 +335,7 @@ class TestTheRule:
         army = reliable_broadcast(4)
         said = [Word(kind, A) for kind in ("send", "echo", "ready")]
         assert [army.words(word) for word in said] == ["my order ATTACK", "he said ATTACK", "ready to ATTACK"]
+        assert army.message_texts(said) == ["my order ATTACK", "echo ATTACK", "ready to ATTACK"]
         assert [army.path(word) for word in said] == [(), (0,), (0,)]
         assert {army.label(word) for word in said} == {A}
         assert {army.recode(word).order for word in said} == {R}

@@ -342,7 +342,7 @@ class TestWords:
         model = in_turn(3, crashes=1, periods=4)
         run = play(model, {"scheduler": Script.of(crash=[Crashes(2, 1)])})
         group = model.machine
-        assert group.facts(0, run.now.states[0]) == (("P0", "alive 0"), ("P1", "alive 0"), ("P2", "dead 0"))
+        assert group.facts(0, run.now.states[0]) == (("P0", "alive"), ("P1", "alive"), ("P2", "dead"))
         report = group.report(model, run.now)
         assert report["members"]["0"] == ["alive", "alive", "dead"]
         assert report["incarnations"] == [0, 0, 0]

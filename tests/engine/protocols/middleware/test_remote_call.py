@@ -257,9 +257,9 @@ class TestWhatIsShown:
     def test_facts(self) -> None:
         model = calls("at-most-once", captures=1)
         start = model.initial()
-        assert model.machine.facts(0, start.states[0]) == (("receipts", "0, wants 1"), ("calls", "try 1 of 3"))
+        assert model.machine.facts(0, start.states[0]) == (("receipts", "0 of 1"), ("calls", "try 1 of 3"))
         run = play(model, {"network": Script.of(capture=[2])})
-        assert model.machine.facts(0, run.now.states[0]) == (("receipts", "all"), ("calls", "no more"))
+        assert model.machine.facts(0, run.now.states[0]) == (("receipts", "1 of 1"), ("calls", "finished"))
         assert model.machine.facts(1, run.now.states[1]) == (("account", "-10"), ("list", "1"))
         assert model.machine.report(model, run.now) == {"balance": -10, "receipts": 1}
 

@@ -146,6 +146,7 @@ class TestWords:
         assert set_.names == ("MDM", "GPC1", "GPC2", "GPC3", "GPC4")
         assert set_.words(Signal("reading", A)) == "reading ATTACK"
         assert set_.words(Signal("output", R)) == "I put out RETREAT"
+        assert set_.message_text(Signal("output", R)) == "output: RETREAT"
         offered = set_.forgeries(0, Signal("reading", A), 1)
         assert [set_.label(p) for p in offered] == ["attack", "retreat", "silence"]
         assert set_.recode(offered[0]) == offered[1]
