@@ -76,8 +76,9 @@ def counted(number: int) -> str:
 
 
 def round_of_all(model: Model, round_: int) -> str:
-    """A round, and how many there are: "round 2 of 3", "notes 1 of 2"; "order"."""
+    """A round, and how many there are: "round 2 of 3", "passing notes 1 of 2"; "order"."""
     called, last = model.machine.round_name(round_), model.machine.round_name(model.machine.rounds)
+    called = f"passing {called}" if called.startswith("notes") else called
     return f"{called} of {last.split()[-1]}" if called[-1].isdigit() else called
 
 

@@ -18,7 +18,7 @@ LONGEST_EVENT = 600
 """In characters. A general in a large army passes on thousands of notes, and only the log lists them all."""
 FANFARE = 7
 """The number of ticks in which the banner of a win unrolls and its stars light up."""
-TWIN = "Its twin, with one thing changed:"
+TWIN = "Twin level, with one thing changed:"
 _TONES = {True: "loyal", False: "lie", None: "gold"}
 
 
@@ -102,9 +102,9 @@ class Typesetter:
         lines = self.text(answer.asked, "plain bold", (self._mark(answer.right), (f"{number}. ", "muted")))
         if not answer.right:
             lines += self.text("\n".join(answer.told), "muted") + self.text(f"You said: {answer.given}.")
-        lines += self.text(f"Right: {answer.answer}.") + self.text(answer.why)
+        lines += self.text(f"Correct answer: {answer.answer}.") + self.text(answer.why)
         if answer.level and not answer.right:
-            lines += self.text(f"The level “{answer.level}” is about this.", "muted")
+            lines += self.text(f"The level “{answer.level}” covers this.", "muted")
         return lines
 
     def trace(self, trace: Sequence[tuple[str, bool]]) -> Block:
@@ -150,7 +150,7 @@ class Typesetter:
         yield self.section("Your run", self.trace(debrief.trace), f"{self.glyphs.cursor} decided it" * marked)
         yield self.section("The proof", self.text("\n".join(debrief.proof)))
         par = "" if debrief.par is None else f"par {debrief.par}"
-        yield self.section("The oracle's line", self.text("\n".join(debrief.best)), par)
+        yield self.section("The oracle's solution", self.text("\n".join(debrief.best)), par)
 
 
 def _paginate(blocks: Iterable[Block], height: int) -> list[Block]:

@@ -45,7 +45,7 @@ def chapter_name(pack: "Pack", id: str) -> str:
             return f"{chapter.number} · {chapter.title}" if chapter.number else ""
     day = today_day(id) if pack.exams else None
     # A question says in its title that it is one.
-    return "Tonight's dispatch" if day is not None and short_level(day) else ""
+    return "Question of the day" if day is not None and short_level(day) else ""
 
 
 def curious(chapter: "Chapter") -> frozenset[str]:

@@ -32,7 +32,7 @@ class ClosingLine:
 
 def heading_of(chapter: "Chapter") -> str:
     """What the end of a chapter is called."""
-    return f"{chapter.title}: what it showed"
+    return f"{chapter.title}: summary"
 
 
 def chapter_won(pack: "Pack", home: "Home", won: str) -> "Chapter | None":

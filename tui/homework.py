@@ -38,7 +38,7 @@ def standing(pack: "Homework", progress: "Progress", key: str) -> str:
     told = f"{points} of {pack.most_points} points"
     if not solved:
         order = "Nothing is locked: play in any order. " if len(pack.ids) > 1 else ""
-        return f"{order}There are {pack.most_points} points."
+        return f"{order}You can earn {pack.most_points} points."
     if len(solved) < len(pack.ids):
         return f"{told} so far. {key} saves your submission."
     return f"All solved, {told}. {key} saves your submission."

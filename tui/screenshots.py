@@ -180,7 +180,7 @@ class Studio:
             if now == before:
                 return now[-1]
             before = now
-        raise Unsettled("the screen never stands still")
+        raise Unsettled("the screen never stops changing")
 
 
 def plain(svg: str, ground: str, title: str) -> str:

@@ -164,7 +164,7 @@ class WatchingApp(StrategikonApp):
             self.show_board(play)
         lost = before - len(self._moves)
         if lost > 0 or screen is self.screen:
-            again = f"{lost} of your {before} moves cannot be made any more." if lost > 0 else ""
+            again = f"{lost} of your {before} moves are no longer valid." if lost > 0 else ""
             # A new screen says something of its own first.
             self.screen.call_later(self._say, f"Reloaded the file. {again}".strip())
 

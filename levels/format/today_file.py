@@ -35,7 +35,7 @@ theorem = "The engine has computed the answer."
 
 [text]
 before = """
-Everybody gets this question today. All that you need stands on the screen.
+Everybody gets this question today. Everything you need is on the screen.
 
 You can answer once. There are no hints."""
 won = """
@@ -86,7 +86,7 @@ _MONTHS: Final = (
 
 def today_text(day: date) -> str:
     """The text of the level file of a day with a question."""
-    return _FILE.format(id=today_id(day), title=f"Dispatch of {day_in_words(day)}", day=day.isoformat())
+    return _FILE.format(id=today_id(day), title=f"Question for {day_in_words(day)}", day=day.isoformat())
 
 
 def renamed(text: str, id: str, new: str) -> str:

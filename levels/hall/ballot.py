@@ -21,7 +21,7 @@ MOST: Final = 6
 
 _ASKS: Final = {
     "decision": "What do you decide?",
-    "seat": "Which seat do you take?",
+    "seat": "Which general will you play?",
     "word": "What do you say?",
 }
 

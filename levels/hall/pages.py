@@ -75,7 +75,7 @@ def tally(
 ) -> Page:
     """How many of the hall did something. If nobody was counted, it speaks to whoever chose it."""
     if not total:
-        return Page("answer", f"Whoever chose {chosen}", deed=deed, lines=why, right=right)
+        return Page("answer", f"Those who chose {chosen}", deed=deed, lines=why, right=right)
     return Page("answer", chosen, str(count), f"of {total} of you", deed, why, right=right)
 
 

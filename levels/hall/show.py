@@ -62,7 +62,7 @@ class Show:
         self._guesses: dict[str, Bet | Prediction] = {BET: level.bet} if level.bet else {}
         self._guesses |= {f"p{at}": each for at, each in enumerate(level.predictions)}
         if level.exam or (not self._guesses and not any(self._ballots)):
-            raise NotForAHall(f"{level.title} has no bet and no single decision that a hall could vote on.")
+            raise NotForAHall(f"{level.title} has no bet and no single decision that a class could vote on.")
         self._table = self._beside_the_bet()
         self._evidence = {n: stage_evidence(level, n) for n in self._stages if self._ballots[n]}
         self._counts: dict[str, list[int | None]] = {}
@@ -161,7 +161,7 @@ class Show:
         counts = self._counted(vote, self._guess(vote))
         right = counts[bet.options.index(bet.answer)] or 0
         total = sum(count or 0 for count in counts)
-        return tally(f"“{bet.answer}”", right, total, "had it right", (bet.question, capital(bet.answer)), True)
+        return tally(f"“{bet.answer}”", right, total, "got it right", (bet.question, capital(bet.answer)), True)
 
     def _solved(self, number: int, solution: Solution) -> Iterator[Page]:
         """What the oracle says of a stage that no choice of the hall has won."""

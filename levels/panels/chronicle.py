@@ -46,7 +46,7 @@ class Chronicle(Body):
             if not wanted or wanted in event.text.casefold() or wanted in event.moment.casefold()
         ]
         if not events:
-            words = f"No event has “{room.search.strip()}” in it." if wanted else "Nothing has happened yet."
+            words = f"No events match “{room.search.strip()}”." if wanted else "Nothing has happened yet."
             return Drawing([tint(part, "muted") for part in wrap(spell(words, glyphs), width)])
         moments = max(cell_len(event.moment) for event in events)
         stacked = width < 40 and moments > 3

@@ -88,13 +88,13 @@ class Course(Body):
         rows = [
             (
                 str(number),
-                step.title + (" (this lost it)" if step.loses else ""),
+                step.title + (" (losing move)" if step.loses else ""),
                 step.verdict,
                 "(here)" if number == self.now + 1 else "",
             )
             for number, step in enumerate(self.steps, 1)
         ]
-        return [Table(rows, ("step", "what was done", "the oracle", "")), *(line.text for line in self.below)]
+        return [Table(rows, ("step", "move", "the oracle", "")), *(line.text for line in self.below)]
 
     def natural_width(self, glyphs: Glyphs) -> int:
         """The width of the longest step with its verdict, but at most 56."""

@@ -18,7 +18,7 @@ from levels.stage.snapshot import Part, Snapshot
 from levels.stage.turns import Turns
 
 REQUIRED: Final[Mapping[str, str]] = {
-    "seat": "Choose your seat first.",
+    "seat": "Choose your general first.",
     "decision": KeyText("Choose first: {letter-attack} to attack, {letter-retreat} to retreat."),
     "coin": "Choose how the coin lands first.",
 }

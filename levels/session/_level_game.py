@@ -281,7 +281,7 @@ def _watch(position: Position, limits: Patience, answers: bool) -> Step:
     from levels.session._viewing import view_solution
 
     if position.missed is None:
-        raise Refused("There is no missed line to watch.")
-    solution = view_solution(position, position.missed, "the line you missed", limits) if answers else None
+        raise Refused("There is no solution to watch.")
+    solution = view_solution(position, position.missed, "the solution you missed", limits) if answers else None
     after = position.updated(score=replace(position.score, shown_line=True), feedback="")
     return Step(after, moves.Watch().record, solution=solution)

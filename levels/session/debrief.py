@@ -129,7 +129,7 @@ def _headline(ended: Ended, goal: str) -> str:
 
 def _impossible(goal: str) -> str:
     """The sentence that confirms a right claim."""
-    return f"Nobody can make this happen: {goal[0].lower()}{goal[1:]}."
+    return f"Nobody can reach the goal “{goal[0].upper()}{goal[1:]}”."
 
 
 def _trace(shown: Board) -> tuple[tuple[str, bool], ...]:
@@ -167,4 +167,4 @@ def _bet(level: Level, ended: Ended) -> str:
         return f"You bet “{ended.bet}”."
     if ended.bet == level.bet.answer:
         return f"You bet “{ended.bet}”, and were right."
-    return f"You bet “{ended.bet}”; it was “{level.bet.answer}”."
+    return f"You bet “{ended.bet}”; the answer was “{level.bet.answer}”."

@@ -103,7 +103,7 @@ def parcel(match: Session, home: Home | None) -> Parcel | None:
         assert isinstance(model, Inbox)
         reply = model.reply(match.run.now)
         assert reply is not None
-        return Parcel(kind, reply.line, "The answer to your letters, from a game of Strategikon.")
+        return Parcel(kind, reply.line, "A reply to your challenge, from a game of Strategikon.")
     general = victim(match.run)
     assert general is not None
     letters = letters_of(match.run, general, randbelow(NUMBERS))

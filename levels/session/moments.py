@@ -13,7 +13,7 @@ BACK: Final = ("undo", "redo", "goto")
 TOLD: Final = {
     "hint": "asks for a hint",
     "consult": "asks the oracle",
-    "watch": "watches the line that was missed",
+    "watch": "watches the solution",
 }
 """Moves that change nothing on the board, and how their step is called."""
 

@@ -66,7 +66,7 @@ def _goal(level: Level) -> Star:
 def _par(level: Level, score: Score) -> Star:
     """The second star: no mistakes, and par in every stage that has one."""
     for mistakes, why in (
-        (score.false_claims, "you claimed that it is impossible, but it is not"),
+        (score.false_claims, "you called it impossible, but it can be done"),
         (score.wrong_checks and level.free == "except-decisions", "you made a wrong decision"),
         (score.wrong_numbers and not level.free, "the number for your claim was wrong"),
         (score.wrong_checks and not level.free, "you submitted a wrong answer"),
@@ -88,7 +88,7 @@ def _par(level: Level, score: Score) -> Star:
     if level.free is True and not pars:
         return Star("no false claim", True, "")
     return (
-        Star("par", True, "the best possible")
+        Star("par", True, "nobody can do better")
         if pars
         else Star("no mistake", True, f"no false claim, no wrong {'decision' if level.free else 'answer'}")
     )
@@ -102,5 +102,5 @@ def _alone(level: Level, score: Score) -> Star:
     if score.shown_line:
         return Star("on your own", False, "you watched the solution")
     if level.bet is not None and score.bet != level.bet.answer:
-        return Star("on your own", False, "the bet was lost")
-    return Star("on your own", True, "no hint" + (", and the bet was right" if level.bet else ""))
+        return Star("on your own", False, "you lost the bet")
+    return Star("on your own", True, "no hint" + (", and you won the bet" if level.bet else ""))

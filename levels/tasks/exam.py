@@ -37,7 +37,7 @@ class ExamTask(TaskTables):
     """`[task]` with kind = "exam"."""
 
     kind: Literal["exam"]
-    seed: int = Field(ge=0, le=MOST, description="The number of the exam, which decides its questions.")
+    seed: int = Field(ge=0, le=MOST, description="The exam number, which determines the questions.")
     edition: Literal[1] = Field(1, description="The version of the questions. Always 1.")
 
 
@@ -69,7 +69,7 @@ class Exam(Task[ExamAt]):
             ("undo", "redo", "restart"), "Submitted answers are final: each question can be answered once."
         ),
         "hint": "There are no hints in an exam.",
-        "consult": "The oracle is silent in an exam.",
+        "consult": "You cannot ask the oracle in an exam.",
     }
 
     def __init__(self, seed: int) -> None:
@@ -147,7 +147,7 @@ class Exam(Task[ExamAt]):
     def judge(self, now: ExamAt, over: bool) -> Judgement:
         done = len(now.handed)
         if done < len(self.questions):
-            return Judgement(None, f"{done} of {len(self.questions)} questions are submitted")
+            return Judgement(None, f"{done} of {len(self.questions)} questions answered")
         return Judgement(True, f"{self.score(now)} of {done} answers are right")
 
     def answer(self, now: ExamAt) -> str:

@@ -24,7 +24,7 @@ class TodayTask(TaskTables):
     """`[task]` with kind = "today"."""
 
     kind: Literal["today"]
-    day: str = Field(max_length=10, description="The date, as in 2026-12-22, which decides the question.")
+    day: str = Field(max_length=10, description="The date, as in 2026-12-22, which determines the question.")
 
 
 class Today(Exam):
@@ -35,7 +35,7 @@ class Today(Exam):
     refuses: ClassVar[Mapping[Move, str]] = {
         **dict.fromkeys(("undo", "redo", "restart"), "You can answer once a day."),
         "hint": "There are no hints for the question of the day.",
-        "consult": "The oracle is silent until you have answered.",
+        "consult": "You cannot ask the oracle until you have answered.",
     }
 
     def __init__(self, day: date) -> None:
@@ -52,7 +52,7 @@ class Today(Exam):
         try:
             date.fromisoformat(stage.task.day)
         except ValueError:
-            yield Fault(("task", "day"), "this is no date; write it as in 2026-12-22")
+            yield Fault(("task", "day"), "this is not a valid date; use the format 2026-12-22")
 
     @classmethod
     def of_stage(cls, stage: Stage, deal: Callable[[], Run[Any]]) -> Self:
@@ -73,9 +73,9 @@ class Today(Exam):
     def judge(self, now: ExamAt, over: bool) -> Judgement:
         marks = self.marks(now)
         if not marks:
-            return Judgement(None, "nothing is submitted")
+            return Judgement(None, "you have not answered yet")
         if len(marks) == 1:
-            return Judgement(True, "your answer is right" if marks[0] else "your answer is not right")
+            return Judgement(True, "your answer is right" if marks[0] else "your answer is wrong")
         return Judgement(True, f"{sum(marks)} of {len(marks)} are right")
 
 

@@ -139,10 +139,10 @@ class WarRoomGame(Game):
         run: Run[Any] = position.run
         said = promises(self.model, run.now, True)
         broken = [promise for promise in said if promise.holds is False]
-        headline = "Every property that applies was kept."
+        headline = "Every applicable property held."
         if broken:
             names = ", ".join(promise.name for promise in broken)
-            headline = f"Not kept: {names}."
+            headline = f"Violated: {names}."
         elif not said:
             headline = "The run is over."
         table = self._checked.scenario.table
@@ -168,7 +168,7 @@ _NEVER: dict[MoveKind, str] = {
     "bet": "There are no bets in the war room.",
     "predict": "There are no predictions in the war room.",
     "hint": "There are no hints in the war room.",
-    "claim": "You have no goal here that could be impossible.",
+    "claim": "There is no goal here, so there is nothing to claim.",
     "next": "There is no other stage.",
 }
 

@@ -23,7 +23,7 @@ SENTENCES: Final[Mapping[str, str]] = {
     "flip": "sends the opposite order",
     "split": "ATTACK to one half, RETREAT to the other",
     "seeded": "chooses at random",
-    "oracle": "the oracle, which plays as well as possible",
+    "oracle": "the oracle, which plays perfectly",
     "script": "follows the script in the file",
 }
 """Who plays a part -> a few words of explanation."""

@@ -120,7 +120,7 @@ def _part(setting: Setting) -> tuple[str, list[int]]:
     mine = setting.mine
     roles = {owner.role for owner in mine}
     if not roles:
-        raise NotALevel("A level needs a player: choose “you” for one of the parts.")
+        raise NotALevel("A level needs a player: choose “you” for one of the roles.")
     if len(roles) > 1 or not roles <= set(_ROLES):
         raise NotALevel(f"The player of a level has only one role; here you play {', '.join(sorted(roles))}.")
     return _ROLES[roles.pop()], sorted(owner.seat for owner in mine if owner.seat is not None)

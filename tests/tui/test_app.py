@@ -88,7 +88,7 @@ async def test_enter_goes_on_with_a_level_that_was_left_and_n_begins_it_anew(
     small_app: Make, tmp_path: Path
 ) -> None:
     home = leave_unfinished(Home(tmp_path), "lies")
-    for key, words, screen in (("enter", "go on", PlayScreen), ("n", "start over", BriefingScreen)):
+    for key, words, screen in (("enter", "resume", PlayScreen), ("n", "start over", BriefingScreen)):
         app = small_app(home=home)
         async with app.run_test(size=SMALL) as pilot:
             assert footer(app)[key] == words
@@ -371,7 +371,7 @@ async def test_below_sixty_by_twenty_one_sentence_says_so_and_play_goes_on(small
         shown = " ".join(line for line in lines if line)
         assert shown == (
             "Strategikon needs 60 columns and 20 rows; "
-            "this terminal has 59x24: enlarge it to go on, or leave with q."
+            "this terminal has 59x24: enlarge it to continue, or quit with q."
         )
         await pilot.press("a", "enter")
         await pilot.resize_terminal(60, 20)

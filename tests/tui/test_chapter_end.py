@@ -66,5 +66,5 @@ def test_plain_mode_tells_it_once() -> None:
     with pytest.raises(Ended):
         campaign(PlainGame(io.StringIO(play * 2), out, opening.Refused, home=home), opening, home, pack, "")
     text = out.getvalue()
-    assert text.count("Eight Fallacies: what it showed") == 1
-    assert "still to be won: In cipher" in text
+    assert text.count("Eight Fallacies: summary") == 1
+    assert "not won yet: In cipher" in text

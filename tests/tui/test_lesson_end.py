@@ -36,6 +36,7 @@ async def test_it_comes_once_when_the_last_debrief_is_left(key, leads_to, monkey
         for comes in (True, False):
             app.show_board(won())
             await pilot.pause()
+            assert (app.screen.result.status[0] == "Next up: a summary of the lesson.") == comes
             await pilot.press(key)
             await pilot.pause()
             assert isinstance(app.screen, LessonEnd) == comes

@@ -37,7 +37,7 @@ def test_a_level_is_won_with_numbers_and_words() -> None:
     out, ended = played("1\n2\ndispatch\n", "lies")
     assert ended == "won"
     assert "How many lies will it take?" in out
-    assert "to L2 “C said”: RETREAT (stands)" in out
+    assert "to L2 “C said”: RETREAT (current)" in out
     assert "Won. Tertius and Quartus attack; Secundus retreats." in out
 
 
@@ -172,7 +172,7 @@ def test_every_unfinished_play_is_offered_and_a_stale_one_is_a_sentence(tmp_path
     game = PlainGame(io.StringIO(f"{4 + left.index('last-word')}\n4\ndispatch\n"), out, Refused)
     with pytest.raises(Ended):
         campaign(game, opening, home, PACK, "")
-    assert f"{4 + left.index('lies')}  go on with Three lies" in out.getvalue()
+    assert f"{4 + left.index('lies')}  resume Three lies" in out.getvalue()
     assert "The level has changed" in out.getvalue()
     assert "Won." in out.getvalue()
 
@@ -192,7 +192,7 @@ def test_the_keys_of_the_briefings_act_line_by_line() -> None:
     assert typed("the-pedlar", 1, "c\nc\nx\nx\n")[1].status == "won"
     # Enter is a word; an empty line is too easily typed.
     out, match = typed("the-order", None, "a\n\nenter\n")
-    assert "For enter, type a word: decide." in out
+    assert "Instead of pressing enter, type: decide." in out
     assert match.status == "won"
     # Blanks are filled in one after the other.
     _, match = typed("columns-of-truth", 0, "=\na\n")

@@ -97,7 +97,7 @@ def test_an_oracle_in_the_cast_answers_a_dispatch() -> None:
     out = played(match, "2", "dispatch")
     assert match.over
     assert match.run.now.decisions[1] == "attack"
-    assert "Every property that applies was kept." in out
+    assert "Every applicable property held." in out
 
 
 # Hints.
@@ -156,7 +156,7 @@ def test_a_missed_line_is_watched_board_by_board() -> None:
     match = tents()
     assert "watch" not in words(played(match, "board"))
     out = played(match, "impossible", "1")
-    assert "You say: this cannot be done, from any tent." in out
+    assert "Your claim: this cannot be done, from any tent." in out
     assert "It can be done, from one of the tents." in out
     assert "our seat: L1" not in out
     assert plain.WATCHED in out
@@ -177,7 +177,7 @@ def test_a_missed_line_is_watched_board_by_board() -> None:
 
 def test_nothing_is_watched_where_nothing_was_missed() -> None:
     match = tents()
-    assert "There is no missed line to watch." in played(match, "watch")
+    assert "There is no solution to watch." in played(match, "watch")
     assert not match.shown_line
 
 

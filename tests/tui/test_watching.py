@@ -98,7 +98,7 @@ async def test_moves_that_are_no_longer_possible_are_counted(watch: Callable[[st
         bet = '[bet]\nquestion = "How many?"\noptions = ["one", "two"]\nanswer = "two"\n\n[text]'
         await saved(app, pilot, LEVEL.replace("[text]", bet))
         assert isinstance(app.screen, BriefingScreen)
-        assert status(app).endswith("3 of your 3 moves cannot be made any more.")
+        assert status(app).endswith("3 of your 3 moves are no longer valid.")
 
 
 async def test_hints_that_were_asked_for_are_still_there(watch: Callable[[str], WatchingApp]) -> None:

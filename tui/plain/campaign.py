@@ -46,11 +46,11 @@ def play_level(game: PlainGame, matches: Matches, home: Home, pack: Pack, studen
     elif left is not None:
         moves = f"{left.moves} move{'' if left.moves == 1 else 's'}"
         question = f"You left {level.title} after {moves}."
-        if game.number(question, ["go on", "start over"]) == 0:
+        if game.number(question, ["resume", "start over"]) == 0:
             match = _resumed(game, matches, home, pack, level, left)
             if match is not None:
                 return game.play(match, begun=True)
-            game.say(f"{level.title} starts over.")
+            game.say(f"Restarting {level.title}.")
     return game.play(
         matches.open_match(level, student=student, home=home, chapter=chapter_name(pack, level.id))
     )
@@ -80,7 +80,7 @@ def campaign(
         for id in [id for id in lesson if not progress.won(id)] or lesson:
             level = pack.level(id)
             while play_level(game, matches, home, pack, student, level) == "lost":
-                game.say(f"{level.title}, once more.")
+                game.say(f"Playing {level.title} again.")
         _tell_lesson_end(game, home, pack, tuple(lesson))
         return
     homework = homework_of(pack)
@@ -107,12 +107,12 @@ def campaign(
         ]
         for left in unfinished:
             moves = f"{left.moves} move{'' if left.moves == 1 else 's'}"
-            texts.append(f"go on with {title_of(pack, left.level_id)}, left after {moves}")
+            texts.append(f"resume {title_of(pack, left.level_id)} ({moves} so far)")
         if homework is not None:
             game.item("", standing(homework, progress, "The last number"))
             texts.append("save your submission")
         else:
-            texts.append("show a level in a lecture hall")
+            texts.append("present a level to a class")
             texts.append("read the codex: the ideas, their levels and papers")
         sent: list[Level] = []
         daily = "today for the question of the day, or " if pack.exams else ""
@@ -213,7 +213,7 @@ def _tell_chapter_end(game: PlainGame, home: Home, pack: Pack, won: str) -> None
         game.line()
         game.line("  ".join(heads).rstrip())
     for row in rows:
-        game.line("  ".join(row.cells) + ("" if row.won else f"  still to be won: {title_of(pack, row.level)}"))
+        game.line("  ".join(row.cells) + ("" if row.won else f"  not won yet: {title_of(pack, row.level)}"))
 
 
 def _tell_lesson_end(game: PlainGame, home: Home, pack: Pack, lesson: tuple[str, ...]) -> None:

@@ -134,4 +134,4 @@ class Voice:
                 return whole(answer) - 1
             if other is not None and other(answer):
                 return -1
-            self.say(f"A number from 1 to {len(texts)}, or quit.")
+            self.say(f"Type a number from 1 to {len(texts)}, or quit.")

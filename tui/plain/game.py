@@ -25,7 +25,7 @@ WORDS = (
 )
 LONG = 4_096
 """So many positions the oracle looks at before it is said that it thinks."""
-WATCHED = "Find out how, or say watch to see it step by step: that costs the third star."
+WATCHED = "Find out how, or type watch to see it step by step: that costs the third star."
 
 # The keys that the briefings speak of, as far as they mean the same here.
 _SHORT = {
@@ -221,7 +221,7 @@ class PlainGame(Teller):
             self._watch(match)
         elif not word and board.act and "dispatch" in board.moves:
             # On the screen enter does it. Here an empty line is too easily typed.
-            self.say(f"For enter, type a word: {board.act}.")
+            self.say(f"Instead of pressing enter, type: {board.act}.")
         elif word == "restart":
             self._restart(match)
         elif word == "space":
@@ -344,13 +344,13 @@ class PlainGame(Teller):
                     watching.play(moves.Redo())
 
     def _help(self, panels: tuple[Panel, ...]) -> None:
-        self.say("Type the number of a choice, or a word.")
-        self.say(f"Words: {WORDS}.")
+        self.say("Type the number of a choice, or a command.")
+        self.say(f"Commands: {WORDS}.")
         for panel in panels:
             self.say(f"{panel.title}. {template(panel.help)}")
 
     def _argue(self, match: Session) -> None:
-        self.say(f"You say: {match.claims_that}.")
+        self.say(f"Your claim: {match.claims_that}.")
         self.say(match.question)
         answer = self.ask("a number, or back > ")
         if whole(answer) >= 0:

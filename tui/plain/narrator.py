@@ -147,7 +147,7 @@ class Teller(Voice):
             ("What decided it:", [text for text, matters in debrief.trace if matters]),
             ("With one change:", debrief.repaired),
             ("The proof:", debrief.proof),
-            ("The oracle's line:", debrief.best),
+            ("The oracle's solution:", debrief.best),
         ):
             if lines:
                 self.say(head)
@@ -158,9 +158,9 @@ class Teller(Voice):
             self.say(f"{number}. {each.asked}")
             for line in () if each.right else (*each.told, f"You said: {each.given}."):
                 self.say(line)
-            self.say(f"Right: {each.answer}. {each.why}")
+            self.say(f"Correct answer: {each.answer}. {each.why}")
             if each.level and not each.right:
-                self.say(f"The level “{each.level}” is about this.")
+                self.say(f"The level “{each.level}” covers this.")
         if debrief.par is not None:
             self.say(f"Par {debrief.par}.")
         self.say()

@@ -41,7 +41,7 @@ def options(board: Board) -> list[Option]:
         words = letter.words if letter is not None and letter.immediate else answer
         text = says or (f"{name}: {words}" if name and name != words else words)
         at_once = done or bool(letter and letter.immediate)
-        found.append(Option(f"{text} (stands)" if stands and not at_once else text, place, label, at_once))
+        found.append(Option(f"{text} (current)" if stands and not at_once else text, place, label, at_once))
 
     for panel in board.panels:
         for row in panel.body.choices().values():

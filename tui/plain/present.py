@@ -59,7 +59,7 @@ def present(voice: Voice, home: Home, show: "Show") -> None:
             show.onward()
         elif ballot is None or not 0 <= whole(answer) <= MOST:
             most = "" if ballot is None else f"a number up to {MOST:,}, "
-            voice.say(f"Type {most}back or quit; an empty line goes on.")
+            voice.say(f"Type {most}back or quit; an empty line continues.")
         else:
             show.count(whole(answer))
             show.onward()

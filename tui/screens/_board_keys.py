@@ -41,8 +41,9 @@ def footer(screen: "BoardScreen") -> list[tuple[str, str]]:
     words = {id: letter.words for id, letter in letters.items()} | {
         "act": screen._act() or screen.board.act, "next-panel": brief, "leave": "close" if view.opened else "",
     }  # fmt: skip
-    if screen.board.terms:
-        words["claim"] = "nobody can"
+    if "act" not in idle:
+        # A letter that does the same as enter is not listed as well.
+        words |= {id: "" for id in letters if words[id] == words["act"]}
     panel = view.focused_panel
     arrows = "move" if words["act"] == "choose" else "choose"
     words["up"] = arrows if panel and len(panel.choices) > 1 else ""
@@ -92,8 +93,9 @@ def tab_words(view: BoardView) -> tuple[str, str]:
         name = "details" if stop == "#hand" else "back" if pages else ""
         return (f"{name}, {name_of(next(iter(pages.values())))}" if stop == "#hand" and pages else name), name
     name = name_of(pages[stop])
+    brief = name if len(name) <= 10 else "more"
     if stop == view.drawer.unread:
-        return f"new: {name}", "new"
+        return f"{name} (new)", brief
     if stop in PINNED and not view.drawer.page:
         return "/".join(name_of(pages[id]) for id in pages if id in PINNED), name
-    return name, name if len(name) <= 10 else "more"
+    return name, brief

@@ -127,9 +127,16 @@ class Result:
             return f"{terms}." if terms else "Trying again is free.", "muted"
         if self.ending.won is None:
             return f"Press {key('restart')} to answer the same questions again.", "muted"
+        if self._ends_lesson:
+            return "Next up: a summary of the lesson.", "muted"
         if self._next:
             return f"{next_level(self._game.pack, self._next)}.".replace("?.", "?"), "muted"
         return "You have won every level.", "loyal"
+
+    @property
+    def _ends_lesson(self) -> bool:
+        game, level = self._game, self._match.level
+        return level is not None and self._status == "won" and due(game.lesson, game.home, level.id)
 
     @property
     def _more(self) -> bool:
@@ -143,7 +150,7 @@ class Result:
             "between": "read on" if self._more else "next stage",
             "over": "war room",
             "lost": "campaign" if self._once else "try again",
-            "won": "next level" if self._next else "campaign",
+            "won": "summary" if self._ends_lesson else "next level" if self._next else "campaign",
         }[self._status]
         return {
             "next-level": onward,
@@ -236,9 +243,9 @@ class Result:
 
     def _leave(self, to_level: str = "") -> None:
         """Open a level, or go back. The win that completes the first lesson is followed by its summary."""
-        game, level = self._game, self._match.level
+        game = self._game
         leave = partial(GameScreen.do_leave, self._screen)
-        if level is not None and self._status == "won" and due(game.lesson, game.home, level.id):
+        if self._ends_lesson:
             note_told(game.home)
             game.push_screen(LessonEnd(game.pack, game.lesson, to_level), lambda _: leave())
         elif to_level:

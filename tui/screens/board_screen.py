@@ -249,7 +249,7 @@ class BoardScreen(GameScreen, DeprecatedWorkerMethods, DeprecatedBoardMethods):
     def _act(self) -> str:
         """The footer's label for enter; "" to use the board's."""
         if self._READ_ONLY:
-            return "" if self.match.refusal("redo") else "step on"
+            return "" if self.match.refusal("redo") else "next step"
         row = self.view.selection.row
         if row is not None and row.at_once:
             return row.act or self.board.act
@@ -314,7 +314,7 @@ class BoardScreen(GameScreen, DeprecatedWorkerMethods, DeprecatedBoardMethods):
 
     def _wait_for(self, kind: Move | None) -> Wait:
         if kind is not None and self.match.step.position.is_slow(kind):
-            return Wait("Writing the letters of a large army") if self.match.slow else Wait()
+            return Wait("Generating messages for a large army") if self.match.slow else Wait()
         if self.match.slow_board:
             return Wait("Drawing the board for a large army")
         return QUICK
@@ -421,7 +421,7 @@ class BoardScreen(GameScreen, DeprecatedWorkerMethods, DeprecatedBoardMethods):
         self._history.step_to(step_from(self.match.steps, by), by)
 
     def do_describe(self) -> None:
-        self.app.push_screen(Notice("The board in sentences", self.board.describe))
+        self.app.push_screen(Notice("The board in words", self.board.describe))
 
     def do_leave(self) -> None:
         """Close an opened panel, or else cancel the job that the player waits for, or else leave."""

@@ -36,10 +36,10 @@ ROLES = {
     "scheduler": "You decide when letters arrive.",
     "traitor": "You are the traitor.",
     "general": "You are a loyal general.",
-    "architect": "You draw the plans.",
+    "architect": "You design the plan.",
     "lawgiver": "You write the rule.",
     "scribe": "You count the votes.",
-    "briber": "You buy the traitors.",
+    "briber": "You bribe the generals.",
     "witness": "You pair the worlds.",
     "student": "You are the student.",
 }
@@ -174,7 +174,7 @@ class CampaignScreen(GameScreen):
         if chapter is not None and level.id in curious(chapter):
             parts.append(Content.styled("Optional: no other level builds on it.", "$muted"))
         if level.bets:
-            parts.append(Content.assemble(("A bet comes first.", "")))
+            parts.append(Content.assemble(("Starts with a bet.", "")))
         parts += [Content(""), prose(self._beginning(level), "$muted")]
         if self.size.height >= 30:
             parts += [Content(""), Content.assemble((level.source, "$muted"))]
@@ -198,9 +198,9 @@ class CampaignScreen(GameScreen):
                     (": ", ""),
                     (key("open"), "$gold bold"),
                     *(
-                        [(" goes on.", "")]
+                        [(" resumes.", "")]
                         if self._only_once()
-                        else [(" goes on, ", ""), (key("anew"), "$gold bold"), (" starts over.", "")]
+                        else [(" resumes, ", ""), (key("anew"), "$gold bold"), (" starts over.", "")]
                     ),
                 )
             )
@@ -242,7 +242,7 @@ class CampaignScreen(GameScreen):
             start = key("open" if self._level().id == self._next else "lesson")
             line.show(f"New here? Press {start} for the first lesson: ten levels, about 35 minutes.", "gold")
         elif self._next and (chapter := self._chapter()) is not None and self._next not in chapter.names:
-            here = f"; {key('lesson')} begins it" if self._next in self.game.lesson else ""
+            here = f"; {key('lesson')} starts it" if self._next in self.game.lesson else ""
             line.show(f"{next_level(self.game.pack, self._next)}{here}.".replace("?.", "?"), "gold")
         elif self._next:
             line.show("Nothing is locked: play in any order.", "muted")
@@ -307,7 +307,7 @@ class CampaignScreen(GameScreen):
 
     def keys_now(self) -> list[tuple[str, str]]:
         opens = self.game.keyring.key("open")
-        words = "go on" if self._level().id in self._kept else "play"
+        words = "resume" if self._level().id in self._kept else "play"
         goes_on = self._unfinished is not None and self._line_of(self._unfinished) == self._level().id
         # Where both keys go on with the same play, one of them is enough.
         hidden = self.silent() | ({"go-on"} if goes_on else set())
@@ -334,7 +334,7 @@ class CampaignScreen(GameScreen):
             self.game.start_level(id)
         else:
             line, key = self.query_one(StatusLine), self.game.keyring.key("open")
-            line.show(f"You have no saved game for this level: {key} begins it.", "muted")
+            line.show(f"You have no saved game for this level: {key} starts it.", "muted")
 
     def do_replay(self) -> None:
         def failed(error: Exception) -> None:
@@ -372,7 +372,7 @@ class CampaignScreen(GameScreen):
             left = (id for id in self.game.lesson if not self._progress.won(id))
             self._play(next(left, self.game.lesson[0]))
         else:
-            self.say("The first lesson belongs to the campaign.", "muted")
+            self.say("The first lesson is only available in the campaign.", "muted")
 
     def do_go_on(self) -> None:
         if self._unfinished is None:
@@ -415,7 +415,7 @@ class CampaignScreen(GameScreen):
 
     def do_today(self) -> None:
         if not self.game.pack.exams:
-            self.say("The question of the day belongs to the campaign.", "muted")
+            self.say("The question of the day is only available in the campaign.", "muted")
             return
         from levels.session.fooled import Parcel
         from levels.session.today import Result, result_of, today

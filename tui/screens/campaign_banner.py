@@ -7,7 +7,7 @@ Spans = list[tuple[str, str]]
 
 MOTTO = "Many generals, one decision, and not everybody tells the truth."
 
-_OTHER = "Somebody else? strategikon whoami ID"
+_OTHER = "Not you? strategikon whoami ID"
 
 _WORDMARK = (
     "█▀ ▀█▀ █▀█ ▄▀█ ▀█▀ █▀▀ █▀▀ █ █▄▀ █▀█ █▄ █",
@@ -50,7 +50,7 @@ def last_row(student: str, width: int) -> Spans:
     """What stands under the name: who plays, or the motto if he has no id. Empty if there is no room for it."""
     if not student:
         return [(MOTTO, "muted")] if width >= len(MOTTO) + 2 else []
-    said = f"You play as {student}."
+    said = f"Playing as {student}."
     if width >= cell_len(said) + len(_OTHER) + 4:
         return [(f"{said}  ", "gold"), (_OTHER, "muted")]
     return [(said, "gold")] if width >= cell_len(said) + 2 else []

@@ -31,9 +31,9 @@ class ChapterEnd(Reading[str]):
         ascii: whether signs outside ASCII are to be avoided.
     """
 
-    KEYS: Sequence[tuple[str, str]] = (("enter", "go on"), ("up down", "choose"))
+    KEYS: Sequence[tuple[str, str]] = (("enter", "continue"), ("up down", "choose"))
     BINDINGS = [
-        ("enter", "choose", "go on"),
+        ("enter", "choose", "continue"),
         ("escape,space,q,Q", "close", "close"),
         ("up", "move(-1)", "up"),
         ("down", "move(1)", "down"),
@@ -45,7 +45,7 @@ class ChapterEnd(Reading[str]):
         self._heads, self._rows = closing_lines(chapter, progress, besides)
         self._open = [row.level for row in self._rows if not row.won]
         self._cursor = len(self._open)
-        self._close = "go on" if besides else "close"
+        self._close = "continue" if besides else "close"
         if not self._open:
             self.KEYS = self._keys()
 

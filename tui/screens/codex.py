@@ -56,7 +56,7 @@ def page_lines(shown: Page, cells: int, cursor: int | None, ascii: bool) -> tupl
         told += [Content(""), *([Content.styled(head, "bold")] if head else [])]
         told += [prose(line) for line in wrapped(prose(text).plain, cells)]
     if shown.theorem and "growth" in shown.entry.panels:
-        told += [Content(""), Content.styled("Letters if nobody lies", "bold"), *_growth(cells, ascii)]
+        told += [Content(""), Content.styled("Messages if nobody lies", "bold"), *_growth(cells, ascii)]
     places: list[int] = []
     if shown.levels:
         told += [Content(""), Content.styled("Levels", "bold")]
@@ -70,7 +70,7 @@ def page_lines(shown: Page, cells: int, cursor: int | None, ascii: bool) -> tupl
         told.append(Content.assemble((f"{mark} ", "$gold bold"), sign, title))
         told += [Content.styled(f"    {line}", "$muted") for line in textwrap.wrap(level.idea, cells - 4)]
     if shown.papers:
-        told += [Content(""), Content.styled("To read", "bold")]
+        told += [Content(""), Content.styled("Further reading", "bold")]
     for paper in shown.papers:
         cited = textwrap.wrap(str(paper), cells, subsequent_indent="  ")
         told += [Content.styled(line, "$muted") for line in cited]
@@ -164,8 +164,8 @@ class CodexScreen(GameScreen, ClosesOnce[None]):
             line.show(f"{key('look-up')} opens “{here.levels[self.level].title}”.")
         elif self.level is None and here.levels:
             count = len(here.levels)
-            line.show(f"{key('look-up')} leads to its {count} levels." if count > 1 else
-                      f"{key('look-up')} leads to its level.", "muted")  # fmt: skip
+            line.show(f"{key('look-up')} goes to its {count} levels." if count > 1 else
+                      f"{key('look-up')} goes to its level.", "muted")  # fmt: skip
         else:
             line.show("This entry has no level of its own.", "muted")
 
@@ -187,7 +187,7 @@ class CodexScreen(GameScreen, ClosesOnce[None]):
 
     def keys_now(self) -> list[tuple[str, str]]:
         here, key = self.page, self.game.keyring.key
-        words = {key("look-up"): "play" if self.level is not None else "its levels"}
+        words = {key("look-up"): "play" if self.level is not None else "levels"}
         words[key("back")] = "back" if self.level is not None else "show all" if self.words else "close"
         items = [(each, words.get(each, said)) for each, said in super().keys_now()]
         return [item for item in items if item[0] != key("look-up") or (here is not None and here.levels)]

@@ -144,7 +144,7 @@ class Argue(Dialog[int | None]):
 
     def compose(self) -> ComposeResult:
         with Vertical(classes="dialog") as box:
-            box.border_title = Content(f"You say: {self._claim}")
+            box.border_title = Content(f"Your claim: {self._claim}")
             yield Static(prose(self._question))
             yield Static(Content.styled(self._costs, "$muted"), id="costs")
             number = _Number(restrict=r"[0-9]{0,6}", placeholder="a number", id="number")

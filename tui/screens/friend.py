@@ -20,7 +20,7 @@ from tui.screens.window import Dialog
 if TYPE_CHECKING:
     from levels.player_data.home import Home
 
-NEITHER = "This is neither a line from a friend nor a file with one."
+NEITHER = "That is not a line from a friend, or a file that contains one."
 
 
 class ToFriend(Notice):
@@ -37,9 +37,9 @@ class ToFriend(Notice):
             if sent.kind != "result":
                 written = f"It is also in the file {sent.save()}, in the current folder."
         except OSError as error:
-            written = f"No file could be written: {reason(error)}. The line is enough."
+            written = f"Could not save the file: {reason(error)}. The line is enough."
         line = Content.styled(sent.line, "$gold bold")
-        copied = "The line is copied, if your terminal allows that."
+        copied = "Copied to the clipboard, if your terminal allows it."
         self._lines = (_TOLD[sent.kind], "", line, "", *filter(None, (copied, written)))
         yield from super().compose()
 
@@ -51,7 +51,7 @@ _TITLES = {"letters": "Fool a friend", "answer": "Your answer", "result": "Your 
 _TOLD = {
     "letters": "Send a friend this line. They will see only the letters of the general you fooled. Can they "
     "make the right decision and spot the traitor?",
-    "result": "Share this line with your friends. It gives nothing away: + is right, or a star; - is not.",
+    "result": "Share this line with your friends. It gives nothing away: + is a success and - is a miss.",
     "answer": "Send this line back. Your friend's game knows who really lied.",
 }
 

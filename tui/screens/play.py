@@ -142,7 +142,7 @@ class PlayScreen(BoardScreen):
 
     def was_stopped(self) -> None:
         if self.match.status == "arguing":
-            self._withdraw("The oracle was stopped, and the claim is taken back. Play on.")
+            self._withdraw("The oracle was stopped, so your claim was withdrawn. Play on.")
 
     def _wait_for(self, kind: Move | None) -> Wait:
         wait = super()._wait_for(kind)
@@ -181,6 +181,9 @@ class PlayScreen(BoardScreen):
             return
         if not id.startswith("panel-") and self._drafting.stop_typing() and id in ("act", "leave"):
             self.say(f"That number is not allowed here. The value is still {self._drafting.row.value}.", "gold")
+        elif id == "act" and self._follows and self.match.step.position.prediction:
+            # The question has waited for the end of a typed number. Submitting now would give the answer away.
+            self.redraw()
         else:
             super()._run_command(id)
 

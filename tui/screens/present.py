@@ -77,7 +77,7 @@ class PresentScreen(GameScreen, DeprecatedWorkerMethods):
         if show.page.ballot is None:
             return ""
         counted = f"{show.total:,} hands so far. " if show.total else ""
-        return f"{counted}Type how many{' raise their hands' * (not counted)}; {key('onward')} goes on."
+        return f"{counted}Type how many{' raise their hands' * (not counted)}; {key('onward')} continues."
 
     # The engine plays while the hall votes.
 

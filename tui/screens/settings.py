@@ -42,8 +42,8 @@ class SettingsScreen(Dialog[None]):
     def _options(self) -> tuple[str, ...]:
         return (
             f"Colours      {title(self.game.theme)}",
-            f"Characters   {'plain ASCII' if self.game.ascii else 'drawn'}",
-            f"Motion       {'messengers walk' if self.game.motion else 'none'}",
+            f"Characters   {'plain ASCII' if self.game.ascii else 'Unicode'}",
+            f"Motion       {'animated' if self.game.motion else 'none'}",
             f"Move with    {self._movement()}",
             f"Cursor       {'visible, for magnifiers' if self.game.cursor_visible else 'hidden'}",
         )

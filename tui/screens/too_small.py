@@ -35,7 +35,7 @@ class SmallScreen(Screen[None]):
         key = cast("StrategikonApp", self.app).keyring.key("quit")
         return Content(
             "Strategikon needs 60 columns and 20 rows; "
-            f"this terminal has {self._width}x{self._height}: enlarge it to go on, or leave with {key}."
+            f"this terminal has {self._width}x{self._height}: enlarge it to continue, or quit with {key}."
         )
 
     def show(self, width: int, height: int) -> None:

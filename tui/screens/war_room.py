@@ -41,7 +41,7 @@ CHECKING = "Checking the settings for a large army …"
 class Write(Dialog[str | None]):
     """One value, written by hand. Escape leaves what stood there."""
 
-    KEYS = (("enter", "write"), ("esc", "cancel"))
+    KEYS = (("enter", "confirm"), ("esc", "cancel"))
     BINDINGS = [("escape", "leave", "cancel")]
 
     def __init__(self, title: str, note: str, before: str) -> None:
@@ -179,7 +179,7 @@ class WarRoomScreen(GameScreen):
         self._left = [play for play in plays if play.level_id == war_room.ID]
         if self._left:
             key = self.game.keyring.key("go-on")
-            what = war_room.title_of(self._left[0].path) or "A play"
+            what = war_room.title_of(self._left[0].path) or "A game"
             self._news = f"{what} is unfinished: {key} resumes where you left off."
         self.redraw()
 
@@ -419,9 +419,9 @@ class WarRoomScreen(GameScreen):
         saved = False
         try:
             path = war_room.save_as_level(setting, name, goal, stop=lambda: stopped.is_cancelled)
-            said, saved = f"Saved: strategikon play {path}; strategikon check {path} proves it again.", True
+            said, saved = f"Saved: strategikon play {path}; strategikon check {path} verifies it.", True
         except FileExistsError:
-            said = f"There is a file {name}.toml here already."
+            said = f"The file {name}.toml already exists."
         except (ValueError, OSError) as wrong:
             said = str(wrong)
         self.post_message(self.Saved(name, said, saved))

@@ -13,13 +13,13 @@ Kind = Literal["heading", "field", "part", "begin"]
 
 _EXPLAINED = {
     "you": "you",
-    "loyal": "by the protocol",
+    "loyal": "follows the protocol",
     "silent": "says nothing",
-    "flip": "says the other order",
+    "flip": "sends the opposite order",
     "split": "tells half of them ATTACK",
     "seeded": "random, from the seed",
-    "oracle": "the oracle, at its best",
-    "script": "as the file says",
+    "oracle": "the oracle (perfect play)",
+    "script": "follows the script",
 }
 
 

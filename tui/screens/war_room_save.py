@@ -11,9 +11,7 @@ from tui.look.rich_text import keys_line, prose
 from tui.screens.window import Dialog
 from tui.widgets.choice_list import Choices
 
-NOTE = (
-    "The goal is to break or keep one of the protocol's promises. The oracle checks the level before saving it."
-)
+NOTE = "The goal is to break or keep a protocol guarantee. The oracle checks the level before saving it."
 
 
 class SaveLevel(Dialog[tuple[str, int] | None]):

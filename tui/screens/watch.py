@@ -7,7 +7,7 @@ from tui.screens.board_screen import BoardScreen
 class WatchScreen(BoardScreen, metaclass=VirtualBase):
     """A read-only board on top of the play screen. Escape returns to the game."""
 
-    END = "This is the end of the line."
+    END = "This is the end of the solution."
     _READ_ONLY = True
 
     def do_act(self) -> None:

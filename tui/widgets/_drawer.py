@@ -12,6 +12,7 @@ from levels.panels.lines import Span, width_of
 
 PINNED = {"messages": "Messages", "votes": "Votes", "facts": "", "outcome": "Outcome", "comes": "Outcome"}
 """The first pages, which a large screen always shows. "facts" goes by its title: Votes or State."""
+_FOCUSED = "gold bold"
 _LAST = {"goal": "Goal", "rules": "Rules", "field": "Map", "timeline": "Timeline", "chronicle": "Log"}
 
 
@@ -69,7 +70,7 @@ class Drawer:
     def index(self, focused: str, visible: Collection[str]) -> "Index":
         return Index(
             tuple(
-                (name_of(page), "gold bold" if id == focused else "plain" if id in visible else "muted")
+                (name_of(page), _FOCUSED if id == focused else "plain" if id in visible else "muted")
                 for id, page in self.pages.items()
             )
         )
@@ -83,16 +84,24 @@ class Index(Body):
 
     def draw(self, room: Room) -> Drawing:
         labels = [spell(label, room.glyphs) for label in self.text()]
-        # If the line is too long, the longest names give way: the frame of an open page has its title.
-        for at in sorted(range(len(labels)), key=lambda at: (at < 3, -len(labels[at]))):
-            if cell_len("  ".join(labels)) > room.width:
-                labels[at] = str(at + 1)
-        line: list[Span] = [(" " * (room.width - cell_len("  ".join(labels))), "plain")]
+        shown = self._fitting(labels, spell("…", room.glyphs), room.width)
+        line: list[Span] = [(" " * (room.width - cell_len("  ".join(shown.values()))), "plain")]
         spots = []
-        for at, (label, (_, style)) in enumerate(zip(labels, self.names, strict=True)):
+        for at, label in shown.items():
             spots.append(Spot((0, at), 0, width_of(line), cell_len(label), node=at + 1))
-            line += [(label, style), ("  ", "plain")]
+            line += [(label, self.names[at][1]), ("  ", "plain")]
         return Drawing([tuple(line[:-1])], spots)
+
+    def _fitting(self, labels: list[str], more: str, width: int) -> dict[int, str]:
+        """The labels that fit around the focused one, by index. `more` stands for the rest at either end."""
+        focus = next((at for at, (_, style) in enumerate(self.names) if style == _FOCUSED), 0)
+        first, last = 0, len(labels) - 1
+        while True:
+            near = range(max(first - 1, 0), min(last + 2, len(labels)))
+            shown = {at: labels[at] if first <= at <= last else more for at in near}
+            if first >= last or cell_len("  ".join(shown.values())) <= width:
+                return shown
+            first, last = (first, last - 1) if last > focus else (first + 1, last)
 
     def text(self) -> list[str]:
         return [f"{number} {name}" for number, (name, _) in enumerate(self.names, 1)]

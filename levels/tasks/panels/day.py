@@ -28,7 +28,7 @@ HELD_HELP = "Each general's vote before and after the day, given your faults so 
 READ_HELP = "What each reader will have read by the end of the day, in order."
 WIDTH = 66
 """The columns that the list of letters needs where a letter's text and its number stand in it."""
-SPENT = {"delay": "late letters", "capture": "letters taken", "crash": "fallen"}
+SPENT = {"delay": "late letters", "capture": "letters taken", "crash": "crashes"}
 MANY = 11
 """From this number of letters on, their list hides what stands below it on a small screen."""
 TOO_MANY = 20

@@ -31,7 +31,7 @@ def test_the_round_is_in_the_title_whoever_writes() -> None:
     match = opened("shared-seals")
     assert title(match, "dispatches") == "Outbox of C, order"
     match.dispatch()
-    assert title(match, "dispatches") == "Outbox, notes 1 of 2"
+    assert title(match, "dispatches") == "Outbox, passing notes 1 of 2"
     assert cells(match.board, "dispatches")[:2] == [("L1 writes",), ("to L2", "ATTACK", "C L1")]
 
 

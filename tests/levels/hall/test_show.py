@@ -42,7 +42,7 @@ def test_the_engine_answers_for_everybody() -> None:
     assert answers(pages) == [
         ("61 of 80 of you marched alone", "ATTACK"),
         ("19 of 80 of you disobeyed a loyal commander", "RETREAT"),
-        ("28 of 80 of you had it right", "“neither is”"),
+        ("28 of 80 of you got it right", "“neither is”"),
     ]
     assert pages[[page.big for page in pages].index("61")].lines == (
         "C is the traitor.",
@@ -60,7 +60,7 @@ def test_groups_that_fare_alike_share_a_page() -> None:
 
 def test_without_counts_it_speaks_to_whoever_chose_it() -> None:
     pages = shown("three-tents")[1]
-    assert ("  marched alone", "Whoever chose ATTACK") in answers(pages)
+    assert ("  marched alone", "Those who chose ATTACK") in answers(pages)
 
 
 @pytest.mark.parametrize(
@@ -69,7 +69,7 @@ def test_without_counts_it_speaks_to_whoever_chose_it() -> None:
         ("last-word", "Which letter do you capture?", 5),
         ("seven-tents", "You speak to six, and should say ATTACK. What do you say?", 7),
         ("the-order", "What do you decide?", 2),
-        ("the-fourth-general", "Which seat do you take?", 4),
+        ("the-fourth-general", "Which general will you play?", 4),
     ],
 )
 def test_a_level_without_a_question_of_its_own(level: str, question: str, options: int) -> None:

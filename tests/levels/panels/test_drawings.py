@@ -243,7 +243,7 @@ def test_the_chronicle_names_a_moment_once_and_can_be_searched():
     assert text(tale, 40) == ["round 1  C sends.", "         L1 hears.", "round 2  L1 tells."]
     assert text(tale, 38) == ["round 1", "C sends.", "L1 hears.", "round 2", "L1 tells."]
     assert text(tale, 40, search="HEARS") == ["round 1  L1 hears."]
-    assert text(tale, 60, search="x") == ["No event has “x” in it."]
+    assert text(tale, 60, search="x") == ["No events match “x”."]
     assert text(Chronicle(()), 40) == ["Nothing has happened yet."]
 
 

@@ -48,7 +48,7 @@ def test_a_question_in_a_sentence_is_no_sign() -> None:
 def test_a_tick_and_an_answer_that_stands_are_two_signs() -> None:
     body, _ = first_board("live-with-it")[0]
     assert meanings([(body, [(("courier 1  [x]", "plain"),)])]) == [("[x]", "chosen")]
-    assert meanings([(body, [(("loyal  [traitor]", "plain"),)])]) == [("[ ]", "the answer that stands")]
+    assert meanings([(body, [(("loyal  [traitor]", "plain"),)])]) == [("[ ]", "the current answer")]
 
 
 @pytest.mark.parametrize(("unicode", "ascii"), [("†", "%"), ("●", "*"), ("∙", ".")])
@@ -66,7 +66,7 @@ def test_every_sign_and_word_is_remembered_under_a_name_of_its_own() -> None:
 
 def test_words_are_explained_beside_the_signs() -> None:
     told = dict(meanings(first_board("three-tents"), header="lies 0   par 2"))
-    assert told["world"] == "a way it may have happened"
+    assert told["world"] == "one possible version of events"
     assert "par" in told
     assert "par hidden" not in told
     assert list(dict(meanings([], header="par hidden"))) == ["par", "par hidden"]

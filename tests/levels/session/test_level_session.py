@@ -121,7 +121,7 @@ def test_old_branches_stay_and_redo_follows_the_last_one() -> None:
 
 def test_what_must_be_chosen_is_not_chosen_by_enter() -> None:
     for id, sentence in (
-        ("retreat-to-be-safe", "Choose your seat first."),
+        ("retreat-to-be-safe", "Choose your general first."),
         ("the-order", "Choose first: a to attack, r to retreat."),
         ("last-word", "Decide first: x captures, c lets through."),
         ("count-the-notes", "Fill in every cell first."),

@@ -99,8 +99,8 @@ def test_nothing_can_be_played_in_it() -> None:
         with pytest.raises(Refused):
             act()
     assert watching.batch == watching.playing.batch(watching.run)
-    assert watching.title == "the line you missed"
-    assert watching.board.header.title == "the line you missed"
+    assert watching.title == "the solution you missed"
+    assert watching.board.header.title == "the solution you missed"
 
 
 def places(panel: Panel) -> list[int]:

@@ -53,7 +53,7 @@ def test_one_player_may_hold_a_traitor_the_city_and_a_general_at_once() -> None:
     assert match.status == "over"
     debrief = match.debrief
     assert debrief.won is None
-    assert debrief.headline == "Not kept: agreement, validity, consistency."
+    assert debrief.headline == "Violated: agreement, validity, consistency."
     assert ("lies in total", "2") in debrief.counts
     match.undo()
     assert match.status == "playing"

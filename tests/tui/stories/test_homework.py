@@ -62,7 +62,7 @@ async def test_an_assignment_is_played_and_handed_in(ada: Path, tmp_path: Path) 
     async with player(home, pack=pack) as student:
         assert isinstance(student.screen, CampaignScreen)
         assert "Ada Lovelace" in student.shown()
-        assert student.sentence == "Nothing is locked: play in any order. There are 12 points."
+        assert student.sentence == "Nothing is locked: play in any order. You can earn 12 points."
         assert student.footer["e"] == "submit"
         await student.press("e")
         assert "“Week 3” has not been played yet" in student.shown()

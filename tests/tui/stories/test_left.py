@@ -23,7 +23,7 @@ async def test_a_play_is_left_and_gone_on_with_drafts_and_all(tmp_path: Path) ->
     async with player(tmp_path) as again:
         title = campaign.shipped().level("three-all").title
         assert again.sentence == f"{title} is unfinished: g resumes where you left off."
-        assert again.footer["enter"] == "go on"
+        assert again.footer["enter"] == "resume"
         assert "g" not in again.footer
         await again.press("g")
         assert isinstance(again.screen, PlayScreen)
@@ -71,7 +71,7 @@ async def test_a_play_left_between_stages_lost_or_in_an_argument_goes_on_there(t
         await city.press("i")
     async with player(tmp_path) as traitor:
         await traitor.press("g")
-        assert "You say: this cannot be done" in traitor.shown()
+        assert "Your claim: this cannot be done" in traitor.shown()
         await traitor.press("2 enter")
         assert traitor.match.status == "won"
 
@@ -103,11 +103,11 @@ async def test_another_student_is_not_offered_what_ada_left(tmp_path: Path) -> N
         assert ada.sentence == told
     Home(tmp_path).save_students(Students("ada", "ada"))
     async with player(tmp_path) as ada:
-        assert "You play as ada." in ada.shown()
+        assert "Playing as ada." in ada.shown()
         assert "is unfinished" in ada.sentence
     Home(tmp_path).save_students(Students("emil"))
     async with player(tmp_path) as emil:
-        assert "You play as emil." in emil.shown()
+        assert "Playing as emil." in emil.shown()
         await emil.press("g")
         assert emil.sentence == "There is no game to resume."
         await emil.play("the-order")

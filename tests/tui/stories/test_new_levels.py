@@ -49,6 +49,6 @@ async def test_after_a_level_the_campaign_names_the_next_one(tmp_path: Path) -> 
     async with player(tmp_path) as somebody:
         somebody.app.show_campaign("last-word")
         await somebody.settled()
-        assert somebody.sentence == "Next up: The order; l begins it."
+        assert somebody.sentence == "Next up: The order; l starts it."
         await somebody.press("l")
         assert somebody.match.level.id == "the-order"

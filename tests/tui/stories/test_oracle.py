@@ -252,9 +252,9 @@ async def test_a_false_claim_the_missed_line_is_watched_and_left(tmp_path: Path)
         await traitor.press("w")
         watch = traitor.screen
         assert isinstance(watch, WatchScreen)
-        assert "the line you missed" in traitor.shown()
+        assert "the solution you missed" in traitor.shown()
         assert traitor.sentence == ONLY_WATCHED
-        assert traitor.footer["enter"] == "step on"
+        assert traitor.footer["enter"] == "next step"
         assert traitor.footer["[ ]"] == "time"
         assert not traitor.footer.keys() & {"u", "U"}
         match = next(screen.match for screen in traitor.app.screen_stack if type(screen) is PlayScreen)
@@ -268,7 +268,7 @@ async def test_a_false_claim_the_missed_line_is_watched_and_left(tmp_path: Path)
         assert watch.match.step.position.turns.judge(watch.match.run).reached
         assert "enter" not in traitor.footer
         await traitor.press("]")
-        assert traitor.sentence == "This is the end of the line."
+        assert traitor.sentence == "This is the end of the solution."
         await traitor.press("[ [ [")
         assert traitor.sentence == "This is the beginning."
         for nothing in ("r", "space", "x", "i", "h", "v", "R"):
@@ -412,7 +412,7 @@ async def test_a_stopped_claim_is_taken_back(tmp_path: Path, slow: Slow) -> None
         await until(traitor, "thinking")
         await quick(traitor, "escape")
         assert traitor.match.status == "playing"
-        assert traitor.sentence == "The oracle was stopped, and the claim is taken back. Play on."
+        assert traitor.sentence == "The oracle was stopped, so your claim was withdrawn. Play on."
         await traitor.settled()
         assert (traitor.match.false_claims, traitor.match.wrong_numbers) == (0, 0)
         assert at_the_board(traitor)

@@ -66,7 +66,7 @@ def test_the_end_of_the_input_keeps_the_play_and_the_next_start_offers_it(tmp_pa
     # Between the levels and the unfinished plays stands the exam.
     offer = sum(len(chapter.cards) for chapter in campaign.shipped().chapters) + 2
     out = typed(tmp_path, "--plain", lines=f"{offer}\nc\nx\nc\nc\nc\nc\nx\n")
-    assert f"  {offer}  go on with The last word" in out
+    assert f"  {offer}  resume The last word" in out
     assert "Letter 3 is at your gate." in out
     assert out.count("\nstar: ") == 3
     assert "The last word  won, 3 of 3 stars" in out

@@ -127,7 +127,7 @@ async def test_what_cannot_be_shown_says_why(tmp_path: Path) -> None:
         lecturer.screen._move(road.ids.index("rule-forge") - road.cursor)
         await lecturer.press("p")
         assert (
-            lecturer.sentence == "The rule forge has no bet and no single decision that a hall could vote on."
+            lecturer.sentence == "The rule forge has no bet and no single decision that a class could vote on."
         )
         await lecturer.press("end p")
         assert lecturer.sentence == "The exam cannot be presented to a class: choose a level."
@@ -165,7 +165,7 @@ def test_line_by_line(
         return capsys.readouterr().out
 
     out = shown("\n\n\n\n\n\n\nmany\n16\nback\n61\n19\n")
-    assert "Type a number up to 9,999, back or quit; an empty line goes on." in out
+    assert "Type a number up to 9,999, back or quit; an empty line continues." in out
     assert out.index("from L2  “C told me RETREAT”") < out.index("What do you do?")
     assert "61 of 80 of you marched alone\n" in out
     assert out.endswith("Vote counts saved.\n")

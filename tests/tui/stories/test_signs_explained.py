@@ -65,8 +65,8 @@ async def test_there_is_room_for_it_in_the_drawer(id: str, size: tuple[int, int]
 
 def test_the_plain_mode_explains_one_after_the_other_and_none_twice(tmp_path: Path) -> None:
     first = typed(tmp_path, "three-tents", lines="1\na\ndispatch\n")
-    assert first.count("world: a way it may have happened\n") == 1
-    assert first.count("rule: do what most votes say\n") == 1
+    assert first.count("world: one possible version of events\n") == 1
+    assert first.count("rule: follow the majority\n") == 1
     again = typed(tmp_path, "the-order", lines="a\n")
     assert "world: " not in again
     assert "rule: " not in again

@@ -57,7 +57,7 @@ async def test_at_the_weekend_it_is_a_short_level(tmp_path: Path, monkeypatch: p
     monkeypatch.setattr("levels.session.today.today", lambda: date(2027, 1, 2))
     async with player(tmp_path) as student:
         await student.press("t")
-        assert "Tonight's dispatch" in student.match.board.header.chapter
+        assert "Question of the day" in student.match.board.header.chapter
         await student.bet("from none")
         await student.press("i 2 enter")
         assert student.is_over

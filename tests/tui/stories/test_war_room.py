@@ -199,7 +199,7 @@ async def test_what_is_on_the_desk_is_saved_as_a_level_that_holds(
         assert level.stages[0].goal.par == 3
         await somebody.press("s my-flood enter")
         await somebody.settled()
-        assert "There is a file my-flood.toml here already." in somebody.shown()
+        assert "The file my-flood.toml already exists." in somebody.shown()
         # The window stays open with what was typed.
         await somebody.press("backspace*8 ... enter")
         await somebody.settled()
