@@ -148,6 +148,12 @@ class PlayScreen(BoardScreen):
         wait = super()._wait_for(kind)
         return Wait(TRIED, "input") if wait is QUICK and isinstance(self.match.run.model, Plan) else wait
 
+    def _batch(self) -> object:
+        """A failed plan is edited further, so the cursor stays where it is."""
+        if self.board.scene and isinstance(self.match.run.model, Plan):
+            return self.match.stage, self.match.status
+        return super()._batch()
+
     # Commands.
 
     @cached_property

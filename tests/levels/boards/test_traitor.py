@@ -58,7 +58,7 @@ def test_seven_tents_as_in_the_mock_up() -> None:
         "messages",
         "outcome",
     ]
-    assert panel(made, "dispatches").title == "Outbox of L6, notes"
+    assert panel(made, "dispatches").title == "Outbox of L6, passing notes"
     outbox = rows(made, "dispatches")
     assert cells(made, "dispatches") == [
         ("to L1", "“C said”", "RETREAT"),
@@ -130,7 +130,7 @@ def test_silence_says_what_it_will_be_taken_for() -> None:
 def test_two_seats_that_speak_at_once_are_two_groups() -> None:
     match = of_text(TWO_LIARS)
     outbox = rows(match.board, "dispatches")
-    assert panel(match.board, "dispatches").title == "Outbox, notes"
+    assert panel(match.board, "dispatches").title == "Outbox, passing notes"
     assert [row.cells for row in outbox.rows if row.place is None] == [("L5 writes",), ("L6 writes",)]
     assert [row.place for row in outbox.rows if row.place is not None] == list(range(10))
     assert match.board.status.startswith("L5 and L6 write ten letters.")

@@ -32,6 +32,10 @@ async def win_stage(player: Player) -> None:
             await choose(player, place, label)
         if match.board.turn == turn:
             await player.strike("enter")
+        if match.board.turn == turn and player.screen._predicting:
+            # A prediction waits for the enter that ends a typed number.
+            await player.predict()
+            await player.strike("enter")
         assert match.board.turn != turn, f"Enter does not end the turn:\n{player.shown()}"
         turns += 1
     await player.settled()

@@ -49,6 +49,18 @@ async def test_answering_and_skipping(keys: str, chosen: str, tmp_path: Path) ->
         assert you.match.status == "arguing"
 
 
+async def test_a_typed_plan_is_submitted_after_the_prediction(tmp_path: Path) -> None:
+    async with player(tmp_path) as you:
+        you.app.open_level(level_of("twenty-envoys"))
+        await you.settled()
+        await you.press("down 1 enter")
+        assert_shows(you, "Predict: Will it rain?")
+        assert not you.match.step.position.tried
+        await you.press("escape enter")
+        assert you.match.step.position.tried
+        assert you.panel.row.place == 1, "the cursor stays in place when a plan fails"
+
+
 @pytest.mark.parametrize(("typed", "chosen"), [("7\n2", "never"), ("skip", "")])
 def test_plain_mode(typed: str, chosen: str) -> None:
     match, out = open_match(level_of()), io.StringIO()
