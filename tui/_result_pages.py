@@ -18,7 +18,7 @@ LONGEST_EVENT = 600
 """In characters. A general in a large army passes on thousands of notes, and only the log lists them all."""
 FANFARE = 7
 """The number of ticks in which the banner of a win unrolls and its stars light up."""
-TWIN = "Twin level, with one thing changed:"
+TWIN = "Related level:"
 _TONES = {True: "loyal", False: "lie", None: "gold"}
 
 

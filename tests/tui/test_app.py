@@ -351,7 +351,7 @@ async def test_enter_goes_to_the_next_level_and_t_to_the_twin(small_app: Make) -
         await pilot.press("enter", "r", "enter")
         await settled(app, pilot)
         assert "The order" in status(app)
-        assert footer(app)["t"] == "twin level"
+        assert footer(app)["t"] == "related level"
         assert footer(app)["enter"] == "next level"
         await pilot.press("enter")
         assert app.screen.match.level.id == "the-order"

@@ -162,7 +162,7 @@ def test_a_missed_line_is_watched_board_by_board() -> None:
     assert plain.WATCHED in out
     assert "watch" in words(out)
     out = played(match, "watch", "on", "", "on", "back", "back", "back", "nonsense", "leave", "board")
-    assert out.count("The line you missed.") == 1
+    assert out.count("The solution you missed.") == 1
     assert "This is the last step." in out
     assert "This is the first step." in out
     assert "on, leave > " in out

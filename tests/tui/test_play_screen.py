@@ -116,7 +116,7 @@ async def test_news_opens_its_page_once_unless_that_would_cover_the_scene(play, 
         await you.press("down")
         assert you.chosen[0] == "scene"
         assert bool(you.board.panel_view("goal")) == (least == 24)
-        assert you.footer["tab"].startswith("new") == (least == 60)
+        assert you.footer["tab"].endswith("(new)") == (least == 60)
         await you.press("tab")
         assert you.chosen[0] == "goal"
         await you.press("escape")

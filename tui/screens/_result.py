@@ -159,7 +159,7 @@ class Result:
             "undo": "" if lost or self._match.refusal("undo") else "undo",
             "to-a-friend": _SHARE.get(self._sends, "fool a friend") if self._sends else "",
             "next-panel": tab_words(view)[1],
-            "twin": "twin level" * bool(self._twin),
+            "twin": "related level" * bool(self._twin),
             "restart": "" if self._once or self._status == "between" else "restart",
             "leave": "close" if view.opened else "leave",
         }
@@ -205,7 +205,7 @@ class Result:
             case "twin" if self._twin:
                 self._game.select_level(self._twin)
             case "twin":
-                self._screen.say("This level has no twin.", "gold")
+                self._screen.say("There is no related level.", "gold")
             case "leave" if not view.opened and not self._screen._worker.wait.text:
                 self._leave()
             case _:

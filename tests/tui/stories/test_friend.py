@@ -45,7 +45,7 @@ async def test_letters_go_to_a_friend_and_his_answer_comes_back(
         await bob.press("f")
         assert isinstance(bob.screen, FromFriend)
         await bob.press("enter")
-        assert "This is neither a line from a friend" in bob.shown()
+        assert "That is not a line from a friend" in bob.shown()
         await paste(bob, f"hey Bob! who is the liar?\n> {inbox[:13]}\n> {inbox[13:]}\n")
         await bob.press("enter")
         assert isinstance(bob.screen, BriefingScreen)

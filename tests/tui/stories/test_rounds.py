@@ -33,7 +33,7 @@ async def test_escape_closes_an_opened_panel_and_then_leaves(tmp_path: Path) -> 
         assert isinstance(city.screen, CampaignScreen)
         assert city.screen.road.ids[city.screen.road.cursor] == "last-word"
         # Enter goes on with it.
-        assert city.footer["enter"] == "go on"
+        assert city.footer["enter"] == "resume"
         await city.press("enter")
         assert city.match.run.picks == (0,)
 

@@ -283,7 +283,7 @@ async def test_the_help_over_a_board_of_the_war_room_leaves_out_what_never_acts_
         await to_the_desk(somebody, "oral-messages")
         await somebody.press("p f1")
         shown = somebody.shown()
-        assert "Plays on to the end" in shown
+        assert "Finishes the run" in shown
         assert "Claims that nobody" not in shown
         assert "next hint" not in shown
 
