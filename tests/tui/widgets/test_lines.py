@@ -66,15 +66,25 @@ def test_the_status_is_shortened_between_words_with_a_mark():
     assert [plain(line) for line in status.draw(sentence, "plain", 80, ASCII)] == [sentence]
 
 
-def test_the_index_has_a_digit_for_every_page_and_does_not_move_with_the_focus():
+def test_a_wide_index_has_a_digit_for_every_page_and_does_not_move_with_the_focus():
     drawer = Drawer()
     drawer.fill(BOARDS["three-tents"]().panels, ())
-    for width in (118, 78, 58):
-        (line,) = {plain(drawer.index(id, ()).draw(Room(width)).lines[0]) for id in drawer.pages}
-        spots = drawer.index("", ()).draw(Room(width)).spots
-        assert len(line) == width
-        assert "1 Votes" in line
-        assert [int(line[spot.x]) for spot in spots] == list(range(1, len(drawer.pages) + 1))
+    (line,) = {plain(drawer.index(id, ()).draw(Room(118)).lines[0]) for id in drawer.pages}
+    spots = drawer.index("", ()).draw(Room(118)).spots
+    assert len(line) == 118
+    assert "1 Votes" in line
+    assert [int(line[spot.x]) for spot in spots] == list(range(1, len(drawer.pages) + 1))
+
+
+def test_a_narrow_index_names_the_focused_page():
+    drawer = Drawer()
+    drawer.fill(BOARDS["three-tents"]().panels, ())
+    for width in (78, 58):
+        for at, id in enumerate(drawer.pages):
+            index = drawer.index(id, ())
+            line = plain(index.draw(Room(width)).lines[0])
+            assert len(line) == width
+            assert index.text()[at] in line
 
 
 def test_a_short_title_leaves_out_what_it_adds():
