@@ -94,7 +94,7 @@ def test_seven_tents_as_in_the_mock_up() -> None:
         ("par", "hidden"),
     )
     assert made.header.seat == "you: C and L6, traitors"
-    assert (made.header.clock, made.header.spent, made.header.par) == ("notes", "lies 3", "par hidden")
+    assert (made.header.clock, made.header.spent, made.header.par) == ("passing notes", "lies 3", "par hidden")
     assert made.status == "L6 writes five letters. Choose what to say, then press enter to send."
     assert [key.key for key in made.letters] == ["a", "r", "s"]
 
