@@ -195,7 +195,7 @@ class LockService(Machine):
         return said[payload.what]
 
     def elapsed(self, process: int, key: Any) -> str:
-        return f"lease {key.token} expires" if isinstance(key, Lease) else "has worked"
+        return f"lease {key.token} expires" if isinstance(key, Lease) else "finishes the work"
 
     def facts(self, process: int, state: Any) -> tuple[tuple[str, str], ...]:
         if process == self.lock:
@@ -235,7 +235,7 @@ class LockService(Machine):
                 "progress",
                 "eventually",
                 self._progress,
-                "every client that is up gets the lock in the end",
+                "every live client gets the lock in the end",
                 "a client waits for the lock forever",
             ),
         )
@@ -264,7 +264,7 @@ class LockService(Machine):
         stuck = [model.name(p) for p in up if states[p].stage == "waiting"]
         if stuck:
             return Verdict(False, f"{with_verb(stuck, 'waits', 'wait')} for the lock")
-        return Verdict(True, "every client that is up got the lock")
+        return Verdict(True, "every live client got the lock")
 
     def report(self, model: Model, configuration: Configuration) -> dict[str, Any]:
         store: Any = configuration.states[self.store]

@@ -258,9 +258,8 @@ class RemoteCall(Machine):
         for request, count in enumerate(server.debits, 1):
             which = f"request {request}" if self.requests > 1 else "the request"
             if twice and count > 1:
-                return Verdict(
-                    False, f"{which} was carried out {count} times: {-DEBIT * count} instead of {-DEBIT}"
-                )
+                times = "twice" if count == 2 else f"{count} times"
+                return Verdict(False, f"{which} was carried out {times}: {-DEBIT * count} instead of {-DEBIT}")
             if never and not count:
                 return Verdict(False, f"{which} was never carried out")
         return Verdict(True, f"the account ends at {-DEBIT * sum(server.debits)}")

@@ -157,7 +157,7 @@ class TestWhatTheLeaseIsFor:
         model = service(fencing=True, crashes=1, restarts=1)
         run = told(model, *SLEEPER[:3], ("crash", LOCK), ("restart", LOCK))
         assert run.now.states[STORE].writes == (33, 34)
-        assert judged(model, run.now, "progress").why == "every client that is up got the lock"
+        assert judged(model, run.now, "progress").why == "every live client got the lock"
 
     def test_a_client_that_comes_back_is_lent_it_again(self) -> None:
         model = service(fencing=True, crashes=1, restarts=1)

@@ -115,7 +115,7 @@ class TestLosses:
         assert balance(run.now) == -20
         prop = named(run.model, "at-most-once")
         why = prop.judge(run.model, run.now).why
-        assert why == "the request was carried out 2 times: -20 instead of -10"
+        assert why == "the request was carried out twice: -20 instead of -10"
         kept = {name for name in run.model.machine.reported() if holds(run.model, run.now, name)}
         assert kept == {"at-least-once", "receipt"}
 
