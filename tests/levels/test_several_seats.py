@@ -49,7 +49,7 @@ def test_it_is_certified(text: str, verdict: str, par: int | None) -> None:
 
 def test_the_seats_are_taken_one_after_the_other() -> None:
     match = opened()
-    with pytest.raises(Refused, match="Choose your seat first"):
+    with pytest.raises(Refused, match="Choose your general first"):
         match.dispatch()
     assert match.board.header.seat == "you: a traitor, no tent yet"
     assert match.board.status == "You control 2 traitors. Choose their tents, one at a time."

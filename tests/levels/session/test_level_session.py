@@ -206,7 +206,7 @@ def test_a_right_claim_rightly_argued_wins_even_after_a_lost_attempt() -> None:
                 "generals = 4": "generals = 7",
                 "[3]\n\n[player]": '[2, 3]\n[cast."traitor:2"]\nagent = "seeded"\n[player]',
             },
-            "Somebody in the cast acts by chance",
+            "One of the other characters acts at random",
         ),
         # A traitor commander has given no order that could be obeyed.
         (

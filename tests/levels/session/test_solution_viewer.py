@@ -162,7 +162,7 @@ def test_watching_costs_the_third_star_and_only_if_it_was_watched() -> None:
 def test_nothing_is_watched_where_nothing_was_missed() -> None:
     match = two_rounds()
     assert match.missed is None
-    with pytest.raises(Refused, match="There is no missed line"):
+    with pytest.raises(Refused, match="There is no solution to watch"):
         match.watch()
     claimed(match)
     assert match.missed is not None
@@ -213,7 +213,7 @@ def test_what_was_missed_in_one_stage_shows_nothing_of_the_next() -> None:
     assert match.missed is None
     match.next_stage()
     assert match.missed is None
-    with pytest.raises(Refused, match="There is no missed line"):
+    with pytest.raises(Refused, match="There is no solution to watch"):
         match.watch()
     assert claimed(match).watch().stage == 1
 
