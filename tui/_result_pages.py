@@ -147,7 +147,7 @@ class Typesetter:
             yield self.section("Your answers", lines) if number == 1 else lines
         yield self.section("Two worlds", self.body(debrief.worlds))
         marked = any(matters for _, matters in debrief.trace)
-        yield self.section("Your run", self.trace(debrief.trace), f"{self.glyphs.cursor} decided it" * marked)
+        yield self.section("Your run", self.trace(debrief.trace), f"{self.glyphs.cursor} key moments" * marked)
         yield self.section("The proof", self.text("\n".join(debrief.proof)))
         par = "" if debrief.par is None else f"par {debrief.par}"
         yield self.section("The oracle's solution", self.text("\n".join(debrief.best)), par)

@@ -59,6 +59,8 @@ def _for_answers(right: int, of: int) -> tuple[Star, ...]:
 
 def _goal(level: Level) -> Star:
     count = len(level.stages)
+    if count == 1 and level.stages[0].goal.expect == "impossible":
+        return Star("the goal", True, "shown to be impossible")
     stages = {1: "reached", 2: "reached in both stages"}
     return Star("the goal", True, stages.get(count, f"reached in all {count} stages"))
 

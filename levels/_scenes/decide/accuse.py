@@ -75,7 +75,7 @@ def _camp(task: Accuse, general: int, mark: str, solved: bool) -> Camp:
         revealed = Label(f"in fact: {truth}", f"was {truth}", f"{_STYLES[truth]} bold", late=True)
         return Camp((plate, Label(f"you said: {mark}", mark, "muted"), revealed), _STYLES[truth])
     pairs = [found.suspects for found in task.contradictions if general in found.suspects]
-    rivals = " ".join(name(p) for p in sorted({p for pair in pairs for p in pair} - {general}))
+    rivals = ", ".join(name(p) for p in sorted({p for pair in pairs for p in pair} - {general}))
     note = Label(f"contradicts {rivals}", f"vs {rivals}")
     if not rivals:
         note = Label("kept silent") if pairs else Label("contradicts nobody", "vs nobody", "muted")

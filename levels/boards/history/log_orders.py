@@ -57,7 +57,7 @@ def _spoken(
         text = f"{_speaker(sight, speaker)} told {hearers} {_content(sight, path, order)}"
         if lie:
             each = "a lie" if len(group) == 1 else "a lie to each"
-            text += f": {each}, for {_truth(sight, path, group[0])}"
+            text += f": {each}, since {_truth(sight, path, group[0])}"
         if rule:
             text += f"; the rule says {rule}"
         if captured:

@@ -51,7 +51,7 @@ def _reason(sight: Visibility, process: int, label: str, root: Ballot | None) ->
     votes = dict(zip(root.voters, root.votes, strict=True))
     told = votes[process]
     if label == told:
-        alone = "and every note agrees" if set(root.votes) == {label} and len(votes) > 1 else ""
+        alone = "which every note confirms" if set(root.votes) == {label} and len(votes) > 1 else ""
         return "obey what the commander told me" + (f", {alone}" if alone else "")
     saying = [sight.name(v) for v, vote in votes.items() if vote == label]
     if not saying:

@@ -94,9 +94,11 @@ class Letters(Judge):
     def _evenings(self, labels: tuple[str, ...], wrong: dict[int, str]) -> Body:
         rows = []
         for number, ((one, other), world) in enumerate(zip(self.does(labels), self.worlds, strict=True)):
-            verdict = f"WRONG: {wrong[number]}" if number in wrong else "right"
+            verdict = "WRONG" if number in wrong else "right"
             same = listing([self._model.name(p) for p in world.same_to])
             why = f"{same} cannot tell this evening from the one above." if same else ""
+            if number in wrong:
+                why = f"{upper(wrong[number])}. {why}".rstrip()
             cells = (str(number + 1), world.title, one, other, verdict)
             rows.append(Row(cells, state="settled" if number in wrong else "waiting", why=why))
         return Rows(("", "evening", *(self._model.name(p) for p in (0, 1)), ""), tuple(rows))

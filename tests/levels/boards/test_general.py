@@ -86,7 +86,7 @@ def test_the_order_with_three_loyal_generals() -> None:
     ]
     assert table(made, "votes") == ["heard (A) A 2 : 0"]
     assert cells(made, "decision") == [
-        ("ATTACK", "obey what the commander told me, and every note agrees"),
+        ("ATTACK", "obey what the commander told me, which every note confirms"),
         ("RETREAT", "nobody told me to"),
     ]
     goal = panel(made, "goal").body

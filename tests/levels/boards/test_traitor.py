@@ -113,8 +113,8 @@ def test_drafts_are_no_events_and_are_drawn_as_drafts() -> None:
     ]
     match.dispatch()
     assert events(match.board)[1:4] == [
-        "order: C told L1 to RETREAT: a lie, for the order was ATTACK.",
-        "order: C told L2 nothing: a lie, for the order was ATTACK.",
+        "order: C told L1 to RETREAT: a lie, since the order was ATTACK.",
+        "order: C told L2 nothing: a lie, since the order was ATTACK.",
         "order: C told L3, L4, L5 and L6 to ATTACK.",
     ]
 
