@@ -13,9 +13,9 @@ pytestmark = pytest.mark.usefixtures("shared_plans")
 
 def test_the_seventh_messenger_must_carry_a_receipt() -> None:
     def alone(orders: int, receipts: int) -> float:
-        return round(100 * (1 - 0.25**orders) * 0.25**receipts, 2)
+        return float(f"{100 * (1 - 0.25**orders) * 0.25**receipts:.3g}")
 
-    assert [alone(3, 3), alone(4, 3), alone(3, 4)] == [1.54, 1.56, 0.38]
+    assert [alone(3, 3), alone(4, 3), alone(3, 4)] == [1.54, 1.56, 0.385]
     assert holding(plan("acting-on-the-ack")) == {("3", "4"): 7}
 
 

@@ -329,7 +329,7 @@ _RULES: Final = {
     "lemmas": "this is proved for every group of traitors",
     "tables": "every possible lie was checked",
     "court": "every behaviour of the traitors was covered",
-    "search": "every behaviour was searched",
+    "search": "every possible case was checked",
 }
 
 

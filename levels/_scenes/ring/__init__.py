@@ -66,8 +66,9 @@ def _clock(sight: Visibility) -> str:
         return ""
     if sight.stepwise:
         return f"Step {sight.clock}"
-    parts = round_of_all(sight.model, sight.round), sight.model.machine.round_subtitle(sight.round)
-    return upper(": ".join(filter(None, parts)))
+    now, subtitle = round_of_all(sight.model, sight.round), sight.model.machine.round_subtitle(sight.round)
+    # At 80 columns, a subtitle fits only beside the short name of the round.
+    return upper(f"{now.removeprefix('passing ')}: {subtitle}" if subtitle else now)
 
 
 def _roads(sight: Visibility) -> tuple[tuple[int, int], ...]:

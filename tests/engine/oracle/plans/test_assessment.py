@@ -221,7 +221,7 @@ def test_what_is_said() -> None:
         "Nothing breaks it: among 2 seals one is loyal, or the commander is (LSP 1982, Theorem 2).",
         "Nothing breaks it: 4 generals are more than 3 times 1 traitor (Berman, Garay, Perry 1989).",
         "Nothing breaks it: 5 generals are more than 4 times 1 traitor (Berman, Garay 1989).",
-        "Nothing breaks it: every behaviour was searched.",
+        "Nothing breaks it: every possible case was checked.",
         "2 captures break it: Belisarius marches, Narses stays.",
         "1 capture breaks it: Belisarius marches, Narses stays.",
         "The chance of a disaster is 0.09766 %, and the chance that both march is 99.9 %"
