@@ -251,7 +251,7 @@ class Paxos(Machine):
 
     def message_effect(self, payload: Any) -> str:
         if type(payload) is Prepare:
-            return f"asks its receivers to refuse all numbers below {payload.ballot}"
+            return f"asks for a promise to refuse all numbers below {payload.ballot}"
         if type(payload) is Promise:
             return f"promises to refuse all numbers below {payload.ballot}"
         if type(payload) is Accept:
