@@ -26,7 +26,7 @@ PLAYS = 3_000
 LEVEL = "another-round"
 """The level with the fullest board."""
 _FRAME, _IDLE = "animation frame, against a cursor move", "extra CPU time per idle second"
-DOWN, UP, SPACE, ENTER, ESCAPE = b"\x1b[B", b"\x1b[A", b" ", b"\r", b"\x1b"
+DOWN, UP, SPACE, ENTER = b"\x1b[B", b"\x1b[A", b" ", b"\r"
 
 
 def figures() -> Iterator[Figure]:
@@ -116,9 +116,7 @@ def _measured() -> Iterator[Figure]:
         _begin(terminal)
         # Down and back, so that every arrow moves the cursor, whatever the shape of the scene.
         moves = [terminal.press(key) for _ in range(12) for key in (DOWN, UP)]
-        # The first change brings up a prediction, which takes the keys until it is skipped.
-        for key in (SPACE, ESCAPE):
-            terminal.press(key, quiet=1.5)
+        terminal.press(SPACE, quiet=1.5)
         turns = [terminal.press(key) for _ in range(9) for key in (SPACE, DOWN, SPACE, UP)][::2]
         memory = terminal.memory()
     move, turn = typical(moves), typical(turns)

@@ -24,7 +24,7 @@ _UNGUARDED = {"up", "down", "backspace", "tab", "shift+tab", "ctrl+c", "ctrl+q",
 """Keys that commit the player to nothing, or that must always work."""
 
 _ONLY_SKIP = {"enter", "space", "escape", "click"}
-"""Input that does nothing else if it skips a film."""
+"""Input that does nothing else if it skips a film. Enter also acts if the screen then `takes_moves`."""
 
 _MODIFIERS = ("_shift", "_control", "_alt", "_super", "_hyper", "_meta", "_lock", "<ignore>")
 """Suffixes of the keys that the kitty protocol reports, although they mean nothing on their own."""
@@ -47,6 +47,7 @@ class Keyboard:
         self.guard: InputGuard | None = None
         self.clock: Callable[[], float] = get_time
         self.hjkl = False
+        self._last_key = ""
         self._timer: Timer | None = None
 
     def note_screen(self) -> None:
@@ -80,8 +81,12 @@ class Keyboard:
         self.note_screen()
         accepted = self.guard is None or self.guard.accepts(key, at, text=text) or key in _UNGUARDED
         skip_film = getattr(self._app.screen, "skip_film", None)
+        repeated, self._last_key = key == self._last_key, key
         if skip_film is not None and skip_film() and key in _ONLY_SKIP:
-            return False
+            # A second enter would send a round that the player has not seen yet.
+            acts = key == "enter" and not repeated and getattr(self._app.screen, "takes_moves", False)
+            if not acts:
+                return False
         if accepted:
             self.explain("")
             return True

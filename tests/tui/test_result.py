@@ -67,16 +67,16 @@ async def test_a_film_shows_each_frame_and_only_then_the_result(play):
 
 
 @pytest.mark.parametrize(
-    ("key", "turns"), [("enter", 1), soak("space", 1), soak("escape", 1), ("c", 2), soak("u", 0)]
+    ("key", "turns"), [("enter", 2), soak("space", 1), soak("escape", 1), ("c", 2), soak("u", 0)]
 )
-async def test_any_key_skips_a_film_and_letters_also_act(play, key, turns):
+async def test_any_key_skips_a_film_and_letters_and_enter_also_act(play, key, turns):
     async with play() as you:
         you.screen.animator.manual = True
         await you.press("c")
         assert you.screen.animator.running
         await you.press(key)
         assert (len(you.match.run.picks), dict(you.match.drafts)) == (turns, {})
-        assert you.screen.animator.running == (key == "c")
+        assert you.screen.animator.running == (key in ("c", "enter"))
 
 
 async def test_the_timer_needs_motion_and_a_local_terminal_and_stops_when_late(play, monkeypatch):

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable
 from functools import partial
 from typing import TYPE_CHECKING
 
+from engine.actions import Say
 from levels._keys import template
 from levels.board_model import KeyAction, Row
 from levels.session import moves
@@ -24,6 +25,8 @@ class Drafting:
         self._typed: str | None = None
         self._slow: tuple[object, int, str] | None = None
         """The worker's `Wait`, the place and the label of the last draft that took long."""
+        self._tried: tuple[str, Entry] | None = None
+        """The alternative that space took last, and the entry of the history after it."""
         self._blocks: list[tuple[Entry, Entry]] = []
         """The entries of the history before and after each block."""
 
@@ -197,21 +200,44 @@ class Drafting:
         )
 
     def cycle(self) -> None:
-        """Take the selected alternative, or else go to the next value."""
+        """Take the selected alternative. If it is already taken, or there is none, go to the next value."""
         row, match = self.row, self._screen.match
         if block := self.offering("", self.block):
             choice = match.batch[block[0]]
             labels = [option.label for option in choice.options]
-            label = labels[(labels.index(choice.option(match.drafts.get(block[0])).label) + 1) % len(labels)]
+            at = labels.index(choice.option(match.drafts.get(block[0])).label)
+            label = labels[(at + self._direction(block[0])) % len(labels)]
             self.fill(self.offering(label, block), label)
         elif row.place is None or not self.can_cycle:
             self._refuse(row.why or "There is nothing to change here.")
         elif row.keys and not (row.options or row.sets or row.turns):
             self.send(row.place, row.keys[0][1])
+        elif row.sets and not row.at_once:
+            self._take_alternative(row.place)
         elif row.sets or row.turns or row.value not in row.options:
             self.set(row.place, row.sets or row.turns)
         else:
-            self._step(row.place, 1, wrap=True)
+            self._step(row.place, self._direction(row.place), wrap=True)
+
+    def _take_alternative(self, place: int) -> None:
+        """Take the selected alternative, or the next one if it is already taken or was just rejected."""
+        view = self._view.selection
+        rejected = self._tried == (view.sets, self._screen.match.step.position.node)
+        if view.cursor and (rejected or view.sets.lower() == view.value.lower()):
+            rows = [at for at, row in view.choices.items() if row.place == place and row.sets]
+            view.select(rows[(rows.index(view.cursor) + 1) % len(rows)])
+        label = view.sets
+
+        def done() -> None:
+            self._tried = label, self._screen.match.step.position.node
+
+        self.set(place, label, done)
+
+    def _direction(self, place: int) -> int:
+        """Which way space goes through the options, so that the opposite order comes before silence."""
+        choice = self._screen.match.batch[place]
+        following = choice.options[(choice.options.index(choice.option(None)) + 1) % len(choice.options)].action
+        return -1 if isinstance(following, Say) and following.payload is None else 1
 
     def turn(self, by: int) -> bool:
         """Change the value with left or right; False if these keys move the cursor here."""

@@ -234,7 +234,7 @@ class Result:
             else:
                 self._screen._send(moves.NextStage())
         elif self._status == "lost" and not self._once:
-            self._when_complete(partial(self._undo_loss, self._restart))
+            self._try_again()
         elif self._next and level and (chapter := chapter_won(game.pack, game.home, level.id)):
             window = ChapterEnd(chapter, game.home.progress(), level.id, game.ascii)
             game.push_screen(window, lambda chosen: self._leave(chosen or self._next))
@@ -252,6 +252,14 @@ class Result:
             game.select_level(to_level)
         else:
             leave()
+
+    def _try_again(self) -> None:
+        """Go back to the choice of tent if the stage has one, or else to the losing move."""
+        first = self._match.step.position.tree.root.run.pending
+        if first is not None and first.subject.kind == "seat":
+            self._restart()
+        else:
+            self._when_complete(partial(self._undo_loss, self._restart))
 
     def _undo_loss(self, otherwise: Callable[[], None]) -> None:
         if self.debrief is None or self.debrief.fatal is None:

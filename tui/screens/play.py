@@ -8,6 +8,7 @@ from textual import events, on
 
 from engine.cached import cached_property
 from levels.board_model import Move
+from levels.format.level import Prediction
 from levels.session import moves
 from levels.session.position import Step
 from levels.session.session import Session
@@ -65,11 +66,33 @@ class PlayScreen(BoardScreen):
         return bool(self.result or self._predicting)
 
     def _update_prediction(self) -> None:
-        # The question waits while a number is being typed, or the next digit would answer it.
-        due = self.match.step.position.prediction if self._follows and not self._drafting.typing else None
+        due = self.match.step.position.prediction if self._follows else None
         if due is not (self._predicting and self._predicting.prediction):
-            self._predicting = Predicting(self, due) if due else None
+            self._predicting = Predicting(self, due) if due and not self._would_interrupt(due) else None
             self.view.show_in_hand(None)
+
+    def _would_interrupt(self, prediction: Prediction) -> bool:
+        """Whether a question would take keys meant for editing, and so waits until the player submits."""
+        position = self.match.step.position
+        # At the gate, letter keys end the turn, so the player may never press enter.
+        turn_ended = position.tried and any(letter.completes for letter in self.board.letters)
+        editing = prediction.after == "first-change" and not position.stage and not turn_ended
+        return editing or self._drafting.typing
+
+    def _ask_prediction(self) -> bool:
+        """Show a waiting question before a submission gives its answer away; False if there is none."""
+        due = self.match.step.position.prediction
+        if due is None or not self._follows or any(each.subject.kind == "seat" for each in self.match.batch):
+            return False
+        self._predicting = Predicting(self, due)
+        self.view.close()
+        self.redraw()
+        return True
+
+    @property
+    def takes_moves(self) -> bool:
+        """Whether the keys act on the board, rather than on a result or a question."""
+        return not (self.result or self._predicting)
 
     @property
     def _scope(self) -> Scope:
@@ -187,9 +210,6 @@ class PlayScreen(BoardScreen):
             return
         if not id.startswith("panel-") and self._drafting.stop_typing() and id in ("act", "leave"):
             self.say(f"That number is not allowed here. The value is still {self._drafting.row.value}.", "gold")
-        elif id == "act" and self._follows and self.match.step.position.prediction:
-            # The question has waited for the end of a typed number. Submitting now would give the answer away.
-            self.redraw()
         else:
             super()._run_command(id)
 
@@ -232,10 +252,11 @@ class PlayScreen(BoardScreen):
             return
         row = self._drafting.row
         if row.at_once and row.place is not None and "set" in self.board.moves:
-            self._drafting.send(row.place, row.sets or row.value)
+            if not self._ask_prediction():
+                self._drafting.send(row.place, row.sets or row.value)
         elif self._chooses() and row.place is not None:
             self._drafting.set(row.place, row.sets)
-        else:
+        elif not self._ask_prediction():
             self._send(moves.Dispatch())
 
     def do_letter(self, id: str) -> None:
@@ -255,11 +276,12 @@ class PlayScreen(BoardScreen):
     def do_finish(self) -> None:
         if "finish" in self.match.never:
             self.say(BY_ID["finish"].idle, "gold")
-        else:
+        elif not self._ask_prediction():
             self._send(moves.Finish())
 
     def do_claim(self) -> None:
-        self._send(moves.Claim())
+        if self.match.refusal("claim") or not self._ask_prediction():
+            self._send(moves.Claim())
 
     def do_forge(self) -> None:
         place = self._drafting.row.place

@@ -63,12 +63,12 @@ class Ring(Picture, Scene):
         return (readers[0], 0) if readers else super().start()
 
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        """Go to the neighbour on the ring that lies further in this direction."""
+        """Go to the neighbour in this direction. With five tents or more, left and right go around the ring."""
         places, count = list(self.choices()), len(self.tents)
         index = places.index(cursor)
         if self.menu:
             return places[(index + dy) % len(places)] if dy else None
-        if count > MOST_IN_RING:
+        if count > MOST_IN_RING or (dx and count > 4):
             return places[(index + dx + dy) % len(places)]
         return max(
             (places[(index + 1) % len(places)], places[index - 1]),

@@ -33,7 +33,7 @@ async def win_stage(player: Player) -> None:
         if match.board.turn == turn:
             await player.strike("enter")
         if match.board.turn == turn and player.screen._predicting:
-            # A prediction waits for the enter that ends a typed number.
+            # A prediction waits for the enter that submits.
             await player.predict()
             await player.strike("enter")
         assert match.board.turn != turn, f"Enter does not end the turn:\n{player.shown()}"
