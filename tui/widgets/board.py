@@ -168,12 +168,15 @@ class BoardView(Widget):
         return Prose(tuple(Line(line, "network") for line in self._board.rules.splitlines()))
 
     def _opening_text(self, room: Room) -> Prose:
-        """The introduction and the rules, until the first move."""
+        """The introduction and the rules. After the first move, a level without a briefing keeps its rules."""
         board, scene = self._board, self.stage.scene
-        if not board.fresh or self._text:
+        if self._text or not (board.fresh or board.terms):
             return _BLANK
         has_rules = "rules" not in scene.covers if scene else "rules" in self.drawer.pages
         rules = self._rules.lines if has_rules else ()
+        if not board.fresh:
+            spare = self._screen_room.height - LOW - 1 - self._hand_height
+            return Prose(rules) if Prose(rules).natural_height(room) <= spare else _BLANK
         if not board.intro:
             return Prose(rules)
         spare = self._screen_room.height - LOW - 1 - min(self._hand_height, HAND)

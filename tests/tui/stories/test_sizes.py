@@ -67,3 +67,13 @@ async def test_a_screen_with_text_survives_a_terminal_of_no_width(keys: str) -> 
             await there.pilot.resize_terminal(*size)
             await there.pilot.pause()
         assert there.app.screen is before
+
+
+@pytest.mark.usefixtures("real_campaign")
+async def test_the_rules_stay_on_the_board_after_the_first_move(tmp_path: Path) -> None:
+    async with player(tmp_path, start="twenty-five-notes") as someone:
+        await someone.settled()
+        assert "a traitor like C and L5" in someone.shown()
+        await someone.press("enter")
+        assert "a traitor like C and L5" not in someone.shown()
+        assert "L5 told L3 and L4 RETREAT" in someone.shown()
