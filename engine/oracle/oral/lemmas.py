@@ -97,7 +97,7 @@ def _loyal_sender(
         outcome = f"{means}: {outcome}"
     text = (
         f"{upper(who)} says {order.upper()}. Each loyal tent counts {quantity(receivers, 'vote')} on it:"
-        f" {sure} true that {words.fixed}, {traitors} {words.whose}; {outcome}."
+        f" {sure} honest, which {words.fixed}, and {traitors} {words.whose}; {outcome}."
     )
     if not traitors:
         text = f"{upper(who)} says {order.upper()}, and nobody who passes it on lies."
@@ -126,8 +126,8 @@ def _traitor_sender(
         text = f"{passes}, and all hear the same."
     else:
         text = (
-            f"{passes}. Each loyal tent counts {quantity(receivers - 1, 'vote')} on that: {sure} true that"
-            f" {words.fixed}, {traitors} {words.whose}; {'the truth wins' if holds else 'lies can win'}."
+            f"{passes}. Each loyal tent counts {quantity(receivers - 1, 'vote')} on that: {sure} honest, which"
+            f" {words.fixed}, and {traitors} {words.whose}; {'the truth wins' if holds else 'lies can win'}."
         )
     steps.append(Step(text, holds))
     if not holds:

@@ -142,13 +142,13 @@ def test_the_lever_is_the_first_line_that_does_not_hold() -> None:
     steps = prove(6, 2, 2, True, ATTACK).steps
     assert [step.holds for step in steps] == [True, False]
     assert steps[1].text == (
-        "A loyal lieutenant says ATTACK. Each loyal tent counts 4 votes on it: 2 true that you cannot change,"
-        " 2 yours; a tie, which counts as RETREAT: lies can win."
+        "A loyal lieutenant says ATTACK. Each loyal tent counts 4 votes on it: 2 honest,"
+        " which you cannot change, and 2 yours; a tie, which counts as RETREAT: lies can win."
     )
     theirs = prove(6, 2, 2, True, ATTACK, yours=False).steps
     assert theirs[1].text == (
-        "A loyal lieutenant says ATTACK. Each loyal tent counts 4 votes on it: 2 true that the"
-        " traitors cannot change, 2 theirs; a tie, which counts as RETREAT: lies can win."
+        "A loyal lieutenant says ATTACK. Each loyal tent counts 4 votes on it: 2 honest, which the"
+        " traitors cannot change, and 2 theirs; a tie, which counts as RETREAT: lies can win."
     )
 
 

@@ -139,8 +139,8 @@ def test_an_impossible_one_is_proved_by_the_two_lemmas_with_its_numbers() -> Non
     found = answer(asked(army(4, 1, (3,)), "validity"))
     assert found.because.rule == "two lemmas"
     assert found.proof == (
-        "The loyal commander says ATTACK. Each loyal tent counts 3 votes on it: 2 true that you cannot change,"
-        " 1 yours; the truth wins.",
+        "The loyal commander says ATTACK. Each loyal tent counts 3 votes on it: 2 honest,"
+        " which you cannot change, and 1 yours; the truth wins.",
     )
     assert found.because.text == found.proof[0]
 
@@ -169,8 +169,8 @@ def test_where_no_lemma_speaks_the_behaviours_are_counted() -> None:
 def test_the_lever_of_what_can_be_broken() -> None:
     assert lever(asked(army(4, 1, (3,)), "validity")) is None
     assert lever(asked(army(3, 1, (2,)), "validity")) == (
-        "The loyal commander says ATTACK. Each loyal tent counts 2 votes on it: 1 true that you cannot change,"
-        " 1 yours; a tie, which counts as RETREAT: lies can win."
+        "The loyal commander says ATTACK. Each loyal tent counts 2 votes on it: 1 honest,"
+        " which you cannot change, and 1 yours; a tie, which counts as RETREAT: lies can win."
     )
     seen_by_one = asked(army(8, 1, (0, 1)), "agreement", {"traitor:1"}, {"traitor:0": two_faced(4, 8)})
     assert lever(seen_by_one) == "A traitor lieutenant is the last to speak: each tent believes what it hears."

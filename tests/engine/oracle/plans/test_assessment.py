@@ -235,8 +235,8 @@ def test_the_lever_is_the_line_of_the_proof_that_fails() -> None:
     """Six generals, three rounds of notes: in the last jury two bought votes stand against one."""
     found = assess(om(6, 3), Enemy(traitors=2))
     assert lever(found) == (
-        "A loyal lieutenant says ATTACK. Each loyal tent counts 4 votes on it: 2 true that the"
-        " traitors cannot change, 2 theirs; a tie, which counts as RETREAT: lies can win."
+        "A loyal lieutenant says ATTACK. Each loyal tent counts 4 votes on it: 2 honest, which the"
+        " traitors cannot change, and 2 theirs; a tie, which counts as RETREAT: lies can win."
     )
     turned = assess(om(6, 3, default="attack"), Enemy(traitors=2, orders=(RETREAT,)))
     assert turned.attack is not None
