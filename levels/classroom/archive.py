@@ -122,8 +122,8 @@ def _count(found: Mapping[str, object]) -> None:
         raise Unreadable(f"has {len(found):,} TOML files: at most {MOST_FILES} are allowed")
 
 
-def archive_of(files: Mapping[str, str]) -> bytes:
-    """A zip file with these texts, by name."""
+def archive_of(files: Mapping[str, str | bytes]) -> bytes:
+    """A zip file with these contents, by name. Text is stored as UTF-8."""
     buffer = BytesIO()
     with zipfile.ZipFile(buffer, "w", zipfile.ZIP_STORED) as archive:
         for name in sorted(files):
@@ -131,7 +131,7 @@ def archive_of(files: Mapping[str, str]) -> bytes:
             # Otherwise it says on which system it was made.
             entry.create_system = 3
             entry.external_attr = 0o644 << 16
-            archive.writestr(entry, files[name].encode())
+            archive.writestr(entry, files[name])
     return buffer.getvalue()
 
 
