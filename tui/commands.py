@@ -366,6 +366,21 @@ def grade(hand_ins: tuple[str, ...], autograder: tuple[Any, str] | None, **optio
     return grade_all(hand_ins, **options, draw=_draw, out=sys.stdout, err=sys.stderr)
 
 
+@commands.command()
+@click.argument("pack", required=False)
+@_output(required=True, metavar="DIR", help="Output folder: new, empty, or a site that you built earlier.")
+@_json(help="Print a JSON object.")
+def page(pack: str | None, **options: Any) -> int:
+    """Build a static website that runs the game in a browser.
+
+    PACK is a pack file or a folder of levels to include. The first build downloads Pyodide, xterm.js, a font
+    and Python libraries from npm and PyPI. Later builds work offline.
+    """
+    from tui._page.build import build_page
+
+    return build_page(pack, **options, out=sys.stdout, err=sys.stderr)
+
+
 def _draw(matches: Sequence[Any]) -> Sequence[str]:
     """Render boards as SVG, importing Textual only when needed."""
     from tui.screenshots import draw_boards

@@ -11,16 +11,15 @@ equal matches produce equal bytes on every machine.
 """
 
 from abc import ABC, abstractmethod
+from collections.abc import Callable
 from dataclasses import dataclass
 from functools import lru_cache
 from hashlib import sha256
-from typing import TYPE_CHECKING, ClassVar, Final
+from typing import ClassVar, Final
 
 from engine.fast_replace import replace
 from engine.orders import ATTACK, ORDERS, RETREAT, Order
-
-if TYPE_CHECKING:
-    from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from engine.signatures import _ed25519
 
 TODAY: Final = 3
 """The day of the battle. Earlier days have smaller numbers."""
@@ -111,14 +110,11 @@ class Ed25519(Wax):
         self._signed = lru_cache(maxsize=65_536)(self._sign)
         self._checked = lru_cache(maxsize=65_536)(self._check)
 
-    def _make_key(self, general: int) -> "tuple[Ed25519PrivateKey, str]":
-        from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
-
-        key = Ed25519PrivateKey.from_private_bytes(sha256(f"{self.seed}|{general}".encode()).digest())
-        return key, key.public_key().public_bytes_raw().hex()
+    def _make_key(self, general: int) -> tuple[Callable[[bytes], bytes], str]:
+        return _ed25519.key_pair(sha256(f"{self.seed}|{general}".encode()).digest())
 
     def _sign(self, general: int, text: bytes) -> bytes:
-        return self._key(general)[0].sign(text)
+        return self._key(general)[0](text)
 
     def _check(self, general: int, text: bytes, seal: bytes) -> bool:
         return genuine(self.public(general), text, seal)
@@ -135,14 +131,7 @@ class Ed25519(Wax):
 
 def genuine(public: str, text: bytes, seal: bytes) -> bool:
     """Whether an Ed25519 signature on a text was made with the private key of this hexadecimal public key."""
-    from cryptography.exceptions import InvalidSignature
-    from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
-
-    try:
-        Ed25519PublicKey.from_public_bytes(bytes.fromhex(public)).verify(seal, text)
-    except (InvalidSignature, ValueError):
-        return False
-    return True
+    return _ed25519.is_valid(public, text, seal)
 
 
 SYMBOLIC: Final = Symbolic()

@@ -5,24 +5,19 @@ It never contains the lecturer's key, because Classroom 50 publishes the files.
 """
 
 import re
-import zipfile
 from collections.abc import Iterator
 from importlib.metadata import PackageNotFoundError, requires
-from io import BytesIO
 from pathlib import Path
 from typing import Final, Literal
 
-from levels.classroom.archive import archive_of
-from levels.classroom.assignment import without_solution
+from levels.classroom._publishing import game_files, public_pack, zipped
 from levels.classroom.grading import _platform_script
 from levels.classroom.grading._publishing import github_accounts
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.variants_given import table_of
-from levels.classroom.pack import PACK_FILE
 from levels.classroom.roster import Roster
 from levels.io._file_errors import file_error
 from levels.io.files import reason, replace_bytes
-from levels.io.toml_text import toml_text
 
 Platform = Literal["gradescope", "classroom50"]
 
@@ -33,7 +28,6 @@ NEEDED: Final = "requirements.txt"
 
 _USED: Final = ("pydantic", "tomli", "cryptography")
 """The libraries that grading needs. The others are only for the user interface."""
-_TIME: Final = (1980, 1, 1, 0, 0, 0)
 
 _SETUP: Final = """\
 #!/usr/bin/env bash
@@ -82,7 +76,7 @@ def write_autograder(
     if key is not None and roster is None:
         raise file_error("", "with a key, the autograder needs the students: --roster FILE")
     files: dict[str, bytes] = {
-        PACK: _pack(homework),
+        PACK: public_pack(homework.pack),
         GAME: _game(),
         NEEDED: "".join(f"{line}\n" for line in _requirements()).encode(),
     }
@@ -96,7 +90,7 @@ def write_autograder(
             "run_autograder": _RUN.encode(),
             "grade.py": script,
         }
-        files = {"autograder.zip": _zipped(files)}
+        files = {"autograder.zip": zipped(files)}
     else:
         files["autograder.py"] = script
         if roster is None and (Path(folder) / TABLE).exists():
@@ -110,37 +104,9 @@ def write_autograder(
     return tuple(Path(folder) / name for name in sorted(files))
 
 
-def _pack(homework: Homework) -> bytes:
-    """The pack without solutions, and without comments, which might mention students."""
-    assert homework.pack is not None
-    levels = {f"{level.id}.toml": toml_text(without_solution(level)) for level in homework.pack.levels}
-    settings = {**homework.pack.head, "alike": sorted(homework.pack.alike)}
-    return archive_of({**levels, PACK_FILE: toml_text(settings)})
-
-
 def _game() -> bytes:
     """The installed version of the game, without its user interface."""
-    home = Path(__file__).parents[3]
-    return _zipped({file.relative_to(home).as_posix(): file.read_bytes() for file in _sources(home)})
-
-
-def _sources(home: Path) -> Iterator[Path]:
-    for package in ("engine", "levels", "strategikon"):
-        yield from sorted((home / package).rglob("*.py"))
-        yield from sorted((home / package).rglob("*.toml"))
-
-
-def _zipped(files: dict[str, bytes]) -> bytes:
-    """A zip file in which scripts are executable."""
-    buffer = BytesIO()
-    with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as archive:
-        for name, content in sorted(files.items()):
-            entry = zipfile.ZipInfo(name, _TIME)
-            entry.compress_type = zipfile.ZIP_DEFLATED
-            entry.create_system = 3
-            entry.external_attr = (0o755 if content.startswith(b"#!") else 0o644) << 16
-            archive.writestr(entry, content)
-    return buffer.getvalue()
+    return zipped(game_files("engine", "levels", "strategikon"))
 
 
 def _requirements() -> Iterator[str]:
