@@ -321,7 +321,9 @@ def assign(pack: str, **options: Any) -> int:
     PACK is a pack file or a folder of levels. Students open their file with `strategikon play FILE`.
     """
     from levels.commands.assign import assign as assign_pack
+    from tui._page.site_folder import refuse_inside_site
 
+    refuse_inside_site(options["output"], options["key_file"])
     return assign_pack(pack, **options, out=sys.stdout, err=sys.stderr)
 
 
@@ -357,8 +359,11 @@ def grade(hand_ins: tuple[str, ...], autograder: tuple[Any, str] | None, **optio
     """
     from levels.commands.grade import autograder as write_autograder
     from levels.commands.grade import grade as grade_all
+    from tui._page.site_folder import refuse_inside_site
 
+    refuse_inside_site(*map(options.get, ("output", "html", "decisions", "feedback")))
     if autograder is not None:
+        refuse_inside_site(autograder[1])
         given = {name: options[name] for name in ("levels", "roster", "key_file")}
         return write_autograder(*autograder, **given, out=sys.stdout)
     if not hand_ins:
