@@ -313,12 +313,16 @@ def pack(folder: str, **options: Any) -> int:
 @_path("--roster", required=True, help=_ROSTER)
 @_path("--key-file", required=True, help="Your secret key, created if missing. You will need it for grading.")
 @_output(required=True, metavar="DIR", help="Output folder.")
+@_path("--gradebook", help="Moodle's grading worksheet, to write a zip of feedback files. [the roster]")
+@click.option("--page", default="", metavar="URL", help="Where students can play in a browser.")
+@click.option("--install", default="", metavar="ADDRESS", help="The wheel or git+URL that students install.")
 @_flag("--replace", help="Overwrite existing assignments even if their levels differ.")
 @_json(help="Print one JSON object per level and per student.")
 def assign(pack: str, **options: Any) -> int:
     """Give each student an equally hard variant of a pack.
 
     PACK is a pack file or a folder of levels. Students open their file with `strategikon play FILE`.
+    DIR/handout gets their instructions, a table for a mail merge and a zip for Moodle.
     """
     from levels.commands.assign import assign as assign_pack
     from tui._page.site_folder import refuse_inside_site

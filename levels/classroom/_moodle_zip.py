@@ -12,6 +12,9 @@ from levels.classroom._identity import plain_words, values
 from levels.classroom.archive import archive_of
 from levels.classroom.roster import Student
 
+HANDOUT_ZIP = "moodle-assignments.zip"
+"""The zip that `assign` writes."""
+
 
 def participant_number(student: Student) -> str:
     """The student's number in the grading worksheet that was joined last; "" if there is none."""

@@ -6,6 +6,7 @@ from functools import cache, partial
 from pathlib import Path
 from typing import Final
 
+from levels.classroom._moodle_zip import HANDOUT_ZIP
 from levels.classroom.archive import is_archive, text_files
 from levels.classroom.pack import ASSIGNMENT_FILE, PACK_FILE
 from levels.format import campaign
@@ -123,7 +124,7 @@ def _files_in(folder: str) -> list[Path]:
 
 
 def _may_hold_levels(file: Path) -> bool:
-    if file.name.startswith(".") or file.name in _OTHERS:
+    if file.name.startswith(".") or file.name in (*_OTHERS, HANDOUT_ZIP):
         return False
     return file.suffix.lower() in (".toml", ".pack", ".assignment", ".zip") and file.is_file()
 

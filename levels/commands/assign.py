@@ -1,17 +1,21 @@
 """`strategikon assign`: writes each student's variant of a pack into a file of its own."""
 
+from collections import Counter
 from pathlib import Path
 from typing import TextIO
 
-from levels.classroom.assignment import SUFFIX, assigned_level, assignment_of, file_names, variants_in
+from levels.classroom._assignment_folder import AssignmentFolder, StudentFile
+from levels.classroom._instructions import Access
+from levels.classroom.assignment import SUFFIX, variants_in
 from levels.classroom.course_key import make_key, read_key
-from levels.classroom.pack import Pack, digest_of, open_pack, read_assignment
+from levels.classroom.pack import Pack, open_pack
 from levels.classroom.proof import answers, unproved
-from levels.classroom.roster import Roster, read_roster, same_id
+from levels.classroom.roster import read_roster
 from levels.classroom.variants import why_alike
+from levels.commands._handout import moodle_enrollment, write_handout
 from levels.commands._output import print_json
 from levels.io._file_errors import file_error, write_file
-from levels.io.errors import LevelErrors
+from levels.io.errors import LevelErrors, whole_file
 from levels.io.sanitize import clean
 from levels.phrases import count
 
@@ -23,6 +27,9 @@ def assign(
     key_file: str,
     output: str,
     replace: bool = False,
+    gradebook: str | None = None,
+    page: str = "",
+    install: str = "",
     as_json: bool = False,
     out: TextIO,
     err: TextIO,
@@ -32,25 +39,32 @@ def assign(
     if pack.assignment is not None:
         raise file_error(file, f"this assignment is for {pack.student}; use the original pack instead")
     students = read_roster(roster)
+    moodle = moodle_enrollment(students, gradebook)
+    access = Access(page.strip(), install.strip())
     folder = Path(output)
     key = _key(key_file, folder, err)
     levels = [_level(pack, id) for id in pack.ids]
-    files = _files(pack, students, key, folder)
+    plan = AssignmentFolder(folder, pack, key, students)
+    files = plan.files
     if not replace:
-        _refuse_others(pack, key, files)
-    for path, content in files.values():
-        write_file(path, content)
+        _refuse_changes(files)
+    # The handout goes first: if Excel has its table locked, the next run still knows who is new.
+    handout = write_handout(folder / "handout", pack, files, access, moodle)
+    for each in files:
+        write_file(each.path, each.content)
     for note in students.notes:
         print(f"{clean(roster)}: {note}", file=err)
     if as_json:
-        names = {student.id: student.name for student in students.students}
-        records = [{"student": id, "name": names[id], "file": str(path)} for id, (path, _) in files.items()]
-        for record in [*levels, *records]:
-            print_json(record, out)
-        return 0
-    for level in levels:
-        print(_describe(level), file=out)
-    print(f"{clean(output)}: {count(len(files), 'assignment')} of {pack.title}", file=out)
+        for level in levels:
+            print_json(level, out)
+        for each in files:
+            print_json({"student": each.student.id, "name": each.student.name, "file": str(each.path)}, out)
+    else:
+        for level in levels:
+            print(_describe(level), file=out)
+        print(f"{clean(output)}: {count(len(files), 'assignment')} of {pack.title}", file=out)
+    for line in (*handout, *_changes(files), *plan.leftovers()):
+        print(clean(line, len(line)), file=err)
     return 0
 
 
@@ -91,31 +105,31 @@ def _describe(level: dict[str, object]) -> str:
     return f"{level['level']}: {level['variants']} variants, proved to be equally hard"
 
 
-def _files(pack: Pack, roster: Roster, key: bytes, folder: Path) -> dict[str, tuple[Path, bytes]]:
-    """Student's id -> the path and content of their file."""
-    names = file_names(student.id for student in roster.students)
-    return {
-        student.id: (folder / names[student.id], assignment_of(pack, key, student.id, student.name))
-        for student in roster.students
-    }
-
-
-def _refuse_others(pack: Pack, key: bytes, files: dict[str, tuple[Path, bytes]]) -> None:
+def _refuse_changes(files: list[StudentFile]) -> None:
     """Refuse to replace assignments with other levels, since students may have begun them already."""
-    others = [path for id, (path, _) in files.items() if path.exists() and not _is_same(path, pack, key, id)]
-    if others:
-        more = f" (and {len(others) - 1} more)" if len(others) > 1 else ""
+    changed = [file for file in files if file.status == "changed"]
+    if changed:
+        more = f" (and {len(changed) - 1} more)" if len(changed) > 1 else ""
         message = (
             "already exists with different levels: use another folder, or --replace if no student has it yet"
         )
-        raise file_error(f"{others[0]}{more}", message)
+        errors = [
+            whole_file(str(file.path), f"{file.student.label} would get different levels: {file.cause}")
+            for file in changed
+        ]
+        raise LevelErrors([whole_file(f"{changed[0].path}{more}", message), *errors])
 
 
-def _is_same(path: Path, pack: Pack, key: bytes, student: str) -> bool:
-    """Whether a file is this student's assignment, perhaps with different texts or another due date."""
-    try:
-        found = read_assignment(path)
-    except LevelErrors:
-        return False
-    levels = [assigned_level(pack, id, key, student) for id in pack.ids]
-    return same_id(found.student) == same_id(student) and found.digest == digest_of(pack.id, levels)
+def _changes(files: list[StudentFile]) -> list[str]:
+    """What differs from the previous run; nothing on the first."""
+    totals = Counter(file.status for file in files)
+    if totals["new"] == len(files):
+        return []
+    return [
+        f"variants: {totals['unchanged']} unchanged, {totals['new']} new, {totals['changed']} changed",
+        *(
+            f"  {file.status}: {file.student.label}" + (f", because {file.cause}" if file.cause else "")
+            for file in files
+            if file.status != "unchanged"
+        ),
+    ]

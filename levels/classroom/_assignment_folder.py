@@ -1,0 +1,82 @@
+"""Compares the assignments that a roster needs with those that an earlier run left in the folder."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Literal
+
+from levels.classroom.assignment import SUFFIX, _mark, _stem, assigned_level, assignment_of, file_names
+from levels.classroom.pack import Assignment, Pack, digest_of, read_assignment
+from levels.classroom.roster import Roster, Student, same_id
+from levels.io.errors import LevelErrors
+
+
+@dataclass(frozen=True, slots=True)
+class StudentFile:
+    """An assignment to write. If it replaces different levels, `cause` says why they differ."""
+
+    student: Student
+    path: Path
+    content: bytes
+    status: Literal["new", "unchanged", "changed"]
+    cause: str = ""
+
+
+class AssignmentFolder:
+    """Plans a run of `assign` without writing anything. `files` has one entry per student, in roster order."""
+
+    def __init__(self, folder: Path, pack: Pack, key: bytes, roster: Roster) -> None:
+        self._folder, self._pack, self._key, self._roster = folder, pack, key, roster
+        # By lower-case name, because Windows and macOS ignore case.
+        self._earlier: dict[str, tuple[Path, Assignment]] = {}
+        for path in sorted(folder.glob(f"*{SUFFIX}")):
+            with suppress(LevelErrors):
+                self._earlier[path.name.lower()] = path, read_assignment(path)
+        names = file_names(roster.by_id)
+        self.files = [self._file(student, names[student.id]) for student in roster.students]
+
+    def _file(self, student: Student, name: str) -> StudentFile:
+        """Students keep their file names, even if someone with a similar ID joins or leaves."""
+        content = assignment_of(self._pack, self._key, student.id, student.name)
+        unique = _stem(student.id) + _mark(student.id) + SUFFIX
+        for candidate in (name, unique, _stem(student.id) + SUFFIX):
+            if candidate.lower() in self._earlier:
+                path, earlier = self._earlier[candidate.lower()]
+                if same_id(earlier.student) == same_id(student.id):
+                    cause = self._difference(earlier)
+                    return StudentFile(student, path, content, "changed" if cause else "unchanged", cause)
+        path = self._folder / (unique if name.lower() in self._earlier else name)
+        if path.exists():
+            return StudentFile(student, path, content, "changed", "the old file is damaged")
+        return StudentFile(student, path, content, "new")
+
+    def _difference(self, earlier: Assignment) -> str:
+        """Why a student would now get different levels; "" if only texts, points or dates may differ."""
+        pack = self._pack
+        levels = [assigned_level(pack, id, self._key, earlier.student) for id in pack.ids]
+        if earlier.digest == digest_of(pack.id, levels):
+            return ""
+        if earlier.pack_digest != pack.digest:
+            return "the pack has changed"
+        return "the key or a level's set of variants has changed"
+
+    def leftovers(self) -> Iterator[str]:
+        """Warnings about earlier assignments whose ID is not in the roster."""
+        enrolled = {same_id(id) for id in self._roster.by_id}
+        new = {file.student.id for file in self.files if file.status == "new"}
+        absent: dict[str, list[str]] = {}
+        for path, earlier in self._earlier.values():
+            if same_id(earlier.student) in enrolled:
+                continue
+            found = self._roster.candidates(earlier.student) or self._roster.candidates(earlier.name or "")
+            if renamed := [student.label for student in found if student.id in new]:
+                yield (
+                    f"changed ID: {' or '.join(renamed)} was “{earlier.student}”. Variants depend on the ID: "
+                    f"restore it in the roster's “id” column, or send the new file and delete {path}"
+                )
+            else:
+                absent.setdefault(self._difference(earlier), []).append(earlier.student)
+        for cause, ids in absent.items():
+            outdated = f" but out of date, because {cause}" if cause else ""
+            yield f"not in the roster: {', '.join(ids)}. Their files are kept{outdated}"
