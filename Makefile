@@ -15,7 +15,7 @@ ARGS ?=
 # If this is set, every subprocess that a test starts recompiles the whole game.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: play quick test soak lint bench mutants snapshots pictures clean ready
+.PHONY: play quick test browser soak lint bench mutants snapshots pictures clean ready
 
 # `ready STAMP=...` creates the virtual environment, or recreates it if it is broken.
 ready:
@@ -37,6 +37,11 @@ quick: ready
 
 test: lint
 	$(BIN)/python -m pytest -n $(JOBS) --dist worksteal
+
+# Builds the page and plays it in the Chromium on PATH.
+browser: STAMP = browser
+browser: ready
+	$(BIN)/python -m pytest tests/browser $(ARGS)
 
 # Tests too slow for `make test`. CI runs them weekly.
 soak: STAMP = test
@@ -81,6 +86,10 @@ clean:
 	$(PIP) install --quiet -c constraints.txt -e ".[test]"
 	@$(COMPILE)
 	@touch $@ .venv/play.stamp
+
+.venv/browser.stamp: .venv/test.stamp
+	$(PIP) install --quiet -c constraints.txt -e ".[test,browser]"
+	@touch $@
 
 .venv/mutants.stamp: .venv/test.stamp
 	$(PIP) install --quiet -c constraints.txt -e ".[test,mutants]"

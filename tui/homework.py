@@ -3,6 +3,8 @@
 from datetime import datetime
 from typing import TYPE_CHECKING, cast
 
+from tui._platform import SET_ID
+
 if TYPE_CHECKING:
     from levels.classroom.pack import Pack as Homework
     from levels.format.campaign import Pack
@@ -23,7 +25,7 @@ def moment(when: datetime) -> str:
 def heading(pack: "Homework", student: str) -> tuple[str, ...]:
     """Whose homework it is, and when it is due; the more important part last."""
     name = pack.assignment.name if pack.assignment is not None else None
-    whose = name or student or ("" if pack.single else "Who are you? strategikon whoami ID")
+    whose = name or student or ("" if pack.single else f"Who are you? {SET_ID}")
     due = "" if pack.due is None else f"due {moment(pack.due)}"
     return tuple(part for part in (whose, due) if part)
 

@@ -28,6 +28,8 @@ class Complaint(Exception):
 
 def no_terminal() -> bool:
     """Whether full-screen mode is unavailable."""
+    if sys.platform == "emscripten":
+        return False
     streams = (sys.stdin, sys.stdout)
     if any(stream is None or stream.closed or not stream.isatty() for stream in streams):
         return True
@@ -80,13 +82,16 @@ def play_game(
     # Startup creates many objects and almost no garbage. The app enables collection after its first frame.
     gc.disable()
     try:
-        return _play(name, plain, student, scenario, watch)
+        game = _open_game(name, plain, student, scenario, watch)
+        return game if isinstance(game, int) else _run(game)
     finally:
         gc.enable()
 
 
-def _play(name: str | None, plain: bool, student: str, scenario: str | None, watch: bool) -> int:
-    """See `play_game`."""
+def _open_game(
+    name: str | None, plain: bool = False, student: str = "", scenario: str | None = None, watch: bool = False
+) -> "StrategikonApp | int":
+    """Return the app for `play_game` to run. Other modes run here, and return their exit code."""
     from levels.format import campaign as packs
 
     home = _home(student)
@@ -130,7 +135,7 @@ def _play(name: str | None, plain: bool, student: str, scenario: str | None, wat
     ascii = _prepare_terminal()
     from tui.app import StrategikonApp
 
-    app = StrategikonApp(
+    return StrategikonApp(
         home=home,
         pack=pack,
         start="lesson" if name == "lesson" else None,
@@ -140,7 +145,6 @@ def _play(name: str | None, plain: bool, student: str, scenario: str | None, wat
         ascii=ascii,
         student=student,
     )
-    return _run(app)
 
 
 def play_exam(seed: int | None, *, plain: bool = False, student: str = "") -> int:

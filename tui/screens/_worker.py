@@ -20,6 +20,7 @@ from levels.session.moves import Move
 from levels.session.play import play
 from levels.session.position import Position, Step
 from levels.session.session import Session
+from tui._platform import run_job, yield_to_ui
 from tui.keymap import BY_ID
 from tui.widgets.status import StatusLine
 
@@ -166,7 +167,7 @@ class Worker:
     ) -> None:
         """Run `work` in place of the current job. `then` gets its result, or `failed` its exception."""
         self._job = job = _Job(wait)
-        self._screen.run_worker(lambda: self._run(job, work, then, failed), group="match", thread=True)
+        run_job(self._screen, lambda: self._run(job, work, then, failed), group="match")
         if wait.blocks == "input":
             self._screen.call_later(self._hold_input, job)
         elif wait.text:
@@ -209,10 +210,14 @@ class Worker:
         failed: Callable[[Exception], object],
     ) -> None:
         thread = get_current_worker()
-        limits = Patience(
-            stop=lambda: not job.outcome.done() and (job is not self._job or thread.is_cancelled),
-            told=throttled(partial(self._screen.call_later, self._report, job)),
-        )
+
+        def stop() -> bool:
+            if job.outcome.done():
+                return False
+            yield_to_ui()
+            return job is not self._job or thread.is_cancelled
+
+        limits = Patience(stop=stop, told=throttled(partial(self._screen.call_later, self._report, job)))
         try:
             job.outcome.set_result(partial(then, work(limits)))
         except Exception as error:

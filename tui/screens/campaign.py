@@ -14,6 +14,7 @@ from levels.io.errors import LevelErrors
 from levels.player_data.recorder import Busy
 from levels.player_data.transcript import TranscriptError
 from tui._cursor import cell_of
+from tui._platform import IN_BROWSER, SET_ID
 from tui.campaign_cards import complete, curious, exam_card, next_level, title_of
 from tui.homework import heading, homework_of, standing
 from tui.keymap import bindings
@@ -478,6 +479,8 @@ class CampaignScreen(GameScreen):
 
 def _ask_who(student: str, others: tuple[str, ...], quit: str) -> str:
     """What is said to somebody who has no plays, where he may have some under another id; "" if nothing is."""
+    if IN_BROWSER:
+        return f"Have you played here before? {SET_ID}." if others and not student else ""
     if student:
         mine = f"If the games without an ID are yours: {quit}, then strategikon whoami {student} --mine"
         return mine if "" in others else ""

@@ -1,13 +1,14 @@
 """The drawn title: a city between two camps. Pure functions; the campaign screen colours what they return."""
 
 from levels.panels.cells import cell_len
+from tui._platform import SET_ID
 
 # Each row is pairs of (text, tone); a tone is a theme variable, or "" for quiet text.
 Spans = list[tuple[str, str]]
 
 MOTTO = "Many generals, one decision, and not everybody tells the truth."
 
-_OTHER = "Not you? strategikon whoami ID"
+_OTHER = f"Not you? {SET_ID}"
 
 _WORDMARK = (
     "█▀ ▀█▀ █▀█ ▄▀█ ▀█▀ █▀▀ █▀▀ █ █▄▀ █▀█ █▄ █",

@@ -4,12 +4,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from textual import work
 from textual.content import Content
 from textual.message import Message
 from textual.widgets import Static
 
 from levels.classroom.hand_in import NothingBegun, NotWritten, write_hand_in
+from tui._platform import IN_BROWSER, run_job
 from tui.look.rich_text import prose
 from tui.screens.dialogs import Notice
 
@@ -37,14 +37,16 @@ class HandInScreen(Notice):
         self._pack, self._home = pack, home
 
     def on_mount(self) -> None:
-        self._write()
+        run_job(self, self._write, exit_on_error=False, group="match")
 
-    @work(thread=True, exit_on_error=False, group="match")
     def _write(self) -> None:
         lines: Sequence[str]
         try:
             written = write_hand_in(self._pack, self._home)
-            lines = (*written.results, "", written.told, f"It is in {written.file.absolute().parent}")
+            told, folder = written.told, "your downloads." if IN_BROWSER else written.file.absolute().parent
+            if IN_BROWSER and not self._home.student:
+                told = f"{written.file} has no student ID. Click Student ID, then save your submission again."
+            lines = (*written.results, "", told, f"It is in {folder}")
         except (NothingBegun, NotWritten) as problem:
             lines = (f"{problem}.",)
         self.post_message(self.Written(lines))

@@ -6,8 +6,9 @@ What may be written, and why not, the form of `levels.war_room` says; this scree
 from collections.abc import Sequence
 from concurrent.futures import Future
 from dataclasses import dataclass
+from functools import partial
 
-from textual import events, work
+from textual import events
 from textual.app import ComposeResult
 from textual.containers import Horizontal, Vertical, VerticalScroll
 from textual.content import Content
@@ -24,6 +25,7 @@ from levels.player_data.transcript import TranscriptError
 from levels.session.move_rules import Refused
 from levels.war_room import Field, Setting, Verb
 from tui._cursor import cell_of
+from tui._platform import IN_BROWSER, run_job, yield_to_ui
 from tui.codex_entry import entry_named
 from tui.keymap import bindings
 from tui.look.rich_text import keys_line, prose
@@ -410,16 +412,23 @@ class WarRoomScreen(GameScreen):
     def _save(self, setting: Setting, goals: Sequence[tuple[Verb, str]], asked: tuple[str, int] | None) -> None:
         if asked is not None:
             self.say("The oracle is checking it …", "network")
-            self._prove(setting, asked[0], goals[asked[1]])
+            prove = partial(self._prove, setting, asked[0], goals[asked[1]])
+            run_job(self, prove, exclusive=True, exit_on_error=False, group="match")
 
-    @work(thread=True, exclusive=True, exit_on_error=False, group="match")
     def _prove(self, setting: Setting, name: str, goal: tuple[Verb, str]) -> None:
         """The oracle may take seconds: it works beside the screen."""
-        stopped = get_current_worker()
+        worker = get_current_worker()
+
+        def stop() -> bool:
+            yield_to_ui()
+            return worker.is_cancelled
+
         saved = False
         try:
-            path = war_room.save_as_level(setting, name, goal, stop=lambda: stopped.is_cancelled)
+            path = war_room.save_as_level(setting, name, goal, stop=stop)
             said, saved = f"Saved: strategikon play {path}; strategikon check {path} verifies it.", True
+            if IN_BROWSER:
+                said = f"{path} is in your downloads. Click Open file to play it."
         except FileExistsError:
             said = f"The file {name}.toml already exists."
         except (ValueError, OSError) as wrong:

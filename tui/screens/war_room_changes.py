@@ -4,6 +4,7 @@ from collections.abc import Callable
 from concurrent.futures import Future
 from threading import Thread
 
+from tui._platform import IN_BROWSER
 from tui.screens.war_room_form import Desk
 
 AT_ONCE = 0.05
@@ -27,6 +28,8 @@ class Changes:
 
     def make(self, desk: Desk, change: Change) -> Desk | None:
         """The changed desk; None if that takes longer, and `late` is told of it."""
+        if IN_BROWSER:
+            return change(desk)
         changed: Future[Desk] = Future()
 
         def work() -> None:

@@ -1,0 +1,65 @@
+"""A Textual driver for xterm.js, without threads or file descriptors."""
+
+import asyncio
+from collections.abc import Callable, Iterable
+from typing import Any
+
+from textual import constants, events
+from textual._xterm_parser import XTermParser
+from textual.app import App
+from textual.driver import Driver
+from textual.geometry import Size
+from textual.message import Message
+
+_MODES = "\x1b[?1049;1000;1003;1006;2004"
+"""The alternate screen, mouse reports and bracketed paste."""
+
+
+class PageDriver(Driver):
+    """Passes each frame to `show`. The page calls `feed` and `resize`."""
+
+    show: Callable[[str], object]
+
+    def __init__(self, app: App[Any], **options: Any) -> None:
+        super().__init__(app, **options)
+        self._parser = XTermParser()
+        self._timeout: asyncio.TimerHandle | None = None
+        self._output: list[str] = []
+
+    def write(self, data: str) -> None:
+        if not self._output:
+            self._loop.call_soon(self.flush)
+        self._output.append(data)
+
+    def flush(self) -> None:
+        self.show("".join(self._output))
+        self._output.clear()
+
+    def start_application_mode(self) -> None:
+        self.write(f"{_MODES}h\x1b[?25l")
+        self.resize(*(self._size or (80, 24)))
+
+    def disable_input(self) -> None:
+        if self._timeout is not None:
+            self._timeout.cancel()
+
+    def stop_application_mode(self) -> None:
+        self.write(f"{_MODES}l")
+        self.flush()
+
+    def feed(self, keys: str) -> None:
+        """Handle input. xterm.js never splits a sequence, so a lone escape byte is the escape key."""
+        self.disable_input()
+        self._send([events.Key("escape", keys)] if keys == "\x1b" else self._parser.feed(keys))
+        # Alt and a key look like the start of a sequence until this much time has passed.
+        self._timeout = self._loop.call_later(
+            2 * constants.ESCAPE_DELAY, lambda: self._send(self._parser.tick())
+        )
+
+    def resize(self, columns: int, rows: int) -> None:
+        size = self._size = Size(columns, rows)
+        self._app.post_message(events.Resize(size, size))
+
+    def _send(self, messages: Iterable[Message]) -> None:
+        for message in messages:
+            self.process_message(message)

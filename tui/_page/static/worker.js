@@ -1,0 +1,82 @@
+// Runs Python off the page's thread, so that the tab stays responsive. Requests go to `Page` in start.py.
+const HOME = "/home/player";
+const DOWNLOADS = "/downloads";
+const GAME = "/game";
+
+const post = (...message) => postMessage(message);
+let python, page, stored;
+
+/** Path -> size and modification time, for every file under a folder. */
+function scan(folder, found = new Map()) {
+  for (const name of python.FS.readdir(folder).filter((name) => name !== "." && name !== "..")) {
+    const path = `${folder}/${name}`;
+    const { mode, size, mtime } = python.FS.stat(path);
+    if (python.FS.isDir(mode)) scan(path, found);
+    else found.set(path, { size, modified: +mtime });
+  }
+  return found;
+}
+
+/** Send the page what has changed in the player's folder, and turn other new files into downloads. */
+function sync() {
+  const current = scan(HOME);
+  const changes = [...stored.keys()].filter((path) => !current.has(path)).map((path) => ({ path }));
+  for (const [path, { size, modified }] of current) {
+    const old = stored.get(path);
+    if (old?.size !== size || old.modified !== modified) changes.push({ path, modified, content: python.FS.readFile(path) });
+  }
+  stored = current;
+  if (changes.length) post("store", changes);
+  for (const path of scan(DOWNLOADS).keys()) {
+    post("download", path.split("/").pop(), python.FS.readFile(path));
+    python.FS.unlink(path);
+  }
+}
+
+function show(text) {
+  sync(); // A move is saved before it is drawn.
+  if (text) post("output", text);
+}
+
+async function boot(base, site, assets, files) {
+  // Pyodide gets the files that the page has downloaded, with the right MIME types.
+  self.fetch = async (url) => new Response(assets[String(url).slice(base.length)]);
+  const load = (name) => import(URL.createObjectURL(assets[site.pyodide + name]));
+  const { loadPyodide } = await load("pyodide.mjs");
+  python = await loadPyodide({
+    indexURL: base + site.pyodide,
+    createPyodideModule: (await load("pyodide.asm.mjs")).default,
+    env: { STRATEGIKON_HOME: HOME, TEXTUAL_COLOR_SYSTEM: "truecolor", COLORTERM: "truecolor", TERM: "xterm-256color", LANG: "C.UTF-8" },
+  });
+
+  post("loading", "Unpacking the game …", 0.3);
+  const { FS } = python;
+  for (const folder of [HOME, DOWNLOADS, GAME]) FS.mkdirTree(folder);
+  for (const bundle of site.bundles) python.unpackArchive(await assets[bundle].arrayBuffer(), "zip", { extractDir: GAME });
+  for (const { path, content, modified } of files) {
+    FS.mkdirTree(path.slice(0, path.lastIndexOf("/")));
+    FS.writeFile(path, content);
+    FS.utime(path, modified, modified);
+  }
+  stored = scan(HOME);
+  FS.chdir(DOWNLOADS);
+
+  post("loading", "Starting the game …", 0.5);
+  python.runPython(`import gc, sys; gc.disable(); sys.path.insert(0, "${GAME}")`);
+  page = python.pyimport("tui._page.start").Page((json) => postMessage(JSON.parse(json)), show);
+  post("loading", "Starting the game …", 0.85);
+  setInterval(() => post("heartbeat"), 500);
+}
+
+async function handle([request, ...values]) {
+  if (request === "boot") return boot(...values);
+  if (!(values.at(-1) instanceof Blob)) return page.handle(request, ...values);
+  const content = python.toPy(new Uint8Array(await values.pop().arrayBuffer()));
+  await page.handle(request, ...values, content.tobytes());
+  content.destroy();
+}
+
+let queue = Promise.resolve();
+onmessage = ({ data }) => {
+  queue = queue.then(() => handle(data)).catch((error) => post("crashed", String(error)));
+};

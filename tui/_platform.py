@@ -1,0 +1,56 @@
+"""What differs in a browser: there is no command line, and background jobs share the only thread."""
+
+import asyncio
+import sys
+from collections.abc import Callable
+from time import monotonic
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from textual.dom import DOMNode
+
+IN_BROWSER = sys.platform == "emscripten"
+SET_ID = "Click Student ID" if IN_BROWSER else "strategikon whoami ID"
+
+_SLICE_SECONDS = 0.04
+_PAUSE_SECONDS = 0.008
+_one_job = asyncio.Lock()
+"""A paused job may hold a thread lock. A second job that waited for it would block the only thread."""
+_resumed_at = 0.0
+
+
+def run_job(owner: "DOMNode", work: Callable[[], object], **options: Any) -> None:
+    """Run `work` in a Textual worker with these options. Long jobs must call `yield_to_ui` often."""
+
+    async def cooperatively() -> None:
+        global _resumed_at
+        # Tasks start eagerly, but the caller must finish first.
+        await asyncio.sleep(0)
+        async with _one_job:
+            if owner.app._driver is not None:
+                # This saves the game, in case the player has to end the job with the Stop button.
+                owner.app._driver.flush()
+            _resumed_at = monotonic()
+            work()
+
+    owner.run_worker(cooperatively if IN_BROWSER else work, thread=not IN_BROWSER, **options)
+
+
+def jobs_block_input() -> bool:
+    """Whether this is a browser that cannot pause a job, since it lacks JavaScript Promise Integration."""
+    if not IN_BROWSER:
+        return False
+    from pyodide.ffi import can_run_sync
+
+    return not can_run_sync()
+
+
+def yield_to_ui() -> None:
+    """In a browser, pause the current job now and then, so that the game can draw and read keys."""
+    global _resumed_at
+    if IN_BROWSER and monotonic() - _resumed_at > _SLICE_SECONDS:
+        from pyodide.ffi import run_sync
+
+        if not jobs_block_input():
+            run_sync(asyncio.sleep(_PAUSE_SECONDS))
+        _resumed_at = monotonic()
