@@ -47,10 +47,11 @@ class PageDriver(Driver):
         self.write(f"{_MODES}l")
         self.flush()
 
-    def feed(self, keys: str) -> None:
-        """Handle input. xterm.js never splits a sequence, so a lone escape byte is the escape key."""
+    def feed(self, keys: str, age: float) -> None:
+        """Handle input from `age` seconds ago. The game ignores keys that were meant for an earlier screen."""
         self.disable_input()
-        self._send([events.Key("escape", keys)] if keys == "\x1b" else self._parser.feed(keys))
+        # xterm.js never splits a sequence, so a lone escape byte is the escape key.
+        self._send([events.Key("escape", keys)] if keys == "\x1b" else self._parser.feed(keys), age)
         # Alt and a key look like the start of a sequence until this much time has passed.
         self._timeout = self._loop.call_later(
             2 * constants.ESCAPE_DELAY, lambda: self._send(self._parser.tick())
@@ -60,6 +61,7 @@ class PageDriver(Driver):
         size = self._size = Size(columns, rows)
         self._app.post_message(events.Resize(size, size))
 
-    def _send(self, messages: Iterable[Message]) -> None:
+    def _send(self, messages: Iterable[Message], age: float = 0) -> None:
         for message in messages:
+            message.time -= age
             self.process_message(message)

@@ -4,6 +4,7 @@ import asyncio
 import gc
 import io
 import json
+import time
 import traceback
 from collections.abc import Callable
 from contextlib import chdir, redirect_stdout
@@ -43,9 +44,9 @@ class Page:
             if self._running is None:
                 await self.on_play("")
 
-    async def on_keys(self, keys: str) -> None:
+    async def on_keys(self, keys: str, pressed_at: float) -> None:
         if self._driver is not None:
-            self._driver.feed(keys)
+            self._driver.feed(keys, age=max(0, time.time() - pressed_at))
 
     async def on_resize(self, columns: int, rows: int) -> None:
         self._size = columns, rows
@@ -54,6 +55,7 @@ class Page:
 
     async def on_play(self, name: str) -> None:
         """Play a stored file, or the campaign."""
+        self._send("opening")
         await self._stop()
         # As in `play_game`, the app enables collection after its first frame.
         gc.disable()

@@ -2,9 +2,9 @@
 // This is a classic script, because browsers reject modules that a server sends with the wrong MIME type.
 "use strict";
 
-const BUSY_MS = 2500;
+const BUSY_MS = 3000;
 const MAX_FILE_BYTES = 64e6;
-const DOWNLOAD_SHARE = 0.6;
+const DOWNLOAD_SHARE = 0.4;
 const RUNTIME = ["pyodide.mjs", "pyodide.asm.mjs", "pyodide.asm.wasm", "python_stdlib.zip", "pyodide-lock.json"];
 const NOT_SAVED = "This browser is not storing your progress. Click Save progress before you close the tab.";
 
@@ -13,6 +13,7 @@ const storage = new PlayerFiles();
 let terminal, site, assets, worker, playing, watchdog;
 
 const send = (...message) => worker?.postMessage(message);
+const version = () => [site.pyodide, ...site.bundles].join();
 const choiceKey = () => `strategikon ${new URL(".", location).pathname} ${site.pack}`;
 
 function cover(status, { progress, again = false, details = "" } = {}) {
@@ -90,7 +91,7 @@ async function openTerminal() {
   resize();
   new ResizeObserver(resize).observe($("terminal"));
   terminal.onResize(({ cols, rows }) => send("resize", cols, rows));
-  terminal.onData((keys) => $("cover").hidden && send("keys", keys));
+  terminal.onData((keys) => $("cover").hidden && send("keys", keys, Date.now() / 1000));
   // Leave paste, reload and F6 (which moves the focus out of the game) to the browser.
   terminal.attachCustomKeyEventHandler(({ key, ctrlKey }) => !(key === "F6" || (ctrlKey && /^[vr]$/.test(key))));
   terminal.parser.registerOscHandler(52, (data) => {
@@ -116,6 +117,7 @@ const handlers = {
   output: (text) => terminal.write(text),
   loading: (status, share) => cover(status, { progress: DOWNLOAD_SHARE + (1 - DOWNLOAD_SHARE) * share }),
   store: (changes) => storage.update(changes).catch(() => notify(NOT_SAVED, "problem")),
+  compiled: (files) => storage.saveBytecode(version(), files),
   notice: notify,
   problem: (text) => notify(text, "problem"),
   quit: () => cover("You have left the game.", { again: true }),
@@ -130,6 +132,7 @@ const handlers = {
     Object.assign(document.createElement("a"), { href, download: name }).click();
     setTimeout(() => URL.revokeObjectURL(href), 60_000);
   },
+  opening: () => handlers.loading("Starting the game …", 0.95),
   playing(state) {
     playing = state;
     $("games").replaceChildren(...["", ...state.files].map((name) => new Option(name || "Campaign", name)));
@@ -163,15 +166,16 @@ function stopWorker() {
   $("toolbar").disabled = $("busy").hidden = true;
 }
 
-function startWorker() {
+async function startWorker() {
   stopWorker();
   terminal.reset();
   handlers.loading("Starting Python …", 0);
+  const bytecode = await storage.loadBytecode(version());
   // Only a worker made from a Blob inherits the page's content policy.
   worker = new Worker(URL.createObjectURL(assets["worker.js"]), { type: "module" });
   worker.onmessage = ({ data: [name, ...values] }) => handlers[name](...values);
   worker.onerror = (error) => handlers.crashed(error.message);
-  send("boot", new URL(".", location).href, site, assets, [...storage.files.values()]);
+  send("boot", new URL(".", location).href, site, assets, [...storage.files.values()], bytecode);
   send("resize", terminal.cols, terminal.rows);
   if (site.pack) send("add", site.pack, assets[site.pack]);
   send("play", lastChoice() ?? site.pack ?? "");
@@ -251,7 +255,7 @@ async function main() {
   cover("Downloading the game …", { progress: 0 });
   site = JSON.parse(await (await fetchFile("site.json")).text());
   [assets] = await Promise.all([fetchAssets(), openTerminal()]);
-  startWorker();
+  await startWorker();
   await openLinkedFile();
 }
 

@@ -24,12 +24,27 @@ class PlayerFiles {
     this.#lock.onclose = onLost;
 
     const request = indexedDB.open("strategikon", 1);
-    request.onupgradeneeded = () => request.result.createObjectStore("files", { keyPath: "path" });
+    request.onupgradeneeded = () => {
+      request.result.createObjectStore("files", { keyPath: "path" });
+      request.result.createObjectStore("bytecode");
+    };
     const database = await resultOf(request);
     for (const file of await resultOf(database.transaction("files").objectStore("files").getAll())) {
       this.files.set(file.path, file);
     }
     this.#database = database;
+  }
+
+  /** The compiled Python modules of this version of the game; none before its first start. */
+  async loadBytecode(version) {
+    const store = this.#database?.transaction("bytecode").objectStore("bytecode");
+    return (store && (await resultOf(store.get(version)).catch(() => null))) ?? [];
+  }
+
+  saveBytecode(version, files) {
+    const store = this.#database?.transaction("bytecode", "readwrite").objectStore("bytecode");
+    store?.clear();
+    store?.put(files, version);
   }
 
   /** Store changed files, and any that failed before. A file without content was deleted. */

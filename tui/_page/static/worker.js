@@ -2,6 +2,9 @@
 const HOME = "/home/player";
 const DOWNLOADS = "/downloads";
 const GAME = "/game";
+const BYTECODE = "/bytecode";
+/** Imported in steps behind the progress bar. With one thread, a later import would hold up the player's keys. */
+const MODULES = ["textual.app", "tui.app", "levels.format.load", "levels.session.opening", "tui.screens.play"];
 
 const post = (...message) => postMessage(message);
 let python, page, stored;
@@ -38,7 +41,7 @@ function show(text) {
   if (text) post("output", text);
 }
 
-async function boot(base, site, assets, files) {
+async function boot(base, site, assets, files, bytecode) {
   // Pyodide gets the files that the page has downloaded, with the right MIME types.
   self.fetch = async (url) => new Response(assets[String(url).slice(base.length)]);
   const load = (name) => import(URL.createObjectURL(assets[site.pyodide + name]));
@@ -49,11 +52,12 @@ async function boot(base, site, assets, files) {
     env: { STRATEGIKON_HOME: HOME, TEXTUAL_COLOR_SYSTEM: "truecolor", COLORTERM: "truecolor", TERM: "xterm-256color", LANG: "C.UTF-8" },
   });
 
-  post("loading", "Unpacking the game …", 0.3);
+  post("loading", "Unpacking the game …", 0.2);
   const { FS } = python;
-  for (const folder of [HOME, DOWNLOADS, GAME]) FS.mkdirTree(folder);
+  for (const folder of [HOME, DOWNLOADS, GAME, BYTECODE]) FS.mkdirTree(folder);
   for (const bundle of site.bundles) python.unpackArchive(await assets[bundle].arrayBuffer(), "zip", { extractDir: GAME });
-  for (const { path, content, modified } of files) {
+  for (const path of scan(GAME).keys()) FS.utime(path, 0, 0); // Bytecode is tied to the time of its source.
+  for (const { path, content, modified = 0 } of [...files, ...bytecode]) {
     FS.mkdirTree(path.slice(0, path.lastIndexOf("/")));
     FS.writeFile(path, content);
     FS.utime(path, modified, modified);
@@ -61,10 +65,14 @@ async function boot(base, site, assets, files) {
   stored = scan(HOME);
   FS.chdir(DOWNLOADS);
 
-  post("loading", "Starting the game …", 0.5);
   python.runPython(`import gc, sys; gc.disable(); sys.path.insert(0, "${GAME}")`);
+  python.runPython(`sys.dont_write_bytecode, sys.pycache_prefix = False, "${BYTECODE}"`);
+  for (const [index, module] of MODULES.entries()) {
+    post("loading", "Starting the game …", 0.3 + (0.7 * index) / MODULES.length);
+    python.pyimport(module);
+  }
   page = python.pyimport("tui._page.start").Page((json) => postMessage(JSON.parse(json)), show);
-  post("loading", "Starting the game …", 0.85);
+  if (!bytecode.length) post("compiled", [...scan(BYTECODE).keys()].map((path) => ({ path, content: FS.readFile(path) })));
   setInterval(() => post("heartbeat"), 500);
 }
 

@@ -1,0 +1,72 @@
+"""A headless Chromium and a minimal web server, for any static page."""
+
+import shutil
+from collections.abc import Iterator
+from functools import partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from threading import Thread
+
+import pytest
+from playwright.sync_api import BrowserContext, expect, sync_playwright
+
+HOST = "course.test"
+"""Chromium maps this name to 127.0.0.1. Unlike localhost, it gets none of the features that need https."""
+FLAGS = [
+    "--disable-gpu",
+    "--disable-quic",
+    "--no-proxy-server",
+    f"--host-resolver-rules=MAP {HOST} 127.0.0.1, MAP * ~NOTFOUND",
+]
+TIMEOUT_MS = 90_000
+
+
+class Handler(SimpleHTTPRequestHandler):
+    """Knows no MIME types but HTML and CSS, and sends no caching rules."""
+
+    def guess_type(self, path: str) -> str:
+        return {".html": "text/html", ".css": "text/css"}.get(Path(path).suffix, "application/octet-stream")
+
+    def log_message(self, *_: object) -> None:
+        self.server.requests.append(self.path)
+
+
+class Server(ThreadingHTTPServer):
+    """Serves `folder` at `url`, and lists the requested paths in `requests`."""
+
+    def __init__(self, folder: Path) -> None:
+        super().__init__(("127.0.0.1", 0), partial(Handler, directory=folder))
+        self.folder, self.url = folder, f"http://{HOST}:{self.server_port}/"
+        self.requests: list[str] = []
+
+
+@pytest.fixture(scope="session")
+def chromium() -> str:
+    found = next(filter(None, map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))), None)
+    return found or pytest.skip("there is no Chromium on PATH")
+
+
+@pytest.fixture(scope="session")
+def server(chromium: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+    with Server(tmp_path_factory.mktemp("www")) as server:
+        Thread(target=server.serve_forever, daemon=True).start()
+        yield server
+        server.shutdown()
+
+
+@pytest.fixture
+def browser(chromium: str, server: Server, tmp_path: Path) -> Iterator[BrowserContext]:
+    """A new profile with a disk cache. A script error or a request to another host fails the test."""
+    urls, errors = [], []
+    expect.set_options(timeout=TIMEOUT_MS)
+    with sync_playwright() as playwright:
+        context = playwright.chromium.launch_persistent_context(
+            tmp_path / "profile", executable_path=chromium, args=FLAGS
+        )
+        context.set_default_timeout(TIMEOUT_MS)
+        context.on("request", lambda request: urls.append(request.url))
+        context.on("weberror", lambda error: errors.append(error.error))
+        yield context
+        context.close()
+    assert [url for url in urls if not url.removeprefix("blob:").startswith(server.url)] == []
+    assert errors == []
