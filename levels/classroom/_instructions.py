@@ -81,6 +81,8 @@ def general_instructions() -> str:
 
 def _terminal(address: str, file: str) -> str:
     remark = "" if address else " (ask your lecturer for ADDRESS)"
+    if address and "://" not in address:
+        remark = " (put the `.whl` file there too)"
     return _TERMINAL.format(address=address or "ADDRESS", remark=remark, file=file)
 
 

@@ -69,6 +69,8 @@ def test_instructions_have_the_commands_and_dates_of_the_course(assign):
     assert len(text.splitlines()) < 24
     assign(ADA, options="--page https://example.org/game/")
     assert "ADDRESS" not in page.read_text()
+    assign(ADA, options="--install s.whl")
+    assert "put the `.whl` file there too" in page.read_text()
 
 
 @pytest.mark.parametrize(
