@@ -100,22 +100,25 @@ def _text(raw: bytes) -> Iterator[Sheet]:
         yield Sheet(tuple(_rows(text, separator, 1)), note)
 
 
+def _encoding(raw: bytes) -> str:
+    # In UTF-16 whose byte-order mark got lost, every ASCII character has an empty byte.
+    if raw.startswith(b"\xff\xfe") or raw[1:2] == b"\0":
+        return "utf-16-le"
+    if raw.startswith((b"\xfe\xff", b"\0")):
+        return "utf-16-be"
+    try:
+        raw.decode()
+    except UnicodeDecodeError:
+        return "cp1252"
+    return "utf-8"
+
+
 def _decoded(raw: bytes) -> tuple[str, str]:
     """The text, and what had to be assumed about its encoding."""
-    note = ""
-    if raw.startswith((b"\xff\xfe", b"\xfe\xff")):
-        text = raw.decode("utf-16", errors="replace")
-    elif raw[1:2] == b"\0" or raw[:1] == b"\0":
-        # UTF-16 whose byte-order mark got lost; every ASCII character has an empty byte.
-        text = raw.decode("utf-16-le" if raw[1:2] == b"\0" else "utf-16-be", errors="replace")
-    else:
-        try:
-            text = raw.decode("utf-8-sig")
-        except UnicodeDecodeError:
-            text = raw.decode("cp1252", errors="replace")
-            note = (
-                "it is not in UTF-8, so it was read as Windows text: if accents are wrong, save it as CSV UTF-8"
-            )
+    encoding, note = _encoding(raw), ""
+    text = raw.decode(encoding, errors="replace").removeprefix("\ufeff")
+    if encoding == "cp1252":
+        note = "it is not in UTF-8, so it was read as Windows text: if accents are wrong, save it as CSV UTF-8"
     if control := _BINARY.search(text[:4_096]):
         line = text.count("\n", 0, control.start()) + 1
         raise Unreadable(

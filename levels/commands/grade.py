@@ -18,7 +18,7 @@ from levels.classroom.grading._summary import (
     lateness_warnings,
     ledger_summary,
     lock_warnings,
-    needs_review,
+    needs_review,exceptions_summary,group_warning,
 )
 from levels.classroom.grading._uploads import CanvasUpload, Upload, moodle_upload
 from levels.classroom.grading.autograders import Platform, write_autograder
@@ -30,7 +30,15 @@ from levels.classroom.grading.marks import Mark, Marks
 from levels.classroom.grading.report import report
 from levels.classroom.grading.variants_given import ByKey, Given
 from levels.classroom.grading.workers import SECONDS, grade_all
-from levels.classroom.roster import Roster, read_roster
+from levels.classroom.grading._decisions import read_decisions
+from levels.classroom.grading._decisions_file import DecisionsFile
+from levels.classroom.grading._feedback import write_feedback
+from levels.classroom.grading._formats import formatted
+from levels.classroom.grading._lateness import points_per_day
+from levels.classroom.grading._results import Result, results_of
+from levels.classroom.grading._review import record_cases
+from levels.classroom.sheet import Row
+from levels.classroom.roster import Student, Roster, read_roster
 from levels.io._file_errors import file_error, write_file
 from levels.io.sanitize import clean
 from levels.session.session import Session
@@ -56,6 +64,9 @@ def grade(
     html: str | None = None,
     draw: Draw | None = None,
     seconds: float = SECONDS,
+    decisions: str | None = None,
+    late_penalty: str | None = None,
+    feedback: str | None = None,
     out: TextIO,
     err: TextIO,
 ) -> int:
@@ -63,11 +74,12 @@ def grade(
 
     `draw` renders boards as SVG for the HTML report.
     """
-    if output is not None:
-        _protect_inputs(output, (*paths, levels, roster, key_file, gradebook, html))
-    if html is not None:
-        _protect_inputs(html, (*paths, levels, roster, key_file, gradebook))
+    inputs = (*paths, levels, roster, key_file, gradebook)
+    _protect_inputs(output, "-o", (*inputs, decisions, html))
+    _protect_inputs(html, "--html", (*inputs, decisions))
+    _protect_inputs(feedback, "--feedback", (*inputs, decisions, html, output))
     homework = homework_of(levels)
+    per_day = 0 if late_penalty is None else points_per_day(late_penalty, homework)
     students = None if roster is None else read_roster(roster)
     book = students if gradebook is None else read_roster(gradebook)
     notes = [f"{clean(each.file)}: {note}" for each in (students, book) if each for note in each.notes]
@@ -76,8 +88,10 @@ def grade(
     key = None if key_file is None else read_key(key_file)
     if key is not None and homework.pack is None:
         raise file_error(key_file or "", "--key-file also needs the assigned pack: --levels PACK")
-    # Reject the wrong gradebook before the lecturer has waited for grading.
+    # Reject a wrong gradebook or decision before the lecturer has waited for grading.
     upload = _upload(style, book, homework, column)
+    if decisions is not None and students is not None:
+        read_decisions(DecisionsFile(decisions), students, homework)
 
     given = None if key is None else ByKey(homework, key)
     grader = Grader(homework, students, given, courses=html is not None)
@@ -88,9 +102,11 @@ def grade(
         marks.add(number, graded)
         insights.add(graded)
         diagnosis.add(graded)
-    rows = list(marks.rows())
     cause = diagnosis.likely_cause(roster=roster is not None, key=key is not None)
-    review = bool(cause) or any(map(needs_review, rows))
+    results, recorded = _decide(marks, enrollment, decisions, per_day, record=not cause)
+    rows = [row for result in results for row in result.rows]
+    groups = "" if students is None else group_warning(rows, students)
+    review = bool(cause or groups) or any(map(needs_review, rows))
 
     if key is None and any(UNCHECKED in row.reason for row in rows):
         notes.append("these attempts are on variants: pass --key-file to check that each is the student's own")
@@ -98,19 +114,24 @@ def grade(
         notes += class_summary(homework, rows)
     if book is not None and enrollment is not None:
         notes += lateness_warnings(book, enrollment, marks)
-    if upload is None or enrollment is None or as_json:
-        text = _formatted(rows, style, as_json)
-    elif cause:
+    notes += [groups, *recorded, *exceptions_summary(results, decisions)]
+    if cause and (feedback is not None or (upload is not None and not as_json)):
         raise file_error("", f"no marks were written: {cause}")
+    if upload is None or enrollment is None or as_json:
+        text = formatted(results, "json" if as_json else style)
     else:
-        ledger = Ledger(upload, enrollment, marks.totals(), marks.accounts())
+        totals = {result.student: result.total for result in results if result.total is not None}
+        ledger = Ledger(upload, enrollment, totals, marks.accounts())
         text = ledger.render()
         warnings = list(lock_warnings(ledger))
-        notes += [*warnings, *ledger_summary(homework, rows, ledger)]
+        notes += [*warnings, *ledger_summary(homework, results, ledger)]
         review |= bool(warnings) or any(entry.reason for entry in ledger.entries)
 
+    if feedback is not None:
+        worksheet = {} if enrollment is None else enrollment.moodle_rows(marks.accounts())
+        notes[:0] = write_feedback(feedback, homework, results, worksheet)
     if html is not None:
-        write_file(html, _report(homework, rows, list(insights.levels(rows)), given, draw).encode())
+        write_file(html, _report(homework, results, insights, given, draw).encode())
     if output is None:
         out.write(text)
         out.flush()
@@ -144,24 +165,40 @@ def autograder(
     return 0
 
 
-def _protect_inputs(output: str, inputs: Sequence[str | None]) -> None:
+def _protect_inputs(output: str | None, option: str, inputs: Sequence[str | None]) -> None:
     """Refuse to overwrite an input file."""
-    target = os.path.realpath(output)
-    if any(path is not None and os.path.realpath(path) == target for path in inputs):
-        raise file_error(output, "the output would overwrite this file: choose another name with -o")
+    if output is not None and os.path.realpath(output) in map(os.path.realpath, filter(None, inputs)):
+        raise file_error(output, f"the output would overwrite this file: choose another name with {option}")
+
+
+def _decide(
+    marks: Marks, enrollment: Enrollment | None, path: str | None, per_day: float, *, record: bool
+) -> tuple[list[Result], list[str]]:
+    """Apply the decisions file, and `record` new cases in it. Returns the results and notes."""
+    statuses = {} if enrollment is None else enrollment.statuses(marks.accounts())
+    if path is None:
+        return list(results_of(marks, {}, statuses, per_day)), []
+    submitters = tuple(Student(id, "", "", (), Row(0, ())) for id in marks.accounts() if id)
+    roster = marks.roster or Roster("", "table", submitters, Row(0, ()))
+    # Read it now, because the lecturer may have saved it during grading.
+    file = DecisionsFile(path)
+    results = list(results_of(marks, read_decisions(file, roster, marks.homework), statuses, per_day))
+    return results, record_cases(file, results) if record else []
 
 
 def _report(
-    homework: Homework, rows: Sequence[Mark], levels: Sequence[Insight], given: Given | None, draw: Draw | None
+    homework: Homework, results: Sequence[Result], insights: Insights, given: Given | None, draw: Draw | None
 ) -> str:
     """The page for the lecturer, with a picture of each level's most common losing move."""
-    boards = {}
+    rows = [row for result in results for row in result.rows]
+    levels, boards = list(insights.levels(rows)), {}
     for insight in levels if draw is not None else ():
         level = homework.level(insight.level)
         if level is not None and insight.commonest is not None:
             boards[insight.level] = board_of(level, given, insight.commonest)
     pictures = draw(list(boards.values())) if draw is not None and boards else ()
-    return report(homework, rows, levels, dict(zip(boards, pictures, strict=True)))
+    totals = {result.student: result.text for result in results if result.student}
+    return report(homework, rows, levels, dict(zip(boards, pictures, strict=True)), totals)
 
 
 def _upload(style: Format, book: Roster | None, homework: Homework, column: str) -> Upload | None:
@@ -172,41 +209,6 @@ def _upload(style: Format, book: Roster | None, homework: Homework, column: str)
         message = f"this format needs the list of students: export it from {style.title()} and pass --gradebook"
         raise file_error("", message)
     return CanvasUpload(book, homework.title, column) if style == "canvas" else moodle_upload(book, column)
-
-
-def _formatted(rows: Sequence[Mark], style: Format, as_json: bool) -> str:
-    """The rows as JSON Lines, CSV or text."""
-    if as_json:
-        return "".join(json.dumps(_record(row), ensure_ascii=False) + "\n" for row in rows)
-    return gradebooks.tidy(rows) if style == "csv" else "".join(f"{line}\n" for line in _table(rows))
-
-
-def _record(row: Mark) -> dict[str, Any]:
-    """A row as a JSON object. Unverified values go under “as_reported”."""
-    record = asdict(row)
-    reported = {name: record.pop(name) for name in ("began", "seconds", "help")}
-    return {**record, "as_reported": reported}
-
-
-def _table(rows: Sequence[Mark]) -> Iterator[str]:
-    """The rows as lines, with a line for each student above them."""
-    width = max((len(row.level) for row in rows), default=0)
-    before = None
-    for row in rows:
-        who = (row.student, row.name, "" if row.student else row.file)
-        if who != before:
-            before = who
-            if row.student:
-                yield f"{row.name} ({row.student})" if row.name else row.student
-            else:
-                yield row.file
-        if not row.level:
-            detail = f"{row.file}: {row.reason}" if row.student and row.file else row.reason
-            yield f"  {row.verdict}: {detail}"
-            continue
-        stars = "*" * row.stars if row.solved else "-"
-        late = f"; {row.late}" if row.late else ""
-        yield f"  {row.level:<{width}}  {stars:<3}  {row.points:>4g}  {row.verdict}: {row.reason}{late}"
 
 
 def _with_progress(

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 
 from levels.classroom._identity import Identifier, Match, link, values
 from levels.classroom.grading._uploads import Upload, parse_number
-from levels.classroom.roster import Roster, Student
+from levels.classroom.roster import _STATUS, Roster, Student
 from levels.phrases import listing
 
 
@@ -46,6 +46,16 @@ class Enrollment:
     def is_late(self, account: Identifier | None) -> bool:
         """Whether the gradebook lists an account's submission as late, even if its row is anonymous."""
         return account is not None and any(row.late for row in self._gradebook.matching(account))
+
+    def moodle_rows(self, accounts: Mapping[str, Collection[Identifier]]) -> dict[str, Student]:
+        """Each student's row in Moodle's worksheet; empty for any other gradebook."""
+        rows = {id: self.row_of(id, accounts[id]) for id in accounts if self._gradebook.kind == "moodle"}
+        return {id: row for id, row in rows.items() if isinstance(row, Student)}
+
+    def statuses(self, accounts: Mapping[str, Collection[Identifier]]) -> dict[str, str]:
+        """Each student's submission status in Moodle's worksheet."""
+        columns = [index for index, cell in enumerate(self._gradebook.header.cells) if cell.lower() in _STATUS]
+        return {id: each.row[columns[0]] for id, each in self.moodle_rows(accounts).items() if columns}
 
     def row_of(self, id: str, accounts: Collection[Identifier]) -> Student | str:
         """The gradebook row of a student who submitted from these accounts, or the reason there is none."""

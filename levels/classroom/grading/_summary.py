@@ -10,12 +10,19 @@ from levels.classroom.grading.execute import Graded
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.marks import Mark, Marks
 from levels.classroom.roster import Roster
+from levels.classroom._identity import values
+from levels.classroom._roster_columns import PARTICIPANT
+from levels.classroom.grading._downloads import parse_path
+from levels.classroom.grading._lateness import CLOCK, FLAG, UNKNOWN
+from levels.classroom.grading._publishing import _first_few
+from levels.classroom.grading._results import Result
+from levels.io.sanitize import clean
 from levels.phrases import count, listing
 
 
 def needs_review(row: Mark) -> bool:
     """Whether the lecturer should look at a row. An unreadable file counts once, not once per level."""
-    if row.level and not row.plays:
+    if (row.level and not row.plays) or row.decision not in ("", "undecided"):
         return False
     return row.verdict not in ("ok", "unfinished", "missing") or bool(row.same_as)
 
@@ -36,7 +43,42 @@ def class_summary(homework: Homework, rows: Sequence[Mark]) -> Iterator[str]:
         yield f"  {row.student or row.file}{f', {row.level}' if row.level else ''}: {row.verdict}: {row.reason}"
 
 
-def ledger_summary(homework: Homework, rows: Sequence[Mark], ledger: Ledger) -> Iterator[str]:
+def exceptions_summary(results: Sequence[Result], decisions: str | None) -> Iterator[str]:
+    """The marks that were adjusted or withheld, and those whose late penalty rests on weak evidence."""
+    for each in results:
+        if each.total is not None and (each.penalty or each.decisions.extension or each.status == "overridden"):
+            yield f"Adjusted: {each.student}: {each.text}"
+    unpenalized = [each for each in results if each.per_day and each.status == "graded" and not each.late_days]
+    for source, text in (
+        (CLOCK, "On time according to their own clock only"),
+        (FLAG, "Late by an unknown time, assumed to be within their extension"),
+        (UNKNOWN, "No late penalty, because the pack has no `due` or the attempt has no time"),
+    ):
+        if students := [each.student for each in unpenalized if each.late.source == source]:
+            yield f"{text}: {_first_few(students)}"
+    if withheld := [each.student for each in results if each.status == "withheld"]:
+        fix = f"Decide their cases in {clean(decisions)}" if decisions else "To decide, add --decisions FILE"
+        yield f"{count(len(withheld), 'mark')} withheld: {listing(withheld)}. {fix}"
+
+
+def group_warning(rows: Sequence[Mark], roster: Roster) -> str:
+    """Warn if submitters cannot be told from groups, and a student without work may be a member of one."""
+    credited = {}
+    for row in rows:
+        download = parse_path(row.file) if row.source == "hand-in" else None
+        if download and download.name and not PARTICIPANT.match(download.name):
+            named = values(roster.directory.people.get(row.student, ()), "name")
+            if not named or download.platform == "blackboard":
+                credited[row.student] = f"“{download.name}” to {row.student}"
+    if not credited or roster.by_id.keys() <= {row.student for row in rows if row.plays}:
+        return ""
+    return (
+        f"Credited only to the player, but the submitter may be a group: {_first_few(list(credited.values()))}. "
+        "Add the students' names to the roster, and a “group” column if there are groups"
+    )
+
+
+def ledger_summary(homework: Homework, results: Sequence[Result], ledger: Ledger) -> Iterator[str]:
     """Where the marks went."""
     upload, students = ledger.upload, ledger.enrollment.roster.by_id
     if upload.maximum is not None and homework.expected and upload.maximum != homework.most_points:
@@ -46,7 +88,9 @@ def ledger_summary(homework: Homework, rows: Sequence[Mark], ledger: Ledger) -> 
         )
     if upload.advice:
         yield upload.advice
-    if late := list(dict.fromkeys(row.student for row in rows if row.late == "late")):
+    rows = [row for result in results for row in result.rows]
+    unpenalized = (row for each in results if each.status == "graded" and not each.penalty for row in each.rows)
+    if late := list(dict.fromkeys(row.student for row in unpenalized if row.late == "late")):
         yield f"Late, with no points deducted: {listing(late)}"
     written = [entry for entry in ledger.entries if entry.row]
     if by_name := [entry.student for entry in written if entry.student in ledger.enrollment.by_name]:
@@ -60,9 +104,10 @@ def ledger_summary(homework: Homework, rows: Sequence[Mark], ledger: Ledger) -> 
             unplaced.append(f"  not placed: {who}, mark {entry.points:g}: {entry.reason}")
     unowned = (row for row in rows if not row.student and row.verdict == "other-student")
     unplaced += [f"  not placed: {row.file}: student unknown" for row in unowned]
+    withheld = sum(result.status == "withheld" for result in results)
     yield (
         f"Column “{upload.title}”: {count(len(written), 'mark')} written, "
-        f"{len(replaced)} replaced, {len(unplaced)} not placed"
+        f"{len(replaced)} replaced, {len(unplaced)} not placed" + (f", {withheld} withheld" if withheld else "")
     )
     yield from (*replaced, *unplaced)
 

@@ -5,7 +5,7 @@ The result recorded in a file is only checked. What the moves actually do is wha
 
 import hashlib
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any, Final, Literal
 
 from levels.classroom._identity import Identifier
@@ -53,6 +53,7 @@ class Attempt:
             student's computer says so. None and "" if it does not.
         course: how the attempt went, if that was asked for.
         player: the ID that determined its variant, which in a group or under blind marking is not the owner's.
+        fingerprint: a hash of its content, whichever file it is in.
     """
 
     level: str
@@ -70,6 +71,7 @@ class Attempt:
     help: int | None = None
     course: Course | None = None
     player: str = ""
+    fingerprint: str = field(default="", compare=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -192,8 +194,10 @@ class Grader:
         except Exception as error:
             # Submissions can contain anything. A bug in the game must not cost other attempts their marks.
             reason = f"the game cannot replay this attempt ({type(error).__name__})"
-            return Attempt(level.id, "unreadable", reason, moves=len(play.moves))
-        return attempt
+            attempt = Attempt(level.id, "unreadable", reason, moves=len(play.moves))
+        header = play.header
+        content = ascii((header.student, header.digest, header.seed, header.play, header.began, play.moves))
+        return replace(attempt, fingerprint=hashlib.sha256(content.encode()).hexdigest())
 
     def _attempt(self, play: Transcript, level: Level, student: str) -> Attempt:
         header = play.header

@@ -112,7 +112,8 @@ class Insights:
 
 def _solved(mark: Mark) -> bool:
     """Whether the student has solved the level themselves, as far as that is known."""
-    return mark.solved and mark.verdict in ("ok", "edited")
+    own = mark.verdict in ("ok", "edited") or mark.decision == "accepted"
+    return mark.solved and own and mark.decision != "confirmed"
 
 
 def _commonest(losses: Mapping[tuple[str, int, tuple[int, ...]], Mapping[str, Loss]]) -> Commonest | None:

@@ -4,10 +4,13 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from functools import partial
+from itertools import groupby
 from math import inf
+from operator import itemgetter
 from typing import Final
 
 from levels.classroom._identity import Identifier
+from levels.classroom.grading._downloads import parse_path
 from levels.classroom.grading.execute import Attempt, Graded, Source, Verdict
 from levels.classroom.grading.homework import Homework
 from levels.classroom.roster import Roster, same_id
@@ -40,6 +43,7 @@ class Mark:
         began, seconds, help: what the student's computer reported; see `Attempt`.
         file: where the attempt is; "" if it is missing.
         source: what identified the student.
+        decision: for a suspicion in `grade`'s output, "undecided", "accepted", "confirmed" or "mark".
     """
 
     student: str
@@ -59,6 +63,7 @@ class Mark:
     help: int | None = None
     file: str = ""
     source: Source = ""
+    decision: str = ""
 
 
 @dataclass(slots=True)
@@ -146,7 +151,10 @@ class Marks:
         # Ties go to the first attempt, regardless of grading order.
         # In an exam the earliest attempt counts, because it reveals the answers.
         early = -_moment(attempt) if attempt.right is not None else 0
-        rank = (when, attempt.counts, early, points, place, attempt.stars, (-order[0], -order[1]))
+        # Submitting the same work again after the deadline must not make it late.
+        download = parse_path(graded.file)
+        punctual = (not graded.late, [-part for part in download.time] if download else [])
+        rank = (when, attempt.counts, early, points, place, attempt.stars, punctual, (-order[0], -order[1]))
         chosen = person.levels.get(attempt.level)
         if chosen is None:
             person.levels[attempt.level] = _Chosen(attempt, graded, rank)
@@ -162,25 +170,35 @@ class Marks:
 
     def rows(self) -> Iterator[Mark]:
         """All rows: by student in the order of the roster, and by level in the order of the homework."""
-        for person in self._people.values():
-            name = self._name(person.id)
-            files = person.files if person.levels else [*person.files, *person.foreign]
-            for _, mark in sorted(files, key=lambda pair: pair[0]):
-                yield replace(mark, student=person.id, name=name)
-            if len(person.accounts) > len({account.type for account in person.accounts}):
-                numbers = listing(sorted(account.value for account in person.accounts))
-                reason = f"files from the accounts {numbers} all match this student: check whose they are"
-                yield Mark(person.id, name, "", "other-student", reason)
-            yield from self._hidden_rejections(person, name)
-            others = [id for id in person.levels if id not in self.homework.expected]
-            if not self.homework.expected and not others and not files:
-                yield Mark(person.id, name, "", "missing", "nothing was submitted")
-            for id in (*self.homework.expected, *sorted(others)):
-                yield self._row(person, name, id) if id in person.levels else _absent(person, name, id, files)
-        for _, mark in sorted(self._unowned, key=lambda pair: pair[0]):
-            yield mark
+        return (row for evidence in self._evidence() for row, _ in evidence)
 
-    def _hidden_rejections(self, person: _Person, name: str) -> Iterator[Mark]:
+    def _evidence(self) -> Iterator[list[tuple[Mark, Attempt | None]]]:
+        """The rows of each student or unowned file, with the attempt that each is about."""
+        for person in self._people.values():
+            yield list(self._rows_of(person))
+        for _, rows in groupby(sorted(self._unowned, key=itemgetter(0)), itemgetter(0)):
+            yield [(row, None) for _, row in rows]
+
+    def _rows_of(self, person: _Person) -> Iterator[tuple[Mark, Attempt | None]]:
+        name = self._name(person.id)
+        files = person.files if person.levels else [*person.files, *person.foreign]
+        for _, mark in sorted(files, key=itemgetter(0)):
+            yield replace(mark, student=person.id, name=name), None
+        if len(person.accounts) > len({account.type for account in person.accounts}):
+            numbers = listing(sorted(account.value for account in person.accounts))
+            reason = f"files from the accounts {numbers} all match this student: check whose they are"
+            yield Mark(person.id, name, "", "other-student", reason), None
+        yield from self._hidden_rejections(person, name)
+        others = [id for id in person.levels if id not in self.homework.expected]
+        if not self.homework.expected and not others and not files:
+            yield Mark(person.id, name, "", "missing", "nothing was submitted"), None
+        for id in (*self.homework.expected, *sorted(others)):
+            if id in person.levels:
+                yield self._row(person, name, id), person.levels[id].attempt
+            else:
+                yield _absent(person, name, id, files), None
+
+    def _hidden_rejections(self, person: _Person, name: str) -> Iterator[tuple[Mark, Attempt]]:
         """A row for each rejected attempt that may be better than the valid attempt that counts."""
         for file, attempt in sorted(person.rejected, key=lambda pair: pair[0]):
             chosen = person.levels[attempt.level].attempt
@@ -188,7 +206,7 @@ class Marks:
             stars = 3 if attempt.verdict in ("unreadable", "other-level") else attempt.stars
             if chosen.counts and stars > chosen.stars:
                 reason = f"an attempt at {attempt.level} was not counted: {attempt.reason}"
-                yield Mark(person.id, name, "", attempt.verdict, reason, file=file)
+                yield Mark(person.id, name, "", attempt.verdict, reason, file=file), attempt
 
     def totals(self) -> dict[str, int | float]:
         """The points of each student who has submitted an attempt, by id."""

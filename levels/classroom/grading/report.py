@@ -36,7 +36,7 @@ _VERDICTS: Final = ("other-student", "other-level", "edited", "unreadable")
 
 
 def report(
-    homework: Homework, marks: Sequence[Mark], levels: Sequence[Insight], pictures: Mapping[str, str]
+    homework: Homework, marks: Sequence[Mark], levels: Sequence[Insight], pictures: Mapping[str, str], totals: Mapping[str, str] | None = None
 ) -> str:
     """The page.
 
@@ -45,6 +45,7 @@ def report(
         marks: all rows.
         levels: what is known of each level.
         pictures: the id of a level -> the board after its commonest losing move, as SVG.
+        totals: each student's total in words, to show instead of the sum of their points.
     """
     title = _text(homework.title[:1].upper() + homework.title[1:])
     parts = [
@@ -55,7 +56,7 @@ def report(
         f"<body><h1>{title}</h1>",
         f"<p>{head_count(marks)}.</p>",
         *_odd(marks),
-        *_students(homework, marks, levels),
+        *_students(homework, marks, levels, totals or {}),
         *(part for level in levels for part in _level(homework, level, pictures.get(level.level))),
         f"<p><small>{_REPORTED}</small></p>",
         "</body></html>",
@@ -86,7 +87,7 @@ def _odd(marks: Sequence[Mark]) -> Iterator[str]:
     yield "</tbody></table></div>"
 
 
-def _students(homework: Homework, marks: Sequence[Mark], levels: Sequence[Insight]) -> Iterator[str]:
+def _students(homework: Homework, marks: Sequence[Mark], levels: Sequence[Insight], totals: Mapping[str, str]) -> Iterator[str]:
     """A table with a row for each student and a column for each level."""
     if not levels:
         return
@@ -97,10 +98,10 @@ def _students(homework: Homework, marks: Sequence[Mark], levels: Sequence[Insigh
     for mark in marks:
         if mark.level:
             rows.setdefault(mark.student or mark.file, {})[mark.level] = mark
-    for own in rows.values():
+    for student, own in rows.items():
         cells = "".join(_cell(own.get(level.level)) for level in levels)
-        points = sum(mark.points for mark in own.values())
-        yield f"<tr><td>{_who(next(iter(own.values())))}</td>{cells}<td>{points:g}</td></tr>"
+        total = totals.get(student) or f"{sum(mark.points for mark in own.values()):g}"
+        yield f"<tr><td>{_who(next(iter(own.values())))}</td>{cells}<td>{_text(total)}</td></tr>"
     yield "</tbody></table></div>"
 
 
@@ -111,6 +112,7 @@ def _cell(mark: Mark | None) -> str:
         return '<td class="mark">–</td>'
     stars = f"{'★' * mark.stars}{'☆' * (3 - mark.stars)}" if mark.solved else "not solved"
     odd = f' <span class="odd">{mark.verdict}</span>' if mark.verdict in _VERDICTS else ""
+    odd += f" <small>{_text(mark.decision)}</small>" if mark.decision else ""
     late = " <small>late</small>" if mark.late else ""
     return f'<td class="mark" title="{_text(mark.reason)}">{stars}{odd}{late}</td>'
 

@@ -1,0 +1,73 @@
+"""How late a submission is, according to the most reliable source, and what a late day costs."""
+
+import re
+from datetime import datetime, timedelta
+from typing import Final, NamedTuple
+
+from levels.classroom.grading._downloads import parse_path
+from levels.classroom.grading.homework import Homework
+from levels.classroom.grading.marks import Mark
+from levels.classroom.roster import _LATE
+from levels.io._file_errors import file_error
+
+CLOCK: Final = "the student's clock"
+FLAG: Final = "the platform's late flag, which gives no time"
+UNKNOWN: Final = "unknown"
+
+_SECOND: Final = timedelta(seconds=1)
+_UNITS: Final = {
+    r"years?|jahre?|ans?|a[ñn]os?|ann[oi]|jaar|jaren": timedelta(days=365),
+    r"days?|tage?n?|jours?|d[íi]as?|giorn[oi]|dag|dagen": timedelta(days=1),
+    r"hours?|stunden?|heures?|horas?|or[ae]|uur|uren": timedelta(hours=1),
+    r"min\w*": timedelta(minutes=1),
+    r"s|se[ckg]\w*": _SECOND,
+}
+
+
+class Lateness(NamedTuple):
+    """The time from the deadline to a submission, and where that information comes from."""
+
+    delay: timedelta = timedelta()
+    source: str = ""
+
+
+def lateness(row: Mark, status: str, due: datetime | None) -> Lateness:
+    """How late an attempt was submitted. `status` is the student's status in Moodle's worksheet, if any."""
+    download = parse_path(row.file)
+    if delay := _moodle_delay(status):
+        return Lateness(delay, "Moodle's worksheet")
+    if download and download.time and due:
+        submitted = datetime.strptime(str(download.time), "(%Y, %m, %d, %H, %M, %S)").replace(tzinfo=due.tzinfo)
+        return Lateness(submitted - due, f"{download.platform.title()}'s file name")
+    clock = Lateness(source=UNKNOWN)
+    if due and row.began:
+        clock = Lateness(datetime.fromisoformat(row.began) - due + (row.seconds or 0) * _SECOND, CLOCK)
+    if row.late == "late":
+        return max(clock, Lateness(_SECOND, FLAG))
+    on_moodle = download is not None and download.platform == "moodle"
+    if status.startswith("Submitted") or (on_moodle and status and not re.search(r"\d", status)):
+        return Lateness(source="Moodle's worksheet")
+    return Lateness(source="Canvas's file name") if download and download.platform == "canvas" else clock
+
+
+def _moodle_delay(status: str) -> timedelta | None:
+    """The time in “Submitted for grading - 2 days 3 hours late”; None if it is absent or not understood."""
+    part = next((part for part in status.split(" - ") if _LATE.search(f" - {part}")), "")
+    delay = timedelta()
+    for number, word in re.findall(r"(\d{1,3}) ?(\w+)", part.lower()):
+        unit = next((unit for pattern, unit in _UNITS.items() if re.fullmatch(pattern, word)), None)
+        if unit is None:
+            return None
+        delay += int(number) * unit
+    # Moodle rounds down: “1 day late” means that the second day has begun.
+    return delay + _SECOND if delay else None
+
+
+def points_per_day(text: str, homework: Homework) -> float:
+    """The value of `--late-penalty`, in points."""
+    found = re.fullmatch(r"(\d{1,4}(?:[.,]\d+)?) ?(%?)", text.strip())
+    if found is None:
+        raise file_error("", "--late-penalty takes points or a percentage of the maximum, such as 2 or 10%")
+    if not homework.expected:
+        raise file_error("", "--late-penalty also needs the pack: --levels PACK")
+    return float(found[1].replace(",", ".")) * (homework.most_points / 100 if found[2] else 1)
