@@ -348,7 +348,9 @@ def assign(pack: str, **options: Any) -> int:
 @_path("--gradebook", help="A Canvas gradebook export or Moodle grading worksheet. [the roster]")
 @click.option("--column", default="", metavar="NAME", help="The gradebook column to write the marks to.")
 @_output(help="Output file.")
-@_path("--decisions", help="A CSV file of your decisions, extensions and marks. New suspicions are added to it.")
+@_path(
+    "--decisions", help="A CSV file of your decisions, extensions and marks. New suspicions are added to it."
+)
 @click.option("--late-penalty", metavar="POINTS", help="Deduct this per late day, such as 2 or 10%.")
 @_path("--feedback", metavar="DIR", help="Also write a feedback file for each student, and a zip for Moodle.")
 @_path("--html", help="Also write a report showing where students got stuck and their most common mistakes.")

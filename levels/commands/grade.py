@@ -1,44 +1,44 @@
 """`strategikon grade`: grades submissions by replaying them."""
 
-import json
 import os
 import shutil
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import asdict, replace
+from dataclasses import replace
 from time import monotonic
 from typing import Any, Final, Literal, TextIO
 
 from levels.classroom.course_key import read_key
-from levels.classroom.grading import gradebooks
+from levels.classroom.grading._decisions import read_decisions
+from levels.classroom.grading._decisions_file import DecisionsFile
+from levels.classroom.grading._feedback import write_feedback
+from levels.classroom.grading._formats import formatted
+from levels.classroom.grading._lateness import points_per_day
 from levels.classroom.grading._ledger import Enrollment, Ledger
 from levels.classroom.grading._publishing import publishing_warnings
+from levels.classroom.grading._results import Result, results_of
+from levels.classroom.grading._review import record_cases
 from levels.classroom.grading._summary import (
     Diagnosis,
     class_summary,
+    exceptions_summary,
+    group_warning,
     lateness_warnings,
     ledger_summary,
     lock_warnings,
-    needs_review,exceptions_summary,group_warning,
+    needs_review,
 )
 from levels.classroom.grading._uploads import CanvasUpload, Upload, moodle_upload
 from levels.classroom.grading.autograders import Platform, write_autograder
 from levels.classroom.grading.execute import UNCHECKED, Grader
 from levels.classroom.grading.hand_ins import hand_ins, how_many
 from levels.classroom.grading.homework import Homework, homework_of
-from levels.classroom.grading.insights import Insight, Insights, board_of
-from levels.classroom.grading.marks import Mark, Marks
+from levels.classroom.grading.insights import Insights, board_of
+from levels.classroom.grading.marks import Marks
 from levels.classroom.grading.report import report
 from levels.classroom.grading.variants_given import ByKey, Given
 from levels.classroom.grading.workers import SECONDS, grade_all
-from levels.classroom.grading._decisions import read_decisions
-from levels.classroom.grading._decisions_file import DecisionsFile
-from levels.classroom.grading._feedback import write_feedback
-from levels.classroom.grading._formats import formatted
-from levels.classroom.grading._lateness import points_per_day
-from levels.classroom.grading._results import Result, results_of
-from levels.classroom.grading._review import record_cases
+from levels.classroom.roster import Roster, Student, read_roster
 from levels.classroom.sheet import Row
-from levels.classroom.roster import Student, Roster, read_roster
 from levels.io._file_errors import file_error, write_file
 from levels.io.sanitize import clean
 from levels.session.session import Session

@@ -19,7 +19,18 @@ _DATES: Final = (
     "%Y/%m/%d",
     *(
         start + year
-        for start in ("%d.%m.", "%d/%m/", "%m/%d/", "%d-%m-", "%m-%d-", "%d-%b-", "%d %b ", "%d %B ", "%b %d ", "%B %d ")
+        for start in (
+            "%d.%m.",
+            "%d/%m/",
+            "%m/%d/",
+            "%d-%m-",
+            "%m-%d-",
+            "%d-%b-",
+            "%d %b ",
+            "%d %B ",
+            "%b %d ",
+            "%B %d ",
+        )
         for year in ("%Y", "%y")
     ),
 )
@@ -117,7 +128,9 @@ def _extension(text: str, homework: Homework) -> timedelta:
         return timedelta(days=int(days[1]))
     readings, due = _readings(text), homework.due
     if not readings:
-        raise ValueError(f"“{text}” is not an extension: write a number of days or a date (YYYY-MM-DD) as “value”")
+        raise ValueError(
+            f"“{text}” is not an extension: write a number of days or a date (YYYY-MM-DD) as “value”"
+        )
     if due is None:
         raise ValueError("the pack has no `due` date to extend: write a number of days")
     if len(readings) > 1:
@@ -127,10 +140,14 @@ def _extension(text: str, homework: Homework) -> timedelta:
     if ":" not in text:
         until = datetime.combine(until, time(23, 59, 59))
     elif until.time() == time():
-        raise ValueError(f"“{text}” could be the start or the end of that day: write 23:59, or a number of days")
+        raise ValueError(
+            f"“{text}” could be the start or the end of that day: write 23:59, or a number of days"
+        )
     extension = until.replace(tzinfo=until.tzinfo or due.tzinfo) - due
     if not 0 <= extension.days < 365:
-        raise ValueError(f"“{text}” is not in the year after the deadline, {due:%Y-%m-%d %H:%M}: correct the date")
+        raise ValueError(
+            f"“{text}” is not in the year after the deadline, {due:%Y-%m-%d %H:%M}: correct the date"
+        )
     return extension
 
 

@@ -65,7 +65,9 @@ class DecisionsFile:
             for _ in reader:
                 line = reader.line_num + 1
         except csv.Error:
-            raise self.error({line: "quotation marks must enclose a whole cell: close or remove them"}) from None
+            raise self.error(
+                {line: "quotation marks must enclose a whole cell: close or remove them"}
+            ) from None
 
     def records(self) -> Iterator[tuple[int, dict[str, str]]]:
         """Each row's line and its cells by column, without comment lines."""
@@ -76,7 +78,9 @@ class DecisionsFile:
             if self._separator == "," and record["value"].isdigit():
                 after = row[self._columns.index("value") + 1]
                 if re.fullmatch(r"\d\d?", after):
-                    message = f"is the value {record['value']}.{after}? Write it with a point, or remove “{after}”"
+                    message = (
+                        f"is the value {record['value']}.{after}? Write it with a point, or remove “{after}”"
+                    )
                     raise self.error({row.line: message})
             # A comma typed in a comment shifts the cells after it.
             codes = (text.lower() for text in row.cells if re.fullmatch(r"(?i)case-[0-9a-f]{10}", text))
@@ -100,5 +104,7 @@ class DecisionsFile:
                 record["student"].encode(encoding)
             content = self._raw + added.getvalue().encode(encoding, "replace")
         except UnicodeEncodeError:
-            raise file_error(self.path, "its encoding cannot hold every student's ID: save it as CSV UTF-8") from None
+            raise file_error(
+                self.path, "its encoding cannot hold every student's ID: save it as CSV UTF-8"
+            ) from None
         write_file(self.path, content)

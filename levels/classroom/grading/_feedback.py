@@ -27,7 +27,9 @@ def write_feedback(
     folder: str, homework: Homework, results: Sequence[Result], worksheet: Mapping[str, Student]
 ) -> list[str]:
     """Write the files, and a zip for the students in Moodle's `worksheet`. Returns notes for the lecturer."""
-    texts = {each.student: "\n".join([*_lines(homework, each), ""]).encode() for each in results if each.student}
+    texts = {
+        each.student: "\n".join([*_lines(homework, each), ""]).encode() for each in results if each.student
+    }
     for id, name in file_names(texts).items():
         write_file(Path(folder, name).with_suffix(".txt"), texts[id])
     notes = [f"{clean(folder)}: {count(len(texts), 'feedback file')}"]
@@ -55,7 +57,7 @@ def _lines(homework: Homework, result: Result) -> Iterator[str]:
         elif row.decision:
             yield f"Part of your submission was {_DECISIONS[row.decision]}."
         elif row.verdict != "missing":
-            yield "One of your files could not be graded. Submit the file that the game exports for this homework."
+            yield "One of your files could not be graded. Submit the file that the game exports."
 
 
 def _explanation(row: Mark) -> str:

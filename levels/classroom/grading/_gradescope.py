@@ -2,6 +2,7 @@
 
 from base64 import b64decode
 from collections.abc import Iterator
+from datetime import UTC, datetime
 from typing import IO, Any, Final
 
 import yaml
@@ -15,20 +16,33 @@ _BULKY: Final = (":results", ":history")
 """The autograder output of every submission ever made. It is discarded while reading, to save memory."""
 
 
-def read_submitters(stream: IO[bytes], file: str) -> dict[str, tuple[Identity, ...]]:
-    """The submitters of each folder.
+def read_submitters(stream: IO[bytes], file: str) -> dict[str, tuple[tuple[Identity, ...], str]]:
+    """The submitters of each folder, and the time of its submission.
 
     Raises:
         LevelErrors: the file is damaged, so group members would lose their marks.
     """
     try:
         [document] = _values(yaml.parse(stream, getattr(yaml, "CBaseLoader", yaml.BaseLoader)), {})
-        return {folder: tuple(map(_identity, entry[":submitters"])) for folder, entry in document.items()}
+        return {
+            folder: (tuple(map(_identity, entry[":submitters"])), _time(entry))
+            for folder, entry in document.items()
+        }
     except (yaml.YAMLError, ValueError, KeyError, TypeError, AttributeError, RecursionError) as error:
         mark = getattr(error, "problem_mark", None)
         where = f" at line {mark.line + 1}" if mark else ""
         message = f"the list of submitters is damaged{where}: export the submissions from Gradescope again"
         raise file_error(file, message) from None
+
+
+def _time(entry: dict[str, Any]) -> str:
+    """A submission's YAML timestamp in ISO format; "" if it has none."""
+    day, _, clock = str(entry.get(":created_at")).replace("T", " ").partition(" ")
+    try:
+        moment = datetime.fromisoformat(f"{day}T{clock.replace(' ', '')}")
+    except ValueError:
+        return ""
+    return moment.replace(tzinfo=moment.tzinfo or UTC).isoformat()
 
 
 def _identity(person: dict[str, str]) -> Identity:

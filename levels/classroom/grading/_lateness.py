@@ -31,18 +31,20 @@ class Lateness(NamedTuple):
     source: str = ""
 
 
-def lateness(row: Mark, status: str, due: datetime | None) -> Lateness:
-    """How late an attempt was submitted. `status` is the student's status in Moodle's worksheet, if any."""
+def lateness(row: Mark, status: str, submitted: str, due: datetime | None) -> Lateness:
+    """How late an attempt was submitted. `status` comes from Moodle and `submitted` from Gradescope."""
     download = parse_path(row.file)
     if delay := _moodle_delay(status):
         return Lateness(delay, "Moodle's worksheet")
+    if submitted and due:
+        return Lateness(datetime.fromisoformat(submitted) - due, "Gradescope's export")
     if download and download.time and due:
-        submitted = datetime.strptime(str(download.time), "(%Y, %m, %d, %H, %M, %S)").replace(tzinfo=due.tzinfo)
-        return Lateness(submitted - due, f"{download.platform.title()}'s file name")
+        moment = datetime.strptime(str(download.time), "(%Y, %m, %d, %H, %M, %S)").replace(tzinfo=due.tzinfo)
+        return Lateness(moment - due, f"{download.platform.title()}'s file name")
     clock = Lateness(source=UNKNOWN)
     if due and row.began:
         clock = Lateness(datetime.fromisoformat(row.began) - due + (row.seconds or 0) * _SECOND, CLOCK)
-    if row.late == "late":
+    if row.late == "late" or (download and download.late):
         return max(clock, Lateness(_SECOND, FLAG))
     on_moodle = download is not None and download.platform == "moodle"
     if status.startswith("Submitted") or (on_moodle and status and not re.search(r"\d", status)):

@@ -100,7 +100,15 @@ class Result:
 
     def cells(self, row: Mark) -> tuple[Cell, ...]:
         """The values of `FIELDS` for one of the rows."""
-        return row.decision, self.total, self.maximum, self.status, self.late_days, self.late.source, self.penalty
+        return (
+            row.decision,
+            self.total,
+            self.maximum,
+            self.status,
+            self.late_days,
+            self.late.source,
+            self.penalty,
+        )
 
 
 def _maximum(homework: Homework, rows: Sequence[Mark]) -> float:
@@ -122,7 +130,13 @@ def results_of(
             replace(_ruled(row, cases, own, homework), decision=rulings.get(row, "")) for row, _ in evidence
         ]
         counted = [row for row in rows if row.points] or [row for row in rows if row.plays]
-        late = max((lateness(row, statuses.get(student, ""), homework.due) for row in counted), default=Lateness())
+        late = max(
+            (
+                lateness(row, statuses.get(student, ""), marks._submitted[row.file], homework.due)
+                for row in counted
+            ),
+            default=Lateness(),
+        )
         if own.late is not None:
             late = Lateness(timedelta(days=own.late), "the lecturer")
         result = Result(rows, _maximum(homework, rows), own, cases, late, per_day)
@@ -163,6 +177,9 @@ def _ruled(row: Mark, cases: Sequence[Case], decisions: Decisions, homework: Hom
                     points=points,
                     reason=row.reason if about.level else "another attempt was accepted by the lecturer",
                     file=about.file,
-                    **{name: getattr(attempt, name) for name in ("solved", "stars", "moves", "began", "seconds", "help")},
+                    **{
+                        name: getattr(attempt, name)
+                        for name in ("solved", "stars", "moves", "began", "seconds", "help")
+                    },
                 )
     return row

@@ -35,7 +35,7 @@ def record_cases(file: DecisionsFile, results: Sequence[Result]) -> list[str]:
                     "this attempt cannot be replayed, so its points are unknown: write “mark” and the total"
                 )
         notes += [
-            f"{clean(file.path)}:{own.lines[code]}: “{word}” was not used: {result.student} has no such case now"
+            f"{clean(file.path)}:{own.lines[code]}: “{word}” was not used: that case no longer occurs"
             for code, word in own.cases.items()
             if word in ("accepted", "confirmed") and code not in cases
         ]

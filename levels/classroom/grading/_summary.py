@@ -4,18 +4,18 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
+from levels.classroom._identity import values
+from levels.classroom._roster_columns import PARTICIPANT
+from levels.classroom.grading._downloads import parse_path
+from levels.classroom.grading._lateness import CLOCK, FLAG, UNKNOWN
 from levels.classroom.grading._ledger import Enrollment, Ledger
+from levels.classroom.grading._publishing import _first_few
+from levels.classroom.grading._results import Result
 from levels.classroom.grading._uploads import WorksheetUpload
 from levels.classroom.grading.execute import Graded
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.marks import Mark, Marks
 from levels.classroom.roster import Roster
-from levels.classroom._identity import values
-from levels.classroom._roster_columns import PARTICIPANT
-from levels.classroom.grading._downloads import parse_path
-from levels.classroom.grading._lateness import CLOCK, FLAG, UNKNOWN
-from levels.classroom.grading._publishing import _first_few
-from levels.classroom.grading._results import Result
 from levels.io.sanitize import clean
 from levels.phrases import count, listing
 
@@ -73,7 +73,8 @@ def group_warning(rows: Sequence[Mark], roster: Roster) -> str:
     if not credited or roster.by_id.keys() <= {row.student for row in rows if row.plays}:
         return ""
     return (
-        f"Credited only to the player, but the submitter may be a group: {_first_few(list(credited.values()))}. "
+        f"Credited only to the player, but the submitter may be a group: "
+        f"{_first_few(list(credited.values()))}. "
         "Add the students' names to the roster, and a “group” column if there are groups"
     )
 

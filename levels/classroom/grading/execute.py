@@ -85,7 +85,7 @@ class Graded:
         attempts: its attempts, in order.
         problem: why some or all of it is unreadable; "" otherwise.
         late: whether the learning platform calls it late.
-        time: see `HandIn`.
+        time, submitted: see `HandIn`.
         others: how many attempts are at levels that are not part of the homework.
         foreign: see `HandIn`.
         teammates: the other members, if a group submitted it.
@@ -109,6 +109,7 @@ class Graded:
     doubt: str = ""
     unknown_player: str = ""
     other_pack: str = ""
+    submitted: str = ""
 
 
 class Grader:
@@ -167,6 +168,7 @@ class Grader:
             doubt=owners.doubt,
             unknown_player=unknown[0] if unknown and not self._unverifiable(owners.ids) else "",
             other_pack=max(map(self._other_pack, plays), default=""),
+            submitted=hand_in.submitted,
         )
 
     def _other_pack(self, play: Transcript) -> str:

@@ -44,8 +44,8 @@ _OTHERS: Final = {
 }
 _WANTED: Final = "ask for the file that `strategikon export` writes"
 
-_Submitters = dict[str, tuple[Identity, ...]]
-"""The submitters of each folder of a Gradescope export."""
+_Submitters = dict[str, tuple[tuple[Identity, ...], str]]
+"""The submitters of each folder of a Gradescope export, and the time of its submission."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,7 +58,7 @@ class HandIn:
         time: when it was last changed, from the year to the second, by the clock of this computer.
         problem: why it cannot be graded, in a sentence without a full stop; "" if it can be tried.
         foreign: whether it is a file of another kind, such as a picture that a student has added.
-        submitters: who submitted it, if it comes from a Gradescope export.
+        submitters, submitted: who submitted it and when (in ISO format), if it comes from a Gradescope export.
     """
 
     name: str
@@ -67,6 +67,7 @@ class HandIn:
     problem: str = ""
     foreign: bool = False
     submitters: tuple[Identity, ...] = ()
+    submitted: str = ""
 
 
 def hand_ins(paths: Sequence[str | os.PathLike[str]]) -> Iterator[HandIn]:
@@ -142,8 +143,8 @@ def _read_submitters(stream: IO[bytes], name: str) -> _Submitters:
 def _attributed(files: Iterator[HandIn], name: str, submitters: _Submitters) -> Iterator[HandIn]:
     """Attach the submitters of the outermost folder that has any."""
     folders = accumulate(name.split("/"), lambda parent, child: f"{parent}/{child}")
-    people = next((submitters[folder] for folder in folders if folder in submitters), ())
-    return (replace(file, submitters=people or file.submitters) for file in files)
+    people, when = next((submitters[folder] for folder in folders if folder in submitters), ((), ""))
+    return (replace(file, submitters=people, submitted=when) if people else file for file in files)
 
 
 def _files(folder: Path) -> Iterator[Path]:

@@ -107,12 +107,14 @@ class Marks:
             self._people.setdefault(same_id(homework.student), _Person(homework.student))
         self._unowned: list[tuple[int, Mark]] = []
         self._players: dict[str, set[str]] = {}
+        self._submitted: dict[str, str] = {}
 
     def add(self, number: int, graded: Graded) -> None:
         """Count a submission for each of its owners. `number` is its position among all submissions."""
         if not graded.student and (self.roster is not None or not graded.attempts):
             self._unowned += [(number, mark) for mark in self._file_rows(graded)]
             return
+        self._submitted[graded.file] = graded.submitted
         team = (graded.student, *graded.teammates)
         for id in team:
             # Without a roster, files that name nobody are kept apart.

@@ -36,7 +36,11 @@ _VERDICTS: Final = ("other-student", "other-level", "edited", "unreadable")
 
 
 def report(
-    homework: Homework, marks: Sequence[Mark], levels: Sequence[Insight], pictures: Mapping[str, str], totals: Mapping[str, str] | None = None
+    homework: Homework,
+    marks: Sequence[Mark],
+    levels: Sequence[Insight],
+    pictures: Mapping[str, str],
+    totals: Mapping[str, str] | None = None,
 ) -> str:
     """The page.
 
@@ -87,7 +91,9 @@ def _odd(marks: Sequence[Mark]) -> Iterator[str]:
     yield "</tbody></table></div>"
 
 
-def _students(homework: Homework, marks: Sequence[Mark], levels: Sequence[Insight], totals: Mapping[str, str]) -> Iterator[str]:
+def _students(
+    homework: Homework, marks: Sequence[Mark], levels: Sequence[Insight], totals: Mapping[str, str]
+) -> Iterator[str]:
     """A table with a row for each student and a column for each level."""
     if not levels:
         return

@@ -99,7 +99,7 @@ def test_the_page_leads_from_an_empty_folder_to_the_marks(tmp_path, monkeypatch,
             printed[text], summary = capsys.readouterr()
             assert code == ("submissions.zip" in arguments), text
 
-    rows = list(printed.values())[-2].splitlines()
+    rows = [row for row in list(printed.values())[-2].splitlines() if "Total: withheld" not in row]
     assert [row.split(": ")[0].split("  ")[-1] for row in rows if row.startswith("  ")] == [
         "ok",
         "ok",
@@ -110,7 +110,11 @@ def test_the_page_leads_from_an_empty_folder_to_the_marks(tmp_path, monkeypatch,
     ]
 
     options = ["--levels", "week-3.pack", "--roster", "students.csv", "--key-file", "course.key"]
-    assert f"\n    {summary.splitlines()[-1]}\n" in PAGE
+    assert "3 marks withheld: ada, bob and cleo" in summary
+    cases = Path("decisions.csv").read_text("utf-8").replace("\nbob,,", "\nbob,confirmed,")
+    Path("decisions.csv").write_text(re.sub(r"\n(ada|cleo),,", r"\n\1,accepted,", cases), encoding="utf-8")
+    assert run(arguments) == 0
+    assert f"\n    {capsys.readouterr().err.splitlines()[-1]}\n" in PAGE
     text = Path("import.csv").read_text("utf-8-sig")
     assert [row[-1] for row in csv.reader(StringIO(text))] == [
         "Week 3: notes and votes (991)",

@@ -55,9 +55,11 @@ def test_a_course_is_graded_for_the_eye(capsys):
         "Ada Lovelace (ada)",
         "  the-order  ***     3  ok: all three stars",
         "  last-word  **      2  ok: 2 of 3 stars: you took a hint",
+        "  Total: 5 of 6",
         "Bob Kahn (bob)",
         "  the-order  -       0  unfinished: not played to the end; late",
         "  last-word  -       0  missing: no attempt at this level was submitted",
+        "  Total: 0 of 6",
     ]
 
 
@@ -79,7 +81,10 @@ def test_the_gradebook_also_says_who_the_students_are(capsys):
 
 def test_a_shipped_level_is_named_by_its_id(capsys):
     code, out, _ = said(capsys, "submissions.zip", "--levels", "the-order", "--roster", "gradebook.csv")
-    assert (code, [line[:11] for line in out.splitlines() if line[:1] == " "]) == (0, ["  the-order"] * 2)
+    assert (code, [line[:11] for line in out.splitlines() if line[:1] == " "]) == (
+        0,
+        ["  the-order", "  Total: 3 ", "  the-order", "  Total: 0 "],
+    )
 
 
 def test_other_points_than_in_canvas_are_said(capsys):
@@ -107,6 +112,7 @@ def test_what_somebody_should_look_at_is_exit_code_1(capsys):
         "Week 1: 2 students, 0 without a submission, 1 with an unreadable one",
         "  ada, the-order: other-student: the attempt names Bob Kahn (bob) as its student",
         "  bob: unreadable: contains no saved game",
+        "1 mark withheld: ada. To decide, add --decisions FILE",
     ]
 
 

@@ -146,7 +146,7 @@ def test_a_moodle_group_shares_its_mark(grade, folder):
 def test_a_canvas_group_needs_a_group_column(grade):
     files = {"nightowls_12_5_x": won("tom")}
     code, marks, summary = grade(files, "canvas")
-    assert (code, marks) == (1, ["1.00", "3", ""])
+    assert (code, marks) == (1, ["1.00", "", ""])
     assert "“nightowls” looks like a group" in summary
     roster = "id,group\nzoe,Bats\ntom,Night Owls\nkim,Night Owls\n"
     assert grade(files, "canvas", roster=roster)[:2] == (0, ["1.00", "3", "3"])
