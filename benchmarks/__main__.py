@@ -16,6 +16,7 @@ from benchmarks import (
     oracle_search,
     oracle_valency,
     oracle_worlds,
+    page,
     screens,
 )
 
@@ -35,6 +36,7 @@ PARTS = {
     "check": (check,),
     "grading": (grading,),
     "screens": (large_army, screens),
+    "page": (page,),
 }
 
 

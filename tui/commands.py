@@ -381,18 +381,18 @@ def grade(hand_ins: tuple[str, ...], autograder: tuple[Any, str] | None, **optio
 
 
 @commands.command()
-@click.argument("pack", required=False)
+@click.argument("packs", nargs=-1, metavar="[PACK]...")
 @_output(required=True, metavar="DIR", help="Output folder: new, empty, or a site that you built earlier.")
 @_json(help="Print a JSON object.")
-def page(pack: str | None, **options: Any) -> int:
+def page(packs: tuple[str, ...], **options: Any) -> int:
     """Build a static website that runs the game in a browser.
 
-    PACK is a pack file or a folder of levels to include. The first build downloads Pyodide, xterm.js, a font
-    and Python libraries from npm and PyPI. Later builds work offline.
+    PACK is a pack file or a folder of levels to include; the page starts with the first one. The first build
+    downloads Pyodide, xterm.js, a font and Python libraries from npm and PyPI. Later builds work offline.
     """
     from tui._page.build import build_page
 
-    return build_page(pack, **options, out=sys.stdout, err=sys.stderr)
+    return build_page(packs, **options, out=sys.stdout, err=sys.stderr)
 
 
 def _draw(matches: Sequence[Any]) -> Sequence[str]:

@@ -13,7 +13,7 @@ from typing import Final, TextIO
 from zipfile import ZipFile
 
 from levels.classroom._publishing import game_files, public_pack, zipped
-from levels.classroom.pack import is_pack, open_pack
+from levels.classroom.pack import Pack, is_pack, open_pack
 from levels.commands._output import print_json
 from levels.io._file_errors import file_error
 from levels.io.sanitize import clean
@@ -38,9 +38,14 @@ Those of the PyPI packages are in the .dist-info folders of libraries-*.zip.
 """
 
 
-def build_page(pack: str | None, output: str, *, as_json: bool = False, out: TextIO, err: TextIO) -> int:
+def build_page(packs: Iterable[str], output: str, *, as_json: bool = False, out: TextIO, err: TextIO) -> int:
     """Build the site in the folder `output`. The same inputs always give the same files."""
-    homework = {} if pack is None else _homework(pack)
+    homework: dict[str, bytes] = {}
+    for path in packs:
+        pack = _open_publishable(path)
+        if f"{pack.id}.pack" in homework:
+            raise file_error(path, f"another pack also has the id “{pack.id}”; change it in pack.toml")
+        homework[f"{pack.id}.pack"] = public_pack(pack)
     folder = Path(output)
     replaceable(folder)  # Fail before downloading anything.
     pins = read_pins()
@@ -48,21 +53,22 @@ def build_page(pack: str | None, output: str, *, as_json: bool = False, out: Tex
     write_site(folder, files)
     size = sum(map(len, files.values()))
     compressed = sum(len(gzip.compress(content, 6)) for content in files.values())
-    name = next(iter(homework), None)
     if as_json:
-        print_json({"folder": output, "pack": name, "bytes": size, "compressed_bytes": compressed}, out)
+        print_json(
+            {"folder": output, "packs": list(homework), "bytes": size, "compressed_bytes": compressed}, out
+        )
         return 0
     print(f"{clean(output)}: {len(files)} files, {megabytes(size)} ({megabytes(compressed)} gzipped)", file=out)
-    if name:
-        print(f"It includes {name}, without reference solutions or comments.", file=out)
+    for index, name in enumerate(homework):
+        opens = f"at URL?play={name}" if index else "at the start"
+        print(f"Included {name} without reference solutions or comments; it opens {opens}", file=out)
     print("Upload the folder to any web server. To try it first, run:", file=out)
     python = "py" if sys.platform == "win32" else "python3"
     print(f'  {python} -m http.server --bind 127.0.0.1 --directory "{clean(str(folder))}"', file=out)
     return 0
 
 
-def _homework(path: str) -> dict[str, bytes]:
-    """The pack by file name. It is written anew from its levels, so no file beside them is published."""
+def _open_publishable(path: str) -> Pack:
     if Path(path).is_file() and not is_pack(path):
         raise file_error(path, "is not a pack; give a folder of levels or a file made by `strategikon pack`")
     pack = open_pack(path)
@@ -72,7 +78,7 @@ def _homework(path: str) -> dict[str, bytes]:
             f"this assignment is for {pack.student} and must not be published; "
             "build the site without it, and students can open their own files there",
         )
-    return {f"{pack.id}.pack": public_pack(pack)}
+    return pack
 
 
 def _site(pins: list[Pin], packages: Mapping[str, bytes], homework: Mapping[str, bytes]) -> dict[str, bytes]:

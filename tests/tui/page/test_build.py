@@ -248,6 +248,15 @@ def test_pack_is_published_without_solutions_comments_or_other_files(week):
         assert b"Ada" not in archive.read("pack.toml")
 
 
+def test_several_packs_need_different_ids(week, capsys):
+    write("earlier/pack.toml", 'format = 1\nid = "week-2"\ntitle = "Week 2"\norder = ["last-word"]')
+    assert page("week", "earlier") == 0
+    assert "?play=week-2.pack" in capsys.readouterr().out
+    assert (manifest()["pack"], open_pack("site/week-2.pack").title) == ("week-3.pack", "Week 2")
+    assert page("week", "week") == 2
+    assert "also has the id “week-3”" in capsys.readouterr().err
+
+
 def test_assignments_and_keys_are_refused(week, capsys):
     assert assign() == 0
     Path("renamed.pack").write_bytes(Path("out/ada.assignment").read_bytes())
