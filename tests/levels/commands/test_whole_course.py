@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from itertools import product
 from pathlib import Path
 
-from levels.classroom.pack import open_pack
+from levels.classroom.pack import open_pack, read_assignment
 from tests.levels.classroom.grading.plays import changed, play
 from tests.levels.classroom.moodle import imported_feedback
 from tests.levels.classroom.samples import SEVEN
@@ -113,13 +113,16 @@ def hand_out(students):
     return imported_feedback("out/handout/moodle-assignments.zip")
 
 
-def attempts(student, file):
+def attempts(student, file, variants):
     """What a student records on the levels in their file, each at a pace of their own."""
-    pack = open_pack(file)
+    assignment = read_assignment(file)
+    if assignment.digest not in variants:
+        variants[assignment.digest] = open_pack(file)
+    pack = variants[assignment.digest]
     began = f"2027-01-{15 + DAYS_LATE.get(student, 0)}T09:00:00Z"
     for level, outcome in zip(pack.levels, student.outcomes, strict=True):
         if outcome != "skipped":
-            header, *moves = play(level, pack.student, outcome, began=began, pack=pack.id).splitlines()
+            header, *moves = play(level, assignment.student, outcome, began=began, pack=pack.id).splitlines()
             pace = 5 + CLASS.index(student)
             timed = (json.dumps(json.loads(move) | {"at": pace * n}) for n, move in enumerate(moves, 1))
             yield "\n".join([header, *timed, ""])
@@ -165,7 +168,9 @@ def test_from_a_roster_of_180_to_marks_and_feedback(tmp_path, monkeypatch, capsy
     for student in CLASS:
         assert mail[student.email].read_bytes() == received[student.participant][f"{student.id}.assignment"]
 
-    work = {student: list(attempts(student, mail[student.email])) for student in CLASS if student not in ABSENT}
+    variants = {}
+    work = {s: list(attempts(s, mail[s.email], variants)) for s in CLASS if s not in ABSENT}
+    assert len(variants) == 6
     work[COPIER][0] = work[AUTHOR][0]
     work[FORGER][0] = changed(work[FORGER][0], {"won": True, "stars": 3})
     download_submissions(work)
