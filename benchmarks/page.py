@@ -6,7 +6,8 @@ Timing needs Chromium on PATH and Playwright, which `make browser` installs.
 import json
 import shutil
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from importlib.util import find_spec
@@ -55,13 +56,14 @@ def figures() -> Iterator[Figure]:
             Thread(target=server.serve_forever, daemon=True).start()
             for visit in ("first", "second"):
                 runs = [_start(chromium, Path(folder, f"profile-{run}"), server) for run in range(RUNS)]
-                seconds, sent = map(median, zip(*runs, strict=True))
-                yield Figure(f"page, {visit} start, CPU time", seconds, 10, "s", f"{sent:,} bytes downloaded")
+                seconds, python, sent = map(median, zip(*runs, strict=True))
+                note = f"{sent:,} bytes downloaded" + (f"; Python's thread: {python:.1f} s" if python else "")
+                yield Figure(f"page, {visit} start, CPU time", seconds, 10, "s", note)
             server.shutdown()
 
 
-def _start(chromium: str, profile: Path, server: ThreadingHTTPServer) -> tuple[float, int]:
-    """Open the page, and return the CPU seconds and the bytes that it took."""
+def _start(chromium: str, profile: Path, server: ThreadingHTTPServer) -> tuple[float, float, int]:
+    """Open the page. Returns the CPU seconds in all, those of Python's thread, and the bytes downloaded."""
     from playwright.sync_api import sync_playwright
 
     with (
@@ -80,4 +82,16 @@ def _start(chromium: str, profile: Path, server: ThreadingHTTPServer) -> tuple[f
         before, server.sent = cpu_times(), []
         tab.goto(f"http://127.0.0.1:{server.server_port}/")
         tab.wait_for_selector("#cover", state="hidden", timeout=180_000)
-        return sum(seconds - before.get(id, 0) for id, seconds in cpu_times().items()), sum(server.sent)
+        spent = {id: seconds - before.get(id, 0) for id, seconds in cpu_times().items()}
+        return sum(spent.values()), _worker_seconds(spent), sum(server.sent)
+
+
+def _worker_seconds(processes: Iterable[int]) -> float:
+    """The CPU time of the web worker in these processes; 0 except on Linux."""
+    nanoseconds = 0
+    for process in processes:
+        for thread in Path(f"/proc/{process}/task").glob("*"):
+            with suppress(OSError):  # The thread has ended.
+                if (thread / "comm").read_text().startswith("DedicatedWorker"):
+                    nanoseconds += int((thread / "schedstat").read_text().split()[0])
+    return nanoseconds / 1e9
