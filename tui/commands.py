@@ -373,6 +373,10 @@ def grade(hand_ins: tuple[str, ...], autograder: tuple[Any, str] | None, **optio
     refuse_inside_site(*map(options.get, ("output", "html", "decisions", "feedback")))
     if autograder is not None:
         refuse_inside_site(autograder[1])
+        if any(options[name] for name in ("decisions", "late_penalty", "feedback")):
+            raise click.UsageError(
+                "an autograder cannot apply --decisions, --late-penalty or --feedback: omit them"
+            )
         given = {name: options[name] for name in ("levels", "roster", "key_file")}
         return write_autograder(*autograder, **given, out=sys.stdout)
     if not hand_ins:

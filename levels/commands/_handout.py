@@ -14,6 +14,7 @@ from levels.io._file_errors import file_error, write_file
 from levels.io.files import reason
 from levels.phrases import count
 
+MAIL_MERGE = "mail-merge.csv"
 _GET_WORKSHEET = (
     "enable “Offline grading worksheet” in the Moodle assignment, download the worksheet, "
     "and pass it as --gradebook"
@@ -39,7 +40,7 @@ def write_handout(
     advice = "" if access.page or access.install else ". Add --page or --install to say where to get the game"
     return [
         f"{instructions}: instructions for students{advice}",
-        *_write_mail_merge(folder / "mail-merge.csv", files),
+        *_write_mail_merge(folder / MAIL_MERGE, files),
         *_write_moodle_zip(folder / HANDOUT_ZIP, pack, files, access, moodle),
     ]
 

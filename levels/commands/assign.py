@@ -12,8 +12,9 @@ from levels.classroom.pack import Pack, open_pack
 from levels.classroom.proof import answers, unproved
 from levels.classroom.roster import read_roster
 from levels.classroom.variants import why_alike
-from levels.commands._handout import moodle_enrollment, write_handout
+from levels.commands._handout import MAIL_MERGE, moodle_enrollment, write_handout
 from levels.commands._output import print_json
+from levels.commands._overwrites import same_file
 from levels.io._file_errors import file_error, write_file
 from levels.io.errors import LevelErrors, whole_file
 from levels.io.sanitize import clean
@@ -42,6 +43,8 @@ def assign(
     moodle = moodle_enrollment(students, gradebook)
     access = Access(page.strip(), install.strip())
     folder = Path(output)
+    if same_file(roster, str(folder / "handout" / MAIL_MERGE)):
+        raise file_error(roster, "is replaced on every run: copy it elsewhere to use it as the roster")
     key = _key(key_file, folder, err)
     levels = [_level(pack, id) for id in pack.ids]
     plan = AssignmentFolder(folder, pack, key, students)

@@ -1,6 +1,5 @@
 """`strategikon grade`: grades submissions by replaying them."""
 
-import os
 import shutil
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
@@ -26,6 +25,7 @@ from levels.classroom.grading._summary import (
     ledger_summary,
     lock_warnings,
     needs_review,
+    outdated_worksheet_warning,
 )
 from levels.classroom.grading._uploads import CanvasUpload, Upload, moodle_upload
 from levels.classroom.grading.autograders import Platform, write_autograder
@@ -39,6 +39,7 @@ from levels.classroom.grading.variants_given import ByKey, Given
 from levels.classroom.grading.workers import SECONDS, grade_all
 from levels.classroom.roster import Roster, Student, read_roster
 from levels.classroom.sheet import Row
+from levels.commands._overwrites import keep_outside, protect_files
 from levels.io._file_errors import file_error, write_file
 from levels.io.sanitize import clean
 from levels.session.session import Session
@@ -75,9 +76,11 @@ def grade(
     `draw` renders boards as SVG for the HTML report.
     """
     inputs = (*paths, levels, roster, key_file, gradebook)
-    _protect_inputs(output, "-o", (*inputs, decisions, html))
-    _protect_inputs(html, "--html", (*inputs, decisions))
-    _protect_inputs(feedback, "--feedback", (*inputs, decisions, html, output))
+    protect_files(output, "-o", (*inputs, decisions, html))
+    protect_files(html, "--html", (*inputs, decisions))
+    protect_files(feedback, "--feedback", (*inputs, decisions, html, output))
+    keep_outside(feedback, "--feedback", paths)
+    keep_outside(decisions, "--decisions", paths)
     homework = homework_of(levels)
     per_day = 0 if late_penalty is None else points_per_day(late_penalty, homework)
     students = None if roster is None else read_roster(roster)
@@ -114,6 +117,7 @@ def grade(
         notes += class_summary(homework, rows)
     if book is not None and enrollment is not None:
         notes += lateness_warnings(book, enrollment, marks)
+        notes.append(outdated_worksheet_warning(enrollment, marks) if per_day else "")
     notes += [groups, *recorded, *exceptions_summary(results, decisions)]
     if cause and (feedback is not None or (upload is not None and not as_json)):
         raise file_error("", f"no marks were written: {cause}")
@@ -163,12 +167,6 @@ def autograder(
         for warning in publishing_warnings(files, students):
             print(f"Warning: {warning}", file=out)
     return 0
-
-
-def _protect_inputs(output: str | None, option: str, inputs: Sequence[str | None]) -> None:
-    """Refuse to overwrite an input file."""
-    if output is not None and os.path.realpath(output) in map(os.path.realpath, filter(None, inputs)):
-        raise file_error(output, f"the output would overwrite this file: choose another name with {option}")
 
 
 def _decide(

@@ -28,17 +28,20 @@ class DecisionsFile:
     def __init__(self, path: str) -> None:
         self.path = path
         try:
-            self._saved = read_bytes(path, MOST_BYTES) if os.path.exists(path) else b""
-            if self._saved.startswith(b"PK") or path.lower().endswith((".xlsx", ".xls", ".ods")):
+            saved = read_bytes(path, MOST_BYTES) if os.path.exists(path) else b""
+            if saved.startswith(b"PK") or path.lower().endswith((".xlsx", ".xls", ".ods")):
                 raise Unreadable("rows cannot be added to a workbook: save it as CSV and pass that file")
-            if len(self._saved) > MOST_BYTES:
+            if len(saved) > MOST_BYTES:
                 raise Unreadable(f"is larger than {MOST_BYTES // 2**20} MiB")
-            self._raw = self._saved if _decoded(self._saved)[0].strip() else _TEMPLATE
+            self.is_new = not _decoded(saved)[0].strip()
+            self._raw = _TEMPLATE if self.is_new else saved
             self._text = _decoded(self._raw)[0]
             self._separator, header, self._rows = self._table()
         except Unreadable as error:
             raise file_error(path, str(error)) from None
         self._columns = [plain_words(name) for name in header.cells]
+        if "total_status" in header.cells:
+            raise file_error(path, "this is a table of marks: give --decisions a file of its own")
         for name in _COLUMNS:
             if self._columns.count(name) > 1:
                 raise self.error({header.line: f"two columns are called “{name}”: rename one"})
@@ -89,7 +92,7 @@ class DecisionsFile:
 
     def append(self, records: Sequence[Mapping[str, str]]) -> None:
         """Add rows atomically, in the file's own encoding, separator, column order and line endings."""
-        if not records and self._raw == self._saved:
+        if not records and not self.is_new:
             return
         encoding = _encoding(self._raw)
         newline = next((end for end in ("\r\n", "\n", "\r") if end.encode(encoding) in self._raw), "\n")

@@ -6,7 +6,8 @@ from pathlib import Path
 from typing import Final
 
 from levels.classroom._moodle_zip import feedback_zip, participant_number
-from levels.classroom.assignment import file_names
+from levels.classroom.grading._feedback_folder import update_folder
+from levels.classroom.grading._publishing import _first_few
 from levels.classroom.grading._results import Result
 from levels.classroom.grading.execute import UNCHECKED
 from levels.classroom.grading.homework import Homework
@@ -30,16 +31,25 @@ def write_feedback(
     texts = {
         each.student: "\n".join([*_lines(homework, each), ""]).encode() for each in results if each.student
     }
-    for id, name in file_names(texts).items():
-        write_file(Path(folder, name).with_suffix(".txt"), texts[id])
+    absent = [
+        each.student
+        for each in results
+        if each.total is None and all(row.verdict == "missing" for row in each.rows)
+    ]
+    kept = update_folder(Path(folder), texts, absent)
+    texts |= kept
     notes = [f"{clean(folder)}: {count(len(texts), 'feedback file')}"]
+    if kept:
+        notes.append(
+            f"Feedback kept, because you edited it or this run has no submission: {_first_few(list(kept))}"
+        )
     archive, claims = Path(folder, "moodle-feedback.zip"), Counter(worksheet.values())
     rows = {id: row for id, row in worksheet.items() if claims[row] == 1 and participant_number(row)}
     if rows:
         write_file(archive, feedback_zip((row, "feedback.txt", texts[id]) for id, row in rows.items()))
         notes.append(f"{clean(str(archive))}: in Moodle, choose “Upload multiple feedback files in a zip”")
-        if absent := [id for id in texts if id not in rows]:
-            notes.append(f"Not in that zip, because no row of the worksheet is theirs: {listing(absent)}")
+        if left_out := [id for id in texts if id not in rows]:
+            notes.append(f"Not in that zip, because no row of the worksheet is theirs: {listing(left_out)}")
     elif archive.exists():
         notes.append(f"{clean(str(archive))} was not updated: pass Moodle's worksheet with --gradebook")
     return notes

@@ -13,6 +13,8 @@ from levels.io._file_errors import file_error
 CLOCK: Final = "the student's clock"
 FLAG: Final = "the platform's late flag, which gives no time"
 UNKNOWN: Final = "unknown"
+NO_SUBMISSION: Final = re.compile(r"(?i)(no|keine?|pas|aucune?|sin|sem|nessuna?|nenhuma?|geen)\b")
+"""The start of Moodle's status for a student who has not submitted."""
 
 _SECOND: Final = timedelta(seconds=1)
 _UNITS: Final = {
@@ -34,6 +36,8 @@ class Lateness(NamedTuple):
 def lateness(row: Mark, status: str, submitted: str, due: datetime | None) -> Lateness:
     """How late an attempt was submitted. `status` comes from Moodle and `submitted` from Gradescope."""
     download = parse_path(row.file)
+    if NO_SUBMISSION.match(status):
+        status = ""
     if delay := _moodle_delay(status):
         return Lateness(delay, "Moodle's worksheet")
     if submitted and due:

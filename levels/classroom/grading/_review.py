@@ -42,4 +42,6 @@ def record_cases(file: DecisionsFile, results: Sequence[Result]) -> list[str]:
     if errors:
         raise file.error(errors)
     file.append(added)
+    if file.is_new:
+        notes.append(f"{clean(file.path)}: created, so no earlier decisions were applied")
     return [*notes, f"{clean(file.path)}: added {count(len(added), 'case')}"] if added else notes

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from levels.classroom._identity import values
 from levels.classroom._roster_columns import PARTICIPANT
 from levels.classroom.grading._downloads import parse_path
-from levels.classroom.grading._lateness import CLOCK, FLAG, UNKNOWN
+from levels.classroom.grading._lateness import CLOCK, FLAG, NO_SUBMISSION, UNKNOWN
 from levels.classroom.grading._ledger import Enrollment, Ledger
 from levels.classroom.grading._publishing import _first_few
 from levels.classroom.grading._results import Result
@@ -138,6 +138,14 @@ def lateness_warnings(book: Roster, enrollment: Enrollment, marks: Marks) -> Ite
             status = next((cell for cell in student.row.cells if " - " in cell), "")
             if re.search(r"\d", status):
                 yield f"Cannot tell whether {id} was late: the worksheet says “{status[:120]}”"
+
+
+def outdated_worksheet_warning(enrollment: Enrollment, marks: Marks) -> str:
+    """Warn if Moodle's worksheet seems older than the submissions, as the one used for `assign` is."""
+    statuses = enrollment.statuses(marks.accounts())
+    if students := [id for id in marks.totals() if NO_SUBMISSION.match(statuses.get(id, ""))]:
+        return f"The worksheet shows no submission from {_first_few(students)}: download it again for late days"
+    return ""
 
 
 class Diagnosis:

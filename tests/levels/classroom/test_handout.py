@@ -175,3 +175,9 @@ def test_exactly_the_students_whose_levels_change_are_named(assign, file, text, 
     assert changed
     assert [id for id in ids if f"{id} would get different levels: {cause}" in refusal] == changed
     assert [id for id in ids if f"changed: {id}, because {cause}" in report] == changed
+
+
+def test_the_mail_merge_is_not_overwritten_when_it_is_the_roster(assign):
+    assign(ADA)
+    assert "copy it elsewhere" in assign(ADA, options="--roster out/handout/mail-merge.csv", code=2)
+    assert mail_merge()["ada"]["status"] == "new"

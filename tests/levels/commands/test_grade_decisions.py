@@ -221,3 +221,67 @@ def test_a_possible_group_is_reported_when_the_roster_has_no_names(grade, file):
     code, _, summary = grade({file: won("tom")}, roster="id\ntom\nkim\n")
     assert code == 1
     assert "the submitter may be a group: “Owls” to tom" in summary
+
+
+@pytest.mark.parametrize("status", ["No submission", "Keine Abgabe"])
+def test_a_worksheet_from_before_the_submission_does_not_waive_the_penalty(decide, status):
+    book = MOODLE.replace("Submitted for grading - 3 hours late", status)
+    _, marks, summary = decide({ZOE["moodle"]: won(began="2027-01-17T10:00:00Z")}, book=book)
+    assert marks[0] == "2.4"
+    assert "The worksheet shows no submission from zoe" in summary
+
+
+def test_a_new_decisions_file_is_announced_because_its_name_may_be_a_typo(decide):
+    assert ["decisions.csv: created" in decide({"tom.jsonl": won()})[2] for _ in range(2)] == [True, False]
+
+
+def test_grading_one_more_student_keeps_the_others_feedback(decide):
+    for student in ("tom", "kim"):
+        decide({f"{student}.jsonl": won()}, "moodle", "--feedback", "fb")
+    for student in ("tom", "kim"):
+        assert "Total: 3 of 3" in Path(f"fb/{student}.txt").read_text("utf-8")
+
+
+def test_edited_feedback_is_delivered_and_never_overwritten(decide):
+    arguments, file = ({"tom.jsonl": won()}, "moodle", "--feedback", "fb"), Path("fb/tom.txt")
+    decide(*arguments)
+    edited = file.read_bytes() + b"Well done!\n"
+    file.write_bytes(edited)
+    assert decide(*arguments)[0] == 0
+    with zipfile.ZipFile("fb/moodle-feedback.zip") as archive:
+        assert edited in map(archive.read, archive.namelist())
+    FILE.write_text(HEADER + "tom,mark,1\n", encoding="utf-8")
+    assert decide(*arguments)[:2] == (2, None)
+    assert file.read_bytes() == edited
+
+
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [
+        ("-o in/tom.jsonl", "would overwrite"),
+        ("-o decisions.csv", "would overwrite"),
+        ("--html lab/pack.toml", "would overwrite"),
+        ("--feedback .", "tom.txt: was edited or is not feedback"),
+        ("--feedback in/fb", "would be graded as a submission"),
+        ("--decisions in/new.csv", "would be graded as a submission"),
+        ("--decisions out", "this is a table of marks"),
+        ("--autograder gradescope new --late-penalty 1", "an autograder cannot apply"),
+    ],
+)
+def test_a_wrong_option_changes_no_file(decide, capsys, options, message):
+    def files():
+        return {path: path.read_bytes() for path in Path().rglob("*") if path.is_file()}
+
+    decide({"tom.jsonl": won("tom")}, "csv", unzip=True)
+    Path("tom.txt").write_text("private notes", encoding="utf-8")
+    before = files()
+    assert test_grade_platforms.run(f"grade in --levels lab {options}".split()) == 2
+    assert message in capsys.readouterr().err
+    assert files() == before
+
+
+@pytest.mark.parametrize("options", ["-o", "--format csv -o", "--json -o", "--html"])
+def test_an_earlier_output_is_replaced(decide, options):
+    decide({"tom.jsonl": won("tom")})
+    for _ in range(2):
+        assert test_grade_platforms.run(f"grade in.zip --levels lab {options} out".split()) == 0

@@ -1,0 +1,60 @@
+"""Updates a folder of feedback files without losing the lecturer's edits or an earlier run's feedback."""
+
+from collections.abc import Collection, Mapping
+from hashlib import sha256
+from pathlib import Path
+
+from levels.classroom.assignment import file_names
+from levels.io._file_errors import file_error, write_file
+from levels.io.errors import LevelErrors, whole_file
+from levels.io.files import reason
+
+_CONFLICT = "was edited or is not feedback, and would be overwritten: move it, or use another --feedback folder"
+
+
+def update_folder(folder: Path, texts: Mapping[str, bytes], absent: Collection[str]) -> dict[str, bytes]:
+    """Write each student's text, whose first two lines name the homework and the student.
+
+    Returns the files that were kept instead, by ID: edited ones whose text is still current, and those of
+    students who are `absent` from this run. If an edit would be lost, raises `LevelErrors` before writing.
+    """
+    index = folder / ".checksums"
+    written = dict(line.partition(" ")[::2] for line in _read(index).decode(errors="replace").splitlines())
+    kept, pending, conflicts = {}, {}, []
+    for id, name in file_names(texts).items():
+        path = (folder / name).with_suffix(".txt")
+        old, new = _read(path), texts[id]
+        if old in (b"", new):
+            pending[path] = new
+        elif written.get(path.name) == _checksum(new) or (
+            id in absent and old.splitlines()[:2] == new.splitlines()[:2]
+        ):
+            kept[id] = old
+        elif written.get(path.name) == _checksum(old):
+            pending[path] = new
+        else:
+            conflicts.append(whole_file(str(path), _CONFLICT))
+    if conflicts:
+        raise LevelErrors(conflicts)
+    try:
+        for path, text in pending.items():
+            write_file(path, text)
+            written[path.name] = _checksum(text)
+    finally:
+        write_file(index, "".join(f"{name} {checksum}\n" for name, checksum in written.items()).encode())
+    return kept
+
+
+def _checksum(text: bytes) -> str:
+    return sha256(text).hexdigest()
+
+
+def _read(path: Path) -> bytes:
+    try:
+        return path.read_bytes()
+    except FileNotFoundError:
+        return b""
+    except NotADirectoryError:
+        raise file_error(str(path.parent), "is not a folder: choose another name with --feedback") from None
+    except OSError as error:
+        raise file_error(str(path), f"cannot be read: {reason(error)}") from None
