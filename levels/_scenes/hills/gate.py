@@ -159,8 +159,8 @@ def _note(sight: Visibility, process: int, post: Sequence[Letter]) -> str:
     if process == 0 and sight.model.inputs[0] != ATTACK:
         return "will not march"
     missing = machine.marches[process] - sum(letter.arrived for letter in post if letter.sender != process)
-    more = " more" * (missing < machine.marches[process])
-    return f"needs {missing}{more} letter{'s' * (missing > 1)}" if missing > 0 else "ready to march"
+    what = "more" if missing < machine.marches[process] else "letters" if missing > 1 else "letter"
+    return f"needs {missing} {what}" if missing > 0 else "ready to march"
 
 
 def build(snapshot: Snapshot, model: Model) -> Gate | None:
