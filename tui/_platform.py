@@ -36,13 +36,21 @@ def run_job(owner: "DOMNode", work: Callable[[], object], **options: Any) -> Non
     owner.run_worker(cooperatively if IN_BROWSER else work, thread=not IN_BROWSER, **options)
 
 
+def jobs_block_input() -> bool:
+    """Whether this is a browser without JavaScript Promise Integration, where only Stop can end a job."""
+    if not IN_BROWSER:
+        return False
+    from pyodide.ffi import can_run_sync
+
+    return not can_run_sync()
+
+
 def yield_to_ui() -> None:
     """In a browser, pause the current job now and then, so that the game can draw and read keys."""
     global _resumed_at
     if IN_BROWSER and monotonic() - _resumed_at > _SLICE_SECONDS:
-        from pyodide.ffi import can_run_sync, run_sync
+        from pyodide.ffi import run_sync
 
-        # This needs JavaScript Promise Integration. Without it, the page offers a Stop button.
-        if can_run_sync():
+        if not jobs_block_input():
             run_sync(asyncio.sleep(_PAUSE_SECONDS))
         _resumed_at = monotonic()

@@ -17,6 +17,7 @@ from levels.format.exam_file import EXAM, exam_seed
 from levels.format.today_file import today_day
 from levels.io.errors import LevelErrors
 from tui._input_guard import InputGuard
+from tui._platform import jobs_block_input
 from tui._preferences import Preferences
 from tui.campaign_cards import card_of, chapter_name
 from tui.input_order import OrderedInput
@@ -282,7 +283,7 @@ class StrategikonApp(Preferences, OrderedInput):
         def make(patience: "Patience") -> "LevelSession":
             return self.matches.resume(unfinished.path, level, self.home, chapter, patience)
 
-        self._load_play(make, self.show_board, failed)
+        self._load_play(make, self._show_resumed, failed)
 
     def replay_last_play(self, id: str, failed: Failed) -> None:
         """The last play of a level that was won or lost, step by step. `failed` is told why there is none."""
@@ -354,6 +355,12 @@ class StrategikonApp(Preferences, OrderedInput):
 
         self.push_screen(Opening(make), opened)
 
+    def _show_resumed(self, match: "Session") -> None:
+        if jobs_block_input() and match.oracle is not None and not match.refusal("consult"):
+            # Turn the oracle off, or the search that the player has just stopped would start again.
+            match.consult()
+        self.show_board(match)
+
     def show_board(self, match: "Session") -> None:
         """Show the board of a game, or its briefing if no bet has been placed yet."""
         if match.status == "betting":
@@ -400,7 +407,7 @@ class StrategikonApp(Preferences, OrderedInput):
         def make(patience: "Patience") -> "Sandbox":
             return resume_war_room(unfinished.path, self.home, patience)
 
-        self._load_play(make, self.show_board, failed)
+        self._load_play(make, self._show_resumed, failed)
 
     def finish(self, match: "Session", waited: bool = False) -> None:
         """Deprecated: `show_board` shows the result of a finished game."""

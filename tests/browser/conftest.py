@@ -14,11 +14,12 @@ HOST = "course.test"
 """Chromium maps this name to 127.0.0.1. Unlike localhost, it gets none of the features that need https."""
 FLAGS = [
     "--disable-gpu",
+    "--disable-3d-apis",  # WebGL without a GPU is slow.
     "--disable-quic",
     "--no-proxy-server",
     f"--host-resolver-rules=MAP {HOST} 127.0.0.1, MAP * ~NOTFOUND",
 ]
-TIMEOUT_MS = 90_000
+TIMEOUT_MS = 120_000
 
 
 class Handler(SimpleHTTPRequestHandler):
@@ -64,7 +65,9 @@ def browser(chromium: str, server: Server, tmp_path: Path) -> Iterator[BrowserCo
             tmp_path / "profile", executable_path=chromium, args=FLAGS
         )
         context.set_default_timeout(TIMEOUT_MS)
-        context.on("request", lambda request: urls.append(request.url))
+        context.on("requestfinished", lambda request: urls.append(request.url))
+        # A request that the content policy blocks never leaves the browser.
+        context.on("requestfailed", lambda request: request.failure == "csp" or urls.append(request.url))
         context.on("weberror", lambda error: errors.append(error.error))
         yield context
         context.close()

@@ -6,8 +6,8 @@ from playwright.sync_api import Page, TimeoutError
 
 from tui._input_guard import DOUBLE_PRESS
 
-TEXT = """Array.from({length: terminal?.rows}, (_, y) => terminal.buffer.active.getLine(y).translateToString(true))
-    .join("\\n") + "\\n" + document.body.innerText"""
+TEXT = """Array.from({length: terminal?.rows}, (_, y) => terminal.buffer.active.getLine(y))
+    .map(line => line.translateToString(true)).join("\\n") + "\\n" + document.body.innerText"""
 
 
 class Tab:

@@ -66,7 +66,8 @@ class Page:
             self._send("notice", printed.getvalue())
             await self.on_play("")
             return
-        self._name = name
+        # Opening a scenario again would start a new game, while the war room can resume this one.
+        self._name = name if app._setting is None else ""
         app.driver_class = cast("type[PageDriver]", self._connect)
         self._running = app, asyncio.create_task(self._run(app))
 
@@ -140,7 +141,7 @@ class Page:
 
 def _checked_name(file: str) -> str:
     """Check that a file can be played, and return the name to store it under."""
-    from levels.classroom.hand_in import hand_in_name
+    from levels.classroom.assignment import hand_in_name
     from levels.classroom.homework import open_homework
     from levels.format.scenario_file import kind_of
 

@@ -37,7 +37,8 @@ class HandInScreen(Notice):
         self._pack, self._home = pack, home
 
     def on_mount(self) -> None:
-        run_job(self, self._write, exit_on_error=False, group="match")
+        # If the result arrived during the first layout, the dialog would stay one line high.
+        self.call_after_refresh(run_job, self, self._write, exit_on_error=False, group="match")
 
     def _write(self) -> None:
         lines: Sequence[str]

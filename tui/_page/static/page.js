@@ -132,7 +132,10 @@ const handlers = {
     Object.assign(document.createElement("a"), { href, download: name }).click();
     setTimeout(() => URL.revokeObjectURL(href), 60_000);
   },
-  opening: () => handlers.loading("Starting the game …", 0.95),
+  opening() {
+    $("identity").close();
+    handlers.loading("Starting the game …", 0.95);
+  },
   playing(state) {
     playing = state;
     $("games").replaceChildren(...["", ...state.files].map((name) => new Option(name || "Campaign", name)));

@@ -73,6 +73,7 @@ async function boot(base, site, assets, files, bytecode) {
   }
   page = python.pyimport("tui._page.start").Page((json) => postMessage(JSON.parse(json)), show);
   if (!bytecode.length) post("compiled", [...scan(BYTECODE).keys()].map((path) => ({ path, content: FS.readFile(path) })));
+  python.runPython("gc.freeze()"); // Or the first collection would scan everything that was imported.
   setInterval(() => post("heartbeat"), 500);
 }
 

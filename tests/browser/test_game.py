@@ -1,0 +1,192 @@
+"""The game on its page, in a subfolder of a plain http server. Tests are long because starts are slow."""
+
+import json
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import BrowserContext, Download, expect
+
+from tests.browser.conftest import Server
+from tests.browser.tab import Tab
+from tests.campaigns import use_campaign
+
+PACK = """format = 1
+id = "week-3"
+title = "Week 3"
+order = ["last-word", "exam-17"]
+points = { solved = 4, per_star = 2 }
+"""
+LONG_SEARCH = """[scenario]
+protocol = "paxos"
+acceptors = 5
+proposers = 2
+ballots = 4
+inputs = ["attack", "retreat"]
+"""
+SIGNED = (
+    'scenario = { protocol = "signed-messages", generals = 3, depth = 1, order = "attack", traitors = [0] }'
+)
+CLASS = "--roster roster.csv --key-file course.key"
+
+
+def run(folder: Path, command: str) -> str:
+    with pytest.MonkeyPatch.context() as patch:
+        use_campaign(patch, frozen=False)
+        done = subprocess.run(
+            [sys.executable, "-m", "strategikon", *command.split()], cwd=folder, capture_output=True, text=True
+        )
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
+def grade(course: Path, download: Download, options: str = "") -> dict[str, dict]:
+    download.save_as(course / download.suggested_filename)
+    lines = run(course, f"grade {download.suggested_filename} --levels week-3.pack --json {options}")
+    return {row.get("level"): row for row in map(json.loads, lines.splitlines())}
+
+
+@pytest.fixture(scope="module")
+def course(server: Server) -> Path:
+    folder = server.folder / "CS 451"
+    (folder / "week-3").mkdir(parents=True)
+    (folder / "week-3/pack.toml").write_text(PACK)
+    (folder / "roster.csv").write_text("id,name\nbob,Bob Kahn\n")
+    run(folder, "pack week-3 -o week-3.pack")
+    run(folder, f"assign week-3.pack {CLASS} -o out")
+    run(folder, "page week-3.pack -o site")
+    (folder / "site/long.toml").write_text(LONG_SEARCH)
+    (folder / "signed.toml").write_text(SIGNED)
+    return folder
+
+
+@pytest.fixture
+def url(server: Server, course: Path) -> str:
+    return f"{server.url}CS%20451/site/"
+
+
+def test_play_reload_submit_and_move_to_another_browser(
+    browser: BrowserContext, server: Server, course: Path, url: str, tmp_path: Path
+) -> None:
+    tab = Tab(browser.new_page(), url)
+    expect(tab.page.get_by_role("progressbar")).to_be_visible()
+    tab.page.get_by_label("Your student ID").fill("ada")
+    tab.press("Enter", "Student ID: ada")
+    tab.press("Enter", "Two armies besiege")
+    tab.sees("stage 1 of 2")
+    tab.press("x", "Narses slept")
+    tab.press("Enter", "Predict:")
+    tab.press("Escape", "x capture")
+    tab.press("c", "Letter 2 is at your gate")
+    tab.press("x", "Narses had no way")
+
+    server.requests.clear()
+    tab.page.reload()
+    tab.sees("1 of 2 done")
+    assert "/CS%20451/site/site.json" in server.requests
+    assert [path for path in server.requests if "pyodide" in path or path.endswith(".zip")] == []
+    with tab.page.expect_download() as submission:
+        tab.press("e", "It is in your downloads")
+    mark = grade(course, submission.value)["last-word"]
+    assert (mark["student"], mark["stars"], mark["points"]) == ("ada", 3, 10)
+
+    with tab.page.expect_download() as saved:
+        tab.click("Save progress")
+    saved.value.save_as(progress := tmp_path / "progress.json")
+
+    # A second tab waits. It takes over with empty storage, like a new browser.
+    second = Tab(browser.new_page(), url)
+    second.sees("The game is open in another tab")
+    tab.page.evaluate("storage.update([...storage.files.keys()].map(path => ({path})))")
+    tab.page.close()
+    second.click("Not now")
+    second.sees("You can earn")
+    second.choose("Load progress", course / "roster.csv")
+    second.sees("roster.csv is not a progress file")
+    second.choose("Load progress", progress)
+    second.sees("Games added or updated: 1.")
+    second.sees("1 of 2 done")
+    second.sees("Student ID: ada")
+
+
+def test_assignment_exam_oracle_and_war_room(
+    browser: BrowserContext, server: Server, course: Path, url: str
+) -> None:
+    tab = Tab(browser.new_page(), url)
+    tab.click("Not now")
+    tab.choose("Open file", course / "roster.csv")
+    tab.sees("roster.csv cannot be played")
+    tab.drop(course / "out/bob.assignment")
+    tab.sees("Bob Kahn")
+    tab.press("ArrowDown", "Ten questions")
+    tab.press("Enter", "enter begin")
+    tab.press("Enter", "question 1 of 10")
+    tab.press("Enter", "enter submit")
+    tab.press("Enter", "question 2 of 10")
+    right = int("1 right so far" in tab.text)
+    tab.press("Escape", "Bob Kahn")
+    with tab.page.expect_download() as submission:
+        tab.press("e", "week-3-bob.jsonl")
+    mark = grade(course, submission.value, CLASS)["exam-17"]
+    assert mark["reason"] == f"{right} of 10 answers right, 9 unanswered"
+    assert (mark["student"], mark["points"]) == ("bob", right)
+    tab.press("Escape", "q quit")
+    tab.press("q", "You have left the game")
+    tab.click("Start again")
+    tab.sees("Bob Kahn")
+
+    tab.drop(course / "site/long.toml")
+    tab.sees("step 0")
+    for following in ("tab Votes", "tab Outcome", "tab Goal", "tab Map"):
+        tab.press("Tab", following)
+    tab.press("v", "positions")
+    tab.press("v", "The oracle is off")
+
+    tab.drop(course / "signed.toml")
+    tab.sees("ATTACK sealed by C")
+    tab.press("Escape", "War room")
+    tab.press("ArrowDown", "How many rounds")
+    tab.page.keyboard.press("ArrowLeft")
+    tab.press("s", "Save as a level")
+    tab.page.keyboard.type("mine")
+    with tab.page.expect_download() as level:
+        tab.press("Enter", "mine.toml is in your downloads")
+    assert "depth = 0" in level.value.path().read_text()
+
+    # The content policy also binds the worker. Under another name, our own server counts as another host.
+    request = """url => new Promise(resolve => {
+        addEventListener("securitypolicyviolation", event => resolve(event.effectiveDirective));
+        const request = new XMLHttpRequest();
+        request.onloadend = () => setTimeout(resolve, 5000, "allowed");
+        request.open("GET", url);
+        request.send();
+    })"""
+    for scope in (tab.page, tab.page.workers[0]):
+        assert scope.evaluate(request, f"http://127.0.0.1:{server.server_port}/") == "connect-src"
+
+
+def test_stop_ends_a_search_in_a_browser_that_cannot_pause_it(
+    browser: BrowserContext, course: Path, url: str
+) -> None:
+    script = b"delete WebAssembly.Suspending; delete WebAssembly.promising;\n"
+    browser.route(
+        "**/worker.js", lambda route: route.fulfill(body=script + (course / "site/worker.js").read_bytes())
+    )
+    tab = Tab(browser.new_page(), f"{url}?play=long.toml")
+    tab.sees("step 0")
+    tab.press("Enter", "step 1")
+    expect(tab.page.locator("#busy")).to_be_hidden()
+    tab.press("v", "The game is thinking")
+    tab.click("Stop")
+    tab.sees("w war room")
+    tab.press("w", "long is unfinished")
+    tab.press("g", "step 1")
+    tab.press("Enter", "step 2")
+
+
+def test_an_incomplete_upload_names_the_file(browser: BrowserContext, url: str) -> None:
+    browser.route("**/*.wasm", lambda route: route.fulfill(body="cut off"))
+    tab = Tab(browser.new_page(), url)
+    tab.sees("pyodide.asm.wasm: the file is incomplete")
+    tab.sees("Start again")
