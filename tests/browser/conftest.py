@@ -38,6 +38,8 @@ class Server(ThreadingHTTPServer):
     def __init__(self, folder: Path) -> None:
         super().__init__(("127.0.0.1", 0), partial(Handler, directory=folder))
         self.folder, self.url = folder, f"http://{HOST}:{self.server_port}/"
+        self.alias = f"http://127.0.0.1:{self.server_port}/policy-test"
+        """This server as another origin, for testing a content policy."""
         self.requests: list[str] = []
 
 
@@ -65,11 +67,9 @@ def browser(chromium: str, server: Server, tmp_path: Path) -> Iterator[BrowserCo
             tmp_path / "profile", executable_path=chromium, args=FLAGS
         )
         context.set_default_timeout(TIMEOUT_MS)
-        context.on("requestfinished", lambda request: urls.append(request.url))
-        # A request that the content policy blocks never leaves the browser.
-        context.on("requestfailed", lambda request: request.failure == "csp" or urls.append(request.url))
+        context.on("request", lambda request: urls.append(request.url))
         context.on("weberror", lambda error: errors.append(error.error))
         yield context
         context.close()
-    assert [url for url in urls if not url.removeprefix("blob:").startswith(server.url)] == []
+    assert [url for url in urls if not url.removeprefix("blob:").startswith((server.url, server.alias))] == []
     assert errors == []

@@ -53,6 +53,7 @@ def course(server: Server) -> Path:
     (folder / "week-3").mkdir(parents=True)
     (folder / "week-3/pack.toml").write_text(PACK)
     (folder / "roster.csv").write_text("id,name\nbob,Bob Kahn\n")
+    (folder / "course.key").write_text("0123456789abcdef" * 4)
     run(folder, "pack week-3 -o week-3.pack")
     run(folder, f"assign week-3.pack {CLASS} -o out")
     run(folder, "page week-3.pack -o site")
@@ -163,7 +164,7 @@ def test_assignment_exam_oracle_and_war_room(
         request.send();
     })"""
     for scope in (tab.page, tab.page.workers[0]):
-        assert scope.evaluate(request, f"http://127.0.0.1:{server.server_port}/") == "connect-src"
+        assert scope.evaluate(request, server.alias) == "connect-src"
 
 
 def test_stop_ends_a_search_in_a_browser_that_cannot_pause_it(
