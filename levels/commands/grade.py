@@ -109,7 +109,9 @@ def grade(
     results, recorded = _decide(marks, enrollment, decisions, per_day, record=not cause)
     rows = [row for result in results for row in result.rows]
     groups = "" if students is None else group_warning(rows, students)
-    review = bool(cause or groups) or any(map(needs_review, rows))
+    review = (
+        bool(cause or groups) or any(map(needs_review, rows)) or any(each.dropped_cases for each in results)
+    )
 
     if key is None and any(UNCHECKED in row.reason for row in rows):
         notes.append("these attempts are on variants: pass --key-file to check that each is the student's own")

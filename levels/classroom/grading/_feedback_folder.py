@@ -26,9 +26,7 @@ def update_folder(folder: Path, texts: Mapping[str, bytes], absent: Collection[s
         old, new = _read(path), texts[id]
         if old in (b"", new):
             pending[path] = new
-        elif written.get(path.name) == _checksum(new) or (
-            id in absent and old.splitlines()[:2] == new.splitlines()[:2]
-        ):
+        elif written.get(path.name) == _checksum(new) or (id in absent and _has_earlier_work(old, new)):
             kept[id] = old
         elif written.get(path.name) == _checksum(old):
             pending[path] = new
@@ -43,6 +41,12 @@ def update_folder(folder: Path, texts: Mapping[str, bytes], absent: Collection[s
     finally:
         write_file(index, "".join(f"{name} {checksum}\n" for name, checksum in written.items()).encode())
     return kept
+
+
+def _has_earlier_work(old: bytes, new: bytes) -> bool:
+    """Whether the heading is the same but the levels differ. A total alone may come from a deleted decision."""
+    before, after = old.splitlines(), new.splitlines()
+    return before[:2] == after[:2] and before[-1] != after[-1]
 
 
 def _checksum(text: bytes) -> str:

@@ -63,6 +63,13 @@ class Result:
         return "graded" if any(row.plays for row in self.rows) else "none"
 
     @property
+    def dropped_cases(self) -> list[str]:
+        """The confirmed or open cases of a student who now gets a mark with no suspicion at all."""
+        if self.cases or self.status != "graded":
+            return []
+        return [code for code, word in self.decisions.cases.items() if word != "accepted"]
+
+    @property
     def late_days(self) -> int:
         """The days begun since the deadline, or since the end of an extension."""
         delay = self.late.delay - (self.decisions.extension or timedelta())

@@ -39,6 +39,11 @@ def record_cases(file: DecisionsFile, results: Sequence[Result]) -> list[str]:
             for code, word in own.cases.items()
             if word in ("accepted", "confirmed") and code not in cases
         ]
+        notes += [
+            f"{clean(file.path)}:{own.lines[code]}: {result.student} gets a mark despite this case. "
+            "Grade all submissions together, or delete the row if it is resolved"
+            for code in result.dropped_cases
+        ]
     if errors:
         raise file.error(errors)
     file.append(added)

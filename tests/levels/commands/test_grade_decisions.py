@@ -285,3 +285,19 @@ def test_an_earlier_output_is_replaced(decide, options):
     decide({"tom.jsonl": won("tom")})
     for _ in range(2):
         assert test_grade_platforms.run(f"grade in.zip --levels lab {options} out".split()) == 0
+
+
+@pytest.mark.parametrize(("decision", "code"), [("", 1), ("confirmed", 1), ("accepted", 0)])
+def test_grading_a_copy_without_its_original_needs_review(decide, decision, code):
+    copy = won(play=SHARED)
+    decide({"tom.jsonl": copy, "kim.jsonl": copy})
+    fill_in(kim=decision)
+    result, _, summary = decide({"kim.jsonl": copy})
+    assert (result, "kim gets a mark despite this case" in summary) == (code, bool(code))
+
+
+def test_a_deleted_mark_is_removed_from_the_feedback(decide):
+    for row, total in (("kim,mark,1\n", "1 of 3"), ("", "no mark")):
+        FILE.write_text(HEADER + row, encoding="utf-8")
+        decide({"tom.jsonl": won()}, "csv", "--feedback", "fb")
+        assert f"Total: {total}" in Path("fb/kim.txt").read_text("utf-8")
