@@ -21,7 +21,7 @@ class Challenge:
 
     Attributes:
         kind: in `oral` and `signed`, general 0 sends an order in round 1 and the lieutenants then write to each
-            other. Otherwise everyone writes in every round; general 0 has an order (`pair`), or all do (`peers`).
+            other. Otherwise all write in every round; general 0 has an order (`pair`), or all do (`peers`).
         captures: the most messages that can be lost; None means no limit.
         words: the allowed messages, unless they are signed.
         impossible: why no program can pass, or "" if one can.
@@ -79,9 +79,9 @@ class Challenge:
 
 _TWO_GENERALS = (
     "No program can pass. If the order is attack and nothing is lost, both must attack. Now lose the last "
-    "message: its sender cannot tell and still attacks, so the receiver must too. Repeat until nothing arrives, "
-    "and G1 still attacks. By the same argument for the order retreat, G1 retreats when nothing arrives. "
-    "It cannot do both. This is the Two Generals' Problem."
+    "message: its sender cannot tell and still attacks, so the receiver must too. Repeat until nothing "
+    "arrives, and G1 still attacks. By the same argument for the order retreat, G1 retreats when nothing "
+    "arrives. It cannot do both. This is the Two Generals' Problem."
 )
 _THREE_GENERALS = (
     "No program can pass. A traitorous commander can tell G1 to attack and G2 to retreat. To G1 this looks "

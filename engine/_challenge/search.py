@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from itertools import combinations, count, product
 from math import inf
+from typing import NamedTuple
 
 from engine._challenge.answers import Answers, Question
 from engine._challenge.catalog import Challenge, Letter
@@ -15,8 +16,14 @@ from engine.properties import named
 from engine.run import Run
 from engine.timing.synchronous import Rounds
 
-_Setup = tuple[tuple[int, ...], tuple[Order | None, ...]]
-"""The traitors, and each general's order."""
+
+class _Outcome(NamedTuple):
+    """A finished run. `violation` is "" if agreement and validity hold."""
+
+    model: Rounds
+    picks: tuple[int, ...]
+    faults: int
+    violation: str
 
 
 class CancelledError(Exception):
@@ -59,39 +66,36 @@ def search(
     """
     answers = Answers(challenge, ask)
     runs = 0
-    failed: list[_Setup] = []
-    for setup in _setups(challenge):
-        for _, violation in _runs(_model(answers, *setup), stop):
+    failed: list[_Outcome] = []
+    for model in _models(answers):
+        for outcome in _outcomes(model, stop):
             runs += 1
             progress(runs)
-            if violation:
-                failed.append(setup)
+            if outcome.violation:
+                failed.append(outcome)
     if not failed:
         return Verdict(runs, 0, dict(answers))
-    # Lies can only be counted once the table is complete, and their number depends on the traitor's own order.
-    models = [
-        _model(answers, traitors, inputs)
-        for traitors, orders in dict.fromkeys(failed)
-        for inputs in product(
-            *(challenge.orders(p) if p in traitors else [own] for p, own in enumerate(orders))
-        )
-    ]
-    return next(
-        Verdict(runs, len(failed), dict(answers), Run(model, picks), violation)
-        for budget in count()
-        for model in models
-        for picks, violation in _runs(model, stop, budget)
-        if violation
-    )
+    best = _fewest_lies(answers, failed, stop) if challenge.traitors else min(failed, key=lambda o: o.faults)
+    return Verdict(runs, len(failed), dict(answers), Run(best.model, best.picks), best.violation)
 
 
-def _setups(challenge: Challenge) -> Iterator[_Setup]:
-    """Every setup, fewest traitors first. A traitor's own order does not make a different run."""
+def _fewest_lies(answers: Answers, failed: list[_Outcome], stop: Callable[[], bool]) -> _Outcome:
+    """Search again: what counts as a lie depends on the complete table, and on the traitor's own order."""
+    models = []
+    for traitors, inputs in dict.fromkeys((o.model.faults.traitors, o.model.inputs) for o in failed):
+        options = [answers.challenge.orders(p) if p in traitors else (own,) for p, own in enumerate(inputs)]
+        models += [_model(answers, traitors, orders) for orders in product(*options)]
+    return next(o for lies in count() for model in models for o in _outcomes(model, stop, lies) if o.violation)
+
+
+def _models(answers: Answers) -> Iterator[Rounds]:
+    """Every choice of traitors, fewest first, and of loyal generals' orders."""
+    challenge = answers.challenge
     generals = range(challenge.generals)
     for size in range(challenge.traitors + 1):
         for traitors in combinations(generals, size):
             for orders in product(*(challenge.orders(p)[: 1 if p in traitors else None] for p in generals)):
-                yield traitors, orders
+                yield _model(answers, traitors, orders)
 
 
 def _model(answers: Answers, traitors: tuple[int, ...], orders: tuple[Order | None, ...]) -> Rounds:
@@ -99,26 +103,24 @@ def _model(answers: Answers, traitors: tuple[int, ...], orders: tuple[Order | No
     return Rounds(OwnGeneral(answers, traitors), orders, faults)
 
 
-def _runs(
-    model: Rounds, stop: Callable[[], bool], budget: float = inf
-) -> Iterator[tuple[tuple[int, ...], str]]:
-    """The picks of every run with at most `budget` faults, each with its violation or ""."""
+def _outcomes(model: Rounds, stop: Callable[[], bool], budget: float = inf) -> Iterator[_Outcome]:
+    """Every run with at most `budget` faults, depth first."""
     judge = named(model, "consistency").judge
     violations: dict[object, str] = {}
-    stack: list[tuple[Configuration, tuple[int, ...], float]] = [(model.initial(), (), budget)]
+    stack: list[tuple[Configuration, tuple[int, ...], int]] = [(model.initial(), (), 0)]
     while stack:
-        now, picks, left = stack.pop()
+        now, picks, faults = stack.pop()
         if choice := model.choice(now):
             stack += [
-                (model.apply(now, pick), (*picks, pick), left - option.cost)
+                (model.apply(now, pick), (*picks, pick), faults + option.cost)
                 for pick, option in enumerate(choice.options)
-                if option.cost <= left
+                if faults + option.cost <= budget
             ][::-1]
             continue
         if stop():
             raise CancelledError
-        outcome = now.decisions, now.crashed, now.taken
-        if outcome not in violations:
+        key = now.decisions, now.crashed, now.taken
+        if key not in violations:
             verdict = judge(model, now)
-            violations[outcome] = "" if verdict.holds else verdict.why
-        yield picks, violations[outcome]
+            violations[key] = "" if verdict.holds else verdict.why
+        yield _Outcome(model, picks, faults, violations[key])
