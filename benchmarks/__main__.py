@@ -4,6 +4,7 @@ import sys
 
 from benchmarks import (
     bulk,
+    challenges,
     check,
     grading,
     large_army,
@@ -33,6 +34,7 @@ PARTS = {
         oracle_design,
         oracle_levels,
     ),
+    "challenges": (challenges,),
     "check": (check,),
     "grading": (grading,),
     "screens": (large_army, screens),
