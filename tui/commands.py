@@ -139,6 +139,32 @@ def codex(words: tuple[str, ...], **options: Any) -> int:
     return print_codex(" ".join(words), won=Home.default().progress().won, **options, out=sys.stdout)
 
 
+@commands.command("challenge")
+@click.argument("name", required=False)
+@click.argument("program", nargs=-1, metavar="[FILE.py | -- COMMAND...]")
+@_path("--starter", metavar="FILE.py", help="Write a starter file for you to edit.")
+@_json(help="Print one JSON object per challenge.")
+def _challenge(name: str | None, program: tuple[str, ...], starter: str | None, as_json: bool) -> int:
+    """Write your own general, and check it in every possible run.
+
+    Omit NAME to list the challenges, or give only NAME to read the task. FILE.py defines say and decide;
+    COMMAND is any program that speaks JSON lines. Either runs with your permissions, without a sandbox.
+
+    Exit codes: 0 holds, 1 fails, 2 the program is broken.
+    """
+    from levels.commands._challenge import check_program, list_challenges, named, print_task, write_starter
+
+    if starter is not None:
+        if name is None or program:
+            raise click.UsageError("to write a starter file: strategikon challenge NAME --starter FILE.py")
+        return write_starter(named(name), starter, as_json=as_json, out=sys.stdout)
+    if name is None:
+        return list_challenges(as_json=as_json, out=sys.stdout)
+    if not program:
+        return print_task(named(name), as_json=as_json, out=sys.stdout)
+    return check_program(named(name), program, as_json=as_json, out=sys.stdout, err=sys.stderr)
+
+
 @commands.command()
 @click.argument("files", nargs=-1, metavar="FILE...")
 @_json(help="Print one JSON object per file.")
