@@ -1,7 +1,9 @@
 """The names of generals in pictures. They are Latin numbers, so nobody has to learn them."""
 
 _LATIN = "Primus Secundus Tertius Quartus Quintus Sextus Septimus Octavus Nonus Decimus"
-_PEOPLE = {"C": "Caesar"} | {f"{rank}{n}": name for rank in "LG" for n, name in enumerate(_LATIN.split(), 1)}
+_PEOPLE = {"C": "Caesar", "G0": "Nullus"} | {
+    f"{rank}{n}": name for rank in "LG" for n, name in enumerate(_LATIN.split(), 1)
+}
 
 
 def given_name(name: str) -> str:

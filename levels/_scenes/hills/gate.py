@@ -155,7 +155,8 @@ def _note(sight: Visibility, process: int, post: Sequence[Letter]) -> str:
     if sight.viewers is not None and process not in sight.viewers:
         return "?"
     if not isinstance(machine, Messengers):
-        return ": ".join(machine.facts(process, sight.run.now.states[process])[0])
+        facts = machine.facts(process, sight.run.now.states[process])
+        return ": ".join(facts[0]) if facts else ""
     if process == 0 and sight.model.inputs[0] != ATTACK:
         return "will not march"
     missing = machine.marches[process] - sum(letter.arrived for letter in post if letter.sender != process)
@@ -165,7 +166,7 @@ def _note(sight: Visibility, process: int, post: Sequence[Letter]) -> str:
 
 def build(snapshot: Snapshot, model: Model) -> Gate | None:
     """The scene of two generals, or of a remote call whose letters the player can capture."""
-    armies = model.machine.id in (Messengers.id, "information-levels")
+    armies = model.machine.id in (Messengers.id, "information-levels", "own-general")
     if not armies and (model.machine.id, snapshot.part.role) != ("remote-call", "city"):
         return None
     sight = sight_of_run(snapshot, model)

@@ -17,7 +17,7 @@ _MOST_VOTES = 6
 
 def is_army(sight: Visibility) -> bool:
     """Whether the processes are generals who attack or retreat."""
-    return sight.model.machine.names[0] in ("C", "G1", "L1") and sight.model.machine.verdicts == ORDERS
+    return sight.model.machine.names[0] in ("C", "G0", "G1", "L1") and sight.model.machine.verdicts == ORDERS
 
 
 def tents(sight: Visibility) -> tuple[Tent, ...]:
