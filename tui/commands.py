@@ -143,8 +143,11 @@ def codex(words: tuple[str, ...], **options: Any) -> int:
 @click.argument("name", required=False)
 @click.argument("program", nargs=-1, metavar="[FILE.py | -- COMMAND...]")
 @_path("--starter", metavar="FILE.py", help="Write a starter file for you to edit.")
+@_flag("--watch", help="Play the failing run on the board; check again on every save.")
 @_json(help="Print one JSON object per challenge.")
-def _challenge(name: str | None, program: tuple[str, ...], starter: str | None, as_json: bool) -> int:
+def _challenge(
+    name: str | None, program: tuple[str, ...], starter: str | None, watch: bool, as_json: bool
+) -> int:
     """Write your own general, and check it in every possible run.
 
     Omit NAME to list the challenges, or give only NAME to read the task. FILE.py defines say and decide;
@@ -154,6 +157,16 @@ def _challenge(name: str | None, program: tuple[str, ...], starter: str | None, 
     """
     from levels.commands._challenge import check_program, list_challenges, named, print_task, write_starter
 
+    if watch:
+        from levels._challenge.runner import check
+        from levels._challenge.watcher import Watcher
+        from tui.launch import _watch_challenge
+
+        if as_json or starter is not None:
+            raise click.UsageError("--watch cannot be combined with --json or --starter")
+        if name is None or not program:
+            raise click.UsageError("--watch needs a program: strategikon challenge NAME FILE.py --watch")
+        return _watch_challenge(Watcher(named(name), program, check))
     if starter is not None:
         if name is None or program:
             raise click.UsageError("to write a starter file: strategikon challenge NAME --starter FILE.py")

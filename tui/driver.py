@@ -236,6 +236,8 @@ class TerminalDriver(LinuxDriver):
             with suppress(termios.error):
                 termios.tcflush(self.fileno, termios.TCIFLUSH)
                 termios.tcsetattr(self.fileno, termios.TCSANOW, self._shell_mode)
+        if kill_children := getattr(self._app, "kill_children", None):
+            kill_children()
         signal.raise_signal(number)
 
     def _sigtstp_application(self, *_: object) -> None:

@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
+    from levels._challenge.watcher import Watcher
     from levels.classroom.pack import Pack as Homework
     from levels.format.campaign import Pack
     from levels.format.level import Level
@@ -219,6 +220,17 @@ def _watch(file: str | None, home: "Home", pack: "Pack", plain: bool) -> int:
     from tui.watching import WatchingApp
 
     return _run(WatchingApp(file, home=home, pack=pack, ascii=ascii))
+
+
+def _watch_challenge(watcher: "Watcher") -> int:
+    from levels.format.campaign import shipped
+
+    if no_terminal():
+        raise Complaint("--watch needs a terminal in full-screen mode; omit it to get the result as text")
+    ascii = _prepare_terminal()
+    from tui._challenge_app import ChallengeApp
+
+    return _run(ChallengeApp(watcher, home=_home(), pack=shipped(), ascii=ascii))
 
 
 def replay_on_screen(files: Sequence[str], levels: Sequence[str]) -> int:

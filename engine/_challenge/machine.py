@@ -46,7 +46,10 @@ class OwnGeneral(Machine):
         # Known answers only determine which of the traitor's messages count as lies.
         answer = self.answers.get if me in self.traitors else self.answers.__getitem__
         if len(heard) == self.rounds:
-            return (Decide(answer(Question(me, None, order, heard))),) if me in self.challenge.deciders else ()
+            # A commander follows their own order. Only the board uses that decision.
+            return (
+                Decide(answer(Question(me, None, order, heard)) if me in self.challenge.deciders else order),
+            )
         return tuple(
             Send(to, letter)
             for to in self.challenge.receivers(me, len(heard) + 1)

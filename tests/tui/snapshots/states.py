@@ -23,7 +23,9 @@ from levels.session.recorded_play import RecordedLevel
 from levels.war_room import example, open_war_room
 from tests.levels import samples
 from tests.levels.classroom.samples import level_text
+from tests.tui.test_challenge_watch import FORGETFUL, MAJORITY, slides_for
 from tui.campaign_cards import chapter_name
+from tui.screens._playback import PlaybackScreen
 from tui.screens.briefing import BriefingScreen
 from tui.screens.chapter_end import ChapterEnd
 from tui.screens.file_errors import FileErrors
@@ -174,3 +176,8 @@ def homework(folder: Path) -> dict[str, object]:
     home = Nowhere({"seven-men": 2})
     home.pack, home.student = "week-3", "ada"
     return {"pack": open_pack(file), "lesson": (), "home": home}
+
+
+def challenge(holds: bool) -> Step:
+    source = MAJORITY if holds else FORGETFUL
+    return lambda game: game.app.show_screen(PlaybackScreen(slides_for("four-generals", source)))

@@ -98,6 +98,8 @@ SHOTS = {
     "screen-hall-title": Shot(states.hall("three-tents")),
     "screen-hall": Shot(states.hall("three-tents"), *["enter"] * 4, *"12", "enter", *"40"),
     "screen-replay": Shot(states.replay, "enter", "enter"),
+    "challenge-fails": Shot(states.challenge(holds=False), "enter", "enter", size=LARGE),
+    "challenge-holds": Shot(states.challenge(holds=True)),
     "screen-today": Shot(board("today-2026-12-22")),
     "screen-to-a-friend": Shot(WON, "f"),
     "screen-from-a-friend": Shot("f"),

@@ -1,0 +1,163 @@
+"""`strategikon challenge --watch`: the failing run on the board, and checking again after a save."""
+
+import os
+import shutil
+from contextlib import closing
+from pathlib import Path
+from queue import SimpleQueue
+
+import pytest
+
+from engine._challenge.catalog import CHALLENGES
+from engine._challenge.search import search
+from levels._challenge.child import Child
+from levels._challenge.report import Result
+from levels._challenge.runner import check
+from levels._challenge.slides import result_slides
+from levels._challenge.statement import starter
+from levels._challenge.watcher import Watcher
+from levels._scenes.film import Film
+from levels.format.campaign import shipped
+from levels.panels.body import Room
+from levels.player_data.home import Home
+from tui._challenge_app import ChallengeApp
+from tui.cli import run
+from tui.widgets.status import StatusLine
+
+FOUR = CHALLENGES["four-generals"]
+MAJORITY = """
+def say(me, to, order, heard):
+    return order or heard[0][0] or "retreat"
+def decide(me, order, heard):
+    return "attack" if (heard[0] + heard[1]).count("attack") > 1 else "retreat"
+"""
+FORGETFUL = MAJORITY.replace("heard[0] + ", "")
+
+
+def slides_for(name, source):
+    """Check a general in this process."""
+    general = {}
+    exec(source, general)
+
+    def ask(q):
+        return general["decide"](q.me, q.order, q.heard) if q.to is None else general["say"](*q)
+
+    return result_slides(Result(CHALLENGES[name], search(CHALLENGES[name], ask), {}), [])
+
+
+def text_of(slide):
+    return "\n".join((slide.caption or slide.board.panels[0].body).text())
+
+
+def save(text, poll, file="general.py"):
+    Path("new").write_text(text, encoding="utf-8")
+    os.replace("new", file)
+    poll()
+    poll()
+
+
+@pytest.fixture
+def app(tmp_path, monkeypatch, unpainted):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr("tui._challenge_app.POLL_SECONDS", 1e6)
+    return ChallengeApp(Watcher(FOUR, ["general.py"], check), home=Home(tmp_path / "home"), pack=shipped())
+
+
+def finished(app):
+    app.watcher.job.result()
+    app.poll()
+    return text_of(app.playback.slides[app.playback.index])
+
+
+@pytest.mark.parametrize(
+    "name",
+    [pytest.param(n, marks=[pytest.mark.soak] * (n in ("two-crashes", "four-seals"))) for n in CHALLENGES],
+)
+def test_every_challenge_plays_round_by_round(name):
+    challenge = CHALLENGES[name]
+    slides = slides_for(name, starter(challenge))
+    scenes = [slide.board.scene for slide in slides if slide.board.scene]
+    assert [type(s).__name__ for s in scenes] == ["Gate" if challenge.generals == 2 else "Ring"] * (
+        challenge.rounds + 1
+    )
+    assert [bool(scene.headline) for scene in scenes] == [False] * challenge.rounds + [True]
+    for film in (Film(*scenes[:2]), Film(*scenes[-2:])):
+        assert len({str(film.at(tick).draw(Room(80, 15)).lines) for tick in range(film.ticks)}) > 2
+    assert ("No program can pass" in text_of(slides[-1])) == bool(challenge.impossible)
+
+
+@pytest.mark.parametrize(("name", "fault"), [("one-crash", "and crashes."), ("lost-letters", "(captured).")])
+def test_a_fault_is_listed_first_in_its_round(name, fault):
+    source = "def say(me, to, order, heard): return order\n"
+    source += "def decide(me, order, heard): return heard[0][0] or order or 'retreat'"
+    assert text_of(slides_for(name, source)[1]).splitlines()[0].endswith(fault)
+
+
+async def test_from_a_mistake_through_a_failing_run_to_a_win(app):
+    Path("general.py").write_text("print('[bold]hi')\n1 / 0", encoding="utf-8")
+    async with app.run_test() as pilot:
+        screen = app.playback
+        assert "Checking every run" in text_of(screen.slides[0])
+        text = finished(app)
+        assert all(part in text for part in ("general.py:2", "ZeroDivisionError", "[bold]hi"))
+        save(FORGETFUL, app.poll)
+        assert "G0 is a traitor." in finished(app)
+        screen.animator.manual = True
+        await pilot.press("enter")
+        assert screen.animator.running
+        await pilot.press("enter")
+        assert (screen.index, screen.animator.running) == (1, False)
+        await pilot.press("right", "space", "tab")
+        app.poll()
+        assert "(a lie)" in text_of(screen.slides[1])
+        assert screen.query_one(StatusLine).text == "G3 attacks, G1 retreats."
+        assert screen.view.in_drawer
+        save(MAJORITY, app.poll)
+        assert "holds in all 83 runs.\nAssumptions:" in finished(app)
+        assert screen.view.stage.panel.id == "result"
+
+
+async def test_saving_and_leaving_kill_a_running_program(app, monkeypatch):
+    started = SimpleQueue()
+
+    def start(*args):
+        child = Child(*args)
+        started.put(child._process)
+        return child
+
+    monkeypatch.setattr("levels._challenge.runner.Child", start)
+    stuck = "import threading; threading.Event().wait()"
+    Path("general.py").write_text(stuck, encoding="utf-8")
+    async with app.run_test() as pilot:
+        first, jobs = started.get(), [app.watcher.job]
+        save(stuck + "\n", app.poll)
+        second = started.get()
+        jobs.append(app.watcher.job)
+        assert (first.poll() is None, second.poll() is None) == (False, True)
+        await pilot.press("escape")
+        assert app.return_code == 0
+    assert second.poll() is not None
+    assert [type(job.exception()).__name__ for job in jobs] == ["CancelledError"] * 2
+
+
+@pytest.mark.skipif(not shutil.which("node"), reason="node is not installed")
+def test_the_file_of_a_command_is_watched(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    with closing(Watcher(FOUR, ["node", "general.js"], check)) as watcher:
+        for word in ("first", "second"):
+            save(f"console.log('{word}')", watcher.poll, "general.js")
+            assert f"printed '{word}'" in text_of(watcher.job.result()[0])
+
+
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [([], "needs a program"), (["a.py", "--json"], "--json"), (["a.py"], "needs a terminal")],
+)
+def test_watch_explains_what_it_needs(arguments, message, capsys):
+    assert run(["challenge", "four-generals", "--watch", *arguments]) == 2
+    assert message in capsys.readouterr().err
+
+
+def test_a_loyal_commander_follows_their_own_order():
+    scene = slides_for("four-generals", starter(FOUR))[2].board.scene
+    assert scene.headline == "Nullus ordered ATTACK, but Primus, Secundus and Tertius retreat."
