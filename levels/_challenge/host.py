@@ -32,7 +32,8 @@ class Host:
                 module = module or self.load()
                 self.reply(answer=self.call(module, request))
             except BaseException as error:
-                self.locate(traceback.walk_tb(error.__traceback__))
+                # Endless recursion overflows on a `def` line; the frames before it show the call.
+                self.locate(list(traceback.walk_tb(error.__traceback__))[:500])
                 self.reply(error=self.explain(error), loading=module is None)
             self.deadline = float("inf")
 

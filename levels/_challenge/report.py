@@ -57,7 +57,8 @@ class Result:
                 honest = choice.options[choice.honest].label
                 lie = f" (a lie, instead of {honest})" if choice.measure == "lies" else ""
                 when = "" if choice.measure == "crashes" else f"Round {choice.subject.round}, "
-                yield f"{when}{choice.subject.text}: {option.label}{lie}."
+                fault = " (lost)" if choice.measure == "captures" else f": {option.label}{lie}"
+                yield f"{when}{choice.subject.text}{fault}."
         for general in run.model.loyal(run.now):
             if general in self.challenge.deciders:
                 state = run.now.states[general]

@@ -109,7 +109,8 @@ class _Program:
             fix = "look for an endless loop, and end each answer with a newline and a flush"
             raise self.mistake(question, f"no answer in {ANSWER_SECONDS:g} s; {fix}")
         if not line:
-            raise self.mistake(question, "the program exited without answering")
+            fix = "" if self.file else "; it must keep reading JSON lines (or give just FILE.py)"
+            raise self.mistake(question, f"the program exited without answering{fix}")
         if len(line) == MAX_LINE and not line.endswith(b"\n"):
             raise self.mistake(question, f"the answer is longer than {MAX_LINE:,} bytes")
         try:

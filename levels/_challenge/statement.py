@@ -12,8 +12,8 @@ _COMMANDER = (
 _RULES = {
     "pair": "G0 has the order, and both generals can write in every round. They must make the same decision "
     "(agreement), and follow the order if no message is lost (validity).",
-    "peers": "Everyone has an order and can write to the others in every round. A general who crashes may reach "
-    "only some of them, and is silent afterwards. All survivors must make the same decision (agreement), and "
+    "peers": "Everyone has an order and can write to the others in every round. A general who crashes may "
+    "reach only some of them, and then stops. All survivors must make the same decision (agreement), and "
     "follow the order if everyone started with the same one (validity).",
     "oral": _COMMANDER,
     "signed": _COMMANDER,
