@@ -27,7 +27,8 @@ class ChallengeApp(StrategikonApp):
         self.set_interval(POLL_SECONDS, self.poll)
 
     def poll(self) -> None:
-        if self.is_running and (slides := self.watcher.poll()):
+        # Opening a level from the palette ends the watch.
+        if self.is_running and self.playback in self.screen_stack and (slides := self.watcher.poll()):
             self.playback.load(slides)
 
     def kill_children(self) -> None:

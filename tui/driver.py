@@ -228,6 +228,10 @@ class TerminalDriver(LinuxDriver):
 
         This may interrupt Textual while it holds a lock, so it must not use Textual's own way to write.
         """
+        if kill_children := getattr(self._app, "kill_children", None):
+            # A closing terminal sends SIGHUP twice, and the second must not cut this short.
+            signal.signal(number, signal.SIG_IGN)
+            kill_children()
         signal.signal(number, signal.SIG_DFL)
         self._output.end(LEAVE)
         if self._shell_mode:
@@ -236,8 +240,6 @@ class TerminalDriver(LinuxDriver):
             with suppress(termios.error):
                 termios.tcflush(self.fileno, termios.TCIFLUSH)
                 termios.tcsetattr(self.fileno, termios.TCSANOW, self._shell_mode)
-        if kill_children := getattr(self._app, "kill_children", None):
-            kill_children()
         signal.raise_signal(number)
 
     def _sigtstp_application(self, *_: object) -> None:

@@ -20,6 +20,7 @@ from levels._scenes.film import Film
 from levels.format.campaign import shipped
 from levels.panels.body import Room
 from levels.player_data.home import Home
+from tests.tui.pseudo_terminal import PseudoTerminal
 from tui._challenge_app import ChallengeApp
 from tui.cli import run
 from tui.widgets.status import StatusLine
@@ -107,11 +108,11 @@ async def test_from_a_mistake_through_a_failing_run_to_a_win(app):
         assert screen.animator.running
         await pilot.press("enter")
         assert (screen.index, screen.animator.running) == (1, False)
-        await pilot.press("right", "space", "tab")
+        await pilot.press("right", "space", "tab", "9", "3")
         app.poll()
         assert "(a lie)" in text_of(screen.slides[1])
         assert screen.query_one(StatusLine).text == "G3 attacks, G1 retreats."
-        assert screen.view.in_drawer
+        assert screen.view.focused_panel.panel.id == "chronicle"
         save(MAJORITY, app.poll)
         assert "holds in all 83 runs.\nAssumptions:" in finished(app)
         assert screen.view.stage.panel.id == "result"
@@ -161,3 +162,27 @@ def test_watch_explains_what_it_needs(arguments, message, capsys):
 def test_a_loyal_commander_follows_their_own_order():
     scene = slides_for("four-generals", starter(FOUR))[2].board.scene
     assert scene.headline == "Nullus ordered ATTACK, but Primus, Secundus and Tertius retreat."
+
+
+@pytest.mark.soak
+@pytest.mark.skipif(os.name != "posix", reason="needs a pseudo-terminal")
+def test_repeated_hangups_leave_no_child(tmp_path):
+    pipe, file = tmp_path / "pid", tmp_path / "general.py"
+    os.mkfifo(pipe)
+    file.write_text(
+        f"import os, signal\nprint(os.getpid(), file=open({str(pipe)!r}, 'w'))\nsignal.pause()",
+        encoding="utf-8",
+    )
+    again = """
+import signal
+from levels._challenge.watcher import Watcher
+close = Watcher.close
+Watcher.close = lambda self: (signal.raise_signal(signal.SIGHUP), close(self))
+"""
+    with PseudoTerminal(tmp_path, "challenge", FOUR.name, str(file), "--watch", before=again) as terminal:
+        terminal.shows("Checking every run")
+        pid = int(pipe.read_text(encoding="utf-8"))
+        terminal.signal("SIGHUP")
+        assert terminal.ends() == -1
+    with pytest.raises(ProcessLookupError):
+        os.kill(pid, 0)

@@ -21,7 +21,8 @@ from tui.widgets.status import StatusLine
 _STEPS = {"act": 1, "later": 1, "right": 1, "earlier": -1, "left": -1}
 _ARROWS = {"up": (0, -1), "down": (0, 1), "left": (-1, 0), "right": (1, 0)}
 _TABS = {"next-panel": 1, "previous-panel": -1}
-_COMMANDS = {*_STEPS, *_ARROWS, *_TABS, "describe", "help", "palette", "settings", "leave"}
+_PAGES = [id for id in BY_ID if id.startswith("panel-")]
+_COMMANDS = {*_STEPS, *_ARROWS, *_TABS, *_PAGES, "describe", "help", "palette", "settings", "leave"}
 
 
 class PlaybackScreen(GameScreen):
@@ -97,6 +98,13 @@ class PlaybackScreen(GameScreen):
     def action_far(self, way: int) -> None:
         self.index = 0 if way < 0 else len(self.slides) - 1
         self.redraw()
+
+    def do_panel(self, number: int) -> None:
+        if number > len(pages := list(self.view.drawer.pages)):
+            self.game.keyboard.explain(f"There is no page {number}.")
+        else:
+            self.view.open_page(pages[number - 1])
+            self.show_keys()
 
     def do_describe(self) -> None:
         board, caption = self.slides[self.index]

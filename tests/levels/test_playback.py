@@ -1,0 +1,26 @@
+"""A finished run splits into rounds, even where a round has no choice."""
+
+import pytest
+
+from engine.model import Faults
+from engine.run import Run
+from engine.timing._by_round import by_round
+from engine.timing.synchronous import Rounds
+from levels.format.campaign import shipped
+from levels.session._playback import slides_of
+
+
+@pytest.mark.parametrize("faults", [Faults(), Faults((1,)), Faults(crashes=1), Faults(captures=1)])
+def test_each_part_is_the_journal_up_to_its_round(faults):
+    machine = shipped().level("the-fourth-general").stages[0].scenario.machine
+    run = Run(Rounds(machine, ("attack", None, None, None), faults))
+    while run.pending:
+        run.extend(len(run.pending.options) - 1)
+    parts = list(by_round(run))
+    assert [part.journal for part in parts] == [[e for e in run.journal if e.round <= r] for r in range(3)]
+    assert [part.over for part in parts] == [False, False, True]
+    assert [slide.board.header.clock for slide in slides_of(run, "")] == [
+        "start",
+        "round 1 of 2",
+        "round 2 of 2",
+    ]
