@@ -8,10 +8,8 @@ import os
 import sys
 import threading
 import time
-import traceback
 from collections.abc import Callable, Iterable
 from types import FrameType, ModuleType
-from typing import Any
 
 
 class Host:
@@ -32,6 +30,8 @@ class Host:
                 module = module or self.load()
                 self.reply(answer=self.call(module, request))
             except BaseException as error:
+                import traceback  # Slow to import, and rarely needed.
+
                 # Endless recursion overflows on a `def` line; the frames before it show the call.
                 self.locate(list(traceback.walk_tb(error.__traceback__))[:500])
                 self.reply(error=self.explain(error), loading=module is None)
@@ -49,8 +49,8 @@ class Host:
         exec(compile(source, self.path, "exec"), vars(module))
         return module
 
-    def call(self, module: ModuleType, request: dict[str, Any]) -> object:
-        name = request.pop("ask")
+    def call(self, module: ModuleType, request: dict[str, object]) -> object:
+        name = str(request.pop("ask"))
         function: Callable[..., object] | None = getattr(module, name, None)
         signature = f"def {name}({', '.join(request)}):"
         if not callable(function):
@@ -90,6 +90,8 @@ class Host:
         while time.monotonic() < self.deadline:
             time.sleep(0.05)
         try:
+            import traceback
+
             self.locate(reversed(list(traceback.walk_stack(sys._current_frames()[thread]))))
             self.reply(error=f"no answer in {self.seconds:g} s; look for an endless loop")
         finally:
