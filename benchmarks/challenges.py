@@ -37,4 +37,4 @@ def _cpu_seconds(challenge: Challenge) -> float:
         done = subprocess.run(command, capture_output=True, check=False)
         after = os.times()
     assert done.returncode == (1 if challenge.impossible else 0), done
-    return after.children_user + after.children_system - before.children_user - before.children_system
+    return round(after.children_user + after.children_system - before.children_user - before.children_system, 2)
