@@ -8,13 +8,13 @@ Wheels get their versions from constraints.txt. npm packages keep theirs, unless
 import hashlib
 import json
 import re
-import shutil
-import subprocess
 import sys
 import tarfile
 import tomllib
 from pathlib import Path
 from tempfile import TemporaryDirectory
+
+from tui._page.clients import DownloadError, npm_pack, pip_download, run_client
 
 ROOT = Path(__file__).resolve().parents[1]
 PINS = ROOT / "tui/_page/pins.json"
@@ -27,22 +27,26 @@ def fingerprint(file: Path) -> dict:
 
 
 def npm_pin(pin: dict, version: str, folder: Path) -> dict:
-    command = [shutil.which("npm") or sys.exit("npm is not installed"), "pack", "--json"]
-    [packed] = json.loads(subprocess.check_output([*command, f"{pin['name']}@{version}"], cwd=folder))
-    if missing := pin["extract"].keys() - {file["path"] for file in packed["files"]}:
-        sys.exit(f"{packed['id']} has no {', '.join(sorted(missing))}; update “extract” in {PINS}")
-    file = f"{pin['name'].split('/')[-1]}-{packed['version']}.tgz"
-    return {**pin, "version": packed["version"], "file": file, **fingerprint(folder / packed["filename"])}
+    before = set(folder.glob("*.tgz"))
+    run_client([*npm_pack(), "--pack-destination=.", f"{pin['name']}@{version}"], folder)
+    [packed] = set(folder.glob("*.tgz")) - before
+    with tarfile.open(packed) as archive:
+        version = json.load(archive.extractfile("package/package.json"))["version"]
+        missing = pin["extract"].keys() - {name.removeprefix("package/") for name in archive.getnames()}
+    if missing:
+        sys.exit(f"{packed.name} has no {', '.join(sorted(missing))}; update “extract” in {PINS}")
+    file = f"{pin['name'].split('/')[-1]}-{version}.tgz"
+    return {**pin, "version": version, "file": file, **fingerprint(packed)}
 
 
 def wheel_pins(pyodide: Path, folder: Path) -> list[dict]:
     with tarfile.open(pyodide) as archive:
         runtime = json.load(archive.extractfile("package/pyodide-lock.json"))["info"]
     declared = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]["dependencies"]
-    command = [sys.executable, "-m", "pip", "download", "--quiet", "--only-binary=:all:"]
+    command = pip_download()
     command += [f"--python-version={runtime['python']}", f"--constraint={ROOT / 'constraints.txt'}"]
     command += [f"--platform=pyemscripten_{runtime['abi_version']}_wasm32", f"--dest={folder}"]
-    subprocess.check_call([*command, "ecdsa", *(each for each in declared if not each.startswith(LEFT_OUT))])
+    run_client([*command, "ecdsa", *(each for each in declared if not each.startswith(LEFT_OUT))], folder)
     pins = []
     for file in sorted(folder.glob("*.whl")):
         name, version = file.name.split("-")[:2]
@@ -67,4 +71,7 @@ def main(arguments: list[str]) -> None:
 
 
 if __name__ == "__main__":
-    main(sys.argv[1:])
+    try:
+        main(sys.argv[1:])
+    except DownloadError as error:
+        sys.exit(str(error))

@@ -1,5 +1,6 @@
 """A headless Chromium and a minimal web server, for any static page."""
 
+import os
 import shutil
 from collections.abc import Iterator
 from functools import partial
@@ -45,8 +46,18 @@ class Server(ThreadingHTTPServer):
 
 @pytest.fixture(scope="session")
 def chromium() -> str:
-    found = next(filter(None, map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))), None)
-    return found or pytest.skip("there is no Chromium on PATH")
+    return require("chromium", "chromium-browser", "google-chrome")
+
+
+@pytest.fixture(scope="session", autouse=True)
+def npm() -> str:
+    return require("npm")
+
+
+def require(*names: str) -> str:
+    """The path of the first of these programs on PATH. Without one, the test is skipped, or fails in CI."""
+    stop = pytest.fail if os.environ.get("CI") else pytest.skip
+    return next(filter(None, map(shutil.which, names)), None) or stop(f"{names[0]} is not on PATH")
 
 
 @pytest.fixture(scope="session")

@@ -1,35 +1,22 @@
 """Downloads the page's pinned packages from npm and PyPI, verifies them and caches them."""
 
 import hashlib
-import html
 import json
 import os
-import re
-from base64 import b64encode
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
-from http.client import HTTPException, HTTPResponse
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Final, TextIO
-from urllib.error import HTTPError
-from urllib.parse import unquote, urldefrag, urljoin, urlsplit
-from urllib.request import Request, urlopen
 
-import click
 from platformdirs import user_cache_path
 
 from levels.io._file_errors import file_error, write_file
-from levels.io.errors import LevelErrors
 from levels.io.files import Unreadable, read_bytes
 from levels.io.sanitize import clean
+from tui._page.clients import DownloadError, npm_pack, pip_download, run_client, wheel_options
 
 PINS: Final = Path(__file__).with_name("pins.json")
-TIMEOUT: Final = 60
-REGISTRIES: Final = {
-    "npm": ("", ("NPM_CONFIG_REGISTRY", "npm_config_registry")),
-    "pypi": ("", ("PIP_INDEX_URL", "UV_DEFAULT_INDEX", "UV_INDEX_URL")),
-}
-"""Each registry's default URL, and the environment variables that name a mirror."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +30,10 @@ class Pin:
     size: int
     sha256: str
     extract: dict[str, str] = field(default_factory=dict)
+
+    @property
+    def client(self) -> str:
+        return "npm" if self.registry == "npm" else "pip"
 
     def matches(self, content: bytes) -> bool:
         return hashlib.sha256(content).hexdigest() == self.sha256
@@ -64,13 +55,30 @@ def fetch_all(pins: Sequence[Pin], err: TextIO) -> dict[str, bytes]:
     if not missing:
         print(f"Using the packages cached in {clean(str(cache))}", file=err)
         return packages
-    registries = {pin.registry: _Registry(pin.registry) for pin in missing}
+    try:
+        commands = {pin.name: _command(pin) for pin in missing}
+    except DownloadError as error:
+        raise file_error(
+            "",
+            f"cannot download the page's packages: {error}. Or copy another computer's cache to {cache}",
+        ) from None
     total = megabytes(sum(pin.size for pin in missing))
     print(f"Downloading {len(missing)} of {len(pins)} packages ({total}) to {clean(str(cache))}", file=err)
     for number, pin in enumerate(missing, 1):
-        registry = registries[pin.registry]
-        label = f"[{number}/{len(missing)}] {pin.name} {pin.version}, {megabytes(pin.size)}, {registry.host}"
-        packages[pin.name] = registry.download(pin, label, err)
+        package = f"{pin.name} {pin.version}"
+        print(
+            f"[{number}/{len(missing)}] {package}, {megabytes(pin.size)}, with {pin.client}",
+            file=err,
+            flush=True,
+        )
+        try:
+            packages[pin.name] = _download(pin, commands[pin.name])
+        except DownloadError as error:
+            raise file_error(
+                "",
+                f"cannot download {package} with {pin.client}: {error}. No site was written. "
+                f"Check your connection and the settings in `{pin.client} config list`",
+            ) from None
         write_file(cache / pin.file, packages[pin.name])
     return packages
 
@@ -84,68 +92,22 @@ def _cached(pin: Pin, cache: Path) -> bytes:
     return content if pin.matches(content) else b""
 
 
-class _Registry:
-    """npm, PyPI or a mirror. A password in the mirror's URL is sent only to that host and never printed."""
+def _command(pin: Pin) -> list[str]:
+    if pin.client == "npm":
+        return [*npm_pack(), "--pack-destination=.", f"{pin.name}@{pin.version}"]
+    return [*pip_download(), "--dest=.", "--no-deps", *wheel_options(pin.file), f"{pin.name}=={pin.version}"]
 
-    def __init__(self, name: str) -> None:
-        default, variables = REGISTRIES[name]
-        self.variable = next((each for each in variables if os.environ.get(each)), variables[0])
-        address = (os.environ.get(self.variable) or default).strip()
-        parts = re.fullmatch(r"(https?://)(?:(.*)@)?([^/@]+)(.*?)/*", address, re.IGNORECASE)
-        if parts is None:
-            raise file_error("", f"{self.variable} must be a URL that starts with https:// or http://")
-        scheme, self._login, host, path = parts.groups()
-        self.host, self._origin, self._url = clean(host), f"{scheme}{host}/", f"{scheme}{host}{path}"
 
-    def download(self, pin: Pin, label: str, err: TextIO) -> bytes:
-        content = bytearray()
-        try:
-            with click.progressbar(length=pin.size, label=label, file=err, width=10, show_eta=False) as bar:
-                for chunk in self._read(self._locate(pin)):
-                    content += chunk
-                    bar.update(len(chunk))
-                    if len(content) > pin.size:
-                        break
-        except (OSError, HTTPException, ValueError) as error:
-            reason = getattr(error, "reason", error)
-            if isinstance(error, HTTPError):
-                reason = f"HTTP {error.code} {reason}"
-                error.close()
-            raise self._failure(pin, str(getattr(reason, "strerror", None) or reason)) from None
-        if len(content) < pin.size:
-            raise self._failure(pin, f"received only {len(content):,} of {pin.size:,} bytes")
-        if not pin.matches(bytes(content)):
-            raise self._failure(pin, "the file does not match its pinned SHA-256 hash")
-        return bytes(content)
-
-    def _locate(self, pin: Pin) -> str:
-        if pin.registry == "npm":
-            return f"{self._url}/{pin.name}/-/{pin.file}"
-        # Mirrors store files at different paths, but all list them as in PEP 503.
-        with self._open(f"{self._url}/{pin.name}/") as response:
-            listing = response.read().decode(errors="replace")
-        for link in re.findall(r"""href=["']([^"']+)""", listing):
-            url: str = urldefrag(urljoin(response.url, html.unescape(link))).url
-            if url.startswith(("https:", "http:")) and unquote(urlsplit(url).path).endswith(f"/{pin.file}"):
-                return url
-        raise self._failure(pin, f"the index does not list {pin.file}")
-
-    def _read(self, url: str) -> Iterator[bytes]:
-        with self._open(url) as response:
-            yield from iter(lambda: response.read(2**16), b"")
-
-    def _open(self, url: str) -> HTTPResponse:
-        request = Request(url, headers={"User-Agent": "strategikon", "Accept": "text/html, */*;q=0.1"})
-        if self._login and url.startswith(self._origin):
-            user, _, password = self._login.partition(":")
-            token = b64encode(unquote(f"{user}:{password}").encode()).decode()
-            request.add_unredirected_header("Authorization", f"Basic {token}")
-        response: HTTPResponse = urlopen(request, timeout=TIMEOUT)
-        return response
-
-    def _failure(self, pin: Pin, reason: str) -> LevelErrors:
-        advice = f"Check your connection and try again, or choose a mirror with {self.variable}"
-        if "CERTIFICATE_VERIFY_FAILED" in reason:
-            advice = "Set SSL_CERT_FILE to your CA certificates, or on macOS run Install Certificates.command"
-        what = f"{pin.name} {pin.version} from {self.host}"
-        return file_error("", f"cannot download {what}: {reason}. No site was written. {advice}")
+def _download(pin: Pin, command: list[str]) -> bytes:
+    with TemporaryDirectory(ignore_cleanup_errors=True) as folder:
+        run_client(command, Path(folder))
+        # npm adds a package's scope to the file name.
+        file = next(Path(folder).glob(f"*{Path(pin.file).suffix}"), None)
+        if file is None:
+            raise DownloadError("no file was saved")
+        content = file.read_bytes()
+    if len(content) < pin.size:
+        raise DownloadError(f"received only {len(content):,} of {pin.size:,} bytes")
+    if not pin.matches(content):
+        raise DownloadError("the file does not match its pinned SHA-256 hash")
+    return content

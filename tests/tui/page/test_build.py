@@ -1,16 +1,14 @@
-"""`strategikon page`, with small packages from a registry on 127.0.0.1."""
+"""`strategikon page`, with small packages from a fake npm and pip."""
 
 import errno
 import hashlib
 import json
 import os
+import sys
 import tarfile
-from base64 import b64encode
 from contextlib import chdir
-from http.server import BaseHTTPRequestHandler, HTTPServer
 from io import BytesIO
 from pathlib import Path
-from threading import Thread
 from zipfile import ZipFile
 
 import pytest
@@ -18,30 +16,25 @@ import pytest
 from levels.classroom._publishing import zipped
 from levels.classroom.pack import open_pack
 from tests.tui.small_pack import LIES
-from tui._page import build, downloads
+from tui._page import build, clients
 from tui._page.downloads import Pin
 from tui.cli import run
 
-TARBALL, INDEX, WHEEL = "/npm/pyodide/-/pyodide-1.0.tgz", "/simple/lib/", "/files/lib-2.0.whl"
+TARBALL = Path("registry/npm/scope-pyodide-1.0.tgz")
+WHEEL = Path("registry/pip/lib-2.0-cp314-cp314-wasm32.whl")
 
 
-class Handler(BaseHTTPRequestHandler):
-    def do_GET(self):
-        self.server.requests[self.path] = self.headers["Authorization"]
-        answer = self.server.answers.get(self.path, 404)
-        if isinstance(answer, int):
-            self.send_error(answer)
-        elif isinstance(answer, str):
-            self.send_response(302)
-            self.send_header("Location", answer)
-            self.end_headers()
-        elif answer is not None:
-            self.send_response(200)
-            self.end_headers()
-            self.wfile.write(answer)
+def install_client(name: str) -> None:
+    command = f'"{sys.executable}" -IS "{Path(__file__).with_name("fake_client.py")}" {name}'
+    if sys.platform == "win32":
+        write(f"bin/{name}.cmd", f"@{command} %*")
+    else:
+        write(f"bin/{name}", f'#!/bin/sh\nexec {command} "$@"')
+        Path("bin", name).chmod(0o755)
 
-    def log_message(self, *_):
-        pass
+
+def calls() -> list[list[str]]:
+    return [line.split() for line in Path("registry/calls").read_text().splitlines()]
 
 
 def tarball(name: str, content: bytes) -> bytes:
@@ -68,26 +61,20 @@ def registry(tmp_path, monkeypatch):
             *fingerprint(npm),
             {"a.wasm": "pyodide-{version}/a.wasm"},
         ),
-        Pin("pypi", "lib", "2.0", "lib-2.0.whl", *fingerprint(wheel)),
+        Pin("pypi", "lib", "2.0", WHEEL.name, *fingerprint(wheel)),
     ]
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(build, "read_pins", lambda: pins)
     monkeypatch.setattr(build, "game_files", lambda *_: {"game.py": b"1"})
-    with HTTPServer(("127.0.0.1", 0), Handler) as server:
-        listing = f'<a href="/files/lib-1.0.whl">old</a><a href="../..{WHEEL}#sha256=00">new</a>'
-        server.answers, server.requests = {TARBALL: npm, INDEX: listing.encode(), WHEEL: wheel}, {}
-        server.host = f"127.0.0.1:{server.server_port}"
-        for name, (_, variables) in downloads.REGISTRIES.items():
-            monkeypatch.setitem(downloads.REGISTRIES, name, (f"http://{server.host}/default", variables))
-            for variable in variables:
-                monkeypatch.delenv(variable, raising=False)
-        monkeypatch.setenv("NPM_CONFIG_REGISTRY", f"http://{server.host}/npm/")
-        monkeypatch.setenv("PIP_INDEX_URL", f"http://{server.host}/simple")
-        monkeypatch.setenv("STRATEGIKON_CACHE", "cache")
-        monkeypatch.setenv("no_proxy", "*")
-        Thread(target=server.serve_forever, args=(0.005,)).start()
-        yield server
-        server.shutdown()
+    monkeypatch.setattr(clients, "find_spec", lambda _: None)
+    monkeypatch.setenv("PATH", str(tmp_path / "bin"))
+    monkeypatch.setenv("FAKE_REGISTRY", str(tmp_path / "registry"))
+    monkeypatch.setenv("STRATEGIKON_CACHE", "cache")
+    write("registry/calls", "")
+    for file, content in [(TARBALL, npm), (WHEEL, wheel)]:
+        install_client(file.parent.name)
+        file.parent.mkdir()
+        file.write_bytes(content)
 
 
 @pytest.fixture
@@ -119,11 +106,15 @@ def manifest() -> dict:
     return json.loads(site()["site.json"])
 
 
-def test_builds_a_site_and_lists_its_downloads(registry, capsys):
+def test_builds_a_site_and_lists_its_downloads(capsys):
     assert page("--json") == 0
     out, err = capsys.readouterr()
     assert "Downloading 2 of 2 packages" in err
-    assert f"[2/2] lib 2.0, 0.00 MB, {registry.host}" in err
+    assert "[2/2] lib 2.0, 0.00 MB, with pip" in err
+    npm, pip = map(set, calls())
+    assert npm >= {"pack", "--ignore-scripts", "pyodide@1.0"}
+    assert pip >= {"download", "--no-deps", "--only-binary=:all:", "lib==2.0"}
+    assert pip >= {"--implementation=cp", "--python-version=314", "--abi=cp314", "--platform=wasm32"}
     files, listed = site(), manifest()
     assert json.loads(out)["bytes"] == sum(map(len, files.values()))
     assert files.keys() == {"site.json", *listed["files"]}
@@ -133,65 +124,75 @@ def test_builds_a_site_and_lists_its_downloads(registry, capsys):
     assert listed["pack"] is None
 
 
-def test_second_build_is_offline_and_identical(registry):
+def test_second_build_needs_no_client_and_is_identical(monkeypatch):
     assert page() == 0
-    first, registry.requests = site(), {}
+    first = site()
+    monkeypatch.setenv("PATH", "")
     assert page() == 0
-    assert (site(), registry.requests) == (first, {})
+    assert site() == first
 
 
-def test_only_a_damaged_cache_entry_is_downloaded_again(registry):
+def test_only_a_damaged_cache_entry_is_downloaded_again():
     assert page() == 0
-    first, registry.requests = site(), {}
-    write("cache/pyodide-1.0.tgz", "x" * len(registry.answers[TARBALL]))
+    first = site()
+    write("cache/pyodide-1.0.tgz", "x" * TARBALL.stat().st_size)
     assert page() == 0
-    assert (site(), list(registry.requests)) == (first, [TARBALL])
+    assert (site(), [call[0] for call in calls()]) == (first, ["npm", "pip", "npm"])
 
 
 @pytest.mark.parametrize(
-    ("path", "damage", "message"),
+    ("damage", "message"),
     [
-        (WHEEL, lambda _: 503, "HTTP 503"),
-        (WHEEL, lambda _: None, "closed connection"),
-        (WHEEL, lambda content: content[:10], "received only 10 of"),
-        (WHEEL, lambda content: content[::-1], "pinned SHA-256"),
-        (WHEEL, lambda content: content + b"x", "pinned SHA-256"),
-        (INDEX, lambda _: b"<h1>Log in to the campus network</h1>", "does not list lib-2.0.whl"),
+        (lambda: write("registry/pip/error", "ERROR: HTTP error 503"), "HTTP error 503"),
+        (lambda: write("registry/pip/error", "ERROR: " + "long " * 900), "ERROR: long"),
+        (lambda: write("registry/pip/error", ""), "exit code 1"),
+        (WHEEL.unlink, "no file was saved"),
+        (lambda: WHEEL.write_bytes(WHEEL.read_bytes()[:10]), "received only 10 of"),
+        (lambda: WHEEL.write_bytes(WHEEL.read_bytes()[::-1]), "pinned SHA-256"),
+        (lambda: WHEEL.write_bytes(WHEEL.read_bytes() + b"x"), "pinned SHA-256"),
     ],
 )
-def test_failed_download_leaves_no_site(registry, capsys, path, damage, message):
-    registry.answers[path] = damage(registry.answers[path])
+def test_failed_download_leaves_no_site(capsys, damage, message):
+    damage()
     assert page() == 2
     error = capsys.readouterr().err.splitlines()[-1]
-    assert f"cannot download lib 2.0 from {registry.host}" in error
+    assert "cannot download lib 2.0 with pip" in error
     assert message in error
-    assert error.endswith("PIP_INDEX_URL")
+    assert error.endswith("`pip config list`")
     assert not Path("site").exists()
     assert os.listdir("cache") == ["pyodide-1.0.tgz"]
 
 
-def test_mirror_password_is_neither_printed_nor_redirected(registry, monkeypatch, capsys):
-    monkeypatch.delenv("PIP_INDEX_URL")
-    monkeypatch.setenv("UV_DEFAULT_INDEX", f"http://ada:top%20secret@{registry.host}/simple/")
-    registry.answers[WHEEL] = "/storage"
+@pytest.mark.parametrize(
+    "login", ["http://ada:secret", "http://secret", "http://ada:secret @/secret", "ada:secret"]
+)
+def test_mirror_password_is_not_printed(capsys, login):
+    write("registry/npm/error", f"npm error 401 {login}@127.0.0.1/npm?token=secret")
     assert page() == 2
-    login = "Basic " + b64encode(b"ada:top secret").decode()
-    assert registry.requests == {TARBALL: None, INDEX: login, WHEEL: login, "/storage": None}
-    assert "secret" not in "".join(capsys.readouterr())
+    output = "".join(capsys.readouterr())
+    assert "127.0.0.1/npm" in output
+    assert "secret" not in output
 
 
-def test_mirror_must_be_a_url(registry, monkeypatch, capsys):
-    monkeypatch.setenv("PIP_INDEX_URL", registry.host)
+@pytest.mark.parametrize("name", ["npm", "pip"])
+def test_missing_client_is_reported_before_any_download(capsys, name):
+    next(Path("bin").glob(f"{name}*")).unlink()
     assert page() == 2
-    assert "PIP_INDEX_URL must be a URL" in capsys.readouterr().err
+    assert f"{name} is not on PATH; install" in capsys.readouterr().err
+    assert (calls(), Path("site").exists()) == ([], False)
+
+
+def test_pip_in_the_environment_is_preferred(monkeypatch):
+    monkeypatch.setattr(clients, "find_spec", lambda _: True)
+    assert clients.pip_download()[:4] == [sys.executable, "-m", "pip", "download"]
 
 
 @pytest.mark.parametrize("path", ["site", "site/index.html", "site/site.json", "site/notes/week.txt"])
-def test_other_files_are_never_replaced(registry, capsys, path):
+def test_other_files_are_never_replaced(capsys, path):
     write(path, '{"files": []}')
     assert page() == 2
     assert "choose a new or empty folder" in capsys.readouterr().err
-    assert (Path(path).read_text(), registry.requests) == ('{"files": []}', {})
+    assert (Path(path).read_text(), calls()) == ('{"files": []}', [])
 
 
 @pytest.mark.parametrize("path", ["site/.course.key", "site/vendor/ada.assignment"])
