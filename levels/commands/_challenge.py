@@ -1,7 +1,5 @@
 """`strategikon challenge`: lists challenges, states one, writes a starter file or checks a program."""
 
-import atexit
-import gc
 import signal
 from collections.abc import Sequence
 from contextlib import ExitStack
@@ -65,7 +63,6 @@ def write_starter(challenge: Challenge, file: str, *, as_json: bool, out: TextIO
 def check_program(
     challenge: Challenge, command: Sequence[str], *, as_json: bool, out: TextIO, err: TextIO
 ) -> int:
-    atexit.register(gc.freeze)  # Collecting garbage at exit would take longer than a small search.
     printed: list[str] = []
 
     def status(text: str) -> None:
