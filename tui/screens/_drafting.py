@@ -212,7 +212,7 @@ class Drafting:
             self._refuse(row.why or "There is nothing to change here.")
         elif row.keys and not (row.options or row.sets or row.turns):
             self.send(row.place, row.keys[0][1])
-        elif row.sets and not row.at_once:
+        elif row.sets and (not row.at_once or match.drafts.get(row.place) == row.sets):
             self._take_alternative(row.place)
         elif row.sets or row.turns or row.value not in row.options:
             self.set(row.place, row.sets or row.turns)
