@@ -18,8 +18,8 @@ from tui._page.clients import DownloadError, npm_pack, pip_download, run_client
 
 ROOT = Path(__file__).resolve().parents[1]
 PINS = ROOT / "tui/_page/pins.json"
-# Neither has a wheel for Pyodide. ecdsa replaces cryptography, and only grading reads YAML.
-LEFT_OUT = ("cryptography", "PyYAML")
+# ecdsa replaces cryptography, which has no wheel for Pyodide. The page neither grades nor serves phones.
+LEFT_OUT = ("cryptography", "PyYAML", "segno", "websockets")
 
 
 def fingerprint(file: Path) -> dict:
