@@ -1,4 +1,4 @@
-"""The game for a lecturer who shows a level in a hall. It ends when he leaves it."""
+"""The app behind `strategikon present`. It exits when the lecturer leaves the presentation."""
 
 from typing import Any
 
@@ -9,7 +9,7 @@ from tui.app import StrategikonApp
 
 
 class PresentingApp(StrategikonApp):
-    """Strategikon with one level on the wall.
+    """Presents a single level.
 
     Args:
         show: the presentation.
@@ -21,15 +21,15 @@ class PresentingApp(StrategikonApp):
         self._show = show
 
     def get_default_screen(self) -> Screen[None]:
-        """Nothing, until the level is shown."""
+        """An empty screen, until the presentation opens."""
         return Screen(id="_default")
 
     def on_mount(self) -> None:
-        """Show the level. Textual calls the method of `StrategikonApp` as well."""
+        """Open the presentation. Textual also calls the base class's handler."""
         self.present(self._show)
 
     def show_campaign(self, level: str = "") -> None:
-        """Leave: the lecture goes on without the game."""
+        """Exit, because there is no campaign to return to."""
         self.exit()
 
 

@@ -1,1 +1,1 @@
-"""A level shown in a lecture hall: the hall votes, and the engine plays what each group chose."""
+"""Presenting a level: the audience votes, and the engine plays each group's choice."""

@@ -1,6 +1,6 @@
-"""What a hall can vote on in a stage: one question with a few options, each of which can be played.
+"""The audience question for a stage, with a few options that the engine can play.
 
-A level may bring its own question in `[[hall]]`. Otherwise it is made from the player's first choice.
+A level can define the question in `[hall]`. Otherwise it is generated from the player's first choice.
 """
 
 from collections.abc import Iterator, Mapping
@@ -17,7 +17,7 @@ from levels.stage.playable import PlayableStage
 from levels.stage.task import Task
 
 MOST: Final = 6
-"""The most options that a hall can keep in mind."""
+"""The maximum number of options to offer an audience."""
 
 _ASKS: Final = {
     "decision": "What do you decide?",
@@ -36,14 +36,14 @@ class Option:
 
 @dataclass(frozen=True, slots=True)
 class Ballot:
-    """A question to the hall, and the options."""
+    """An audience question and its options."""
 
     question: str
     options: tuple[Option, ...]
 
 
 def ballot_of(playing: PlayableStage) -> Ballot | None:
-    """The question that a stage puts to a hall; None if its first choice is no matter for a vote."""
+    """The stage's audience question, or None if its first choice is unsuitable for a vote."""
     start = playing.begin()
     if (hall := playing.stage.hall) is not None:
         options = (Option(each.says, dispatches(playing, start, each.picks)) for each in hall.options)
@@ -61,7 +61,7 @@ def ballot_of(playing: PlayableStage) -> Ballot | None:
 
 
 def _single(playing: PlayableStage, place: int, choice: Choice) -> Ballot | None:
-    """A vote on a single choice. Of a long row of numbers only some are offered."""
+    """A vote on a single choice. A long range of numbers is sampled evenly."""
     labels = [option.label for option in choice.options]
     if len(labels) > MOST and all(label.isdecimal() for label in labels):
         step = -(-len(labels) // MOST)
@@ -78,7 +78,7 @@ def _single(playing: PlayableStage, place: int, choice: Choice) -> Ballot | None
 
 
 def _how_many(free: Mapping[int, Choice]) -> Ballot | None:
-    """A vote on how many receivers are told the other order, where all are told the same one honestly."""
+    """A vote on how many receivers to lie to, if an honest sender would give them all the same order."""
     said = {choice.options[choice.honest].label for choice in free.values()}
     if len(said) != 1 or not 1 < len(free) <= MOST or any(c.subject.kind != "word" for c in free.values()):
         return None
@@ -101,7 +101,7 @@ def other(order: str) -> str:
 
 
 def _which_letter(playing: PlayableStage, start: Run[Any]) -> Ballot | None:
-    """A vote on which of several letters is taken, where they come to the gate one after the other."""
+    """A vote on which letter to capture, if the letters are sent one at a time."""
     fates = list(_gate(playing, start))
     if not 1 < len(fates) < MOST:
         return None
@@ -114,7 +114,7 @@ def _which_letter(playing: PlayableStage, start: Run[Any]) -> Ballot | None:
 
 
 def _gate(playing: PlayableStage, run: Run[Any]) -> Iterator[tuple[str, ...]]:
-    """The fates that each letter can have, if those before it are let through."""
+    """The options for each letter, assuming that the earlier ones are delivered."""
     for _ in range(MOST + 1):
         batch = playing.batch(run)
         if len(batch) != 1 or batch[0].subject.kind != "fate":

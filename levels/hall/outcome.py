@@ -1,4 +1,4 @@
-"""What comes of a group's choice: the engine plays it, and the oracle judges what is not over yet."""
+"""The outcome of a group's choice. The engine plays it, and the oracle evaluates unfinished runs."""
 
 import re
 from dataclasses import dataclass
@@ -24,9 +24,9 @@ class Outcome:
 
     Attributes:
         deed: what follows "61 of 80 of you", as in "marched alone".
-        why: how that came about, a sentence each.
+        why: sentences that explain it.
         reached: whether the goal of the stage is reached; None if it still can be.
-        right: whether it was the right choice, where that is another question.
+        right: whether it was the right choice, if that differs from reaching the goal.
     """
 
     deed: str
@@ -64,13 +64,13 @@ def outcome(playing: PlayableStage, option: Option, patience: Patience = PATIENT
 
 _ORDERS = {"A": "ATTACK", "R": "RETREAT"}
 _TALLY = re.compile(r"(?<=\d) ([AR])\b")
-"""The orders of a tally, as in "3 A, 1 R": a hall has not learned these letters."""
+"""Matches the abbreviations in "3 A, 1 R", which an audience would not know."""
 
 _REACHED = {True: "did it", False: "failed"}
 
 
 def _sentences(playing: PlayableStage, run: Run[Any], why: str) -> tuple[str, ...]:
-    """Why it ended so, and the first other promise of the protocol that is broken."""
+    """The reason for the outcome, and the first other guarantee that was violated."""
     model = playing.model
     assert isinstance(model, Model)
     found = [why]
@@ -82,7 +82,7 @@ def _sentences(playing: PlayableStage, run: Run[Any], why: str) -> tuple[str, ..
 
 
 def _open(playing: PlayableStage, run: Run[Any], patience: Patience) -> Outcome:
-    """What the oracle says of a run that is not over."""
+    """The oracle's verdict on an unfinished run."""
     solution = solve(playing, run, patience)
     if patience.stopped:
         raise Stopped

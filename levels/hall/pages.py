@@ -17,16 +17,16 @@ class Page:
     """One page.
 
     Attributes:
-        kind: what it is for.
-        head: a few words above it; "" for none.
-        big: what is written largest: a number, a word or two; "" for none.
-        of: what follows the number: "of 80 of you"; "" for none.
-        deed: what they did, also in large letters: "marched alone"; "" for none.
-        lines: the text, a paragraph each.
-        vote: the name of the vote that is taken here; "" for none.
-        ballot: what is voted on; None if nothing is.
-        right: whether those who are spoken of were right; None if that is not the point.
-        table: lines whose columns stand under each other; they are not wrapped.
+        kind: the type of page.
+        head: a short heading, if any.
+        big: a number or a few words in the largest type, if any.
+        of: the text after the number, such as "of 80 of you".
+        deed: what the group did, in large type, such as "marched alone".
+        lines: the paragraphs of the body text.
+        vote: the ID of this page's vote, if any.
+        ballot: the question and options of that vote.
+        right: whether the group was right; None if that does not apply.
+        table: preformatted lines, which are not wrapped.
     """
 
     kind: Kind
@@ -42,13 +42,13 @@ class Page:
 
 
 def paragraphs(text: str | None, head: str = "") -> list[Page]:
-    """A text of a level, a page for each paragraph."""
+    """Split a text into one page per paragraph."""
     parts = [" ".join(part.split()) for part in fill_keys(text or "").strip().split("\n\n")]
     return [Page("text", head, lines=(part,)) for part in parts if part]
 
 
 def answers(ballot: Ballot, counts: Sequence[int | None], outcomes: Sequence[Outcome]) -> list[Page]:
-    """What became of each group, the largest first. Groups that fared alike share a page.
+    """A result page for each group, largest first. Groups with the same outcome share a page.
 
     `counts` and `outcomes` have one item per option. A count is None if none was entered.
     """
@@ -73,7 +73,7 @@ def answers(ballot: Ballot, counts: Sequence[int | None], outcomes: Sequence[Out
 def tally(
     chosen: str, count: int, total: int, deed: str, why: tuple[str, ...] = (), right: bool | None = None
 ) -> Page:
-    """How many of the hall did something. If nobody was counted, it speaks to whoever chose it."""
+    """The result page for one group. Without counts, it addresses "those who chose" the option."""
     if not total:
         return Page("answer", f"Those who chose {chosen}", deed=deed, lines=why, right=right)
     return Page("answer", chosen, str(count), f"of {total} of you", deed, why, right=right)
@@ -85,7 +85,7 @@ def _any_of(options: Sequence[str]) -> str:
 
 
 def _alike(outcome: Outcome) -> tuple[str, ...]:
-    """An outcome without its numbers: names of generals and hours differ where nothing else does."""
+    """A key that groups outcomes differing only in numbers, such as hours or L1 and L2."""
     return (outcome.deed, *(re.sub(r"\d+( hours?)?", "#", why) for why in outcome.why))
 
 

@@ -1,6 +1,6 @@
-"""A level in a lecture hall, page by page: its story, what the hall votes on, and what comes of each choice.
+"""A level as a sequence of pages: its story, the audience's votes, and the outcome of each choice.
 
-The counts and the place are kept as one short text, so a lecture goes on where it was left.
+The counts and the current page are saved as a short string, so a presentation can be resumed.
 """
 
 from collections.abc import Iterator
@@ -22,22 +22,22 @@ from levels.stage.picks import CannotBePlayed
 from levels.stage.turns import Stopped
 
 BET: Final = "bet"
-"""The name of the vote on the level's bet. Those on its stages are called by their numbers."""
+"""The ID of the vote on the level's bet. A vote on a stage has the stage's index as its ID."""
 
 MOST: Final = 9_999
-"""The largest hall."""
+"""The largest count that can be entered."""
 
 _STEPS: Final = 4
 """The most moves of a solution that fit on a page."""
 
 
 class NotForAHall(ValueError):
-    """A level has nothing that a hall can vote on. The text is a sentence for the lecturer."""
+    """The level has nothing to vote on. The message is written for the lecturer."""
 
 
 @dataclass(slots=True)
 class _Told:
-    """What the engine has said of a stage so far."""
+    """The results computed so far for a stage."""
 
     outcomes: list[Outcome] = field(default_factory=list)
     solution: Solution | None = None
@@ -47,8 +47,8 @@ class Show:
     """A presentation of a level. Pass an earlier value of `kept` to resume it.
 
     Attributes:
-        place: the number of the page that is shown.
-        field: on a page with a vote, the option whose hands are counted now.
+        place: the index of the current page.
+        field: the index of the selected option, during a vote.
 
     Raises:
         NotForAHall: there is nothing to vote on.
@@ -93,16 +93,16 @@ class Show:
     def _stages(self) -> range:
         return range(len(self.level.stages))
 
-    # What is shown.
+    # Pages.
 
     @property
     def page(self) -> Page:
-        """The page that is shown."""
+        """The current page."""
         return self._pages[self.place]
 
     @property
     def counts(self) -> tuple[int | None, ...]:
-        """On a page with a vote, how many chose each option so far; None where nobody was counted."""
+        """The hands counted for each option of the current vote; None where no count was entered."""
         return tuple(self._counted(self.page.vote, self.page.ballot)) if self.page.ballot else ()
 
     @property
@@ -114,7 +114,7 @@ class Show:
         return self._counts.setdefault(vote, [None] * len(ballot.options))
 
     def _course(self) -> Iterator[Page]:
-        """All pages, as far as the engine has played what they tell."""
+        """The pages, up to the first result that has not been computed."""
         level = self.level
         yield Page("title", big=level.title)
         yield from paragraphs(level.text.before)
@@ -122,7 +122,7 @@ class Show:
             yield from evidence_pages(self._table)
             yield Page("vote", "What do you think?", vote=BET, ballot=self._guess(BET))
         for number, stage in enumerate(level.stages):
-            # The titles of stages are left out: some tell what is found in them.
+            # Stage titles are omitted because some are spoilers.
             if number or level.intro:
                 yield from paragraphs(stage.text.before if stage.text else None)
             if level.intro and self._ballots[number] is None:
@@ -164,7 +164,7 @@ class Show:
         return tally(f"“{bet.answer}”", right, total, "got it right", (bet.question, capital(bet.answer)), True)
 
     def _solved(self, number: int, solution: Solution) -> Iterator[Page]:
-        """What the oracle says of a stage that no choice of the hall has won."""
+        """The oracle's solution or proof, for a stage that none of the options wins."""
         if solution.verdict == "impossible":
             why = capital(solution.because.text)
             told = any(why in each.why for each in self._told[number].outcomes)
@@ -193,7 +193,7 @@ class Show:
 
     @property
     def waits(self) -> bool:
-        """Whether the engine has to play before the next page, or the one that was left, can be shown."""
+        """Whether the next page, or the page to resume on, still has to be computed."""
         return self._pages[-1].kind != "end" and (self._wanted > 0 or self.place + 1 >= len(self._pages))
 
     def compute_pages(self, patience: Patience = PATIENT) -> None:
@@ -228,7 +228,7 @@ class Show:
     # Keys.
 
     def onward(self) -> bool:
-        """To the next option, or to the next page; whether there is one."""
+        """Go to the next option or page. Return False if there is none."""
         self._fresh = True
         if self.page.ballot is not None and self.field + 1 < len(self.page.ballot.options):
             self.field += 1
@@ -240,7 +240,7 @@ class Show:
         return True
 
     def back(self) -> bool:
-        """To the option before, or to the page before; whether there is one."""
+        """Go to the previous option or page. Return False if there is none."""
         self._fresh = True
         if self.field:
             self.field -= 1
@@ -252,19 +252,19 @@ class Show:
         return True
 
     def choose(self, way: int) -> None:
-        """To the option above, or with `way` 1 to the one below; the first and the last one stay."""
+        """Select the previous (-1) or next (1) option, without wrapping around."""
         if self.page.ballot is not None:
             field = max(0, min(self.field + way, len(self.page.ballot.options) - 1))
-            # At the end of the list a number that is being typed goes on.
+            # If the selection did not move, further digits extend the same number.
             self._fresh = self._fresh or field != self.field
             self.field = field
 
     def far(self, way: int) -> None:
-        """To the first page, or with `way` 1 to the last one that is known."""
+        """Go to the first page (-1) or the last computed page (1)."""
         self.place, self.field, self._fresh = (0 if way < 0 else len(self._pages) - 1), 0, True
 
     def type(self, digit: str) -> bool:
-        """A digit of the number of hands; whether it counts. The first one begins a new number."""
+        """Enter a digit and return whether it was accepted. The first digit replaces the old count."""
         if self.page.ballot is None:
             return False
         counts = self._counted(self.page.vote, self.page.ballot)
@@ -280,7 +280,7 @@ class Show:
             self._counted(self.page.vote, self.page.ballot)[self.field] = number
 
     def erase(self) -> None:
-        """Take back the last digit."""
+        """Delete the last digit."""
         if self.page.ballot is None:
             return
         counts = self._counted(self.page.vote, self.page.ballot)
@@ -288,17 +288,17 @@ class Show:
         counts[self.field], self._fresh = (int(left) if left else None), False
 
     def anew(self) -> None:
-        """Begin again, for another hall."""
+        """Start over with a new audience."""
         self._counts.clear()
         self.place = self.field = self._wanted = 0
         self._fresh = True
         self._pages = tuple(self._course())
 
-    # Leaving and going on.
+    # Saving and resuming.
 
     @property
     def kept(self) -> str:
-        """The place and the counts, as a short text; "" where nothing was done yet, and at the end."""
+        """The current page and the counts as a string; empty before the start and on the last page."""
         if self.page.kind == "end":
             return ""
         votes = [
@@ -322,7 +322,7 @@ class Show:
 
 
 def show_for(level: Level, home: Home) -> Show:
-    """A presentation of a level, from the page where this lecturer left it.
+    """Open a level's presentation on the page where the lecturer left it.
 
     Raises:
         NotForAHall: there is nothing to vote on.
@@ -331,7 +331,7 @@ def show_for(level: Level, home: Home) -> Show:
 
 
 def keep(show: Show, home: Home) -> None:
-    """Keep the page and the counts, for `show_for`."""
+    """Save the page and the counts, for `show_for`."""
     name = _kept_as(show.level, home)
     if (home.settings.get(name) or "") != show.kept:
         home.save_settings({**home.settings, name: show.kept})

@@ -1,4 +1,4 @@
-"""A level in a lecture hall, line by line."""
+"""Presenting a level in plain mode."""
 
 from typing import TYPE_CHECKING
 
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 
 def pick_and_present(voice: Voice, home: Home, pack: "Pack") -> None:
-    """Ask which level the hall is to see, and show it.
+    """Ask for a level and present it.
 
     Raises:
         Ended: the lecturer left, or the input ended.
@@ -31,10 +31,10 @@ def pick_and_present(voice: Voice, home: Home, pack: "Pack") -> None:
 
 
 def present(voice: Voice, home: Home, show: "Show") -> None:
-    """A presentation, from where it was left to its end. Each empty line goes on.
+    """Run a presentation from its current page to the end. An empty line continues.
 
     Raises:
-        Ended: the lecturer left, or the input ended. The counts are kept.
+        Ended: the lecturer left, or the input ended. The counts are saved.
     """
     from levels.hall.show import MOST, keep
 

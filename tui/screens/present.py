@@ -1,4 +1,4 @@
-"""A level in a lecture hall: one idea a screen, and the counts of raised hands."""
+"""The presentation screen: shows one page at a time and takes the vote counts."""
 
 from textual import events
 from textual.app import ComposeResult
@@ -17,14 +17,14 @@ from tui.widgets.status import StatusLine
 from tui.widgets.wall import selected_cell, wall
 
 PLAYS = "Playing your choices"
-"""What the status line says while the engine is at it."""
+"""The status message while results are being computed."""
 
 
 class PresentScreen(GameScreen, DeprecatedWorkerMethods):
-    """A presentation. What was counted is kept at every key."""
+    """A presentation. The counts are saved after every key press."""
 
     SCOPE = "hall"
-    # As home and end, these are not in the command table: a lecturer may have given them to turning pages.
+    # Like home and end, these are not in the command table, so a lecturer can rebind them to turn pages.
     BINDINGS = [
         Binding("f5,shift+f5", "start"),
         *bindings("hall"),
@@ -43,7 +43,7 @@ class PresentScreen(GameScreen, DeprecatedWorkerMethods):
         self.show = show
         self._worker = Worker(self)
         self._hurried = False
-        """Whether the lecturer waits for the next page."""
+        """Whether the lecturer is waiting for the next page."""
 
     def compose(self) -> ComposeResult:
         yield Static(id="wall")
@@ -58,7 +58,7 @@ class PresentScreen(GameScreen, DeprecatedWorkerMethods):
         self.redraw()
 
     def redraw(self) -> None:
-        """Draws the page, what is to be done, and the keys."""
+        """Draw the page, the status line and the footer."""
         show, wide = self.show, self.query_one("#wall", Static)
         size = self.game.room
         # The status line may take a second row.
@@ -79,7 +79,7 @@ class PresentScreen(GameScreen, DeprecatedWorkerMethods):
         counted = f"{show.total:,} hands so far. " if show.total else ""
         return f"{counted}Type how many{' raise their hands' * (not counted)}; {key('onward')} continues."
 
-    # The engine plays while the hall votes.
+    # Results are computed in the background during the vote.
 
     def _play_on(self) -> None:
         if self.show.waits and not self._worker.busy:
@@ -151,7 +151,7 @@ class PresentScreen(GameScreen, DeprecatedWorkerMethods):
             self.say("The presentation has already started.", "muted")
 
     def do_onward(self) -> None:
-        """To the next number or page. The last page stays: a hall must not see where it was started."""
+        """Go to the next count or page. Stop on the last page, so the audience never sees the shell."""
         if self.show.onward():
             self._keep()
             self._play_on()
@@ -167,7 +167,7 @@ class PresentScreen(GameScreen, DeprecatedWorkerMethods):
             self.say(f"{PLAYS} …", "network")
 
     def do_backward(self) -> None:
-        """To the number or page before."""
+        """Go to the previous count or page."""
         self._hurried = False
         if self.show.back():
             self._keep()
@@ -176,7 +176,7 @@ class PresentScreen(GameScreen, DeprecatedWorkerMethods):
             self.say("This is the first page.", "gold")
 
     def action_row(self, way: int) -> None:
-        """To the row above or below; where nothing is counted the arrows turn pages, as with other slides."""
+        """Select the previous or next option during a vote; otherwise turn the page."""
         if self.show.page.ballot is not None:
             self.show.choose(way)
             self.redraw()
@@ -186,7 +186,7 @@ class PresentScreen(GameScreen, DeprecatedWorkerMethods):
             self.do_backward()
 
     def action_far(self, way: int) -> None:
-        """To the first page, or to the last one that the engine has played."""
+        """Go to the first page or the last computed page."""
         self._hurried = False
         self.show.far(way)
         self._keep()
@@ -194,7 +194,7 @@ class PresentScreen(GameScreen, DeprecatedWorkerMethods):
         self.redraw()
 
     def do_new_hall(self) -> None:
-        """From the first page, without any counts."""
+        """Clear the counts and return to the first page."""
         self._hurried = False
         self.show.anew()
         self._keep()
