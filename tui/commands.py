@@ -43,6 +43,8 @@ _states = click.option(
 )
 _plain = _flag("--plain", help="Use line-by-line text mode, for pipes and screen readers.")
 _student = click.option("--student", default="", metavar="ID", help="Student ID for this run only; see whoami.")
+_address = click.option("--address", metavar="HOST", help="The address that phones connect to. [detected]")
+_port = click.option("--port", type=click.IntRange(1, 65535), help="The port that phones connect to.")
 _ROSTER = "The class roster: a CSV or Excel file, or a Canvas or Moodle export."
 
 
