@@ -1,0 +1,1 @@
+"""The live room: a lecture hall plays and votes on its phones."""
