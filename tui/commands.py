@@ -105,6 +105,24 @@ def present(level: str, plain: bool) -> int:
     return present_level(level, plain=plain)
 
 
+@commands.command("host")
+@_address
+@_port
+@_flag("--new", help="Start a new room with a new code, instead of resuming the last one.")
+@_flag("--demo", help="Watch scripted phones play, on this computer only. Nothing is saved.")
+def _host(address: str | None, port: int | None, new: bool, demo: bool) -> int:
+    """Let a class play the Byzantine generals on their phones.
+
+    The projector shows a QR code, and each phone becomes a general. You are asked to accept the address before
+    other devices can connect. After a restart, the room resumes where you left off.
+    """
+    from tui._hosting import host, host_demo
+
+    if demo and address not in (None, "127.0.0.1"):
+        raise click.UsageError("--demo runs on 127.0.0.1 only: omit --address")
+    return host_demo(port) if demo else host(address, port, new)
+
+
 @commands.command()
 @_plain
 @_student

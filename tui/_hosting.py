@@ -1,0 +1,53 @@
+"""Starts `strategikon host`."""
+
+import asyncio
+import sys
+
+from levels._room import demo
+from levels._room.address import LOOPBACK, Address, AddressError
+from levels._room.lecture import Lecture
+from levels._room.room import Room
+from levels._room.saving import SaveError, restore
+from levels.format.campaign import shipped
+from tui._consent import accepted_address
+from tui.launch import Complaint, _home, _prepare_terminal, _run, no_terminal
+
+
+def host(address: str | None, port: int | None, new: bool) -> int:
+    """Host the saved room, or a new one."""
+    if no_terminal():
+        raise Complaint("host needs a terminal in full-screen mode; host --demo also works without one")
+    home = _home()
+    file = home.path / "room.json"
+    try:
+        room = (None if new else restore(file)) or Room()
+    except SaveError as error:
+        raise Complaint(str(error)) from None
+    accepted = accepted_address(address, port)
+    ascii = _prepare_terminal()
+    from tui._host_app import HostApp
+
+    app = HostApp(Lecture(room), accepted, file, home=home, pack=shipped(), ascii=ascii)
+    return _checked(_run(app), app.error)
+
+
+def host_demo(port: int | None) -> int:
+    """Play the demo in a room that is never saved; without a terminal, print it."""
+    lecture, address = Lecture(Room(demo.SEED)), Address(LOOPBACK, port or 0)
+    if no_terminal():
+        try:
+            asyncio.run(demo.print_demo(lecture, address, sys.stdout))
+        except AddressError as error:
+            raise Complaint(str(error)) from None
+        return 0
+    ascii = _prepare_terminal()
+    from tui._host_app import DemoApp
+
+    app = DemoApp(lecture, address, None, home=_home(), pack=shipped(), ascii=ascii)
+    return _checked(_run(app), app.error)
+
+
+def _checked(code: int, error: str) -> int:
+    if error:
+        raise Complaint(error)
+    return code
