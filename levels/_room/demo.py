@@ -66,4 +66,6 @@ async def _until(ready: Callable[[], bool]) -> None:
             while not ready():
                 await asyncio.sleep(0.01)
     except TimeoutError:
-        raise AddressError("the scripted phones did not respond: check that no firewall blocks 127.0.0.1") from None
+        raise AddressError(
+            "the scripted phones did not respond: check that no firewall blocks 127.0.0.1"
+        ) from None

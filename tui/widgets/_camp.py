@@ -21,7 +21,9 @@ _ASCII = str.maketrans("▄█▀▲", '.#"^')
 _BLANK = Content("")
 
 
-def camp(page: Page, timer: str, tents: Sequence[float | None], width: int, height: int, ascii: bool) -> Content:
+def camp(
+    page: Page, timer: str, tents: Sequence[float | None], width: int, height: int, ascii: bool
+) -> Content:
     """A whole page. Each tent is filled to a share from 0 to 1, or is None if it has fallen."""
     cells = width - 4
     tone = {True: "$holds", False: "$lie", None: "$gold"}[page.right]

@@ -24,7 +24,9 @@ from levels.war_room import example, open_war_room
 from tests.levels import samples
 from tests.levels.classroom.samples import level_text
 from tests.tui.test_challenge_watch import FORGETFUL, MAJORITY, slides_for
+from tests.tui.test_host import URL, lecture_at
 from tui.campaign_cards import chapter_name
+from tui.screens._host import HostScreen
 from tui.screens._playback import PlaybackScreen
 from tui.screens.briefing import BriefingScreen
 from tui.screens.chapter_end import ChapterEnd
@@ -181,3 +183,7 @@ def homework(folder: Path) -> dict[str, object]:
 def challenge(holds: bool) -> Step:
     source = MAJORITY if holds else FORGETFUL
     return lambda game: game.app.show_screen(PlaybackScreen(slides_for("four-generals", source)))
+
+
+def host(page: str, size: int = 3, phones: int = 129) -> Step:
+    return lambda game: game.app.show_screen(HostScreen(lecture_at(page, size, phones), URL, lambda: None))

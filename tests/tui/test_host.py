@@ -1,0 +1,239 @@
+"""`strategikon host`: consent, the sequence, the timer, the projector and the demo."""
+
+import asyncio
+import io
+import re
+import socket
+from contextlib import asynccontextmanager
+from random import Random
+
+import pytest
+import segno
+
+from levels._room.address import Address
+from levels._room.bots import Bot
+from levels._room.lecture import Lecture
+from levels._room.projector import page_of, tents_of, timer_of
+from levels._room.room import Room
+from levels._room.saving import restore
+from levels._room.view import protocol_picks
+from levels.player_data.home import Home
+from tests.tui.small_pack import PACK
+from tests.tui.stories.player import Player
+from tui._consent import accepted_address
+from tui._host_app import DemoApp, HostApp
+from tui._input_guard import InputGuard
+from tui.cli import run
+from tui.launch import Complaint
+from tui.screens._host import ArmyReplay
+from tui.widgets._camp import camp
+from tui.widgets._join import join_page, qr_code
+
+URL = "http://198.51.100.200:8804/#TENT"
+"""Only ever drawn, never opened."""
+
+
+class Clock:
+    now = 0.0
+
+    def __call__(self) -> float:
+        return self.now
+
+
+def answer(room: Room, share: float = 1.0) -> None:
+    random = Random(0)
+    for token in room.players:
+        if random.random() < share:
+            room.answer(token, room.step, protocol_picks(room, token))
+
+
+def lecture_at(page: str, size: int = 3, phones: int = 6, clock=None) -> Lecture:
+    room = Room(1)
+    room.code = "TENT"
+    for _ in range(phones):
+        room.join(room.code)
+    lecture = Lecture(room, clock or Clock())
+    if page != "lobby":
+        lecture.begin(size, False)
+    while lecture.page != page:
+        (lecture.end_phase if lecture.playing else lecture.forward)()
+    if lecture.playing:
+        answer(room, 0.6)
+    return lecture
+
+
+@asynccontextmanager
+async def hosting(lecture, home, file=None, kind=HostApp):
+    app = kind(lecture, Address(port=0), file, home=Home(home), pack=PACK)
+    app.animation_level = "none"
+    async with app.run_test() as pilot:
+        while not app.screen.query("#wall"):
+            await pilot.pause()
+        yield Player(app, pilot)
+
+
+@pytest.fixture
+def started(monkeypatch, tmp_path):
+    """The apps that the command would run on a fake network. None of them listens."""
+    apps = []
+    monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path))
+    monkeypatch.setattr("tui._consent.local_addresses", lambda: ["192.0.2.7", "192.0.2.8"])
+    monkeypatch.setattr("tui._hosting.no_terminal", lambda: False)
+    monkeypatch.setattr("tui._hosting._run", lambda app: apps.append(app) or 0)
+    return apps
+
+
+@pytest.mark.parametrize(("typed", "code"), [("y\n", 0), (" Yes\n", 0), ("\n", 2), ("n\n", 2), ("", 2)])
+def test_the_network_address_needs_a_yes(started, monkeypatch, capsys, typed, code):
+    monkeypatch.setattr("sys.stdin", io.StringIO(typed))
+    assert run(["host", "--port", "9000"]) == code
+    assert [app.server.address.url for app in started] == ["http://192.0.2.7:9000"] * (code == 0)
+    shown = capsys.readouterr().out
+    assert "http://192.0.2.7:9000" in shown
+    assert "192.0.2.8" in shown
+
+
+def test_an_offline_computer_is_told_what_to_do(monkeypatch):
+    monkeypatch.setattr("tui._consent.local_addresses", list)
+    with pytest.raises(Complaint, match=r"not on a network.*--address 127"):
+        accepted_address(None, None)
+
+
+def test_a_damaged_room_is_kept_unless_a_new_one_is_requested(started, tmp_path, capsys):
+    (tmp_path / "room.json").write_text("{", encoding="utf-8")
+    assert run(["host", "--address", "127.0.0.1"]) == 2
+    assert "damaged" in capsys.readouterr().err
+    assert run(["host", "--address", "127.0.0.1", "--new"]) == 0
+    assert len(started) == 1
+
+
+def test_a_phase_ends_on_time_or_soon_after_the_last_answer():
+    lecture = lecture_at("order", clock=(clock := Clock()))
+    clock.now = 39
+    assert (lecture.tick(), timer_of(lecture)) == (False, "0:01")
+    clock.now = 40
+    assert (lecture.tick(), lecture.page, tents_of(lecture)) == (True, "relay", [0, 0])
+    assert lecture.forward() == "This phase has only just started."
+    answer(lecture.room)
+    assert (lecture.tick(), timer_of(lecture), tents_of(lecture)) == (True, "0:04", [1, 1])
+    clock.now = 44
+    assert (lecture.tick(), lecture.page) == (True, "decide")
+
+
+def test_a_restarted_game_waits_for_the_lecturer():
+    lecture = Lecture(lecture_at("relay").room, clock := Clock())
+    clock.now = 100
+    lecture.tick()
+    lecture.forward()
+    lecture.forward()
+    lecture.tick()
+    assert (lecture.page, lecture.paused, timer_of(lecture)) == ("relay", False, "0:40")
+
+
+def test_only_the_protocols_result_is_called_the_theorem():
+    lecture = lecture_at("decide", size=4, phones=12)
+    room = lecture.room
+    for token in room.players:
+        room.answer(token, room.step, [1 - pick for pick in protocol_picks(room, token)])
+    lecture.end_phase()
+    assert tents_of(lecture).count(None) == room.results[0].fell_apart > 0
+    assert "not the theorem" in page_of(lecture).lines[0]
+    lecture.forward()
+    page = page_of(lecture)
+    assert (page.big, page.lines[0]) == ("All 3 armies held", "Only this is the theorem.")
+    assert tents_of(lecture) == [1, 1, 1]
+
+
+@pytest.mark.parametrize("page", ["decide", "protocol", "summary"])
+@pytest.mark.parametrize("phones", [1, 300])
+def test_pages_fit(page, phones):
+    lecture = lecture_at(page, phones=phones)
+    parts = page_of(lecture), timer_of(lecture), tents_of(lecture)
+    for width, height, ascii in (60, 16, False), (80, 20, False), (80, 20, True), (120, 32, False):
+        lines = camp(*parts, width, height, ascii).plain.split("\n")
+        assert len(lines) <= height
+        assert max(map(len, lines)) <= width
+
+
+def test_the_qr_code_is_black_on_white_and_fits_80x24():
+    rows = []
+    for line in qr_code(URL, 42, 21, False):
+        cells = [span.style.split(" on ") for span in line.spans for _ in range(span.start, span.end)]
+        rows += [[{"#000000": 1, "#ffffff": 0}[cell[half]] for cell in cells] for half in (1, 0)]
+    assert rows[:-1] == [list(row) for row in segno.make_qr(URL).matrix_iter(border=4)]
+    page = join_page(URL, "TENT", 300, 80, 21, False).plain
+    assert all(line.plain in page for line in qr_code(URL, 42, 21, False))
+    assert max(map(len, page.split("\n"))) <= 80
+
+
+async def test_the_lecturer_leads_a_phone_through_a_game(tmp_path, unpainted):
+    lecture, file = Lecture(room := Room(1), clock := Clock()), tmp_path / "room.json"
+    async with hosting(lecture, tmp_path, file) as lecturer:
+        app = lecturer.app
+        await lecturer.strike("enter")
+        assert lecturer.sentence == "No phone is connected yet."
+        async with Bot(app.server.address, room.code) as phone:
+            for phase in ("order", "relay", "decide"):
+                await lecturer.strike("enter", "enter")
+                await phone.until(lambda view: view["step"] == room.step)
+                assert phone.view["phase"] == restore(file).phase == phase
+                clock.now += 2
+            app.keyboard.guard = InputGuard()
+            app.keyboard.guard.show((app.screen, app.screen.input_context), 0)
+            with pytest.MonkeyPatch.context() as patch:
+                patch.setattr("tui._input_guard.DOUBLE_PRESS", 600)
+                await lecturer.strike("pagedown", "pagedown")
+            assert lecture.page == "hall"
+            app.keyboard.guard = None
+            await lecturer.press("enter enter")
+            assert isinstance(app.screen, ArmyReplay)
+            for screen in (app.screen, app.projector):
+                assert (
+                    screen.query_one("#join").content
+                    == f"Join at {app.server.address.url} with code {room.code}"
+                )
+            await lecturer.press("pagedown*3")
+            assert lecturer.footer["enter"] == "play armies of four"
+            await lecturer.press("b enter c enter")
+            assert lecture.page == "summary"
+            await lecturer.press("n enter")
+            assert (restore(file).phase, restore(file).results) == ("lobby", [])
+
+
+async def test_a_room_that_cannot_be_saved_carries_on(tmp_path, unpainted):
+    async with hosting(lecture_at("lobby"), tmp_path, file=tmp_path) as lecturer:
+        await lecturer.strike("s")
+        assert "cannot save the room" in lecturer.sentence
+        assert lecturer.app.lecture.room.signed
+
+
+async def test_a_port_in_use_ends_the_app_with_an_error(tmp_path):
+    with socket.create_server(("127.0.0.1", 0)) as taken:
+        port, file = taken.getsockname()[1], tmp_path / "room.json"
+        app = HostApp(Lecture(Room()), Address(port=port), file, home=Home(tmp_path), pack=PACK)
+        await app.run_async(headless=True)
+    assert "--port" in app.error
+    assert not file.exists()
+
+
+def test_the_demo_prints_every_game_and_leaves_the_saved_room_alone(tmp_path, monkeypatch, capsys):
+    monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path))
+    monkeypatch.setattr("levels._room.demo.PHONES", 12)
+    (file := tmp_path / "room.json").write_text("a real room", encoding="utf-8")
+    assert run(["host", "--demo"]) == 0
+    text = capsys.readouterr().out
+    assert text.count("12 of 12 have answered") == text.count("Replay of") == 9
+    assert re.search(r"Armies of four +\d of 3 +0 of 3\nSigned messages +\d of 4 +0 of 4\n$", text)
+    assert file.read_text(encoding="utf-8") == "a real room"
+
+
+@pytest.mark.soak
+async def test_the_demo_plays_itself_on_the_projector(tmp_path, monkeypatch, unpainted):
+    monkeypatch.setattr("levels._room.demo.PHONES", 12)
+    monkeypatch.setattr("levels._room.lecture.SHORTEST_PHASE_SECONDS", 0)
+    monkeypatch.setattr("tui._host_app.DEMO_PAGE_SECONDS", 0.05)
+    async with hosting(Lecture(room := Room(1)), tmp_path, kind=DemoApp) as viewer, asyncio.timeout(120):
+        while "is over" not in viewer.app.projector.notice:
+            await asyncio.sleep(0)
+    assert [(each.size, each.signed) for each in room.results] == [(3, False), (4, False), (3, True)]
+    assert not (tmp_path / "room.json").exists()
