@@ -40,6 +40,7 @@ class Army:
             held=self.loyal_lieutenants,
         )
         self.run = Run(self.model, picks)
+        self._honest = self._finish_honestly()
 
     def receivers(self, seat: int, phase: str) -> list[int]:
         """The generals to whom this one sends a message in a phase."""
@@ -47,10 +48,10 @@ class Army:
         return [other for other in range(1, self.size) if sends and other != seat]
 
     def message(self, sender: int, receiver: int) -> str:
-        """The label of what one general received from another."""
+        """The label of what one general sends to another. A traitor's is final once its phase has ended."""
         link = ("delivered", sender, receiver)
         orders = {
-            e.payload.order for e in self.run.journal if (e.kind, e.process, e.peer) == link and e.payload
+            e.payload.order for e in self._honest.journal if (e.kind, e.process, e.peer) == link and e.payload
         }
         return BOTH if len(orders) > 1 else next(iter(orders), SILENCE)
 
@@ -66,6 +67,8 @@ class Army:
         """End a phase with the picks of each seat. The computer plays the seats that have none."""
         while (choice := self.run.pending) is not None and _phase_of(choice) == phase:
             self.run.extend(self._option(choice, answers.get(choice.subject.process)))
+        if self.receivers(self.traitor, phase):
+            self._honest = self._finish_honestly()
 
     def _option(self, choice: Choice, picks: Sequence[int] | None) -> int:
         labels, phase = [option.label for option in choice.options], _phase_of(choice)
@@ -83,8 +86,12 @@ class Army:
 
     def by_protocol(self) -> Configuration:
         """How the same messages end if every loyal lieutenant decides as the protocol says."""
+        return self._honest.now
+
+    def _finish_honestly(self) -> Run[Configuration]:
+        """The run with the traitor's messages so far, and everything else by the protocol."""
         sent = sum(_phase_of(choice) != "decide" for choice in self.run.choices)
-        return Run(self.model, self.run.picks[:sent]).honestly().now
+        return Run(self.model, self.run.picks[:sent]).honestly()
 
     @property
     def fell_apart(self) -> bool:

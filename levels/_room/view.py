@@ -130,7 +130,8 @@ def _card(army: Army, seat: int, phase: str) -> Iterator[str]:
         yield f"Your order is {_WORDS[army.order]}."
     if receivers := army.receivers(seat, phase):
         if not traitor:
-            yield f"You send {_WORDS[army.message(seat, receivers[0])]}, whatever you tap. Tapping hides your role."
+            sent = _WORDS[army.message(seat, receivers[0])]
+            yield f"You send {sent}, whatever you tap. Tapping hides your role."
         elif army.signed and seat != COMMANDER:
             yield "An order that the commander did not sign will not get through."
         else:
