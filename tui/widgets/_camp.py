@@ -31,10 +31,18 @@ def camp(
     below = [_BLANK, *(line for text in page.lines for line in _text(text, cells, "bold")), *_table(page)]
     free = height - len(head) - len(below) - 1
     title = _with_timer(page.big, timer, cells, free // 2, ascii) if timer else []
-    title = title or _large(f"{page.big}  {timer}".strip(), cells, min(11, free - 5), ascii, tone)
+    title = title or _headline(f"{page.big}  {timer}".strip(), cells, min(11, free - 5), ascii, tone)
     field = _field(tents, cells, free - len(title), "$gold" if page.right is None else "$holds", ascii)
     lines = [*head, *title, _BLANK, *field, *below]
     return Content("\n").join([_BLANK] * ((height - len(lines)) // 2) + [_centred(row, width) for row in lines])
+
+
+def _headline(text: str, cells: int, height: int, ascii: bool, tone: str) -> list[Content]:
+    """Large type, wrapped into lines of similar length."""
+    rows = block_letters(text, cells, height, ascii)
+    if rows and len(block_letters(text, len(rows[0]) - 1, height, ascii)) == len(rows):
+        cells = len(rows[0]) - 1
+    return _large(text, cells, height, ascii, tone)
 
 
 def _with_timer(title: str, timer: str, cells: int, height: int, ascii: bool) -> list[Content]:

@@ -58,9 +58,11 @@ def join_page(url: str, code: str, joined: int, width: int, height: int, ascii: 
         blank,
         *_large(code, beside - 2, 5, ascii, "$gold"),
         blank,
+        blank,
+        Content("Phones connected"),
+        blank,
     ]
-    text += [*_large(str(joined), beside, height - len(text) - 2, ascii, "$holds"), blank]
-    text.append(Content.styled("phone has joined" if joined == 1 else "phones have joined", "bold"))
+    text += _large(str(joined), beside, min(5, height - len(text)), ascii, "$holds")
     indent = Content(" " * (width - 2 - beside))
     left = [indent] * ((height - len(qr)) // 2) + [*qr] + [indent] * height
     right = [blank] * ((height - len(text)) // 2) + text + [blank] * height
