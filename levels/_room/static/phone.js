@@ -172,7 +172,7 @@ function draw(newPhase) {
   $("join").hidden = Boolean(view) || otherTab;
   $("resume").hidden = !otherTab;
   $("card").hidden = !secret.length;
-  document.querySelector("main").classList.toggle("playing", secret.length + questions.length > 0);
+  document.querySelector("main").classList.toggle("playing", secret.length > 0 && questions.length > 0);
   showCard(!newPhase && cardIsOpen());
   if (newPhase) {
     $("questions").replaceChildren(...questions.map(questionGroup));
@@ -187,7 +187,8 @@ function draw(newPhase) {
 
 function questionGroup({ text, options }, question) {
   const group = element("fieldset");
-  group.classList.toggle("stacked", options.length > 3 || options.some((option) => option.length > 10));
+  group.classList.toggle("stacked", options.some((option) => option.length > 10));
+  group.classList.toggle("paired", options.length === 4);
   group.append(element("legend", { textContent: text }));
   options.forEach((textContent, value) => {
     const label = element("label", { className: "option" });
@@ -212,7 +213,7 @@ const CONNECTION_STATUS = {
 };
 
 function currentStatus() {
-  if (state === "reconnecting" && unconfirmed) return ["problem", "Reconnecting… Your answer is waiting to be sent."];
+  if (state === "reconnecting" && unconfirmed) return ["problem", "Reconnecting… Answer not sent yet."];
   if (state !== "online") return CONNECTION_STATUS[state];
   if (missed) return ["problem", "Time ran out before your last answer was confirmed."];
   if (!picks.length) return ["", `Connected to room ${code}.`];
