@@ -18,6 +18,7 @@ from benchmarks import (
     oracle_valency,
     oracle_worlds,
     page,
+    phones,
     screens,
 )
 
@@ -38,6 +39,7 @@ PARTS = {
     "check": (check,),
     "grading": (grading,),
     "screens": (large_army, screens),
+    "phones": (phones,),
     "page": (page,),
 }
 

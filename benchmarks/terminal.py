@@ -27,18 +27,25 @@ class Repaint:
 
 
 class Terminal:
-    """A child process on a pseudo terminal of 24 lines and 80 columns. POSIX only.
+    """A child process on a pseudo terminal. POSIX only.
 
     Args:
         arguments: of Python.
         home: the player's folder; None for an empty one.
         checkout: the working directory, from which Python imports first.
+        size: columns and lines.
 
     Raises:
         OSError, ImportError: the system has no pseudo terminals.
     """
 
-    def __init__(self, arguments: Sequence[str], home: str | None = None, checkout: Path = ROOT) -> None:
+    def __init__(
+        self,
+        arguments: Sequence[str],
+        home: str | None = None,
+        checkout: Path = ROOT,
+        size: tuple[int, int] = (80, 24),
+    ) -> None:
         import fcntl
         import pty
         import struct
@@ -50,7 +57,7 @@ class Terminal:
             STRATEGIKON_HOME=home or self._home.name, TERM="xterm-256color", COLORTERM="truecolor"
         )
         self._master, slave = pty.openpty()
-        fcntl.ioctl(slave, termios.TIOCSWINSZ, struct.pack("HHHH", 24, 80, 0, 0))
+        fcntl.ioctl(slave, termios.TIOCSWINSZ, struct.pack("HHHH", size[1], size[0], 0, 0))
         self._began = perf_counter()
         self._process = subprocess.Popen(
             [sys.executable, *arguments],
@@ -100,6 +107,10 @@ class Terminal:
         """Wait until nothing has been written for `quiet` seconds."""
         while self._read(quiet):
             pass
+
+    def fileno(self) -> int:
+        """The terminal's file descriptor, for an event loop."""
+        return self._master
 
     def press(self, key: bytes, quiet: float = 0.08) -> Repaint:
         """Press a key, and wait until the program has written its answer."""
