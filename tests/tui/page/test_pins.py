@@ -33,4 +33,5 @@ def test_wheel_has_the_files_that_the_build_needs():
     installed = {file for name in patterns for each in patterns[name] for file in (ROOT / name).glob(each)}
     bundled = {ROOT / name for name in game_files(*patterns) if not name.endswith(".py")}
     static = {file for file in STATIC.glob("*") if file.suffix in _STATIC_TYPES}
-    assert {file for file in installed if file.name != "py.typed"} == {PINS, *bundled, *static}
+    phone = {ROOT / f"levels/_room/static/phone.{suffix}" for suffix in ("html", "css", "js")}
+    assert {file for file in installed if file.name != "py.typed"} == {PINS, *bundled, *static, *phone}
