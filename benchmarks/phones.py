@@ -15,6 +15,7 @@ from benchmarks.report import Figure
 from benchmarks.terminal import Terminal
 from levels._room.address import LOOPBACK, Address, listen
 from levels._room.bots import Bot
+from levels._room.lecture import SHORTEST_PHASE_SECONDS
 from levels._room.limits import reserve_connections
 from levels._room.room import Room
 from levels._room.saving import save
@@ -71,7 +72,7 @@ async def _play(host: Terminal, phones: list[Bot]) -> Cost:
         await asyncio.gather(*map(stack.enter_async_context, phones))
         for key in KEYS:
             # The host ignores a quick second press.
-            await asyncio.sleep(0.7)
+            await asyncio.sleep(SHORTEST_PHASE_SECONDS)
             step, pressed = phones[0].view["step"], perf_counter()
             os.write(host.fileno(), key.encode())
             for phone in phones:
