@@ -11,6 +11,7 @@ from engine.oracle.question import PATIENT, Patience
 from levels.advice.solver import Solution
 from levels.format.level import Bet, Level, Prediction
 from levels.hall._evidence import evidence_pages, panel_evidence, stage_evidence, with_evidence
+from levels.hall._phone_votes import PhoneVotes
 from levels.hall.ballot import Ballot, Option, ballot_of
 from levels.hall.outcome import Outcome, outcome
 from levels.hall.pages import Page, answers, paragraphs, tally
@@ -66,6 +67,7 @@ class Show:
         self._table = self._beside_the_bet()
         self._evidence = {n: stage_evidence(level, n) for n in self._stages if self._ballots[n]}
         self._counts: dict[str, list[int | None]] = {}
+        self._phones = PhoneVotes()
         self.place = self.field = 0
         self._fresh = True
         """Whether the next digit begins a new number."""
@@ -113,6 +115,16 @@ class Show:
     def _counted(self, vote: str, ballot: Ballot) -> list[int | None]:
         return self._counts.setdefault(vote, [None] * len(ballot.options))
 
+    def _combined(self, vote: str, ballot: Ballot) -> list[int | None]:
+        """The hands plus the phone votes for each option."""
+        hands = self._counted(vote, ballot)
+        if not self._phones.total(vote):
+            return hands
+        return [(raised or 0) + sent for raised, sent in zip(hands, self._phones.counts[vote], strict=True)]
+
+    def _is_past(self, vote: str) -> bool:
+        return any(page.vote == vote for page in self._pages[: self.place])
+
     def _course(self) -> Iterator[Page]:
         """The pages, up to the first result that has not been computed."""
         level = self.level
@@ -137,7 +149,7 @@ class Show:
             if self.lacks(number):
                 return
             if ballot is not None:
-                yield from answers(ballot, self._counted(str(number), ballot), told.outcomes)
+                yield from answers(ballot, self._combined(str(number), ballot), told.outcomes)
             if told.solution is not None:
                 yield from self._solved(number, told.solution)
             yield from paragraphs(stage.text.won if stage.text else None)
@@ -158,7 +170,7 @@ class Show:
 
     def _who_was_right(self, vote: str) -> Page:
         bet = self._guesses[vote]
-        counts = self._counted(vote, self._guess(vote))
+        counts = self._combined(vote, self._guess(vote))
         right = counts[bet.options.index(bet.answer)] or 0
         total = sum(count or 0 for count in counts)
         return tally(f"“{bet.answer}”", right, total, "got it right", (bet.question, capital(bet.answer)), True)
@@ -290,6 +302,7 @@ class Show:
     def anew(self) -> None:
         """Start over with a new audience."""
         self._counts.clear()
+        self._phones = PhoneVotes()
         self.place = self.field = self._wanted = 0
         self._fresh = True
         self._pages = tuple(self._course())
@@ -306,6 +319,7 @@ class Show:
             for vote, counts in self._counts.items()
             if any(count is not None for count in counts)
         ]
+        votes += self._phones.saved()
         place = self._wanted or self.place
         return " ".join([str(place), *votes]) if place or votes else ""
 
@@ -318,6 +332,7 @@ class Show:
             found = [int(count) if _whole(count) else None for count in counts.split(",")]
             if vote in ballots and len(found) == len(ballots[vote].options):
                 self._counts[vote] = found
+        self._phones.restore(votes, ballots)
         self._wanted = int(place) if _whole(place) else 0
 
 

@@ -45,6 +45,8 @@ def present(voice: Voice, home: Home, show: "Show") -> None:
             show.go_on()
         if told != (show.place, show.page):
             _tell(voice, show.page)
+            if phones := show._phones.total(show.page.vote):
+                voice.say(f"{phones} voted by phone. Count only the others.")
             told = show.place, show.page
         keep(show, home)
         if show.page.kind == "end":

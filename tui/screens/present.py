@@ -3,6 +3,7 @@
 from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
+from textual.content import Content
 from textual.geometry import Offset
 from textual.widgets import Static
 
@@ -59,12 +60,18 @@ class PresentScreen(GameScreen, DeprecatedWorkerMethods):
 
     def redraw(self) -> None:
         """Draw the page, the status line and the footer."""
-        show, wide = self.show, self.query_one("#wall", Static)
         size = self.game.room
         # The status line may take a second row.
-        wide.update(wall(show.page, size.width, size.height - 3, self.game.ascii, show.counts, show.field))
+        self.query_one("#wall", Static).update(self._draw_page(size.width, size.height - 3))
         self.say(self._status(), "muted")
         self.show_keys()
+
+    def _draw_page(self, width: int, height: int) -> Content:
+        return wall(self.show.page, width, height, self.game.ascii, self._shown_counts(), self.show.field)
+
+    def _shown_counts(self) -> tuple[int | None, ...]:
+        page = self.show.page
+        return tuple(self.show._combined(page.vote, page.ballot)) if page.ballot else ()
 
     @property
     def cursor_screen_offset(self) -> Offset | None:
@@ -76,6 +83,8 @@ class PresentScreen(GameScreen, DeprecatedWorkerMethods):
         show, key = self.show, self.game.keyring.key
         if show.page.ballot is None:
             return ""
+        if phones := show._phones.total(show.page.vote):
+            return f"The vote has ended: {phones} by phone, {show.total:,} by hand."
         counted = f"{show.total:,} hands so far. " if show.total else ""
         return f"{counted}Type how many{' raise their hands' * (not counted)}; {key('onward')} continues."
 
@@ -109,11 +118,16 @@ class PresentScreen(GameScreen, DeprecatedWorkerMethods):
         # After the four keys of every page, so that these keep their places in a small terminal.
         return keys if self.show.page.ballot is None else [*keys[:4], ("up down", "choose"), *keys[4:]]
 
+    def _uncover(self) -> bool:
+        """Bring the page back, and return whether it was hidden."""
+        hidden = self.has_class("blank")
+        self.remove_class("blank")
+        return hidden
+
     def on_key(self, event: events.Key) -> None:
-        if self.has_class("blank"):
+        if self._uncover():
             # Any key brings the page back, and does nothing else.
             event.stop().prevent_default()
-            self.remove_class("blank")
             return
         digit = event.character or ""
         if self.show.page.ballot is None or not (
