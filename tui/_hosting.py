@@ -1,14 +1,18 @@
-"""Starts `strategikon host`."""
+"""Starts `strategikon host` and `present --phones`."""
 
 import asyncio
 import sys
+from pathlib import Path
 
 from levels._room import demo
 from levels._room.address import LOOPBACK, Address, AddressError
 from levels._room.lecture import Lecture
+from levels._room.polling import Polling
 from levels._room.room import Room
 from levels._room.saving import SaveError, restore
 from levels.format.campaign import shipped
+from levels.hall.show import Show
+from levels.player_data.home import Home
 from tui._consent import accepted_address
 from tui.launch import Complaint, _home, _prepare_terminal, _run, no_terminal
 
@@ -18,11 +22,7 @@ def host(address: str | None, port: int | None, new: bool) -> int:
     if no_terminal():
         raise Complaint("host needs a terminal in full-screen mode; host --demo also works without one")
     home = _home()
-    file = home.path / "room.json"
-    try:
-        room = (None if new else restore(file)) or Room()
-    except SaveError as error:
-        raise Complaint(str(error)) from None
+    room, file = _open_room(home, new)
     accepted = accepted_address(address, port)
     ascii = _prepare_terminal()
     from tui._host_app import HostApp
@@ -45,6 +45,26 @@ def host_demo(port: int | None) -> int:
 
     app = DemoApp(lecture, address, None, home=_home(), pack=shipped(), ascii=ascii)
     return _checked(_run(app), app.error)
+
+
+def present_to_phones(show: Show, home: Home, address: str | None, port: int | None) -> int:
+    """Present a level in the room that `host` uses, so that phones stay joined."""
+    room, file = _open_room(home)
+    accepted = accepted_address(address, port)
+    ascii = _prepare_terminal()
+    from tui._poll_app import PollApp
+
+    app = PollApp(Polling(show, room), accepted, file, home=home, pack=shipped(), ascii=ascii)
+    return _checked(_run(app), app.error)
+
+
+def _open_room(home: Home, new: bool = False) -> tuple[Room, Path]:
+    file = home.path / "room.json"
+    try:
+        room = (None if new else restore(file)) or Room()
+    except SaveError as error:
+        raise Complaint(str(error)) from None
+    return room, file
 
 
 def _checked(code: int, error: str) -> int:

@@ -96,13 +96,16 @@ def exam(seed: int | None, **options: Any) -> int:
 @commands.command()
 @click.argument("level")
 @_plain
-def present(level: str, plain: bool) -> int:
+@_flag("--phones", help="Also take votes by phone, in the same room as host.")
+@_address
+@_port
+def present(level: str, plain: bool, **options: Any) -> int:
     """Show a level in a lecture hall, in large type.
 
-    The audience votes by show of hands, you enter the counts, and the game plays out every option. LEVEL is a
+    The audience votes by show of hands or by phone, and the game plays out every option. LEVEL is a
     built-in level's ID or a level file. An unfinished presentation resumes where you left off.
     """
-    return present_level(level, plain=plain)
+    return present_level(level, plain=plain, **options)
 
 
 @commands.command("host")

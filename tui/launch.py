@@ -160,8 +160,10 @@ def play_exam(seed: int | None, *, plain: bool = False, student: str = "") -> in
     return play_game(new_exam(home) if left is None else left.level_id, plain=plain, student=student)
 
 
-def present(name: str, *, plain: bool = False) -> int:
-    """Present a level, given by ID or file, in a lecture hall."""
+def present(
+    name: str, *, plain: bool = False, phones: bool = False, address: str | None = None, port: int | None = None
+) -> int:
+    """Present a level, given by ID or file, in a lecture hall. `phones` also takes votes by phone."""
     from levels.format import campaign as packs
     from levels.hall.show import NotForAHall, show_for
 
@@ -177,6 +179,14 @@ def present(name: str, *, plain: bool = False) -> int:
         show = show_for(level, home)
     except NotForAHall as why:
         raise Complaint(str(why)) from None
+    if phones:
+        if plain or no_terminal():
+            raise Complaint("--phones needs a terminal in full-screen mode; omit it to count hands")
+        from tui._hosting import present_to_phones
+
+        return present_to_phones(show, home, address, port)
+    if address is not None or port is not None:
+        raise Complaint("--address and --port are for voting by phone: add --phones")
     if plain or no_terminal():
         from tui.plain import Ended
         from tui.plain.console import Voice

@@ -23,6 +23,8 @@ class Lecture:
 
     def __init__(self, room: Room, clock: Callable[[], float] = monotonic) -> None:
         self.room, self._clock = room, clock
+        if room.phase in ("poll", "closed"):  # Left by `present --phones`.
+            room.lobby()
         self._start_phase()
         self.paused = self.playing
 

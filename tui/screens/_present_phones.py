@@ -80,9 +80,9 @@ class PhonePresentScreen(PresentScreen):
         if action := {"c": self.action_code, "v": self.action_vote_again}.get(event.key):
             action()
 
-    def _uncover(self) -> bool:
+    def _restore_page(self) -> bool:
         if not self._showing_code:
-            return super()._uncover()
+            return super()._restore_page()
         self._showing_code = False
         self.redraw()
         return True
@@ -108,7 +108,7 @@ class PhonePresentScreen(PresentScreen):
 
     def do_onward(self) -> None:
         """End an open vote and reveal its counts; otherwise continue."""
-        if self._uncover():
+        if self._restore_page():
             return
         self.polling.sync()
         if self._ends_vote:

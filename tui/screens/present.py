@@ -118,14 +118,14 @@ class PresentScreen(GameScreen, DeprecatedWorkerMethods):
         # After the four keys of every page, so that these keep their places in a small terminal.
         return keys if self.show.page.ballot is None else [*keys[:4], ("up down", "choose"), *keys[4:]]
 
-    def _uncover(self) -> bool:
+    def _restore_page(self) -> bool:
         """Bring the page back, and return whether it was hidden."""
         hidden = self.has_class("blank")
         self.remove_class("blank")
         return hidden
 
     def on_key(self, event: events.Key) -> None:
-        if self._uncover():
+        if self._restore_page():
             # Any key brings the page back, and does nothing else.
             event.stop().prevent_default()
             return

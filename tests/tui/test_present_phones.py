@@ -1,0 +1,88 @@
+"""`present --phones`, from the command line to a scripted phone on 127.0.0.1."""
+
+from io import StringIO
+from pathlib import Path
+from random import Random
+
+import pytest
+
+from levels._room.bots import Bot
+from levels._room.room import Room
+from levels._room.saving import restore, save
+from tests.tui.stories.player import Player
+from tui import _consent, _hosting, launch
+from tui._poll_app import PollApp
+from tui.cli import run
+
+
+@pytest.fixture
+def started(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[PollApp]:
+    """Collects the apps that the command would run."""
+    apps: list[PollApp] = []
+    monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path))
+    monkeypatch.setattr(launch, "no_terminal", lambda: False)
+    monkeypatch.setattr(_consent, "local_addresses", lambda: ["192.0.2.7"])
+    monkeypatch.setattr(_hosting, "_prepare_terminal", lambda: False)
+    monkeypatch.setattr(_hosting, "_run", lambda app: apps.append(app) or 0)
+    return apps
+
+
+async def test_a_phone_from_host_votes_in_secret(tmp_path: Path, started: list[PollApp]) -> None:
+    room = Room()
+    token = room.join(room.code)
+    save(room, tmp_path / "room.json")
+    launch.present("three-tents", phones=True, address="127.0.0.1", port=0)
+    (app,) = started
+    async with app.run_test(size=(80, 24)) as pilot:
+        while len(app.screen_stack) < 2:
+            await pilot.pause()
+        lecturer = Player(app, pilot)
+
+        def counts() -> list[str]:
+            lines = str(app.projector.query_one("#wall").content).splitlines()
+            return [line.split()[-1] for line in lines if line.strip()][-3:]
+
+        async with Bot(app.server.address, "", token) as phone:
+            await lecturer.press("enter enter enter enter")
+            view = await phone.until(lambda view: view["questions"])
+            assert "Which decision is safe" in view["questions"][0]["text"]
+            await phone.answer(Random(0), [1])
+            app.tick()
+            assert restore(tmp_path / "room.json").votes == (0, 1, 0)
+            assert lecturer.sentence.startswith("Voted by phone: 1 of 1.")
+            assert counts() == ["__", "__", "__"]
+
+            await lecturer.press("c")
+            assert "phone has joined" in lecturer.shown()
+            await lecturer.press("escape 2 enter 3 enter enter")
+            assert counts() == ["2", "4", "0"]
+            assert lecturer.sentence == "The vote has ended: 1 by phone, 5 by hand."
+            await phone.until(lambda view: view["phase"] == "closed")
+
+            await lecturer.press("v enter")
+            await phone.until(lambda view: view["questions"])
+            assert counts() == ["2", "3", "__"]
+
+            # With no hands to count, one key ends the vote and one turns the page.
+            await lecturer.press("enter")
+            await phone.until(lambda view: "What do you do?" in str(view["questions"]))
+            await phone.answer(Random(0), [0])
+            await lecturer.press("enter enter")
+            assert (app.polling.show.page.of, app.polling.show.page.deed) == ("of 1 of you", "marched alone")
+
+
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [("--phones", "was not opened"), ("--phones --plain", "count hands"), ("--port 9000", "add --phones")],
+)
+def test_refusals_start_no_server(
+    started: list[PollApp],
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+    options: str,
+    message: str,
+) -> None:
+    monkeypatch.setattr("sys.stdin", StringIO("\n"))
+    assert run(["present", "three-tents", *options.split()]) == 2
+    assert message in capsys.readouterr().err
+    assert not started
