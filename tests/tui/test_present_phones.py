@@ -53,7 +53,7 @@ async def test_a_phone_from_host_votes_in_secret(tmp_path: Path, started: list[P
             assert counts() == ["__", "__", "__"]
 
             await lecturer.press("c")
-            assert "phone has joined" in lecturer.shown()
+            assert "Scan with your phone" in lecturer.shown()
             await lecturer.press("escape 2 enter 3 enter enter")
             assert counts() == ["2", "4", "0"]
             assert lecturer.sentence == "The vote has ended: 1 by phone, 5 by hand."
