@@ -10,7 +10,7 @@ from levels.session._playback import Slide, slides_of
 _PHASE_TEXTS = {
     "order": ("The order", "Each commander sends an order. Every army has one traitor."),
     "relay": ("Pass it on", "The lieutenants tell each other what the commander said."),
-    "decide": ("Decide", "Attack or retreat? The loyal must agree, and obey a loyal commander."),
+    "decide": ("Decide", "Loyal lieutenants must agree, and must obey a loyal commander."),
 }
 _THEOREMS = {
     (3, False): "With three generals, no protocol always survives one traitor.",
@@ -33,11 +33,13 @@ def page_of(lecture: Lecture) -> Page:
         lines = ("This is what you did. It is an experiment, not the theorem.",)
         return Page("text", f"{game}: this hall", result.headline, lines=lines, right=not result.fell_apart)
     if lecture.page == "protocol":
+        lucky = (room.size, room.signed) == (3, False) and not result.fell_by_protocol
+        note = " You were lucky this time." * lucky
         return Page(
             "text",
             "The same messages, if every loyal general follows the protocol",
             result.protocol_headline,
-            lines=("Only this is the theorem.", _THEOREMS[room.size, room.signed]),
+            lines=(f"Only this is the theorem.{note}", _THEOREMS[room.size, room.signed]),
             right=not result.fell_by_protocol,
         )
     latest = {GAMES[each.size, each.signed].capitalize(): each for each in room.results}

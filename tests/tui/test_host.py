@@ -14,7 +14,7 @@ from levels._room.address import Address
 from levels._room.bots import Bot
 from levels._room.lecture import Lecture
 from levels._room.projector import page_of, tents_of, timer_of
-from levels._room.room import Room
+from levels._room.room import Result, Room
 from levels._room.saving import restore
 from levels._room.view import protocol_picks
 from levels.player_data.home import Home
@@ -142,6 +142,13 @@ def test_only_the_protocols_result_is_called_the_theorem():
     page = page_of(lecture)
     assert (page.big, page.lines[0]) == ("All 3 armies held", "Only this is the theorem.")
     assert tents_of(lecture) == [1, 1, 1]
+
+
+def test_three_generals_that_hold_were_lucky():
+    lecture = lecture_at("protocol", phones=30)
+    assert "lucky" not in page_of(lecture).lines[0]
+    lecture.room.results.append(Result(3, False, armies=10, fell_apart=0, fell_by_protocol=0))
+    assert "lucky" in page_of(lecture).lines[0]
 
 
 @pytest.mark.parametrize("page", ["decide", "protocol", "summary"])

@@ -74,7 +74,7 @@ class HostScreen(GameScreen):
             else camp(page_of(lecture), timer, tents_of(lecture), width, height - 4, ascii)
         )
         self.query_one("#join", Static).update("" if joining else join_line(self._url, room.code))
-        paused = "The timer is paused. Phones can still answer." * lecture.paused
+        paused = f"The timer is paused. Phones connected: {room.connected}." * lecture.paused
         self.say(self.notice or paused, "gold")
         self.show_keys()
 
