@@ -25,6 +25,7 @@ class Army:
     Attributes:
         order: the commander's order, if the commander is loyal.
         messages: the labels of what a general can try to send. Picks are indexes into it.
+        protocol_run: the same messages, with every loyal decision made by the protocol.
     """
 
     def __init__(
@@ -40,7 +41,7 @@ class Army:
             held=self.loyal_lieutenants,
         )
         self.run = Run(self.model, picks)
-        self._honest = self._finish_honestly()
+        self.protocol_run = self._finish_honestly()
 
     def receivers(self, seat: int, phase: str) -> list[int]:
         """The generals to whom this one sends a message in a phase."""
@@ -51,7 +52,9 @@ class Army:
         """The label of what one general sends to another. A traitor's is final once its phase has ended."""
         link = ("delivered", sender, receiver)
         orders = {
-            e.payload.order for e in self._honest.journal if (e.kind, e.process, e.peer) == link and e.payload
+            e.payload.order
+            for e in self.protocol_run.journal
+            if (e.kind, e.process, e.peer) == link and e.payload
         }
         return BOTH if len(orders) > 1 else next(iter(orders), SILENCE)
 
@@ -68,7 +71,7 @@ class Army:
         while (choice := self.run.pending) is not None and _phase_of(choice) == phase:
             self.run.extend(self._option(choice, answers.get(choice.subject.process)))
         if self.receivers(self.traitor, phase):
-            self._honest = self._finish_honestly()
+            self.protocol_run = self._finish_honestly()
 
     def _option(self, choice: Choice, picks: Sequence[int] | None) -> int:
         labels, phase = [option.label for option in choice.options], _phase_of(choice)
@@ -86,7 +89,7 @@ class Army:
 
     def by_protocol(self) -> Configuration:
         """How the same messages end if every loyal lieutenant decides as the protocol says."""
-        return self._honest.now
+        return self.protocol_run.now
 
     def _finish_honestly(self) -> Run[Configuration]:
         """The run with the traitor's messages so far, and everything else by the protocol."""

@@ -2,8 +2,10 @@
 
 from math import ceil
 
-from levels._room.army import PHASES
+from engine.orders import ATTACK
+from levels._room.army import PHASES, Army
 from levels._room.lecture import GAMES, Lecture
+from levels._room.room import Result
 from levels.hall.pages import Page
 from levels.session._playback import Slide, slides_of
 
@@ -17,6 +19,12 @@ _THEOREMS = {
     (4, False): "With four generals, the protocol always survives one traitor.",
     (3, True): "With signed messages, even three generals survive one traitor.",
 }
+_LUCKY = "You were lucky. The replay shows how a traitor wins."
+
+
+def _was_lucky(result: Result) -> bool:
+    """Whether the protocol could have been beaten, but no traitor did it."""
+    return (result.size, result.signed) == (3, False) and not result.fell_by_protocol
 
 
 def page_of(lecture: Lecture) -> Page:
@@ -33,13 +41,12 @@ def page_of(lecture: Lecture) -> Page:
         lines = ("This is what you did. It is an experiment, not the theorem.",)
         return Page("text", f"{game}: this hall", result.headline, lines=lines, right=not result.fell_apart)
     if lecture.page == "protocol":
-        lucky = (room.size, room.signed) == (3, False) and not result.fell_by_protocol
-        note = " You were lucky this time." * lucky
+        note = _LUCKY if _was_lucky(result) else "Only this is the theorem."
         return Page(
             "text",
             "The same messages, if every loyal general follows the protocol",
             result.protocol_headline,
-            lines=(f"Only this is the theorem.{note}", _THEOREMS[room.size, room.signed]),
+            lines=(note, _THEOREMS[room.size, room.signed]),
             right=not result.fell_by_protocol,
         )
     latest = {GAMES[each.size, each.signed].capitalize(): each for each in room.results}
@@ -48,9 +55,10 @@ def page_of(lecture: Lecture) -> Page:
         for name, each in latest.items()
     ]
     table = tuple(f"{name:<15}{hall:>16}{protocol:>19}" for name, hall, protocol in rows)
+    notes = tuple("Three generals held only by luck." for each in latest.values() if _was_lucky(each))
     if lecture.next_game is None:
-        return Page("end", big="Results", table=table)
-    return Page("text", "Next", GAMES[lecture.next_game].capitalize(), table=table)
+        return Page("end", big="Results", lines=notes, table=table)
+    return Page("text", "Next", GAMES[lecture.next_game].capitalize(), lines=notes, table=table)
 
 
 def timer_of(lecture: Lecture) -> str:
@@ -74,6 +82,13 @@ def tents_of(lecture: Lecture) -> list[float | None]:
 
 
 def replay_of(lecture: Lecture) -> list[Slide]:
-    """The most instructive army of the finished game, round by round."""
+    """The most instructive army of the finished game, round by round; for a lucky class, one that falls."""
     army = lecture.room.example()
+    if army and _was_lucky(lecture.room.results[-1]):
+        army = Army(0, size=3, signed=False, traitor=2, order=ATTACK)
+        for phase in PHASES:
+            army.close(phase, {})
+        return slides_of(army.run, "What could have happened")
+    if army and army.fell_by_protocol and not army.fell_apart:
+        return slides_of(army.protocol_run, f"Army {army.number}, by the protocol")
     return slides_of(army.run, f"Army {army.number}") if army else []

@@ -254,6 +254,6 @@ class Room:
 
         def interest(army: Army) -> tuple[bool, bool, int]:
             followed = army.run.now.decisions == army.by_protocol().decisions
-            return army.fell_apart and army.fell_by_protocol, followed, army.run.spent().get("lies", 0)
+            return army.fell_by_protocol, followed, army.run.spent().get("lies", 0)
 
         return max(self.armies, key=interest, default=None) if self.phase == "result" else None

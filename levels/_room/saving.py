@@ -5,6 +5,7 @@ from contextlib import suppress
 from dataclasses import astuple
 from hashlib import sha256
 from pathlib import Path
+from time import time
 from typing import Any, Final
 
 from levels._room.army import Army
@@ -14,6 +15,7 @@ from levels.io.files import Unreadable, as_utf8, read_bytes, reason, replace_tex
 
 _FORMAT: Final = 1
 _MAX_BYTES: Final = 2**20
+_RESUME_SECONDS: Final = 6 * 3600
 _PLAIN_FIELDS: Final = ("code", "phase", "step", "size", "signed")
 
 
@@ -45,6 +47,8 @@ def save(room: Room, path: Path) -> None:
 def restore(path: Path) -> Room | None:
     """The saved room, with everyone disconnected; None if there is no file.
 
+    A room from an earlier lecture keeps its code and tokens, but returns to the lobby without results.
+
     Raises:
         SaveError: the file is unreadable or damaged. It is left as it is.
     """
@@ -56,7 +60,11 @@ def restore(path: Path) -> Room | None:
         if saved["format"] > _FORMAT:
             problem = "the room was saved by a newer version of Strategikon"
         elif saved["checksum"] == _checksum(saved["room"]):
-            return _room(saved["room"])
+            room = _room(saved["room"])
+            if time() - path.stat().st_mtime > _RESUME_SECONDS:
+                room.results.clear()
+                room.lobby()
+            return room
     except Unreadable as error:
         problem = str(error)
     except OSError as error:

@@ -299,6 +299,10 @@ class Show:
         left = str(counts[self.field] or "")[:-1]
         counts[self.field], self._fresh = (int(left) if left else None), False
 
+    @property
+    def _has_votes(self) -> bool:
+        return any(any(counts) for counts in (*self._counts.values(), *self._phones.counts.values()))
+
     def anew(self) -> None:
         """Start over with a new audience."""
         self._counts.clear()

@@ -66,6 +66,7 @@ def _round(sight: Visibility) -> Iterator[Line]:
             if (told.round, told.sender) == (sight.round, process):
                 silent = told.payload is None
                 text = "nothing" if silent else shown(sight.model.machine.message_text(told.payload))
+                text = f'"{text}"' if " " in text else text
                 fault = " (captured)" if told.state == "captured" else " (a lie)" * (told.lie and not silent)
                 receivers.setdefault((text, fault), []).append(sight.name(told.receiver))
         sent = "; ".join(f"{text} to {listing(names)}{fault}" for (text, fault), names in receivers.items())

@@ -205,3 +205,15 @@ async def test_a_poll_with_markup_rapid_taps_and_blocked_storage(hall):
     assert (hall.room.votes, len(sockets)) == ((0, 1), 1)
     await page.reload()
     await expect(option(page, options[1])).to_be_checked()
+
+
+async def test_every_seat_of_a_signed_game_fits_without_scrolling(hall):
+    pages = [await hall.join() for _ in range(3)]
+    hall.room.begin(3, signed=True)
+    for _ in ("order", "relay", "decide"):
+        hall.server.publish()
+        for page in pages:
+            await hall.view(page)
+            await page.get_by_role("button", name="Show card").tap()
+            assert await page.evaluate("document.documentElement.scrollHeight") == 844
+        hall.room.advance()

@@ -11,9 +11,10 @@ import pytest
 import segno
 
 from levels._room.address import Address
+from levels._room.army import Army
 from levels._room.bots import Bot
 from levels._room.lecture import Lecture
-from levels._room.projector import page_of, tents_of, timer_of
+from levels._room.projector import page_of, replay_of, tents_of, timer_of
 from levels._room.room import Result, Room
 from levels._room.saving import restore
 from levels._room.view import protocol_picks
@@ -149,6 +150,20 @@ def test_three_generals_that_hold_were_lucky():
     assert "lucky" not in page_of(lecture).lines[0]
     lecture.room.results.append(Result(3, False, armies=10, fell_apart=0, fell_by_protocol=0))
     assert "lucky" in page_of(lecture).lines[0]
+    board, caption = replay_of(lecture)[-1]
+    assert board.header.title == "What could have happened"
+    assert 'L2 sends "C said RETREAT" to L1 (a lie).' in caption.text()
+    lecture.forward()
+    assert page_of(lecture).lines == ("Three generals held only by luck.",)
+
+
+def test_an_army_saved_by_a_guess_is_replayed_by_the_protocol():
+    lecture = lecture_at("protocol", phones=30)
+    army = Army(1, size=3, signed=False, traitor=2, order="attack")
+    for phase in ("order", "relay", "decide"):
+        army.close(phase, {1: [0]})
+    lecture.room.armies = [army]
+    assert replay_of(lecture)[-1].board.header.title == "Army 1, by the protocol"
 
 
 @pytest.mark.parametrize("page", ["decide", "protocol", "summary"])

@@ -59,6 +59,14 @@ async def test_a_phone_from_host_votes_in_secret(tmp_path: Path, started: list[P
             assert lecturer.sentence == "The vote has ended: 1 by phone, 5 by hand."
             await phone.until(lambda view: view["phase"] == "closed")
 
+            await lecturer.press("n")
+            assert "This clears all votes." in lecturer.shown()
+            await lecturer.press("escape ?")
+            assert "c shows the QR code" in lecturer.shown()
+            assert "ctrl+p" not in "".join(str(text.content) for text in app.screen.query("Static"))
+            await lecturer.press("escape")
+            assert counts() == ["2", "4", "0"]
+
             await lecturer.press("v enter")
             await phone.until(lambda view: view["questions"])
             assert counts() == ["2", "3", "__"]
@@ -69,6 +77,9 @@ async def test_a_phone_from_host_votes_in_secret(tmp_path: Path, started: list[P
             await phone.answer(Random(0), [0])
             await lecturer.press("enter enter")
             assert (app.polling.show.page.of, app.polling.show.page.deed) == ("of 1 of you", "marched alone")
+
+            await lecturer.press("n enter")
+            assert app.polling.show.kept == ""
 
 
 @pytest.mark.parametrize(

@@ -5,6 +5,7 @@ from collections.abc import Callable
 from textual.content import Content
 
 from levels._room.polling import Polling
+from levels.board_model import Panel, Prose
 from tui.screens.confirm import Confirm
 from tui.screens.present import PresentScreen
 from tui.widgets._join import join_line, join_page
@@ -75,6 +76,13 @@ class PhonePresentScreen(PresentScreen):
         if self.polling.voted and not self.polling.is_open:
             keys.insert(2, ("v", "vote again"))
         return keys
+
+    def never(self) -> set[str]:
+        return {"palette"}
+
+    def explained(self) -> Panel:
+        text = "On any page, c shows the QR code. On a vote, v clears the phone votes and asks again."
+        return Panel("phones", "Voting by phone", Prose(()), "side", text)
 
     def on_key_line_clicked(self, event: KeyLine.Clicked) -> None:
         if action := {"c": self.action_code, "v": self.action_vote_again}.get(event.key):

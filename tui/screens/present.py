@@ -13,6 +13,7 @@ from tui.keymap import bindings, scope_commands
 from tui.screens._deprecated import DeprecatedWorkerMethods
 from tui.screens._worker import BACKGROUND, Worker
 from tui.screens.base import GameScreen
+from tui.screens.confirm import Confirm
 from tui.widgets.clickable_footer import KeyLine
 from tui.widgets.status import StatusLine
 from tui.widgets.wall import selected_cell, wall
@@ -208,7 +209,14 @@ class PresentScreen(GameScreen, DeprecatedWorkerMethods):
         self.redraw()
 
     def do_new_hall(self) -> None:
-        """Clear the counts and return to the first page."""
+        """Clear the counts and return to the first page. Ask first if votes would be lost."""
+        if self.show._has_votes:
+            confirm = Confirm("Start over?", "This clears all votes.", yes="start over", no="cancel")
+            self.app.push_screen(confirm, lambda yes: self._start_over() if yes else None)
+        else:
+            self._start_over()
+
+    def _start_over(self) -> None:
         self._hurried = False
         self.show.anew()
         self._keep()

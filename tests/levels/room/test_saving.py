@@ -83,3 +83,13 @@ def test_a_full_disk_keeps_the_previous_save(path, monkeypatch):
         save(room, path)
     assert restore(path).phase == "lobby"
     assert list(path.parent.iterdir()) == [path]
+
+
+def test_last_weeks_room_opens_in_the_lobby(tmp_path):
+    room, _ = hall(5)
+    room.begin(3)
+    finish(room)
+    save(room, file := tmp_path / "room.json")
+    os.utime(file, (file.stat().st_mtime - 7 * 86400,) * 2)
+    later = restore(file)
+    assert (later.code, later.phase, later.results) == (room.code, "lobby", [])

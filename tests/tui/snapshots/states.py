@@ -7,6 +7,7 @@ from unittest.mock import patch
 
 import pytest
 
+from levels._room.polling import Polling
 from levels.certification.reference_play import _stage, follow
 from levels.classroom.assignment import assignment_of
 from levels.classroom.pack import open_pack
@@ -28,6 +29,7 @@ from tests.tui.test_host import URL, lecture_at
 from tui.campaign_cards import chapter_name
 from tui.screens._host import HostScreen
 from tui.screens._playback import PlaybackScreen
+from tui.screens._present_phones import PhonePresentScreen
 from tui.screens.briefing import BriefingScreen
 from tui.screens.chapter_end import ChapterEnd
 from tui.screens.file_errors import FileErrors
@@ -187,3 +189,9 @@ def challenge(holds: bool) -> Step:
 
 def host(page: str, size: int = 3, phones: int = 129) -> Step:
     return lambda game: game.app.show_screen(HostScreen(lecture_at(page, size, phones), URL, lambda: None))
+
+
+def phone_vote(studio: Studio) -> None:
+    show = Show(studio.app.pack.level("three-tents"))
+    polling = Polling(show, lecture_at("lobby", 3, 5).room)
+    studio.app.show_screen(PhonePresentScreen(polling, URL, lambda: None))

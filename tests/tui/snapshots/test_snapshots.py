@@ -100,6 +100,7 @@ SHOTS = {
     "screen-replay": Shot(states.replay, "enter", "enter"),
     "challenge-fails": Shot(states.challenge(holds=False), "enter", "enter", size=LARGE),
     "challenge-holds": Shot(states.challenge(holds=True)),
+    "screen-phone-vote": Shot(states.phone_vote, *["enter"] * 4),
     "host-lobby": Shot(states.host("lobby")),
     "host-relay": Shot(states.host("relay"), size=LARGE),
     "host-fell": Shot(states.host("hall"), size=LARGE),
