@@ -52,7 +52,7 @@ _ROSTER = "The class roster: a CSV or Excel file, or a Canvas or Moodle export."
 @click.version_option(None, "--version", package_name=NAME, prog_name=NAME)
 @click.pass_context
 def commands(context: click.Context) -> int:
-    """A game about agreement among generals who cannot trust each other, or the road between them.
+    """A game about consensus among generals who cannot trust each other, or the roads between them.
 
     Run it without a command to start the game.
     """
@@ -358,7 +358,7 @@ def whoami(id: str | None, mine: bool | None, as_json: bool) -> int:
 @click.argument("folder", metavar="DIR")
 @_output(help="Output file. [ID.pack]")
 @_json(help="Print a JSON object.")
-@_seconds(default=300.0, help="Time limit for checking each stage. [300]")
+@_seconds(default=300.0, help="Time limit per stage. [300]")
 @_states
 def pack(folder: str, **options: Any) -> int:
     """Bundle a folder of levels into one file for students.
@@ -426,7 +426,7 @@ def assign(pack: str, **options: Any) -> int:
 def grade(hand_ins: tuple[str, ...], autograder: tuple[Any, str] | None, **options: Any) -> int:
     """Grade submissions by replaying them.
 
-    SUBMISSIONS are files, folders, or zip files downloaded from Canvas or Moodle.
+    SUBMISSIONS are files, folders, or zip files from your course platform.
     """
     from levels.commands.grade import autograder as write_autograder
     from levels.commands.grade import grade as grade_all
