@@ -247,7 +247,7 @@ class LevelGame(Game):
             sentence=tables.goal.do or playing.sentence,
             holds=judged.reached,
             why=judged.why,
-            spent=spent(playing, run, position.drafts),
+            spent=spent(playing, run, {} if position.status in ("won", "between") else position.drafts),
             par=par_text(tables, position.status == "won"),
             bet=position.score.bet,
             terms=self._terms(position),

@@ -129,7 +129,7 @@ def _headline(ended: Ended, goal: str) -> str:
 
 def _impossible(goal: str) -> str:
     """The sentence that confirms a right claim."""
-    return f"Nobody can reach the goal “{goal[0].upper()}{goal[1:]}”."
+    return f"This goal is impossible: {goal}."
 
 
 def _trace(shown: Board) -> tuple[tuple[str, bool], ...]:

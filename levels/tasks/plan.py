@@ -392,6 +392,7 @@ class Plan(Task[PlanAt]):
         condition = (self.terms.enemy.get("conditions") or PROTOCOLS[scenario.protocol].promises)[0]
         why = named(run.model, condition).judge(run.model, run.now).why
         plan = self.outcome(now.handed[-1]).why.removesuffix(".")
+        plan = plan.replace("Nothing breaks it: ", "nothing breaks it, because ", 1)
         return Repaired(repair.says, plan, why, heads=("Your plan", "Now"))
 
     def spent(self, now: PlanAt, drafts: Mapping[int, str]) -> Mapping[str, int] | None:

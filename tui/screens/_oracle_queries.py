@@ -80,6 +80,8 @@ class OracleQueries:
             self._screen.say(
                 f"{template(session.feedback)} The oracle: {'; '.join(session.oracle)}.".strip(), "network"
             )
+        else:
+            self._screen.say(f"{THINKING} …", "network")
 
     def toggle(self) -> None:
         send = self._screen._send

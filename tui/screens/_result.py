@@ -108,6 +108,8 @@ class Result:
         if self.page >= len(self.pages) or (view.in_drawer and self.pages[self.page].full):
             self.page = 0
         page = self.pages[self.page]
+        if self._incomplete:
+            page = replace(page, number="")  # The total is unknown until the debrief arrives.
         view.show_in_hand(replace(page, tick=self._tick), full if page.full else room.height, full=page.full)
 
     @property

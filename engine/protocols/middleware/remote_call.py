@@ -262,7 +262,7 @@ class RemoteCall(Machine):
                 return Verdict(False, f"{which} was carried out {times}: {-DEBIT * count} instead of {-DEBIT}")
             if never and not count:
                 return Verdict(False, f"{which} was never carried out")
-        return Verdict(True, f"the account ends at {-DEBIT * sum(server.debits)}")
+        return Verdict(True, f"the account is charged {DEBIT * sum(server.debits)} in total")
 
     def _receipt(self, model: Model, configuration: Configuration) -> Verdict:
         client: Any = configuration.states[CLIENT]

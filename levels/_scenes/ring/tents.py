@@ -167,10 +167,24 @@ def _facts(sight: Visibility, process: int, state: Any) -> Count:
     facts = [(key, shown(value)) for key, value in sight.model.machine.facts(process, state) if value]
     if not facts:
         return (), ""
+    if sight.model.machine.id == "reliable-broadcast":
+        return _broadcast(dict(facts), state)
     key, value = max(facts, key=lambda fact: any(map(str.isdigit, fact[1])))
-    if sight.model.machine.id == "reliable-broadcast" and (state.readied or any(state.readies)):
-        key, value = facts[-1]  # Once somebody is ready, that count decides who acts.
     return (f"{key} {value}", value), upper("; ".join(map(" ".join, facts)))
+
+
+def _broadcast(facts: dict[str, str], state: Any) -> Count:
+    """Echoes and ready messages. Once somebody is ready, that count decides who acts, so it is the caption."""
+    echoes, ready = _tally(facts["echoes"]), _tally(facts["readies"])
+    name, count = ("ready", ready) if state.readied or any(state.readies) else ("echoes", echoes)
+    own = f"is ready to {shown(state.readied)}" if state.readied else "is not ready"
+    return (f"{name}: {count}", count), f"Heard {facts['heard']} and {own}. Echoes: {echoes}. Ready: {ready}."
+
+
+def _tally(counts: str) -> str:
+    """Spell out "3A 0R" as "3 ATTACK"."""
+    pairs = zip((int(count[:-1]) for count in counts.split()), (ATTACK, RETREAT), strict=True)
+    return ", ".join(f"{count} {shown(order)}" for count, order in pairs if count) or "none"
 
 
 def outcome(sight: Visibility, without: str = "") -> str:

@@ -71,6 +71,8 @@ def _rows(task: FaultInjectionTask, now: DayAt, day: Day, playing: bool) -> Iter
         readers = listing([name(p) for p in sorted({message.receiver for message in messages})])
         safe = line.number in guarded and line.fate == "arrives"
         fate = "guarded, so always on time" if safe else FATES[line.fate][1]
+        if senders == readers and line.fate == "lost":
+            fate = "never happens"
         what = f"{senders} {text}" if senders == readers else f"{senders} to {readers}: {text}"
         effect = machine.message_effect(line.message.payload)
         whys[line.number, 0] = f"[{line.number}] {capital(f'{what} ({fate})')}" + f" It {effect}." * bool(

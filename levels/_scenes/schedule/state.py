@@ -60,10 +60,18 @@ def _paxos_notes(state: Acceptor | Proposer) -> tuple[str, ...]:
     return (ballot_note,)
 
 
+def _slots(row: str) -> str:
+    """A row of requests. If it has gaps, each request gets its slot number: "- r2" becomes "r2 at 2"."""
+    slots = row.split()
+    if slots and "-" not in slots:
+        return row
+    return ", ".join(f"{request} at {at}" for at, request in enumerate(slots, 1) if request != "-") or "none"
+
+
 def _pbft_notes(facts: dict[str, str]) -> tuple[str, ...]:
     """The view and the ledger share the first line, which is often the only one that fits."""
-    view, ledger = facts["view"], facts["committed"]
-    prepared = f"prepared: {facts['prepared']}"
+    view, ledger = facts["view"], _slots(facts["committed"])
+    prepared = f"prepared: {_slots(facts['prepared'])}"
     if view.isdigit():
-        return f"view {view}, has {ledger}", prepared
+        return f"view {view}: {ledger}", prepared
     return f"wants view {view.split()[-1]}", f"has {ledger}", prepared

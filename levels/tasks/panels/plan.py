@@ -81,7 +81,7 @@ def board(scene: Snapshot, task: Plan) -> Board:
         None,
         panels,
         _status(task, outcome, scene.over, scene.terms),
-        told=cost and f"cost {cost}",
+        told=cost and f"uses {cost}",
     )
 
 

@@ -45,7 +45,7 @@ FEEDBACK = {
     "free/2": [("", "6 gold left for other letters"), ("b", "5 gold left for other letters")],
     "the-last-hand": [("down*3 x", "nobody reads anything twice"), ("down*3 x", "Bruno reads the news twice")],
     "the-directory": [("left*3", "Four letters go to the empty camp.")],
-    "one-bad-day": [("enter", "The account ends at -10.")],
+    "one-bad-day": [("enter", "The account is charged 10 in total.")],
 }
 PLANS = {
     "twenty-envoys": "enter space right enter right enter",

@@ -241,7 +241,7 @@ class TestWhatIsPromised:
             assert self.judged(model, now, "exactly-once") == never
             assert self.judged(model, now, "at-least-once") == never
             assert self.judged(model, now, "at-most-once") == Verdict(
-                True, f"the account ends at {-10 * (requests - 1)}"
+                True, f"the account is charged {10 * (requests - 1)} in total"
             )
             assert self.judged(model, now, "receipt") == Verdict(
                 False, f"the client has no receipt for 1 of {requests} requests, and cannot know why"
