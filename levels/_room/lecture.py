@@ -25,6 +25,8 @@ class Lecture:
         self.room, self._clock = room, clock
         if room.phase in ("poll", "closed"):  # Left by `present --phones`.
             room.lobby()
+        if room.phase == "lobby" and self.next_game is None:
+            room.results.clear()
         self._start_phase()
         self.paused = self.playing
 

@@ -259,3 +259,10 @@ async def test_the_demo_plays_itself_on_the_projector(tmp_path, monkeypatch, unp
             await asyncio.sleep(0)
     assert [(each.size, each.signed) for each in room.results] == [(3, False), (4, False), (3, True)]
     assert not (tmp_path / "room.json").exists()
+
+
+def test_a_lobby_after_the_last_game_starts_over():
+    room = lecture_at("lobby", phones=1).room
+    room.results = [Result(size, signed, 1, 0, 0) for size, signed in ((3, False), (4, False), (3, True))]
+    room.ask("Can they agree?", ("Yes", "No"))
+    assert Lecture(room).next_game == (3, False)

@@ -59,7 +59,9 @@ async def test_a_phone_from_host_votes_in_secret(tmp_path: Path, started: list[P
             assert lecturer.sentence == "The vote has ended: 1 by phone, 5 by hand."
             await phone.until(lambda view: view["phase"] == "closed")
 
-            await lecturer.press("n")
+            await lecturer.press("b")
+            assert not app.projector.query_one("#wall").display
+            await lecturer.press("b n")
             assert "This clears all votes." in lecturer.shown()
             await lecturer.press("escape ?")
             assert "c shows the QR code" in lecturer.shown()

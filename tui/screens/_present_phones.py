@@ -19,6 +19,7 @@ class PhonePresentScreen(PresentScreen):
     """Adds the QR code and the phones' votes. Calls `changed` when a poll opens or closes."""
 
     BINDINGS = [("c,C", "code"), ("v,V", "vote_again")]
+    SCOPED_CSS = False  # Scoped to this subclass, the inherited rules would match nothing.
 
     def __init__(self, polling: Polling, url: str, changed: Callable[[], None]) -> None:
         super().__init__(polling.show)
