@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
     from textual.dom import DOMNode
+    from textual.worker import Worker
 
 IN_BROWSER = sys.platform == "emscripten"
 SET_ID = "Click Student ID" if IN_BROWSER else "strategikon whoami ID"
@@ -19,7 +20,7 @@ _one_job = asyncio.Lock()
 _resumed_at = 0.0
 
 
-def run_job(owner: "DOMNode", work: Callable[[], object], **options: Any) -> None:
+def run_job(owner: "DOMNode", work: Callable[[], object], **options: Any) -> "Worker[Any]":
     """Run `work` in a Textual worker with these options. Long jobs must call `yield_to_ui` often."""
 
     async def cooperatively() -> None:
@@ -33,7 +34,7 @@ def run_job(owner: "DOMNode", work: Callable[[], object], **options: Any) -> Non
             _resumed_at = monotonic()
             work()
 
-    owner.run_worker(cooperatively if IN_BROWSER else work, thread=not IN_BROWSER, **options)
+    return owner.run_worker(cooperatively if IN_BROWSER else work, thread=not IN_BROWSER, **options)
 
 
 def jobs_block_input() -> bool:

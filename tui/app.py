@@ -5,19 +5,21 @@ Only the campaign screen is imported at startup. The others need the engine, whi
 
 import gc
 from collections.abc import Callable, Mapping
+from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from textual import events, work
+from textual import events
 from textual.binding import Binding
 from textual.geometry import Size
 from textual.screen import Screen
+from textual.worker import Worker
 
 from levels.format.exam_file import EXAM, exam_seed
 from levels.format.today_file import today_day
 from levels.io.errors import LevelErrors
 from tui._input_guard import InputGuard
-from tui._platform import jobs_block_input
+from tui._platform import jobs_block_input, run_job, yield_to_ui
 from tui._preferences import Preferences
 from tui.campaign_cards import card_of, chapter_name
 from tui.input_order import OrderedInput
@@ -58,6 +60,17 @@ def _palette() -> "type[Provider]":
     from tui.screens.command_palette import Commands
 
     return Commands
+
+
+_LEVEL_MODULES = (
+    "levels.format.field_types",
+    "levels.format.load",
+    "levels.advice.solver",
+    "levels.session.opening",
+    "tui.screens.briefing",
+    "tui.screens.play",
+)
+"""What a level needs, in steps of similar size: a browser can read keys only between two imports."""
 
 
 class StrategikonApp(Preferences, OrderedInput):
@@ -186,15 +199,15 @@ class StrategikonApp(Preferences, OrderedInput):
             return True
         return False
 
-    @work(thread=True, exit_on_error=False, group="warm")
-    def warm(self) -> None:
+    def warm(self) -> Worker[Any]:
         """Import what the first level needs in the background."""
-        from levels.format import load
-        from levels.session import opening as matches
-        from tui.screens import briefing, play
 
-        # The first level is opened with all of them.
-        _ = load, matches, briefing, play
+        def load() -> None:
+            for module in _LEVEL_MODULES:
+                yield_to_ui()
+                import_module(module)
+
+        return run_job(self, load, exit_on_error=False, group="warm")
 
     # Which screen is shown.
 

@@ -3,11 +3,11 @@ const HOME = "/home/player";
 const DOWNLOADS = "/downloads";
 const GAME = "/game";
 const BYTECODE = "/bytecode";
-/** Imported in steps behind the progress bar. With one thread, a later import would hold up the player's keys. */
-const MODULES = ["textual.app", "tui.app", "levels.format.load", "levels.session.opening", "tui.screens.play"];
+/** Imported in steps behind the progress bar. */
+const MODULES = ["rich.console", "textual.app", "tui.app"];
 
 const post = (...message) => postMessage(message);
-let python, page, stored;
+let python, page, stored, compiled;
 
 /** Path -> size and modification time, for every file under a folder. */
 function scan(folder, found = new Map()) {
@@ -41,6 +41,13 @@ function show(text) {
   if (text) post("output", text);
 }
 
+/** Let the page store the bytecode for the next start, if more modules have been compiled. */
+function cacheBytecode() {
+  const paths = [...scan(BYTECODE).keys()];
+  if (paths.length > compiled) post("compiled", paths.map((path) => ({ path, content: python.FS.readFile(path) })));
+  compiled = paths.length;
+}
+
 async function boot(base, site, assets, files, bytecode) {
   // Pyodide gets the files that the page has downloaded, with the right MIME types.
   self.fetch = async (url) => new Response(assets[String(url).slice(base.length)]);
@@ -72,7 +79,9 @@ async function boot(base, site, assets, files, bytecode) {
     python.pyimport(module);
   }
   page = python.pyimport("tui._page.start").Page((json) => postMessage(JSON.parse(json)), show);
-  if (!bytecode.length) post("compiled", [...scan(BYTECODE).keys()].map((path) => ({ path, content: FS.readFile(path) })));
+  compiled = bytecode.length;
+  cacheBytecode();
+  setInterval(cacheBytecode, 10_000);
   python.runPython("gc.freeze()"); // Or the first collection would scan everything that was imported.
   setInterval(() => post("heartbeat"), 500);
 }
