@@ -25,9 +25,10 @@ def host(address: str | None, port: int | None, new: bool) -> int:
     room, file = _open_room(home, new)
     accepted = accepted_address(address, port)
     ascii = _prepare_terminal()
-    from tui._host_app import HostApp
+    from tui._room_activities import Games
+    from tui._room_app import RoomApp
 
-    app = HostApp(Lecture(room), accepted, file, home=home, pack=shipped(), ascii=ascii)
+    app = RoomApp(Games(Lecture(room)), accepted, file, home=home, pack=shipped(), ascii=ascii)
     return _checked(_run(app), app.error)
 
 
@@ -41,9 +42,10 @@ def host_demo(port: int | None) -> int:
             raise Complaint(str(error)) from None
         return 0
     ascii = _prepare_terminal()
-    from tui._host_app import DemoApp
+    from tui._room_activities import Demo
+    from tui._room_app import RoomApp
 
-    app = DemoApp(lecture, address, None, home=_home(), pack=shipped(), ascii=ascii)
+    app = RoomApp(Demo(lecture), address, None, home=_home(), pack=shipped(), ascii=ascii)
     return _checked(_run(app), app.error)
 
 
@@ -52,9 +54,10 @@ def present_to_phones(show: Show, home: Home, address: str | None, port: int | N
     room, file = _open_room(home)
     accepted = accepted_address(address, port)
     ascii = _prepare_terminal()
-    from tui._poll_app import PollApp
+    from tui._room_activities import Votes
+    from tui._room_app import RoomApp
 
-    app = PollApp(Polling(show, room), accepted, file, home=home, pack=shipped(), ascii=ascii)
+    app = RoomApp(Votes(Polling(show, room)), accepted, file, home=home, pack=shipped(), ascii=ascii)
     return _checked(_run(app), app.error)
 
 

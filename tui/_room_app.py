@@ -1,8 +1,7 @@
-"""The base of the apps that phones connect to."""
+"""The app that phones connect to."""
 
-import asyncio
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any, Protocol
 
 from textual.screen import Screen
 
@@ -18,25 +17,34 @@ if TYPE_CHECKING:
 
 TICK_SECONDS = 0.2
 
-Projector = TypeVar("Projector", bound="HostScreen | PhonePresentScreen")
+
+class Activity(Protocol):
+    """What the class does in the room."""
+
+    room: Room
+
+    def start(self, app: "RoomApp", url: str) -> "HostScreen | PhonePresentScreen":
+        """Create the projector's screen, once the server is listening."""
+
+    def tick(self, app: "RoomApp") -> None:
+        """Called several times a second, to save and redraw."""
+
+    async def run(self, app: "RoomApp") -> None:
+        """Runs until the app exits. The server stays open meanwhile."""
 
 
-class RoomApp(StrategikonApp, Generic[Projector]):
+class RoomApp(StrategikonApp):
     """Serves a room and saves it in `file`. If it cannot listen, it exits and sets `error`."""
 
-    def __init__(self, room: Room, address: Address, file: Path | None, **options: Any) -> None:
+    def __init__(self, activity: Activity, address: Address, file: Path | None, **options: Any) -> None:
         super().__init__(**options)
-        self.server, self._room_file = Server(room, address), file
+        self.activity = activity
+        self.server, self._room_file = Server(activity.room, address), file
         self.error = ""
         self._saved_revision = -1
 
-    def _projector(self, url: str) -> Projector:
-        """Create the screen, once the server is listening."""
-        raise NotImplementedError
-
     def tick(self) -> None:
-        """Called several times a second, to save and redraw."""
-        raise NotImplementedError
+        self.activity.tick(self)
 
     def get_default_screen(self) -> Screen[None]:
         return Screen(id="_default")
@@ -48,23 +56,29 @@ class RoomApp(StrategikonApp, Generic[Projector]):
         try:
             async with self.server:
                 url = self.server.address.join_url(self.server.room.code)
-                self.projector = self._projector(url)
+                self.projector = self.activity.start(self, url)
                 await self.push_screen(self.projector)
                 self.set_interval(TICK_SECONDS, self.tick)
                 try:
-                    await self._while_serving()
+                    await self.activity.run(self)
                 finally:
-                    self._save_room()
+                    self.save_room()
         except AddressError as error:
             self.error = str(error)
             self.exit()
 
-    async def _while_serving(self) -> None:
-        await asyncio.Future()
+    def publish(self, seconds: float | None = None) -> None:
+        """Send the phones their views, with a countdown if given."""
+        self.server.publish(seconds)
+        self.save_room()
 
-    def _save_room(self) -> None:
+    @property
+    def unsaved(self) -> bool:
+        return self.server.room.revision != self._saved_revision
+
+    def save_room(self) -> None:
         room = self.server.room
-        if self._room_file is None or room.revision == self._saved_revision:
+        if self._room_file is None or not self.unsaved:
             return
         self._saved_revision = room.revision
         try:
@@ -72,6 +86,10 @@ class RoomApp(StrategikonApp, Generic[Projector]):
             self.projector.notice = ""
         except SaveError as error:
             self.projector.notice = str(error)
+
+    def show_campaign(self, level: str = "") -> None:
+        """Exit, because there is no campaign to return to."""
+        self.exit()
 
     def action_command_palette(self) -> None:
         """The palette opens levels, which would leave the class without its projector."""

@@ -22,8 +22,9 @@ from levels.player_data.home import Home
 from tests.tui.small_pack import PACK
 from tests.tui.stories.player import Player
 from tui._consent import accepted_address
-from tui._host_app import DemoApp, HostApp
 from tui._input_guard import InputGuard
+from tui._room_activities import Demo, Games
+from tui._room_app import RoomApp
 from tui.cli import run
 from tui.launch import Complaint
 from tui.screens._host import ArmyReplay
@@ -64,8 +65,8 @@ def lecture_at(page: str, size: int = 3, phones: int = 6, clock=None) -> Lecture
 
 
 @asynccontextmanager
-async def hosting(lecture, home, file=None, kind=HostApp):
-    app = kind(lecture, Address(port=0), file, home=Home(home), pack=PACK)
+async def hosting(lecture, home, file=None, kind=Games):
+    app = RoomApp(kind(lecture), Address(port=0), file, home=Home(home), pack=PACK)
     app.animation_level = "none"
     async with app.run_test() as pilot:
         while not app.screen.query("#wall"):
@@ -226,13 +227,13 @@ async def test_a_room_that_cannot_be_saved_carries_on(tmp_path, unpainted):
     async with hosting(lecture_at("lobby"), tmp_path, file=tmp_path) as lecturer:
         await lecturer.strike("s")
         assert "cannot save the room" in lecturer.sentence
-        assert lecturer.app.lecture.room.signed
+        assert lecturer.app.activity.lecture.room.signed
 
 
 async def test_a_port_in_use_ends_the_app_with_an_error(tmp_path):
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port, file = taken.getsockname()[1], tmp_path / "room.json"
-        app = HostApp(Lecture(Room()), Address(port=port), file, home=Home(tmp_path), pack=PACK)
+        app = RoomApp(Games(Lecture(Room())), Address(port=port), file, home=Home(tmp_path), pack=PACK)
         await app.run_async(headless=True)
     assert "--port" in app.error
     assert not file.exists()
@@ -253,8 +254,8 @@ def test_the_demo_prints_every_game_and_leaves_the_saved_room_alone(tmp_path, mo
 async def test_the_demo_plays_itself_on_the_projector(tmp_path, monkeypatch, unpainted):
     monkeypatch.setattr("levels._room.demo.PHONES", 12)
     monkeypatch.setattr("levels._room.lecture.SHORTEST_PHASE_SECONDS", 0)
-    monkeypatch.setattr("tui._host_app.DEMO_PAGE_SECONDS", 0.05)
-    async with hosting(Lecture(room := Room(1)), tmp_path, kind=DemoApp) as viewer, asyncio.timeout(120):
+    monkeypatch.setattr("tui._room_activities.DEMO_PAGE_SECONDS", 0.05)
+    async with hosting(Lecture(room := Room(1)), tmp_path, kind=Demo) as viewer, asyncio.timeout(120):
         while "is over" not in viewer.app.projector.notice:
             await asyncio.sleep(0)
     assert [(each.size, each.signed) for each in room.results] == [(3, False), (4, False), (3, True)]

@@ -11,14 +11,14 @@ from levels._room.room import Room
 from levels._room.saving import restore, save
 from tests.tui.stories.player import Player
 from tui import _consent, _hosting, launch
-from tui._poll_app import PollApp
+from tui._room_app import RoomApp
 from tui.cli import run
 
 
 @pytest.fixture
-def started(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[PollApp]:
+def started(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[RoomApp]:
     """Collects the apps that the command would run."""
-    apps: list[PollApp] = []
+    apps: list[RoomApp] = []
     monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path))
     monkeypatch.setattr(launch, "no_terminal", lambda: False)
     monkeypatch.setattr(_consent, "local_addresses", lambda: ["192.0.2.7"])
@@ -27,7 +27,7 @@ def started(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[PollApp]:
     return apps
 
 
-async def test_a_phone_from_host_votes_in_secret(tmp_path: Path, started: list[PollApp]) -> None:
+async def test_a_phone_from_host_votes_in_secret(tmp_path: Path, started: list[RoomApp]) -> None:
     room = Room()
     token = room.join(room.code)
     save(room, tmp_path / "room.json")
@@ -78,10 +78,13 @@ async def test_a_phone_from_host_votes_in_secret(tmp_path: Path, started: list[P
             await phone.until(lambda view: "What do you do?" in str(view["questions"]))
             await phone.answer(Random(0), [0])
             await lecturer.press("enter enter")
-            assert (app.polling.show.page.of, app.polling.show.page.deed) == ("of 1 of you", "marched alone")
+            assert (app.activity.polling.show.page.of, app.activity.polling.show.page.deed) == (
+                "of 1 of you",
+                "marched alone",
+            )
 
             await lecturer.press("n enter")
-            assert app.polling.show.kept == ""
+            assert app.activity.polling.show.kept == ""
 
 
 @pytest.mark.parametrize(
@@ -89,7 +92,7 @@ async def test_a_phone_from_host_votes_in_secret(tmp_path: Path, started: list[P
     [("--phones", "was not opened"), ("--phones --plain", "count hands"), ("--port 9000", "add --phones")],
 )
 def test_refusals_start_no_server(
-    started: list[PollApp],
+    started: list[RoomApp],
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
     options: str,
