@@ -71,8 +71,8 @@ def test_no_text_hard_codes_a_key():
     )
     files = [file for pattern in patterns for file in ROOT.glob(pattern)]
     found = {text for file in files for text in texts_in(file) if HARD_CODED.search(text)}
-    # The keys of a dialog cannot be rebound.
-    assert found <= {"First read this; then enter goes on."}
+    # The two extra keys of a phone vote cannot be rebound.
+    assert found == {"On any page, c shows the QR code. On a vote, v clears the phone votes and asks again."}
 
 
 def test_no_first_board_loses_or_leaks_a_placeholder():

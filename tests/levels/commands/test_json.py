@@ -89,4 +89,4 @@ def test_every_command_but_the_game_has_it() -> None:
         for name, command in commands.commands.items()
         if not any("--json" in option.opts for option in command.params)
     }
-    assert without == {"exam", "play", "present", "today"}
+    assert without == {"exam", "host", "play", "present", "today"}
