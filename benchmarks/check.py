@@ -28,8 +28,10 @@ def figures() -> Iterator[Figure]:
 
 
 def _cpu_seconds(checkout: Path) -> float:
+    # Leave out earlier/, which holds old versions of the levels for replaying saved games.
+    chapters = sorted(checkout.resolve().glob("levels/campaign/[0-9]*"))
     # `python -m` imports from the working directory first.
-    command = [sys.executable, "-m", "strategikon", "check", "levels/campaign"]
+    command = [sys.executable, "-m", "strategikon", "check", *chapters]
     before = os.times()
     subprocess.run(command, cwd=checkout, stdout=subprocess.DEVNULL, check=True)
     after = os.times()
