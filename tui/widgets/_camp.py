@@ -59,7 +59,7 @@ def _field(tents: Sequence[float | None], width: int, height: int, tone: str, as
     """The tents in even rows, as large as will fit."""
     if not tents:
         return []
-    for standing, fallen in _SHAPES:  # noqa: B007
+    for standing, fallen in _SHAPES:  # noqa: B007 (the first shape that fits is used below)
         rows = ceil(len(tents) / (width // (len(standing[0]) + 1)))
         if rows * len(standing) <= height:
             break
