@@ -65,6 +65,7 @@ class CrashSending:
     reached: tuple[int, ...]
 
 
+@fast_init
 @dataclass(frozen=True, slots=True)
 class Delivery:
     """Deliver the oldest of these identical messages."""

@@ -34,6 +34,7 @@ class Message:
     round: int
 
 
+@fast_init
 @dataclass(frozen=True, slots=True)
 class Receive:
     """A message arrives (ASYNC only)."""
@@ -41,6 +42,7 @@ class Receive:
     message: Message
 
 
+@fast_init
 @dataclass(frozen=True, slots=True)
 class RoundEnd:
     """A round ends (ROUNDS only). Messages missing from the inbox did not arrive."""
@@ -85,6 +87,7 @@ class Send:
     payload: Any
 
 
+@fast_init
 @dataclass(frozen=True, slots=True)
 class Decide:
     """Decide on a value. Only the first decision counts."""

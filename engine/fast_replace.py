@@ -1,7 +1,7 @@
 """A faster `dataclasses.replace`. Searches copy configurations at every step, so its speed matters.
 
-For each class it generates a function that copies the fields slot by slot. Classes that cannot be copied
-this way are passed on to `dataclasses.replace`.
+Writing to a frozen class is slow, so a generated function fills a writable class with the same slots, and then
+changes the copy's class. Classes that cannot be copied this way are passed on to `dataclasses.replace`.
 """
 
 import dataclasses
@@ -12,24 +12,22 @@ __all__ = ["replace"]
 
 
 def _make_copier(kind: type[Any]) -> Callable[[Any, Mapping[str, Any]], Any] | None:
-    """The copy function for one class, or None if it has fields without slots, `init=False` or a post-init."""
-    fields = dataclasses.fields(kind)
-    slots = {field.name: getattr(kind, field.name, None) for field in fields}
-    if hasattr(kind, "__post_init__") or not all(hasattr(slot, "__set__") for slot in slots.values()):
-        return None
-    if not fields or any(not field.init for field in fields):
+    """The copy function for a slotted dataclass; None if it has a base class, `init=False` or a post-init."""
+    names = tuple(field.name for field in dataclasses.fields(kind) if field.init)
+    if kind.__bases__ != (object,) or vars(kind).get("__slots__") != names or hasattr(kind, "__post_init__"):
         return None
     lines = [
         "def copied(old, changes):",
-        "    new = create(kind)",
-        *(f"    set_{name}(new, old.{name})" for name in slots),
+        "    new = Writable()",
+        *(f"    new.{name} = old.{name}" for name in names),
         "    for name, value in changes.items():",
         "        setters[name](new, value)",
+        "    new.__class__ = kind",
         "    return new",
     ]
-    setters = {name: slot.__set__ for name, slot in slots.items() if slot is not None}
-    known = {f"set_{name}": setter for name, setter in setters.items()}
-    scope: dict[str, Any] = {"create": object.__new__, "kind": kind, "setters": setters, **known}
+    writable = type(kind.__name__, (), {"__slots__": names})
+    setters = {name: getattr(writable, name).__set__ for name in names}
+    scope: dict[str, Any] = {"Writable": writable, "kind": kind, "setters": setters}
     exec("\n".join(lines), scope)
     copied: Callable[[Any, Mapping[str, Any]], Any] = scope["copied"]
     return copied
