@@ -4,6 +4,7 @@ The argument parser is imported only if there are arguments, so that the game st
 """
 
 import errno
+import gc
 import os
 import sys
 from collections.abc import Sequence
@@ -112,7 +113,11 @@ def _report_error(error: Exception, as_json: bool = False) -> int:
 
 
 def main() -> None:
-    sys.exit(run())
+    # Commands create many objects and little garbage, and what is left at the end need not be collected.
+    gc.set_threshold(20_000)
+    code = run()
+    gc.freeze()
+    sys.exit(code)
 
 
 if __name__ == "__main__":
