@@ -171,7 +171,9 @@ class Studio:
             await self.pilot.pause()
             if self.app._exception is not None:
                 raise self.app._exception
-            now = [screen._compositor.render_strips() for screen in self.app.screen_stack]
+            top = self.app.screen
+            visible = self.app.screen_stack if top.styles.background.a < 1 else [top]
+            now = [screen._compositor.render_strips() for screen in visible]
             if now == before:
                 return now[-1]
             before = now

@@ -53,6 +53,8 @@ class BoardScreen(GameScreen):
     END = "This is as far as you have played."
     BINDINGS = bindings("play")
     CSS_PATH = [Path(__file__).parents[1] / "styles" / name for name in ("panels.tcss", "play.tcss")]
+    # The board lays itself out, and setting the app's size classes would restyle every widget.
+    HORIZONTAL_BREAKPOINTS = VERTICAL_BREAKPOINTS = []
     _READ_ONLY = False
     """Whether the player can only step through the game."""
 

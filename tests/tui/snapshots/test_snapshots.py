@@ -145,6 +145,9 @@ async def test_screen(name, compare, tmp_path, monkeypatch, request):
     # Earlier frames matter behind a dialog, and after a key, where they reveal a missing refresh.
     if not name.startswith("screen-") and not any(isinstance(step, str) for step in shot.steps):
         request.getfixturevalue("unpainted")
+    if shot.steps and not isinstance(shot.steps[0], str) and not name.endswith("-end"):
+        # As with `strategikon play LEVEL`, there is no campaign screen underneath.
+        monkeypatch.delattr(StrategikonApp, "get_default_screen")
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr("levels.session.fooled.randbelow", lambda _: 99)
     if not shot.colour:
