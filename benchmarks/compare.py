@@ -4,12 +4,16 @@ import json
 import os
 import subprocess
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from benchmarks.report import Figure
 
+Results = dict[str, tuple[float | None, str]]
+"""The value and unit of each figure, by title."""
+
 TOLERANCE = 1.15
+ROUNDS = int(os.environ.get("ROUNDS", "3"))
 _MEASURE = """
 import json, sys
 from importlib import import_module
@@ -18,16 +22,26 @@ print(json.dumps({each.what: (each.value, each.unit) for each in import_module(s
 
 
 def compared(module: str, baseline: Path) -> Iterator[Figure]:
-    """Each figure of a module, divided by the one with the same title in the baseline."""
-    before, now = _measure(module, baseline), _measure(module, Path(__file__).parents[1])
-    for what, (value, unit) in now.items():
-        old, _ = before.get(what, (None, unit))
+    """Each figure of a module, divided by the one with the same title in the baseline.
+
+    The checkouts take turns, and each keeps its lowest value, because noise only ever adds time.
+    """
+    checkouts = baseline, Path(__file__).parents[1]
+    rounds = [[_measure(module, checkout) for checkout in checkouts] for _ in range(ROUNDS)]
+    before, now = zip(*rounds, strict=True)
+    for what, (_, unit) in now[0].items():
+        value, old = _lowest(now, what), _lowest(before, what)
         ratio = value / old if old and value is not None else None
         shown = " against ".join("-" if each is None else f"{each:,.2f}" for each in (value, old))
         yield Figure(what, ratio, TOLERANCE, "times", f"{shown} {unit}")
 
 
-def _measure(module: str, checkout: Path) -> dict[str, tuple[float | None, str]]:
+def _lowest(runs: Iterable[Results], what: str) -> float | None:
+    values = (run[what][0] for run in runs if what in run)
+    return min((value for value in values if value is not None), default=None)
+
+
+def _measure(module: str, checkout: Path) -> Results:
     python = checkout / ".venv" / ("Scripts" if sys.platform == "win32" else "bin") / "python"
     environment = {name: value for name, value in os.environ.items() if name != "BASELINE"}
     output = subprocess.check_output([python, "-c", _MEASURE, module], cwd=checkout, env=environment)
