@@ -22,7 +22,10 @@ class BoardTable(Table):
     from_stage: dict[Id, Annotated[int, Field(ge=1, le=20)]] = Field(
         default_factory=dict, max_length=30, description="Panel ID -> the first stage (from 1) that shows it."
     )
-    preview: bool = Field(True, description="Whether votes and the outcome are shown before a move is sent.")
+    preview: bool = Field(
+        True,
+        description="Show the outcome before a move is sent: always, or never. If omitted, a hint shows it.",
+    )
 
     def shows(self, panel: str, stage: int) -> bool:
         """Whether a stage, counted from 0, shows a panel."""

@@ -37,6 +37,9 @@ from levels.stage.task import Task
 MAX_ARGUED = 1_000_000
 """The largest number that the player can give as an answer to a claim's question."""
 
+FORECAST_HINT: Final = 2
+"""The hint of a stage that turns the forecast on."""
+
 CAPTURE_FIRST: Final = KeyText("Decide first: {letter-x} captures, {letter-c} lets through.")
 _FATE_FIRST: Final = KeyText(
     "Decide first: {cycle} changes what happens to a letter, {letter-c} lets it through."
@@ -226,13 +229,18 @@ class LevelGame(Game):
         has_drafts = position.drafts != position.turns.model.prefill(position.run.now)
         return (f"{text}; without your drafts" if has_drafts and verdict.par else text,)
 
+    def shows_forecast(self, position: Position) -> bool:
+        """Whether the player sees how their drafts would end. It is a hint, unless the level decides."""
+        table = self.level.board
+        if table is not None and "preview" in table.model_fields_set:
+            return table.preview
+        return position.oracle_on or position.hints_taken >= FORECAST_HINT
+
     def snapshot(self, position: Position, common: Snapshot) -> Snapshot:
         playing, tables, run = self.turns(position.stage), position._tables, position.run
+        forecast = self.shows_forecast(position)
         hidden = tables.player.sees == "own-view" or any(c.subject.kind == "crash" for c in playing.batch(run))
-        # The result of a crash is not previewed. Otherwise the player could find the solution by trying all
-        # options.
-        if self.level.board and not self.level.board.preview and not run.over:
-            hidden = True
+        hidden = hidden or not (forecast or run.over)
         seen = None if hidden else preview_run(playing, run, position.drafts)
         judged = judgement(playing, run, seen)
         text = tables.text
@@ -243,6 +251,7 @@ class LevelGame(Game):
             goal=tables.goal,
             task=tables.task is not None,
             preview=seen,
+            forecast=forecast,
             sentence=tables.goal.do or playing.sentence,
             holds=judged.reached,
             why=judged.why,

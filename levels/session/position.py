@@ -265,6 +265,11 @@ class Position:
         return self.level is not None and not self.viewing and not helped
 
     @property
+    def hints_taken(self) -> int:
+        """The number of hints taken in this stage."""
+        return self.author_hints + sum(self.oracle_hints.values())
+
+    @property
     def answers(self) -> tuple[Answered, ...]:
         """The submitted answers of an exam."""
         model = self.turns.model

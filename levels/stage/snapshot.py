@@ -137,6 +137,8 @@ class Snapshot:
     endings: tuple[Run[Any], ...] = ()
     terms: str = ""
     """What a mistake costs, such as "Trying is free"."""
+    forecast: bool = True
+    """Whether the board may show how the drafts would end. If not, the verdict waits until they are sent."""
 
 
 NOTES = 1000
