@@ -1,5 +1,6 @@
 """Works out which commands are available on a board, and which ones the footer shows."""
 
+from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING
 
 from tui.input.keymap import BY_ID, LETTERS, fit
@@ -10,6 +11,7 @@ if TYPE_CHECKING:
     from tui.screens.board_screen import BoardScreen
 
 MAX_FOOTER_KEYS = 6
+_FOOTER_ORDER = {"act": -2, "next-level": -2, "up": -1, "hint": 1, "claim": 2, "next-panel": 3, "leave": 4}
 REPLAY_COMMANDS = frozenset(("losing-move", "by-itself"))
 """The commands that only work in a replay."""
 
@@ -32,12 +34,7 @@ def inactive_commands(screen: "BoardScreen") -> set[str]:
 
 def footer(screen: "BoardScreen") -> list[tuple[str, str]]:
     """The most relevant (key, label) pairs that fit in the footer."""
-    view, keyring, idle, width = (
-        screen.view,
-        screen.game.keyring,
-        screen.inactive_commands(),
-        screen.app.size.width - 2,
-    )
+    view, idle = screen.view, screen.inactive_commands()
     ids = {name: id for id, name in LETTERS.items()}
     letters = {ids[each.key]: each for each in screen.letters() if ids.get(each.key, "") not in {"", *idle}}
     long, brief = tab_labels(view)
@@ -61,9 +58,7 @@ def footer(screen: "BoardScreen") -> list[tuple[str, str]]:
             *["leave"] * view.in_drawer,
         ]
     else:
-        position = screen.match.step.position
-        stuck = screen._failed or position.score.wrong_checks or position.score.false_claims
-        rest = ["act", "next-panel", "leave", "undo", "claim", *["hint"] * bool(stuck), "forge", "finish"]
+        rest = ["act", "claim", "next-panel", "leave", "hint", "undo", "forge", "finish"]
         # Undo keeps its slot, so that the first move does not rearrange the line.
         rest = [id for id in rest if id == "undo" or (id not in idle and words.get(id, id))]
         own = [id for id, each in letters.items() if each.completes or each.immediate or not each.label]
@@ -71,22 +66,28 @@ def footer(screen: "BoardScreen") -> list[tuple[str, str]]:
         values = [*own, "cycle"] if crowded or not letters else list(letters)
         wanted = [*values, *rest, *["consult"] * ("hint" in screen.unsupported_commands()), "up"]
 
-    def items(chosen: list[str]) -> list[tuple[str, str]]:
-        ordered = sorted(chosen, key=lambda id: {"act": -2, "up": -1, "next-panel": 1, "leave": 2}.get(id, 0))
-        return [(keyring.key(id), words.get(id, BY_ID[id].words)) for id in (*ordered, "help")]
-
     chosen = [id for id in wanted if id not in idle and words.get(id, id)][: MAX_FOOTER_KEYS - 1]
-    for shown, words["next-panel"] in (
-        (chosen, long),
-        ([id for id in chosen if id != "up"], long),
-        (chosen, brief),
-    ):
-        line = items(shown)
-        if fit(line, width) == line:
-            return line
-    while chosen and fit(items(chosen), width) != items(chosen):
-        chosen.pop()
-    return items(chosen)
+    return fitting_keys(screen, {id: words.get(id, BY_ID[id].words) for id in chosen}, long)
+
+
+def fitting_keys(screen: "BoardScreen", words: Mapping[str, str], long_tab: str = "") -> list[tuple[str, str]]:
+    """The footer for these commands and labels, most important first. It uses long labels if they fit."""
+    keyring, width = screen.game.keyring, screen.app.size.width - 2
+    claim, tab = {"claim": "claim it is impossible"}, {"next-panel": long_tab} if long_tab else {}
+
+    def line(ids: Iterable[str], longer: Mapping[str, str]) -> list[tuple[str, str]]:
+        ordered = sorted(ids, key=lambda id: _FOOTER_ORDER.get(id, 0))
+        return [
+            *((keyring.key(id), longer.get(id, words[id])) for id in ordered),
+            (keyring.key("help"), "help"),
+        ]
+
+    ids = list(words)
+    for count in range(len(ids), 0, -1):
+        for longer in (claim | tab, claim, {"claim": "claim impossible"}):
+            if fit(keys := line(ids[:count], longer), width) == keys:
+                return keys
+    return line((), {})
 
 
 def tab_labels(view: BoardView) -> tuple[str, str]:

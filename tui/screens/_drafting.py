@@ -241,13 +241,13 @@ class DraftEditor:
         return -1 if isinstance(following, Say) and following.payload is None else 1
 
     def adjust_value(self, by: int) -> bool:
-        """Change the value with left or right. Returns False if they should move the cursor instead."""
+        """Slide a number that has nothing beside it. Returns False if the key moves the cursor instead."""
         row, view = self.row, self._view.selection
-        if view is not self._view.focused_panel or row.place is None or not row.options[1:] or row.sets:
+        if view is not self._view.focused_panel or row.place is None or not numbers(row.options) or row.sets:
             return False
         if view.neighbour(by, 0) or view.neighbour(-by, 0):
             return False
-        self._step(row.place, by, wrap=not numbers(row.options))
+        self._step(row.place, by, wrap=False)
         return True
 
     def _step(self, place: int, by: int, wrap: bool) -> None:

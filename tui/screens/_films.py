@@ -5,8 +5,9 @@ from typing import TYPE_CHECKING
 
 from levels.session.position import Step
 from levels.stage.snapshot import MoveKind
+from tui.view.ending import ending
 from tui.view.game_board import board_of
-from tui.view.panels.prose import Prose
+from tui.view.result_pages import pages
 from tui.view.scenes.film import Animation
 
 if TYPE_CHECKING:
@@ -43,8 +44,11 @@ class MoveAnimations:
         screen.animator.play(film.ticks, lambda tick: screen.view.show_frame(film.at(tick)), done)
         self.playing = True
         if screen._stage_over:
-            # Make room for the result now, so that the last frame stays where it is.
             screen.view.close()
-            screen.view.show_detail_text(Prose(()), screen.view.detail_text_space().height)
+            if (end := ending(screen.match.step)).won:
+                # Make room for the result now, so that the last frame stays where it is.
+                room = screen.view.detail_text_space()
+                first = pages(end, None, room, room.height)[0]
+                screen.view.show_detail_text(first, first.natural_height(room))
         screen.say("")
         screen.show_keys()

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from levels.key_text import template
 from levels.session import moves
+from levels.session.level_game import FORECAST_HINT
 from levels.session.position import Step
 from levels.session.stars import ORACLE_WARNING
 from levels.stage.snapshot import MoveKind
@@ -103,12 +104,15 @@ class OracleQueries:
             ask()
 
     def _show_hint(self, step: Step) -> None:
-        self._screen.redraw()
-        title, text = f"Hint {len(step.hints)} of 3", step.hints[-1]
+        screen, position = self._screen, step.position
+        screen.redraw()
+        title, lines = f"Hint {len(step.hints)} of 3", [step.hints[-1]]
+        if position.hints_taken == FORECAST_HINT and position.snapshot.forecast:
+            lines.append("From now on, the board also shows how your choices would end.")
         if len(step.hints) > 2:
-            self._screen.app.push_screen(Notice(title, [text]))
+            screen.app.push_screen(Notice(title, lines))
         else:
-            self._screen.app.push_screen(Hint(title, [text, "Ask again for a bigger hint."], self.hint))
+            screen.app.push_screen(Hint(title, [*lines, "Ask again for a bigger hint."], self.hint))
 
     def next_viewer(self) -> None:
         """Show the possible worlds of the next general. After the last one, hide them."""

@@ -11,7 +11,7 @@ from tui.view.panels.prompts import Question
 if TYPE_CHECKING:
     from tui.screens.play import PlayScreen
 
-INVITATION = "Guessing is free, and a right guess earns a small star."
+INVITATION = "Guessing is free"
 _CHOOSE = KeyText("Choose an answer with the arrows, or press {leave} to skip the question.")
 
 
@@ -31,6 +31,8 @@ class PredictionPrompt:
 
     def footer(self) -> list[tuple[str, str]]:
         words = {"act": "predict", "up": "choose", "leave": "skip", "next-panel": "more", "help": "help"}
+        if self._selected is None:
+            del words["act"]
         if self._screen.view.in_drawer:
             words = {"next-panel": "more", "leave": "close", "help": "help"}
         return [(self._screen.game.keyring.key(id), text) for id, text in words.items()]
@@ -46,7 +48,7 @@ class PredictionPrompt:
             case "up" | "left":
                 self._select(((at or 0) - 1) % count)
             case "act" if at is not None:
-                self._screen._send(moves.Predict(at), self._confirm)
+                self._screen._send(moves.Predict(at))
             case "leave":
                 self._screen._send(moves.SkipPrediction())
             case _ if id.startswith("panel-") and int(id[-1]) <= count:
@@ -64,7 +66,3 @@ class PredictionPrompt:
     def _select(self, option: int) -> None:
         self._selected = option
         self._screen.cursor_moved()
-
-    def _confirm(self) -> None:
-        if not self._screen.match.feedback:
-            self._screen.say("Prediction saved. Play on to find out.", "muted")

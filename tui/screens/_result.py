@@ -10,18 +10,19 @@ from levels.session.debrief import Debrief
 from levels.session.fooled import FriendMessage, friend_message, friend_message_kind
 from levels.session.position import Step
 from tui.input.keymap import scope_commands
-from tui.screens._board_keys import MAX_FOOTER_KEYS, tab_labels
+from tui.screens._board_keys import MAX_FOOTER_KEYS, fitting_keys, tab_labels
 from tui.screens.base import GameScreen
 from tui.screens.campaign_list import recommended
 from tui.screens.chapter_end import ChapterEnd
 from tui.screens.friend import ToFriend
 from tui.screens.lesson_end import LessonEnd
 from tui.screens.worker import Wait
-from tui.view.campaign.cards import card_of, next_level, title_of
+from tui.view.campaign.cards import card_of, title_of
 from tui.view.campaign.chapter_end import chapter_won
 from tui.view.campaign.lesson_end import is_summary_due, mark_shown
 from tui.view.ending import ending
 from tui.view.panels.lines import Tone
+from tui.view.panels.prose import Prose
 from tui.view.result_pages import VICTORY_TICKS, Page, pages
 
 if TYPE_CHECKING:
@@ -34,7 +35,7 @@ _SHARE = {"answer": "send your answer", "result": "your result"}
 class Result:
     """Shows the result below the scene and handles the "debrief" commands once a stage is over.
 
-    The first pages appear immediately. The rest are added when the worker has computed the debrief.
+    The first page appears immediately. The rest are added when the worker has computed the debrief.
     """
 
     def __init__(self, screen: "PlayScreen") -> None:
@@ -109,33 +110,34 @@ class Result:
         if self.page >= len(self.pages) or (view.in_drawer and self.pages[self.page].full):
             self.page = 0
         page = self.pages[self.page]
-        if self._incomplete:
-            page = replace(page, number="")  # The total is unknown until the debrief arrives.
-        view.show_detail_text(
-            replace(page, tick=self._tick), full if page.full else room.height, full=page.full
-        )
+        if self._in_story:
+            view.show_detail_text(Prose(()), 0)
+        else:
+            height = full if page.full else page.natural_height(room)
+            view.show_detail_text(replace(page, tick=self._tick), height, full=page.full)
+
+    @property
+    def _in_story(self) -> bool:
+        """Whether a failed try is explained in place of the story, so that the rule stays in view."""
+        return self._status == "lost" and not self._once and not self.page
+
+    @property
+    def label(self) -> str:
+        """The label of the divider below the scene."""
+        return self.ending.title
 
     @property
     def status(self) -> tuple[str, Tone]:
         key = self._game.keyring.key
-        if self._status in ("between", "over"):
-            return "", "muted"
+        if self._in_story:
+            return " ".join(" ".join((self.ending.headline, *self.ending.paragraphs)).split()), "gold"
         if self._sends == "answer":
             return f"Press {key('to-a-friend')} to send your answer back.", "gold"
         if self._sends == "result":
             return f"Press {key('to-a-friend')} to share your result.", "gold"
-        if self._once:
-            return "", "muted"
-        if self._status == "lost":
-            terms = self._screen.board.terms
-            return f"{terms}." if terms else "Trying again is free.", "muted"
-        if self.ending.won is None:
-            return f"Press {key('restart')} to answer the same questions again.", "muted"
-        if self._ends_lesson:
-            return "Next up: a summary of the lesson.", "muted"
-        if self._next:
-            return f"{next_level(self._game.pack, self._next)}.".replace("?.", "?"), "muted"
-        return "You have won every level.", "loyal"
+        if self._status == "won" and self.ending.won and not (self._next or self._once or self._ends_lesson):
+            return "You have won every level.", "loyal"
+        return "", "muted"
 
     @property
     def _ends_lesson(self) -> bool:
@@ -156,13 +158,16 @@ class Result:
             "lost": "campaign" if self._once else "try again",
             "won": "summary" if self._ends_lesson else "next level" if self._next else "campaign",
         }[self._status]
+        helps = self._in_story and not view.in_drawer
         return {
             "next-level": onward,
-            "read-on": "read on" if self._more else "first page" if self.page else "",
+            "claim": "impossible" * (helps and not self._match.refusal("claim")),
+            "hint": "hint" * (helps and not self._match.refusal("hint")),
+            "read-on": ("read on" if self.page else "details") if self._more else "back" * bool(self.page),
+            "next-panel": tab_labels(view)[1],
+            "to-a-friend": _SHARE.get(self._sends, "fool a friend") if self._sends else "",
             "back-to-fatal": "undo" * undoes,
             "undo": "" if lost or self._match.refusal("undo") else "undo",
-            "to-a-friend": _SHARE.get(self._sends, "fool a friend") if self._sends else "",
-            "next-panel": tab_labels(view)[1],
             "twin": "related level" * bool(self._twin),
             "restart": "" if self._once or self._status == "between" else "restart",
             "leave": "close" if view.opened else "leave",
@@ -170,10 +175,10 @@ class Result:
 
     def footer(self) -> list[tuple[str, str]]:
         words = self.words()
-        if words["read-on"] == words["next-level"]:
+        if self._status == "between":
             del words["read-on"]
-        shown = [*[(id, text) for id, text in words.items() if text][: MAX_FOOTER_KEYS - 1], ("help", "help")]
-        return [(self._game.keyring.key(id), text) for id, text in shown]
+        shown = [(id, text) for id, text in words.items() if text][: MAX_FOOTER_KEYS - 1]
+        return fitting_keys(self._screen, dict(shown))
 
     # Commands.
 
@@ -195,6 +200,10 @@ class Result:
                 # Up and down first scroll a scene that does not fit.
                 if id in ("left", "right") or self.pages[self.page].full or not view.stage.scroll_lines(by):
                     self.turn_page(by)
+            case "hint" if self._in_story and not self._match.refusal("hint"):
+                # A hint is about the next try, not about the run that is over.
+                self._screen._hint_wanted = True
+                self._try_again()
             case "back-to-fatal":
                 self._when_complete(partial(self._undo_loss, self._screen.do_undo))
             case "restart" if self._match.over:
@@ -231,7 +240,6 @@ class Result:
     def _continue(self) -> None:
         game, level = self._game, self._match.level
         if self._status == "between":
-            # The last page introduces the next stage, so it is not skipped.
             if self._more:
                 self.turn_page(1)
             else:

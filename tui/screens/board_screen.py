@@ -16,7 +16,7 @@ from levels.session.move_rules import Refused
 from levels.session.position import Position, Step
 from levels.session.session import Session
 from levels.stage.snapshot import MoveKind
-from tui.input.keymap import BY_ID, bindings, shown
+from tui.input.keymap import BY_ID, bindings
 from tui.screens import _board_keys
 from tui.screens._films import MoveAnimations
 from tui.screens._history import History
@@ -41,7 +41,6 @@ from tui.widgets.board import BoardView
 from tui.widgets.clickable_footer import KeyLine
 from tui.widgets.header import HeaderLine
 from tui.widgets.panel import PanelView
-from tui.widgets.status import StatusLine
 
 REPLAYS = _board_keys.REPLAY_COMMANDS
 
@@ -64,8 +63,6 @@ class BoardScreen(GameScreen):
         self.view = BoardView()
         self.animator = Animator(self)
         self._films, self._history, self._navigation = MoveAnimations(self), History(self), Navigation(self)
-        self._failed = False
-        """Whether the player has lost or used undo. From then on, the footer offers hints."""
         self._worker = Worker(self, on_idle=lambda: self._oracle.resume())
         self._oracle: OracleQueries = OracleQueries(self, self._worker)
         self._glyphs: object = None
@@ -78,7 +75,6 @@ class BoardScreen(GameScreen):
     def compose(self) -> ComposeResult:
         yield HeaderLine()
         yield self.view
-        yield StatusLine()
         yield KeyLine()
 
     def on_mount(self) -> None:
@@ -127,7 +123,6 @@ class BoardScreen(GameScreen):
         goal = next((p.body for p in board.panels if p.id == "goal" and isinstance(p.body, Goal)), None)
         # In a replay the title matters more: it says whose game this is.
         self.query_one(HeaderLine).show(board.header, None if self._READ_ONLY else goal)
-        self._failed |= self.match.status == "lost" or self._is_rewound()
         if view.glyphs is not self._glyphs:
             self._glyphs = view.glyphs
             view.redraw()
@@ -135,23 +130,23 @@ class BoardScreen(GameScreen):
         has_result = self._show_result()
         if warning := self.game.new_warning():
             self.say(f"{warning} {template(self.match.feedback)}".strip(), "lie")
-        elif quiet:
-            pass
-        elif has_result:
+        elif not quiet and (has_result or (pointing and not self.match.feedback)):
             self.update_status()
-        elif self.match.feedback:
-            self.say(board.scene.status(self.match.feedback) if board.scene else self.match.feedback, "gold")
-        elif pointing:
-            self.update_status()
-        elif self._is_rewound():
-            later = shown(self.game.keyring.keys(BY_ID["later"])[0])
-            self.say(f"You are back at an earlier move. Choose again, or step forward with {later}.", "muted")
-        else:
-            self.say(board.status)
+        elif not quiet:
+            self.say(*self._story())
         self.show_keys()
         self.drawn()
         self._oracle.resume()
         self._explain_once_drawn()
+
+    def _story(self) -> tuple[str, Tone]:
+        """The feedback on the last move, or else what is happening."""
+        board, feedback = self.board, self.match.feedback
+        if feedback:
+            return board.scene.status(feedback) if board.scene else feedback, "gold"
+        if self._READ_ONLY or board.scene is None:
+            return board.story if board.fresh and board.story else board.status, "plain"
+        return board.scene.story or board.story or board.status, "plain"
 
     def drawn(self) -> None:
         """Called after each redraw."""
@@ -174,20 +169,19 @@ class BoardScreen(GameScreen):
         self.animator.finish()
         return filming
 
-    def _is_rewound(self) -> bool:
-        """Whether the player has gone back in the history, and can branch from here."""
-        return not self._READ_ONLY and step_from(self.match.steps, 1) is not None
-
     def say(self, text: str, tone: Tone = "plain") -> None:
         """Show a message in the status line until the next move or cursor movement."""
         self._status_cursor = self._cursor_key()
         super().say(text, tone)
 
     def update_status(self) -> None:
-        """Show the board's status, or describe the selected row if it is not described below the scene."""
-        panel = self.panel
-        described = panel is None or (panel is self.view.stage and self.board.scene is not None)
-        self.say((panel.why if panel and not described else "") or self.board.status)
+        """Show the story, or describe the selected row if it is not described below the scene."""
+        panel, view = self.panel, self.view
+        described = panel is None or (self.board.scene is not None and not view.in_drawer)
+        if panel and panel.why and not described:
+            self.say(panel.why)
+        else:
+            self.say(*self._story())
 
     def _cursor_key(self) -> tuple[str, object]:
         panel = self.panel

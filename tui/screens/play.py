@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 from textual import events, on
 
 from engine.cached import cached_property
-from levels.format.level import Prediction
 from levels.session import moves
 from levels.session.position import Step
 from levels.session.session import Session
@@ -37,6 +36,8 @@ class PlayScreen(BoardScreen):
     """The result that is shown, once the stage is over."""
     _result_of: object = None
     _predicting: PredictionPrompt | None = None
+    _hint_wanted = False
+    """Whether to give a hint as soon as the player is back from a failed try."""
 
     @property
     def input_context(self) -> object:
@@ -60,36 +61,17 @@ class PlayScreen(BoardScreen):
                 self._oracle.cancel()
                 self.result.start()
         self._update_prediction()
+        self.view.label_divider(INVITATION if self._predicting else self.result.label if self.result else "")
         self._draw_result()
         return bool(self.result or self._predicting)
 
     def _update_prediction(self) -> None:
-        due = self.match.step.position.prediction if self.shows_results else None
-        if due is not (self._predicting and self._predicting.prediction):
-            self._predicting = PredictionPrompt(self, due) if due and not self._would_interrupt(due) else None
-            self.view.show_detail_text(None)
-
-    def _would_interrupt(self, prediction: Prediction) -> bool:
-        """Whether the question should wait until the player submits, since they are still editing."""
+        """Ask a question only between turns, so that it never interrupts a draft or takes an enter."""
         position = self.match.step.position
-        # At the gate, letter keys end the turn, so the player may never press enter.
-        turn_ended = position.tried and any(letter.completes for letter in self.board.letters)
-        editing = prediction.after == "first-change" and not position.stage and not turn_ended
-        return editing or self._drafting.typing
-
-    def _ask_prediction(self) -> bool:
-        """Show a deferred question before the move reveals its answer. Returns False if there is none."""
-        due = self.match.step.position.prediction
-        if (
-            due is None
-            or not self.shows_results
-            or any(each.subject.kind == "seat" for each in self.match.batch)
-        ):
-            return False
-        self._predicting = PredictionPrompt(self, due)
-        self.view.close()
-        self.redraw()
-        return True
+        due = position.prediction if self.shows_results and (position.stage or position.tried) else None
+        if due is not (self._predicting and self._predicting.prediction):
+            self._predicting = PredictionPrompt(self, due) if due else None
+            self.view.show_detail_text(None)
 
     @property
     def takes_moves(self) -> bool:
@@ -105,9 +87,7 @@ class PlayScreen(BoardScreen):
         return shown.footer() if shown else super().footer_keys()
 
     def update_status(self) -> None:
-        if self._predicting:
-            self.say(self.match.feedback or INVITATION, "gold" if self.match.feedback else "muted")
-        elif self.result is None or self.view.in_drawer:
+        if self.result is None or (self.view.in_drawer and self.panel and self.panel.why):
             super().update_status()
         else:
             self.say(*self.result.status)
@@ -132,6 +112,9 @@ class PlayScreen(BoardScreen):
     def _follow(self) -> None:
         if self.shows_results and self.match.status == "arguing":
             self._ask()
+        elif self._hint_wanted and self.result is None:
+            self._hint_wanted = False
+            self.do_hint()
 
     def _ask(self, complaint: str = "") -> None:
         dialog = Argue(self.match.question, complaint, self.match.claims_that, free=bool(self.board.terms))
@@ -258,11 +241,10 @@ class PlayScreen(BoardScreen):
             return
         row = self._drafting.row
         if row.at_once and row.place is not None and "set" in self.board.moves:
-            if not self._ask_prediction():
-                self._drafting.send(row.place, row.sets or row.value)
+            self._drafting.send(row.place, row.sets or row.value)
         elif self._enter_picks() and row.place is not None:
             self._drafting.set(row.place, row.sets)
-        elif not self._ask_prediction():
+        else:
             self._send(moves.Dispatch())
 
     def do_letter(self, id: str) -> None:
@@ -282,12 +264,11 @@ class PlayScreen(BoardScreen):
     def do_finish(self) -> None:
         if "finish" in self.match.never:
             self.say(BY_ID["finish"].idle, "gold")
-        elif not self._ask_prediction():
+        else:
             self._send(moves.Finish())
 
     def do_claim(self) -> None:
-        if self.match.refusal("claim") or not self._ask_prediction():
-            self._send(moves.Claim())
+        self._send(moves.Claim())
 
     def do_forge(self) -> None:
         place = self._drafting.row.place
@@ -308,9 +289,7 @@ class PlayScreen(BoardScreen):
     # The mouse.
 
     def _clicked(self, panel: str, node: int) -> None:
-        if panel == "terms":
-            self.action_command("claim")
-        elif self._predicting and self.view.panel_view(panel) is self.view.hand:
+        if self._predicting and self.view.panel_view(panel) is self.view.hand:
             self._predicting.click(node)
         else:
             super()._clicked(panel, node)

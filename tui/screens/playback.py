@@ -16,7 +16,6 @@ from tui.view.scenes.film import Animation
 from tui.widgets.board import BoardView
 from tui.widgets.clickable_footer import KeyLine
 from tui.widgets.header import HeaderLine
-from tui.widgets.status import StatusLine
 
 _STEPS = {"act": 1, "later": 1, "right": 1, "earlier": -1, "left": -1}
 _ARROWS = {"up": (0, -1), "down": (0, 1), "left": (-1, 0), "right": (1, 0)}
@@ -38,7 +37,7 @@ class PlaybackScreen(GameScreen):
         self.view, self.animator = BoardView(), Animator(self)
 
     def compose(self) -> ComposeResult:
-        yield from (HeaderLine(), self.view, StatusLine(), KeyLine())
+        yield from (HeaderLine(), self.view, KeyLine())
 
     def on_resize(self) -> None:
         self.redraw()

@@ -92,6 +92,7 @@ class Board:
         turn: identifies the pending choices: it changes with a dispatch, but not with a draft.
         build_scene: builds `scene` lazily, because plain mode does not need it.
         intro: the introduction, on the first stage of a level that has no briefing.
+        story: the introduction to this stage; "" if the level has none, or showed it in a briefing.
         terms: what a mistake costs, such as "Trying is free"; "" in a level without `[score] free`.
     """
 
@@ -110,6 +111,7 @@ class Board:
     build_scene: Callable[[], Scene | None] | None = field(default=None, compare=False, repr=False)
     intro: str = field(default="", compare=False)
     terms: str = field(default="", compare=False)
+    story: str = field(default="", compare=False)
 
     @property
     def scene(self) -> Scene | None:

@@ -17,8 +17,8 @@ class Ending:
 
     Attributes:
         won: None in the war room and in exams, which cannot be won.
-        headline: a one-line account of the result; "" if it has to come from the debrief.
-        paragraphs: the level's text. Between stages, it ends with the introduction to the next one.
+        headline: what happened, or the cause of a loss; "" if it has to come from the debrief.
+        paragraphs: the level's text.
     """
 
     title: str
@@ -46,18 +46,20 @@ def ending(step: Step) -> Ending:
             texts.append(why)
     elif position.answers or not headline:
         headline = as_sentence(why)
+    if not won and scene and scene.cause:
+        headline = scene.cause
     if won:
         headline = as_sentence(fill_outcome(level.stages[stage].goal.done, why)) or headline
     if position.status == "between":
-        here, following = level.stages[stage].text, level.stages[stage + 1].text
+        here = level.stages[stage].text
         title = f"Stage {stage + 1} of {len(level.stages)} won"
         texts.append("\n".join(repair_lines(position.repaired)) if position.repaired else "")
-        texts += [(here and here.won) or "", (following and following.before) or ""]
+        texts.append((here and here.won) or "")
     else:
         title = "Your result" if position.answers else "Victory" if won else "Defeat"
         texts.append(closing_text(level, stage, won))
         if won and level.subtitle:
-            texts[-1] = f"{level.subtitle}.\n{texts[-1]}"
+            texts[-1] = f"{level.subtitle}. {texts[-1]}"
     parts = (part.strip("\n") for text in texts for part in fill_outcome(text, why).split("\n\n"))
     paragraphs = tuple(filter(None, (step.feedback, *parts)))
     return Ending(

@@ -44,6 +44,7 @@ def build_board(position: Position, snapshot: Snapshot) -> Board:
         describe=() if isinstance(plain, LazyBoard) else plain.describe,
         rules=snapshot.rules,
         intro=level.intro if level and not position.stage and not viewing else "",
+        story="" if viewing else _story(position),
         terms="" if viewing else snapshot.terms,
         fresh=position.tree.newest.number == 0 and not snapshot.over,
         build_scene=cache(lambda: scenes.build(snapshot, plain)),
@@ -51,6 +52,14 @@ def build_board(position: Position, snapshot: Snapshot) -> Board:
     if isinstance(viewing, Recording):
         return replay_board(viewing, position, board)
     return without_choices(board, viewing.READ_ONLY) if viewing else board
+
+
+def _story(position: Position) -> str:
+    level = position.level
+    if level is None or not position.stage:
+        return level.intro if level else ""
+    text = level.stages[position.stage].text
+    return " ".join(((text and text.before) or "").split())
 
 
 def _is_shown(position: Position, panel: Panel) -> bool:

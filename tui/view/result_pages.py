@@ -176,7 +176,7 @@ def pages(
     twin: str = "",
     panel: Panel | None = None,
 ) -> list[Page]:
-    """The headline, story and summary on pages that fit `room`, then the details on pages of `full_height`.
+    """One page that fits `room`, with what happened and what it means. The rest has pages of `full_height`.
 
     Args:
         debrief: None between stages, and while the oracle is still working on it.
@@ -189,20 +189,29 @@ def pages(
         ((line.center(room.width).rstrip(), f"{_TONES[end.won]} bold"),)
         for line in wrap(spell(headline, room.glyphs), setter.width)
     ]
-    story, details = [setter.text(text) for text in end.paragraphs], []
+    story = [setter.text(text) for text in end.paragraphs]
+    story.append([line for star in end.stars if not star.earned and end.won for line in setter.star(star)])
+    details: list[Block] = []
     if debrief is not None:
-        summary = list(setter.summary(replace(debrief, why="") if debrief.why == headline else debrief, twin))
-        story += filter(None, [*summary, setter.text(debrief.text)] if debrief.won is None else summary)
+        summary = setter.summary(replace(debrief, why="") if debrief.why == headline else debrief, twin)
+        # The war room and exams have no text of their own.
+        (details if end.won is not None else story).extend(summary)
+        story += [setter.text(debrief.text)] * (debrief.won is None)
         if panel is not None and panel.body != review_of(debrief).worlds:
             details.append(setter.section(panel.title, setter.body(panel.body)))
         details += setter.details(debrief)
     margin = (" " * ((room.width - setter.width) // 2), "plain")
-    story, details = ([[(margin, *line) for line in block] for block in part] for part in (story, details))
-    if story:
-        first += [()] * (len(first) + len(story[0]) < height) + story.pop(0)
-    short = _paginate([first, *story], height) or [[]]
-    every = short + _paginate(details, full_height - 1)
+    story, details = (
+        [[(margin, *line) for line in block] for block in part if block] for part in (story, details)
+    )
+    spaced = len(first) + sum(len(block) + 1 for block in story) <= height
+    while story and len(first) + len(story[0]) <= height:
+        first += [()] * spaced + story.pop(0)
+    rest = _paginate([*story, *details], full_height - 1)
     return [
-        Page(end, tuple(lines), f"{at + 1}/{len(every)}" * (len(every) > 1), full=at >= len(short))
-        for at, lines in enumerate(every)
+        Page(end, tuple(first)),
+        *(
+            Page(end, tuple(lines), f"{at}/{len(rest)}" * bool(rest[1:]), True)
+            for at, lines in enumerate(rest, 1)
+        ),
     ]

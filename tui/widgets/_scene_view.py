@@ -12,7 +12,7 @@ from tui.view.panels.body import Body, RenderContext, drawn
 from tui.view.panels.drawing import Drawing
 from tui.view.panels.glyphs import Glyphs, spell
 from tui.view.panels.lines import InkLine, Place, plain
-from tui.view.panels.scene import Scene
+from tui.view.panels.scene import Scene, nearest
 from tui.widgets.panel import PanelView
 
 
@@ -65,6 +65,9 @@ class SceneView(PanelView):
     def neighbour(self, dx: int, dy: int) -> Place | None:
         if self.scene is None or self.cursor is None:
             return super().neighbour(dx, dy)
+        if type(self.scene).step is Scene.step and all(self._room):
+            room = RenderContext(*self._room, self.glyphs, self.cursor, self.lit, self.search)
+            return nearest(drawn(self.scene, room), self.choices, self.cursor, dx, dy)
         target = self.scene.step(self.cursor, dx, dy)
         return None if target == self.cursor else target
 

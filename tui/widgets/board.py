@@ -1,4 +1,4 @@
-"""The board widget: the scene, the detail area below it (the "hand"), and a drawer with the other panels."""
+"""The board widget: the scene, the texts below it, and a drawer with the other panels."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
@@ -20,24 +20,27 @@ from tui.view.panels.prompts import Terms
 from tui.view.panels.prose import Prose
 from tui.view.panels.rows import Rows
 from tui.view.panels.signs import Meaning
+from tui.view.result_pages import Page
 from tui.widgets._scene_view import SceneView
+from tui.widgets._story import StoryView
 from tui.widgets.drawer import PINNED, Drawer
 from tui.widgets.panel import PanelView
 from tui.widgets.regions import (
     DETAIL_HEIGHT,
     FRAME_X,
     FRAME_Y,
-    LOW,
     NARROW,
     Arrangement,
     SpaceRequest,
     arrange,
     drawer_width,
     is_large,
+    text_height,
 )
-from tui.widgets.status import StatusLine
 
 _BLANK = Prose(())
+_LONG_RULES = 170
+"""The length in characters from which the rules may not fit below the scene on the smallest screen."""
 
 
 def _part(id: str, body: Body) -> Panel:
@@ -50,10 +53,11 @@ class _BoardLayout(Layout):
     def arrange(self, parent: Widget, children: list[Widget], size: Size, greedy: bool = True) -> ArrangeResult:
         assert isinstance(parent, BoardView)
         parent.laid = parent.arranged(size)
+        parts: dict[str, Widget] = {**parent._views, "#story": parent.story}
         return [
-            WidgetPlacement(region, NULL_OFFSET, Spacing(), parent._views[id], 0, False, False, False)
+            WidgetPlacement(region, NULL_OFFSET, Spacing(), parts[id], 0, False, False, False)
             for id, region in parent.laid.regions.items()
-            if parent._views[id] in children
+            if parts[id] in children
         ]
 
 
@@ -70,6 +74,7 @@ class BoardView(Widget):
         # Textual's hook for a custom layout, which it types as its usual one.
         self._default_layout = _BoardLayout()  # type: ignore[assignment]
         self.stage, self.hand, self.drawer = SceneView(self._update), SceneView(self._update), Drawer()
+        self.story = StoryView(self._request_space)
         self.laid: Arrangement | None = None
         self._views: dict[str, PanelView] = {
             "#scene": self.stage, "#hand": self.hand, "#rules": SceneView(), "#index": SceneView(),
@@ -85,11 +90,15 @@ class BoardView(Widget):
         self._pending: str | None = None
         self._heights: dict[tuple[str, int], int] = {}
         """Each part's height by width. Cached for a turn, so that drafting does not shift the layout."""
+        self._reserved: dict[int, tuple[int, int]] = {}
+        """By width, the lines kept for the story and for the hand. They only grow during a stage."""
+        self._divider = ""
         self._auto_opened = ""
         """The page that opened automatically this turn."""
 
     def compose(self) -> ComposeResult:
         yield from (view for view in self._views.values() if isinstance(view, SceneView))
+        yield self.story
 
     @property
     def glyphs(self) -> Glyphs:
@@ -105,6 +114,8 @@ class BoardView(Widget):
             if drawer.page == self._auto_opened != self._focused:
                 drawer.page = self._auto_opened = ""
         first = not self._board.panels
+        if (board.story, board.rules, board.header.level) != self._stage_key or not scene:
+            self._reserved.clear()
         self._board, self._pending, self._below = board, None, None
         if scene is not None:
             main, covers = _part("scene", scene), set(scene.covers) - set(PINNED)
@@ -114,8 +125,9 @@ class BoardView(Widget):
             self._below = min(rest, key=lambda panel: (not panel.first, panel.id in PINNED), default=None)
             covers = {main.id, (self._below or main).id}
         self._home = "#hand" if self._below and self._below.first else "#scene"
-        # Rules without a panel of their own are part of the main panel, which a scene hides.
-        if scene and board.rules and all(panel.id != "rules" for panel in panels):
+        # The rules are below the scene. They also get a page if they might not fit there.
+        panels = tuple(panel for panel in panels if panel.id != "rules" or panel is main)
+        if len(board.rules) > _LONG_RULES or board.rules.count("\n") > 2:
             panels += (Panel("rules", "Rules", self._rules, "more", "The rules of this level."),)
         drawer.fill(panels, covers)
         if first or self._focused not in ("#scene", "#hand", *drawer.pages):
@@ -137,10 +149,16 @@ class BoardView(Widget):
         self._text = None if body is None else (body, height, full)
         self._update()
 
+    def label_divider(self, label: str) -> None:
+        """Show a label in the line below the scene, in place of the cost of mistakes."""
+        if label != self._divider:
+            self._divider = label
+            self._update()
+
     def detail_text_space(self, full: bool = False) -> RenderContext:
         """The space available to `show_detail_text`."""
         size = self._available_size
-        height = size.height - 1 if full else min(2 * DETAIL_HEIGHT, size.height - LOW - 1)
+        height = size.height - 1 if full else text_height(size)
         width = size.width - 2 - drawer_width(size) * is_large(size)
         return RenderContext(max(NARROW, width), max(DETAIL_HEIGHT, height), self.glyphs)
 
@@ -167,31 +185,19 @@ class BoardView(Widget):
         return prepare
 
     @property
-    def _rules(self) -> Prose:
-        return Prose(tuple(Line(line, "network") for line in self._board.rules.splitlines()))
+    def _stage_key(self) -> tuple[str, str, str]:
+        return self._board.story, self._board.rules, self._board.header.level
 
-    def _opening_text(self, room: RenderContext) -> Prose:
-        """The introduction and the rules. After the first move, a level without a briefing keeps its rules."""
-        board, scene = self._board, self.stage.scene
-        if self._text or not (board.fresh or board.terms):
-            return _BLANK
-        has_rules = "rules" not in scene.covers if scene else "rules" in self.drawer.pages
-        rules = self._rules.lines if has_rules else ()
-        if not board.fresh:
-            spare = self._available_size.height - LOW - 1 - self._hand_height
-            return Prose(rules) if Prose(rules).natural_height(room) <= spare else _BLANK
-        if not board.intro:
-            return Prose(rules)
-        spare = self._available_size.height - LOW - 1 - min(self._hand_height, DETAIL_HEIGHT)
-        if rules and Prose((Line(board.intro), *rules)).natural_height(room) > spare:
-            rules = (Line(" ".join(board.rules.split()), "network"),)
-        return Prose((Line(board.intro), *rules))
+    @property
+    def _rules(self) -> Prose:
+        rules = self._board.rules and f"Rule: {self._board.rules}"
+        return Prose(tuple(Line(line, "network") for line in rules.splitlines()))
 
     def _show_overlays(self) -> None:
         self.stage.cover(self._frame or (self.stage.scene if self._text else None), self._pending)
         self.hand.cover(_BLANK if self._frame else self._text[0] if self._text else None, self._pending)
 
-    def _fill_part(self, id: str, panel: Panel, number: int = 0) -> Body:
+    def _fill_part(self, id: str, panel: Panel) -> Body:
         """Show a panel in one of the parts, using its variant for the selected place."""
         if id not in self._views:
             self._views[id] = PanelView()
@@ -201,8 +207,8 @@ class BoardView(Widget):
             title, body = panel.follows[place]
             panel = replace(panel, title=title, body=body)
         view = self._views[id]
-        if view.panel is not panel and (number or view.panel != panel):
-            view.show(panel, number)
+        if view.panel is not panel and (id in self.drawer.pages or view.panel != panel):
+            view.show(panel, 0)
         return panel.body
 
     def _update(self) -> None:
@@ -215,44 +221,62 @@ class BoardView(Widget):
         )
         visible, side = drawer.visible(is_large(size)), drawer_width(size)
         for id in visible:
-            body = self._fill_part(id, drawer.pages[id], list(drawer.pages).index(id) + 1)
-            if len(visible) > 1 and (id, side) not in self._heights:
-                plans, inside = drawer.pages[id].plans, RenderContext(side - FRAME_X, 0, self.glyphs)
-                self._heights[id, side] = plans[1] if plans else body.natural_height(inside)
+            body = self._fill_part(id, drawer.pages[id])
+            if len(visible) > 1:
+                lines = body.natural_height(RenderContext(side - FRAME_X, 0, self.glyphs))
+                self._heights[id, side] = max(lines, self._heights.get((id, side), 0))
         self._fill_part("#index", _part("index", drawer.index(self._focused, visible) if visible else _BLANK))
-        terms = Terms(self._board.terms, "claim" in self._board.moves, self._board.header.subtitle)
-        self._fill_part("#terms", _part("terms", terms))
-        room = RenderContext(size.width - 2 - side * is_large(size), DETAIL_HEIGHT, self.glyphs)
-        key, self._hand_height = ("#hand", room.width), hand.natural_height(room)
-        self._heights[key] = max(self._heights.get(key, int(scene is not None)), self._hand_height)
-        rules = self._fill_part("#rules", _part("rules", self._opening_text(room)))
+        # A free try needs no warning.
+        cost = self._board.terms * ("free" not in self._board.terms)
+        self._fill_part("#terms", _part("terms", Terms(self._divider or cost, claim=False)))
+        room = self.detail_text_space()
+        self._hand_height = hand.natural_height(room)
         self._needs = SpaceRequest(
-            hand=self._text[1]
-            if self._text
-            else min(self._heights[key], DETAIL_HEIGHT + is_large(size) if scene else size.height),
-            rules=rules.natural_height(room),
-            pages={id: self._heights.get((id, side), 1) + FRAME_Y for id in visible},
-            full=self._text is not None and self._text[2],
-            terms=bool(self._board.terms) and not self._text,
+            rules=self._fill_part("#rules", _part("rules", self._rules)).natural_height(room),
+            pages={id: self._heights[id, side] + FRAME_Y if visible[1:] else size.height for id in visible},
             scene_width=self._scene_width,
             page_width=self._width_of(drawer.pages[self._focused].body) + FRAME_X if self.in_drawer else 0,
         )
+        self._request_space()
         if self._focused == "#hand" and "#hand" not in self._tab_stops:
             self._focused = self._home
         self._show_overlays()
         for id, view in self._views.items():
             view.set_focused(id == self._focused)
+
+    # Layout.
+
+    def _request_space(self) -> None:
+        """Work out the heights of the texts, and lay the board out again if they have changed."""
+        width = self.detail_text_space().width
+        story = self.story.height_for(width)
+        body, height, full = self._text or (None, 0, False)
+        if isinstance(body, Page):
+            needs = replace(self._needs, story=story or full, hand=height, rules=0, terms=False, result=True)
+        else:
+            story, hand = self._reserve(width, story)
+            needs = replace(self._needs, story=story, hand=max(hand, height), terms=True, result=False)
+        self._needs = replace(needs, full=full)
         if self.arranged(self.content_size) != self.laid:
             self._clear_arrangement_cache()
             self.refresh(layout=True)
             self.post_message(self.Arranged())
 
-    # Layout.
+    def _reserve(self, width: int, message: int) -> tuple[int, int]:
+        """The lines for the story and the hand. They keep their room, so that the scene stays in place."""
+        opening = max(2, self.story.height_for(width, self._board.story))
+        story, total = self._reserved.get(width, (opening, opening + 1))
+        selection = min(self._hand_height, DETAIL_HEIGHT + 1) if self.stage.scene else self._hand_height
+        total = max(total, story + selection)
+        self._reserved[width] = story, total
+        # A long message first uses the lines that the hand leaves empty.
+        story = max(story, message)
+        return story, max(total - story, 0 if self._text else selection)
 
     @property
     def _available_size(self) -> Size:
-        """The terminal without header, status and footer. Unlike `size`, it is known before the layout."""
-        return self.app.size - Size(0, 3)
+        """The terminal without header and footer. Unlike `size`, it is known before the layout."""
+        return self.app.size - Size(0, 2)
 
     def _width_of(self, body: Body) -> int:
         """The minimum readable width of a body. Tables cannot wrap."""
@@ -270,8 +294,7 @@ class BoardView(Widget):
         return self._scene_width + drawer_width(self._available_size) <= self._available_size.width
 
     def arranged(self, size: Size) -> Arrangement:
-        lost = sum(each.lines - 1 for each in self.siblings if isinstance(each, StatusLine))
-        return arrange(self._needs, size + Size(0, lost), lost)
+        return arrange(self._needs, size)
 
     def on_resize(self, event: object = None) -> None:
         self._update()
@@ -388,7 +411,7 @@ class BoardView(Widget):
     def _visible_views(self) -> list[PanelView]:
         """The visible parts. Pages come first, so that a symbol is explained even if the scene also has it."""
         ids = sorted(arrange(self._needs, self._available_size).regions, key=lambda id: id.startswith("#"))
-        return [self._views[id] for id in ids if id != "#index"]
+        return [self._views[id] for id in ids if id not in ("#index", "#story")]
 
     @property
     def shows_pages(self) -> bool:
@@ -399,7 +422,7 @@ class BoardView(Widget):
         """Whether the drawer is open, and all visible parts have been drawn at their current size."""
         layout = self.arranged(self.content_size)
         return bool(layout.tabs) and all(
-            self._views[id].is_drawn_in(region) for id, region in layout.regions.items() if region
+            self._views[id].is_drawn_in(region) for id, region in layout.regions.items() if id in self._views
         )
 
     def visible_bodies(self) -> list[tuple[Body, Sequence[InkLine]]]:

@@ -58,12 +58,8 @@ class Drawer:
             self.unread = ""
 
     def visible(self, large: bool) -> list[str]:
-        """The ids of the visible pages. A large screen adds the pinned ones, then others, up to three."""
-        shown = [id for id in self.pages if id == self.page or (large and id in PINNED)]
-        if large and (not self.page or self.page in PINNED):
-            spare = [id for id in self.pages if id not in (*shown, "rules", "field", "timeline")]
-            shown += spare[: 3 - len(shown)]
-        return shown
+        """The ids of the visible pages. A large screen adds the pinned ones to the open one."""
+        return [id for id in self.pages if id == self.page or (large and id in PINNED)]
 
     def index(self, focused: str, visible: Collection[str]) -> "Index":
         return Index(
@@ -76,7 +72,7 @@ class Drawer:
 
 @dataclass(frozen=True, slots=True)
 class Index(Body):
-    """A line of page names with their numbers. Each spot's `node` is its page number."""
+    """A line of page names. Each spot's `node` is its page number."""
 
     names: tuple[Span, ...]
 
@@ -102,4 +98,4 @@ class Index(Body):
             first, last = (first, last - 1) if last > focus else (first + 1, last)
 
     def text(self) -> list[str]:
-        return [f"{number} {name}" for number, (name, _) in enumerate(self.names, 1)]
+        return [name for name, _ in self.names]

@@ -1,4 +1,7 @@
-"""Lays out the scene, the detail area below it (the "hand") and the drawer."""
+"""Lays out the scene, the texts below it, and the drawer.
+
+Below the scene are, from the top: a divider, the story, the selection (the "hand") and the rule.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -6,11 +9,13 @@ from dataclasses import dataclass, field
 from textual.geometry import Region, Size
 
 LARGE_SIZE = (120, 33)
-"""The minimum size, excluding header, status and footer, at which the drawer is always open."""
+"""The minimum size, excluding header and footer, at which the drawer is always open."""
+SCENE_WIDTH = 80
+"""The width that an open drawer leaves to the scene on a large screen."""
 FRAME_X, FRAME_Y = 4, 2
 """The space that a page's frame and padding take up."""
 DETAIL_HEIGHT = 5
-"""The default height of the detail area below the scene."""
+"""The maximum height of the selection below a scene."""
 NARROW, LOW = 40, 12
 """The minimum width and height of a scene, if the screen is large enough."""
 
@@ -33,11 +38,12 @@ class SpaceRequest:
     """The space that the parts ask for.
 
     Attributes:
-        hand, rules: their heights.
+        story, hand, rules: their heights.
         pages: id -> height of each visible page of the drawer.
         scene_width, page_width: the minimum widths. If both do not fit, the drawer covers the scene.
         full: whether the hand also takes the place of the scene.
-        terms: whether the line above the hand states the terms of play.
+        terms: whether there is a divider above the story.
+        result: whether the hand shows a result, which comes before the story.
     """
 
     hand: int = 0
@@ -47,6 +53,8 @@ class SpaceRequest:
     page_width: int = 0
     full: bool = False
     terms: bool = False
+    story: int = 0
+    result: bool = False
 
 
 def is_large(size: Size) -> bool:
@@ -54,51 +62,53 @@ def is_large(size: Size) -> bool:
 
 
 def drawer_width(size: Size) -> int:
-    return size.width * 7 // 20 if is_large(size) else size.width // 2
+    return min(size.width * 7 // 20, size.width - SCENE_WIDTH) if is_large(size) else size.width // 2
+
+
+def text_height(size: Size) -> int:
+    """The most lines that the texts may take from the scene."""
+    return max(size.height - LOW, size.height // 2 + 1)
 
 
 def arrange(needs: SpaceRequest, size: Size, lost: int = 0) -> Arrangement:
-    """The regions of "#scene", "#hand", "#rules", "#terms", "#index" and the pages.
+    """The regions of "#scene", "#terms", "#story", "#hand", "#rules", "#index" and the pages.
 
-    `lost` is the extra height of a long status line. It is taken from the hand if possible, not the scene.
+    `lost` is the number of lines to leave free at the bottom.
     """
-    large, (width, height) = is_large(size), size
+    width, height = size.width, size.height - lost
     drawer = max(drawer_width(size), needs.page_width) if needs.pages else 0
     if drawer and width - drawer < max(NARROW, needs.scene_width):
         drawer = width
-    index, text = int(bool(drawer)), needs.hand + needs.rules
-    below = max(text + 1, DETAIL_HEIGHT + 1 + large) if text or needs.terms else index
-    below = min(below, max(DETAIL_HEIGHT + 1, height - LOW))
-    top, bottom = height - max(below, min(below, text + index) + lost), height - lost
-    # On a large screen the drawer also runs beside the hand.
-    tall = large and drawer == drawer_width(size)
+    # On a large screen the drawer also runs beside the texts. Otherwise its index replaces the divider.
+    tall = is_large(size) and drawer == drawer_width(size)
+    full = needs.full and (tall or not drawer)
+    divider = {"#index": 1} if drawer and not tall else {"#terms": int(needs.terms)}
+    texts = divider | _text_heights(needs, (height if full else text_height(size)) - sum(divider.values()))
+    top = y = 0 if full else height - sum(texts.values())
     regions = {"#scene": Region(0, 0, width - drawer, top)}
+    for id, lines in texts.items():
+        regions[id] = Region(0, y, width - drawer * tall, lines)
+        y += lines
     y = 0
-    for id, lines in _share(needs.pages, bottom - 1 if tall else top).items():
+    for id, lines in _share(needs.pages, height - 1 if tall else top).items():
         regions[id] = Region(width - drawer, y, drawer, lines)
         y += lines
-    regions["#index"] = Region(0, y, width, index)
     if tall:
-        width, bottom = width - drawer, bottom - 1
-    if needs.terms and (tall or not index):
-        regions["#terms"] = Region(0, top, width, 1)
-    if needs.terms or (index and not tall) or bottom - top > text:
-        top += 1
-    if needs.full and (tall or not drawer):
-        top = 0
-        del regions["#scene"]
-    rules = max(0, min(needs.rules, bottom - top - min(needs.hand, 3)))
-    regions["#hand"] = Region(0, top, width, bottom - top - rules)
-    regions["#rules"] = Region(0, bottom - rules, width, rules)
-    return Arrangement({id: r for id, r in regions.items() if r.width > 0 and r.height > 0}, bool(index))
+        regions["#index"] = Region(width - drawer, y, drawer, 1)
+    return Arrangement({id: r for id, r in regions.items() if r.width > 0 and r.height > 0}, bool(drawer))
+
+
+def _text_heights(needs: SpaceRequest, room: int) -> dict[str, int]:
+    """The heights of the texts, from the top. If they do not all fit, the longest is shortened."""
+    story, hand = {"#story": needs.story}, {"#hand": needs.hand}
+    heights = (hand | story if needs.result else story | hand) | {"#rules": needs.rules}
+    return _share(heights, room)
 
 
 def _share(wanted: Mapping[str, int], room: int) -> dict[str, int]:
-    """Divide `room` lines among the pages. Short ones get their full height, and long ones share the rest."""
+    """Divide `room` lines among parts. Short ones get their full height, and long ones share the rest."""
     heights = dict(wanted)
-    spare = max(0, room - sum(wanted.values())) // max(1, len(wanted))
     for done, id in enumerate(sorted(wanted, key=wanted.__getitem__)):
-        left = len(wanted) - done
-        heights[id] = room if left == 1 else min(wanted[id] + spare, room if spare else room // left)
+        heights[id] = min(wanted[id], room // (len(wanted) - done))
         room -= heights[id]
     return heights

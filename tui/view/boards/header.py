@@ -17,7 +17,7 @@ def header(scene: Snapshot, sight: Visibility | None, told: str = "", clock: str
         seat=f"you: {_seat(scene, sight)}",
         clock=_clock(scene, sight, clock),
         spent=told or ", ".join(f"{name} {value}" for name, value in costs_so_far(scene)),
-        par=scene.par,
+        par="" if scene.par == "par hidden" else scene.par.replace("par", "best possible"),
     )
 
 

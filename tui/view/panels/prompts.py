@@ -39,7 +39,7 @@ class Question(Body):
 
 @dataclass(frozen=True, slots=True)
 class Terms(Body):
-    """A divider that shows the cost of mistakes, the claim, and the subtitle if it fits."""
+    """The divider below the scene. Its label is `cost`; the claim and the subtitle are shown elsewhere."""
 
     cost: str
     claim: bool
@@ -47,13 +47,8 @@ class Terms(Body):
 
     def draw(self, room: RenderContext) -> Drawing:
         rule = room.glyphs.rule
-        left = (rule * 2, "line"), (f" {spell(self.cost, room.glyphs)} ", "muted")
-        right = ((spell(" {claim} ", room.glyphs), "gold bold"), ("Nobody can do this ", "plain")) * self.claim
-        x = room.width - width_of(right) - 2
-        topic = (rule * 2, "line"), (f" {spell(self.subtitle, room.glyphs)} ", "gold")
-        start = (*topic, *left) if self.subtitle and width_of((*topic, *left)) <= x else left
-        line = (*start, (rule * (x - width_of(start)), "line"), *right, (rule * 2, "line"))
-        return Drawing([line], [Spot((0, 0), 0, x, width_of(right), node=0)] * self.claim)
+        label = ((rule * 2, "line"), (f" {spell(self.cost, room.glyphs)} ", "gold")) if self.cost else ()
+        return Drawing([(*label, (rule * (room.width - width_of(label)), "line"))])
 
     def text(self) -> Sequence[str]:
         return [self.cost]

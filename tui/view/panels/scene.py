@@ -15,11 +15,15 @@ class Scene(Body):
 
     Attributes:
         headline: a one-line account of the result, once the stage is over.
+        cause: after a failed try, one sentence about what made it fail, computed from that run.
+        story: what is happening now, if the introduction to the stage no longer says it.
         covers: the IDs of the panels that the scene replaces. They are left out of the drawer.
         MIN_WIDTH: if it exceeds half of the screen, the drawer never opens automatically.
     """
 
     headline: str = field(default="", kw_only=True)
+    cause: str = field(default="", kw_only=True)
+    story: str = field(default="", kw_only=True)
     covers: tuple[str, ...] = field(default=(), kw_only=True)
 
     def text(self) -> Sequence[str | Table]:
@@ -27,13 +31,13 @@ class Scene(Body):
         return ()
 
     def detail_pane(self, cursor: Place | None) -> Body:
-        """The detail pane for the selection: its value and effect, in at most five lines of 80 columns."""
+        """What the picture cannot show of the selection, in at most five lines of 80 columns."""
         row = self.choices().get(cursor) if cursor else None
         return Prose((Line(row.why),) if row and row.why else ())
 
     def status(self, feedback: str) -> str:
-        """Return a move's feedback for the status line, without anything that `detail_pane` already shows."""
-        return feedback
+        """The text that replaces the story after a move with this feedback."""
+        return self.cause or feedback
 
     def start(self) -> Place | None:
         choices = self.choices()
@@ -41,7 +45,7 @@ class Scene(Body):
         return next(iter(chosen or [at for at, row in choices.items() if row.state == "open"] or choices), None)
 
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        """The position that an arrow key moves to. If there is none, left and right change the value."""
+        """The position that an arrow key moves to. Override it only if some choices are not drawn."""
         return nearest(self.draw(RenderContext(80, 15, cursor=cursor)), self.choices(), cursor, dx, dy)
 
     def block(self, cursor: Place) -> tuple[int, ...]:
@@ -62,16 +66,34 @@ class Scene(Body):
 
 
 def nearest(drawing: Drawing, places: Collection[Place], cursor: Place, dx: int, dy: int) -> Place | None:
-    """Return the position closest to the cursor in a direction, or None."""
-    here = next(iter(drawing.spots_of(cursor)), None)
-    if here is None:
+    """The position closest to the cursor in a direction, preferring those in line with it; None if none."""
+    boxes = _boxes(drawing)
+    if cursor not in boxes:
         return None
     found = []
-    for spot in drawing.spots:
-        gap = max(0, spot.x - here.x - here.width + 1) - max(0, here.x - spot.x - spot.width + 1)
+    for at in boxes.keys() & places:
+        across, down = (_gap(ours, theirs) for ours, theirs in zip(boxes[cursor], boxes[at], strict=True))
         # A cell is about twice as high as it is wide.
-        down = 2 * (spot.y - here.y)
-        along, across = (gap * dx, down) if dx else (down * dy, gap)
-        if along > 0 and spot.at != cursor and spot.at in places:
-            found.append((across != 0, along + 2 * abs(across), spot.at))
+        ahead, aside = (across * dx, 2 * down) if dx else (2 * down * dy, across)
+        if ahead > 0:
+            found.append((abs(aside) > ahead, ahead + 2 * abs(aside), at))
     return min(found)[2] if found else None
+
+
+def _boxes(drawing: Drawing) -> dict[Place, tuple[range, range]]:
+    """The columns and lines that each position covers."""
+    boxes: dict[Place, tuple[range, range]] = {}
+    for spot in drawing.spots:
+        xs, ys = range(spot.x, spot.x + spot.width), range(spot.y, spot.y + 1)
+        old_xs, old_ys = boxes.get(spot.at, (xs, ys))
+        boxes[spot.at] = _span(xs, old_xs), _span(ys, old_ys)
+    return boxes
+
+
+def _span(one: range, other: range) -> range:
+    return range(min(one.start, other.start), max(one.stop, other.stop))
+
+
+def _gap(start: range, end: range) -> int:
+    """The signed distance from one range to another; 0 if they overlap."""
+    return max(0, end.start - start.stop + 1) - max(0, start.start - end.stop + 1)
