@@ -360,6 +360,7 @@ class Position:
             steps=self.steps,
             moves=self.moves,
             over=run.over,
+            claimed=self.argued and self.status in ("won", "between"),
             obstacle=self.obstacle,
             old=self.old,
             endings=self.endings,

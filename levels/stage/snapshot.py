@@ -139,6 +139,8 @@ class Snapshot:
     """What a mistake costs, such as "Trying is free"."""
     forecast: bool = True
     """Whether the board may show how the drafts would end. If not, the verdict waits until they are sent."""
+    claimed: bool = False
+    """Whether the stage was won by the claim that its goal is impossible."""
 
 
 NOTES = 1000

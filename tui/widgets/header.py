@@ -21,19 +21,18 @@ def draw(header: Header, width: int, glyphs: Glyphs, goal: Goal | None = None) -
     def part(text: str, style: str) -> InkLine:
         return ((spell(text, glyphs), style),) if text else ()
 
-    title = part(header.title, "muted" if goal else "plain bold")
-    left = _goal(goal, width, glyphs) if goal else title
+    left = _goal(goal, width, glyphs) if goal else part(header.title, "plain bold")
     seat = header.seat and f"You are {header.seat.removeprefix('you: ')}. "
     you = part(seat, "lie bold" if "traitor" in seat else "gold bold")
     if width_of(you + left) <= width:
         left = you + left
     clock, _, moment = header.clock.partition(": ")
-    gap = " " * GAP
+    gap = f" {glyphs.dot} "
     # By importance, each with its position in the line.
     optional = {
         4: part(header.spent and gap + header.spent, "plain"),
         2: part(clock and gap + clock, "muted"),
-        1: ((gap, "plain"), *title) if goal else (),
+        1: part(gap + header.title, "muted") if goal else (),
         3: part(moment and f": {moment}", "muted"),
         5: part(header.par and gap + header.par, "muted"),
     }
@@ -43,19 +42,21 @@ def draw(header: Header, width: int, glyphs: Glyphs, goal: Goal | None = None) -
         if width_of(spans) <= free and (at != 3 or 2 in kept):
             kept.append(at)
             free -= width_of(spans)
-    right = (span for at in sorted(kept) for span in optional[at])
+    right = [span for at in sorted(kept) for span in optional[at]]
+    if right:
+        right[0] = (" " * GAP + right[0][0][GAP:], right[0][1])
     return crop((*left, (" " * free, "plain"), *right), width, glyphs)
 
 
 def _goal(goal: Goal, width: int, glyphs: Glyphs) -> InkLine:
-    """The goal, green if the drafts reach it. In the war room, the protocol's properties with their marks."""
+    """The goal, green once it is reached. In the war room, the protocol's properties with their marks."""
     if goal.promises:
         marks = {True: (glyphs.check, "loyal"), False: (glyphs.cross, "lie bold"), None: (glyphs.dot, "muted")}
         return tuple(
             span for each in goal.promises for span in (marks[each.holds], (f" {each.name}  ", "plain"))
         )
     sentence = tint(spell(goal.sentence, glyphs), "loyal bold" if goal.holds else "plain bold", letters=False)
-    label = "Goal: " if not goal.holds else f"Goal{glyphs.check} " if goal.foreseen else "Reached: "
+    label = "Impossible: " if goal.impossible else "Goal: "
     return ((label, "muted"), *sentence) if sentence and len(label) + width_of(sentence) <= width else sentence
 
 

@@ -18,6 +18,7 @@ DETAIL_HEIGHT = 5
 """The maximum height of the selection below a scene."""
 NARROW, LOW = 40, 12
 """The minimum width and height of a scene, if the screen is large enough."""
+_MESSAGES_HEIGHT = 4 + FRAME_Y
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,7 +91,7 @@ def arrange(needs: SpaceRequest, size: Size, lost: int = 0) -> Arrangement:
         regions[id] = Region(0, y, width - drawer * tall, lines)
         y += lines
     y = 0
-    for id, lines in _share(needs.pages, height - 1 if tall else top).items():
+    for id, lines in _page_heights(needs.pages, height - 1 if tall else top).items():
         regions[id] = Region(width - drawer, y, drawer, lines)
         y += lines
     if tall:
@@ -103,6 +104,15 @@ def _text_heights(needs: SpaceRequest, room: int) -> dict[str, int]:
     story, hand = {"#story": needs.story}, {"#hand": needs.hand}
     heights = (hand | story if needs.result else story | hand) | {"#rules": needs.rules}
     return _share(heights, room)
+
+
+def _page_heights(wanted: Mapping[str, int], room: int) -> dict[str, int]:
+    """The heights of the pages. Messages takes the lines that the others leave, but keeps its headings."""
+    if "messages" not in wanted:
+        return _share(wanted, room)
+    least = min(wanted["messages"], _MESSAGES_HEIGHT, room)
+    others = _share({id: lines for id, lines in wanted.items() if id != "messages"}, room - least)
+    return {"messages": min(wanted["messages"], room - sum(others.values()))} | others
 
 
 def _share(wanted: Mapping[str, int], room: int) -> dict[str, int]:

@@ -30,7 +30,9 @@ def panel(scene: Snapshot, sight: Visibility | None, facts: Iterable[tuple[str, 
         *_inapplicable_properties(scene, sight),
         *_par_and_bet(scene),
     )
-    body = Goal(scene.sentence, holds, why, all_facts, scene.promises, foreseen=not scene.over)
+    if scene.claimed:
+        holds, why = None, ""
+    body = Goal(scene.sentence, holds, why, all_facts, scene.promises, not scene.over, scene.claimed)
     if scene.goal is None:
         return Panel("goal", "Guarantees", body, "low", PROMISES_HELP)
     return Panel("goal", "Goal", body, "low", HELP)
@@ -66,8 +68,8 @@ def _inapplicable_properties(snapshot: Snapshot, sight: Visibility | None) -> It
 
 
 def _par_and_bet(snapshot: Snapshot) -> Iterable[tuple[str, str]]:
-    if snapshot.par:
-        yield "par", snapshot.par.removeprefix("par ")
+    if snapshot.par not in ("", "par hidden"):
+        yield "best possible", snapshot.par.removeprefix("par ")
     if snapshot.bet:
         yield "bet", f"“{snapshot.bet}”"
 
@@ -76,4 +78,4 @@ def _oracle(snapshot: Snapshot) -> Iterable[tuple[str, str]]:
     if snapshot.oracle is not None:
         thinking = f"thinking … {snapshot.thought:,} positions" if snapshot.thought else "thinking …"
         for line in snapshot.oracle or (thinking,):
-            yield "oracle", line
+            yield "solver", line

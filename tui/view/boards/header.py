@@ -28,7 +28,7 @@ def _seat(snapshot: Snapshot, sight: Visibility | None) -> str:
     names = join_names([sight.name(p) for p in sight.seats]) if sight is not None else ""
     match role:
         case "traitor" if not names:
-            return "a traitor, no tent yet"
+            return "the traitor"
         case "traitor":
             return f"{names}, traitor{'s' if sight is not None and len(sight.seats) > 1 else ''}"
         case "general":
@@ -49,5 +49,6 @@ def _clock(snapshot: Snapshot, sight: Visibility | None, clock: str) -> str:
         elif sight.round and not sight.is_two_generals:
             moment = sight.model.machine.round_subtitle(sight.round)
             now = round_of_total(sight.model, sight.round)
+            now = "giving the order" if now == "order" else now
             parts.append(f"{now}: {moment}" if moment else now)
     return " · ".join(parts)

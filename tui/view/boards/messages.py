@@ -1,6 +1,6 @@
 """Builds the Messages panel from the journal of a run."""
 
-from collections import defaultdict
+from collections import Counter
 from collections.abc import Iterator
 
 from engine.actions import CrashSending
@@ -12,39 +12,78 @@ from tui.view.boards.visibility import Visibility
 from tui.view.panels.body import Body
 from tui.view.panels.drawing import Line
 from tui.view.panels.prose import Prose
-from tui.view.panels.queues import STATES, Queue, Queues
+from tui.view.panels.queues import STATES, Queue, Queues, Section
 
 HELP = (
-    "How many messages to each recipient are waiting, delivered or lost; ? means that you cannot know. "
-    "The latest ones are listed below, with their senders. Your own appear once you send them."
+    "The messages so far, as far as you can know them: lost ones and lies first, then those on their way, then "
+    "the delivered ones. Your own appear once you send them. The log has the whole run."
 )
-_MAX_LISTED = 6
+_SECTIONS = {
+    "lost": ("Lost", "lie"),
+    "lie": ("Lies", "lie"),
+    "waiting": ("On their way", "gold"),
+    "delivered": ("Delivered", "loyal"),
+}
+_MAX_LISTED = 100
+_MAX_LATEST = 4
+"""The number of delivered messages to list in an asynchronous run. The log has them all."""
 
 
 def panel(sight: Visibility) -> Panel:
-    """The message queues, as far as the player may know them."""
-    body = sight.cached("messages", lambda: _body(sight))
-    rows = len(body.recipients) if isinstance(body, Queues) else 0
-    return Panel("messages", "Messages", body, "more", HELP, plans=(36, max(7, rows + 1)))
+    """The messages, as far as the player may know them."""
+    return Panel("messages", "Messages", sight.cached("messages", lambda: _body(sight)), "more", HELP)
 
 
 def _body(sight: Visibility) -> Body:
-    found: dict[tuple[int, str], list[Entry]] = defaultdict(list)
-    for entry, state in _states(sight):
-        if entry.process != sight.silenced or entry.round != sight.model.machine.rounds:
-            found[entry.peer, state].append(entry)
-    if sight.viewers is None:
-        recipients = sight.processes if sight.is_two_generals else sorted({p for p, _ in found})
-        rows = [(sight.name(p), tuple(_queue(sight, found[p, state]) for state in STATES)) for p in recipients]
-        return Queues(tuple(rows)) if rows else Prose((Line("Nothing has been sent yet.", "muted"),))
-    rows, unknown = [], Queue(None)
-    for p in sorted(sight.viewers):
+    machine, viewers = sight.model.machine, sight.viewers
+    found = [
+        (entry, state)
+        for entry, state in _states(sight)
+        if (entry.process != sight.silenced or entry.round != machine.rounds)
+        and (viewers is None or (entry.peer in viewers and state == "delivered"))
+    ]
+    if not found:
+        text = "Nothing has been sent yet." if viewers is None else "Nothing has reached you yet."
+        return Prose((Line(text, "muted"),))
+    if viewers is not None:
         # Traitors send last in a round, so the order of delivery would give them away.
-        inbox = sorted(found[p, "delivered"], key=lambda e: (e.round, e.process, _text(sight, e)))
-        rows.append((sight.name(p), (unknown, _queue(sight, inbox), unknown)))
-    if len(sight.viewers) < len(sight.processes):
-        rows.append(("others", (unknown,) * len(STATES)))
-    return Queues(tuple(rows))
+        found.sort(key=lambda each: (each[0].round, each[0].process, _text(sight, each[0]), each[0].peer))
+    sizes = Counter((entry.peer, state) for entry, state in found)
+    recipients = sorted({p for p, _ in sizes})
+    known = STATES if viewers is None else ("delivered",)
+    rows = tuple(
+        (sight.name(p), tuple(Queue(sizes[p, state] if state in known else None) for state in STATES))
+        for p in recipients
+    )
+    return Queues(rows, tuple(_sections(sight, found, {*recipients})))
+
+
+def _sections(sight: Visibility, found: list[tuple[Entry, str]], everyone: set[int]) -> Iterator[Section]:
+    """Copies of a message from one sender share an item."""
+    lies = {lie.serial for told in sight.lies_to.values() for lie in told} - {0}
+    groups: dict[str, dict[object, list[Entry]]] = {kind: {} for kind in _SECTIONS}
+    for entry, state in found:
+        kind = "lie" if state != "lost" and entry.serial in lies else state
+        key = entry.serial if sight.stepwise else (entry.round, entry.process, entry.kind, entry.payload)
+        groups[kind].setdefault(key, []).append(entry)
+    for kind, (heading, tone) in _SECTIONS.items():
+        if copies := [*groups[kind].values()]:
+            latest = sight.stepwise and kind == "delivered"
+            listed = copies[-_MAX_LATEST:] if latest else copies[:_MAX_LISTED]
+            items = tuple((_item(sight, each, everyone), len(each)) for each in listed)
+            if kind == "delivered" and sight.viewers is not None:
+                heading = "Received"
+            elif kind == "delivered" and groups["lie"]:
+                heading = "Others delivered"
+            yield Section(heading, tone, sum(map(len, copies)), items, latest)
+
+
+def _item(sight: Visibility, copies: list[Entry], everyone: set[int]) -> str:
+    first, receivers = copies[0], Counter(entry.peer for entry in copies)
+    names = ", ".join(sight.name(p) + f" ({n} copies)" * (n > 1) for p, n in receivers.items())
+    if len(copies) == len(receivers) > 2 and receivers.keys() == everyone - {first.process}:
+        names = "all"
+    return f"{_sender(sight, first)} to {names}: {_text(sight, first)}"
 
 
 def _states(sight: Visibility) -> Iterator[tuple[Entry, str]]:
@@ -77,10 +116,6 @@ def _unsent_after_crash(sight: Visibility) -> Iterator[Entry]:
         if isinstance(action, CrashSending) and action.reached and about.process in crashed:
             missed = (p for p in about.path if p not in action.reached)
             yield from (Entry("crashed", about.round, about.process, p) for p in missed)
-
-
-def _queue(sight: Visibility, entries: list[Entry]) -> Queue:
-    return Queue(len(entries), tuple(f"{_sender(sight, e)}: {_text(sight, e)}" for e in entries[-_MAX_LISTED:]))
 
 
 def _sender(sight: Visibility, entry: Entry) -> str:

@@ -1,9 +1,9 @@
-"""Builds the Outcome panel: who decides what, and what that means for the goal."""
+"""Builds the Outcome panel: who has decided what, and whether that reaches the goal."""
 
 from collections.abc import Iterator
 
 from engine.orders import ORDERS
-from levels.phrases import format_sentence, shown
+from levels.phrases import format_sentence, join_names, quoted, shown
 from tui.view.board import Panel
 from tui.view.boards.visibility import Visibility
 from tui.view.panels.drawing import Line
@@ -11,46 +11,66 @@ from tui.view.panels.goal import Goal
 from tui.view.panels.prose import Prose
 
 HELP = (
-    "Who decides what, as far as you can know, and whether that reaches the goal. Until the end, this is a "
-    "forecast that assumes no further lies or faults."
+    "Who has decided what, as far as you can know. When the run is over, it says whether you reached the goal."
 )
 
 
 def panel(sight: Visibility, goal: Goal | None) -> Panel:
     """The decisions in a run, and the verdict of the Goal panel."""
+    scene = sight.scene
+    if scene.claimed:
+        lines = [Line("No moves can reach this goal.", "loyal")]
+    else:
+        lines = [*_facts(sight), *(_verdicts(sight, goal) if goal else ())]
+    foreseen = scene.forecast and sight.leaning != sight.decided
+    body = Prose(tuple(lines) or (Line("Nobody has decided yet.", "muted"),))
+    return Panel("outcome", "Outcome, if nothing changes" if foreseen else "Outcome", body, "more", HELP)
+
+
+def _facts(sight: Visibility) -> Iterator[Line]:
     groups: dict[str, list[str]] = {}
     for process in sight.processes:
-        if label := _label(sight, process):
+        label = _label(sight, process)
+        if process == 0 and sight.has_commander and not sight.is_two_generals and sight.kind(0) == "loyal":
+            yield from [Line(f"The order from {sight.name(0)} is {label}.")] * (label.lower() in ORDERS)
+        elif label:
             groups.setdefault(label, []).append(sight.name(process))
-    title = "Outcome" if sight.leaning == sight.decided else "Outcome, if nothing changes"
-    lines = [Line(f"{label}: {', '.join(names)}") for label, names in sorted(groups.items())]
-    lines += _verdicts(goal) if goal else ()
-    return Panel("outcome", title, Prose(tuple(lines)), "more", HELP)
+    for label, names in groups.items():
+        yield Line(f"{label}{'s' * (label == 'Traitor' and len(names) > 1)}: {join_names(names)}")
 
 
 def _label(sight: Visibility, process: int) -> str:
-    """A process's decision, or why it has none; "" if it is not expected to decide."""
-    if decision := sight.decided[process] or sight.leaning[process]:
-        return shown(decision) if decision in ORDERS else f"decided {decision}"
-    if (kind := sight.kind(process)) != "loyal":
-        return kind
-    if sight.viewers is None and sight.ahead.over:
-        return "" if sight.ahead.now.decisions[process] is None else "unknown"
-    return "undecided" if sight.relays_orders or sight.is_two_generals or sight.model.machine.voting else ""
+    """A process's decision, or why it has none; "" if there is nothing to say, or the player cannot know it."""
+    scene, kind = sight.scene, sight.kind(process)
+    if kind != "loyal":
+        return "" if kind == "unknown" else kind.capitalize()
+    decision = sight.decided[process] or (sight.leaning[process] if scene.forecast else "")
+    if scene.task and not (scene.over or scene.forecast):
+        # The run of a task already has its ending.
+        return ""
+    if decision in ORDERS:
+        return shown(decision)
+    if decision:
+        # In a level, the picture says what such a value means.
+        return "" if scene.goal else f"Decided {quoted(decision)}"
+    decides = sight.relays_orders or sight.is_two_generals or sight.model.machine.voting
+    return "Not decided yet" if decides and not (scene.task or scene.over or sight.ahead.over) else ""
 
 
-def _verdicts(goal: Goal) -> Iterator[Line]:
-    yield from (Line(f"oracle: {text}", "network") for name, text in goal.facts if name == "oracle")
+def _verdicts(sight: Visibility, goal: Goal) -> Iterator[Line]:
+    yield from (Line(f"solver: {text}", "network") for name, text in goal.facts if name == "solver")
     for promise in goal.promises:
         if promise.holds is False:
             yield Line(f"{promise.name} is broken: {promise.why}", "lie")
     for holds, label in ((True, "holds"), (None, "no verdict")):
         if names := [promise.name for promise in goal.promises if promise.holds is holds]:
             yield Line(f"{label}: {', '.join(names)}", "loyal" if holds else "muted")
-    if not goal.promises:
-        reached = "This reaches the goal." if goal.foreseen else "Goal reached."
-        verdict = {True: reached, False: "Goal not reached.", None: ""}[goal.holds]
-        yield Line(
-            f"{verdict} {format_sentence(goal.why)}".strip() or "No result yet.",
-            "loyal" if goal.holds else "muted",
-        )
+    if goal.promises:
+        return
+    if sight.scene.over:
+        yield Line("You reached the goal.", "loyal") if goal.holds else Line("You missed the goal.", "lie")
+    elif sight.scene.forecast and goal.holds is not None:
+        verdict = "This reaches the goal." if goal.holds else "This does not reach the goal."
+        yield Line(f"{verdict} {format_sentence(goal.why)}".strip(), "loyal" if goal.holds else "muted")
+    else:
+        yield Line("No result yet.", "muted")

@@ -79,7 +79,7 @@ def seat_panels(sight: Visibility) -> ChoicePanels:
         status = f"You are {join_names([sight.name(p) for p in sight.seats])}: choose the next tent."
     if drafted:
         status = KeyText(f"Press {{act}} to take {drafted}'s tent.")
-    vote_panel = votes.panel(sight) if snapshot.preview is not None and sight.viewers is None else None
+    vote_panel = votes.panel(sight) if sight.viewers is None else None
     return [decision.seats(sight), vote_panel, goal.panel(snapshot, sight)], status
 
 

@@ -26,9 +26,12 @@ class Goal(Body):
     promises: tuple[PropertyStatus, ...] = ()
     foreseen: bool = False
     """Whether `holds` is only a preview of the player's drafts."""
+    impossible: bool = False
 
     @property
     def state(self) -> str:
+        if self.impossible:
+            return "impossible"
         if self.holds is None:
             return "open"
         if self.foreseen:

@@ -23,7 +23,7 @@ from tui.view.panels.lines import (
     wrap,
 )
 
-_SUFFIX_MARKS = ("fixed", "changed", "wrong", "right", "lie")
+_SUFFIX_MARKS = ("fixed", "changed", "wrong", "right")
 """The marks that are drawn after the text of a cell."""
 
 MAX_PADDING = 2
@@ -303,8 +303,7 @@ def _cell(cell: Cell | None, size: int, here: bool, lit: bool, glyphs: Glyphs) -
         case "right":
             right, side = glyphs.check, "loyal bold"
         case "lie":
-            right, side = glyphs.dagger, "lie"
-            tone = tone_of(text, "lie")
+            tone = f"{tone_of(text, 'lie')} under"
         case "self":
             text, tone = text or glyphs.dot, "muted"
     if cell.place is not None and cell.mark not in ("own", "self"):

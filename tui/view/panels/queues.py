@@ -1,14 +1,13 @@
-"""The Messages panel: a row of counts for each recipient, then the messages themselves."""
+"""The Messages panel: the messages in words, the faulty ones first."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
 from tui.view.panels.body import Body, RenderContext, Table
-from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Drawing
 from tui.view.panels.glyphs import spell
-from tui.view.panels.lines import InkLine, Span, pad, tint, wrap
+from tui.view.panels.lines import InkLine, tint, wrap
 
 STATES = {"waiting": "gold", "delivered": "loyal", "lost": "lie"}
 """The states of a message, with their tones."""
@@ -24,42 +23,40 @@ class Queue(NamedTuple):
         return "?" if self.size is None else f"{self.size:,}"
 
 
+class Section(NamedTuple):
+    """Messages under one heading. Each item is a text and the number of messages that it stands for."""
+
+    heading: str
+    tone: str
+    size: int
+    items: tuple[tuple[str, int], ...]
+    latest: bool = False
+    """Whether to keep the last items if not all fit."""
+
+
 @dataclass(frozen=True, slots=True)
 class Queues(Body):
-    """For each recipient, its name and a queue for each of the `STATES`."""
+    """`recipients` has each name with a queue for each of the `STATES`. The screen shows the `sections`."""
 
     recipients: tuple[tuple[str, tuple[Queue, ...]], ...]
+    sections: tuple[Section, ...] = ()
 
     def draw(self, room: RenderContext) -> Drawing:
-        glyphs = room.glyphs
-        names = max(3, min(room.width - 23, 1 + max(cell_len(name) for name, _ in self.recipients)))
-        spare = max(0, min(4, (room.width - names - 23) // 3))
-        widths = [len(state) + 1 + spare for state in STATES]
-        heads = "".join(map(str.ljust, STATES, widths))
-        lines: list[InkLine] = [(("to".ljust(names) + heads, "muted"),)]
-        symbols = (glyphs.square_open, glyphs.square, glyphs.cross)
-        for name, queues in self.recipients:
-            line: list[Span] = [(pad(spell(name, glyphs), names - 1, glyphs) + " ", "plain")]
-            for queue, tone, symbol, width in zip(queues, STATES.values(), symbols, widths, strict=True):
-                bar = symbol * min(queue.size or 0, width - len(str(queue)) - 2)
-                line.append((f"{queue} {bar}".ljust(width), tone if queue.size else "muted"))
-            lines.append(tuple(line))
-        return Drawing([*lines, *self._contents(room)])
-
-    def _contents(self, context: RenderContext) -> Iterator[InkLine]:
-        for state, heading in (
-            ("waiting", "Waiting for"),
-            ("lost", "Lost messages to"),
-            ("delivered", "Delivered to"),
-        ):
-            for name, queues in self.recipients:
-                size, latest = queues[list(STATES).index(state)]
-                if latest:
-                    part = "" if size == len(latest) else f" (last {len(latest)})"
-                    yield ((spell(f"{heading} {name}{part}", context.glyphs), STATES[state]),)
-                for message in latest:
-                    for at, text in enumerate(wrap(spell(message, context.glyphs), max(8, context.width - 2))):
-                        yield tint(("  " if at else " ") + text)
+        """Without the focus, it lists only what fits. With it, the whole list scrolls."""
+        spare = room.height - len(self.sections) if room.height and not room.lit else None
+        lines: list[InkLine] = []
+        for heading, tone, size, items, latest in self.sections:
+            listed, blocks = 0, []
+            for text, number in reversed(items) if latest else items:
+                parts = wrap(spell(text, room.glyphs), max(8, room.width - 2))
+                if spare is not None and (spare := spare - len(parts)) < 0:
+                    break
+                blocks.append([tint(("  " if at else " ") + part) for at, part in enumerate(parts)])
+                listed += number
+            note = f" ({'last ' * latest}{listed:,} shown)" if 0 < listed < size else ""
+            lines.append(((f"{heading}: {size:,}", f"{tone} bold"), (note, "muted")))
+            lines += (line for block in (reversed(blocks) if latest else blocks) for line in block)
+        return Drawing(lines)
 
     def text(self) -> Sequence[Table]:
         """Only the counts: plain mode prints the messages in the log."""

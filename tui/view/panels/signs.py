@@ -20,7 +20,6 @@ from tui.view.panels.ladder import Ladder
 from tui.view.panels.lines import InkLine, plain
 from tui.view.panels.pair import Pair
 from tui.view.panels.prose import Prose
-from tui.view.panels.queues import Queues
 from tui.view.panels.roads import Roads
 from tui.view.panels.rows import Rows
 from tui.view.panels.scene import Scene
@@ -75,9 +74,6 @@ SYMBOLS: Final[tuple[Symbol, ...]] = (
     Symbol("✓", "you have seen this result", (Rows,)),
     Symbol("×", "not achieved yet, or violated", (Goal,)),
     Symbol("×", "a captured letter or a crashed general", (Field, Timeline)),
-    Symbol("□", "a message that is waiting", (Queues,)),
-    Symbol("■", "a delivered message", (Queues,)),
-    Symbol("×", "a lost message", (Queues,)),
     Symbol("×", "wrong, or crashed", (Grid,)),
     Symbol("×", "the number of identical letters", (Rows,), pattern=r"×\d"),
     Symbol("·", "still open", (Goal,), pattern=r"(?m)^· "),

@@ -7,11 +7,9 @@ from tui.view.panels.grid import Cell, GridRow
 from tui.view.panels.state_table import StateTable
 
 HELP = (
-    "The current state of each process, and its decision if you send your messages as they are. A dash means "
-    "no value. For a traitor (†), you see the state that a loyal process would have."
+    "What each participant currently knows. A dash means no value. For a traitor, you see the state that a "
+    "loyal participant would have."
 )
-MAX_CELL = 16
-
 
 _NOTHING = frozenset(("", "-", "none", "nobody"))
 
@@ -38,9 +36,9 @@ def panel(sight: Visibility, brief: bool = False) -> Panel | None:
     marked = [p for p in sight.seats if {*sight.seats} != {*sight.ahead.now.traitors}]
     rows = tuple(
         GridRow(
-            sight.name(p) + {"traitor": " †", "crashed": " ×"}.get(sight.kind(p), ""),
+            sight.name(p) + {"traitor": ", traitor", "crashed": ", crashed"}.get(sight.kind(p), ""),
             (
-                *(Cell(_truncated(facts.get(name, ""))) for name in columns),
+                *(Cell(facts.get(name) or "–") for name in columns),
                 *([Cell(shown(sight.leaning[p]) if sight.leaning[p] else "")] if deciding else ()),
             ),
             "you" if p in marked else "",
@@ -71,9 +69,3 @@ def _shows_forecast(sight: Visibility) -> bool:
     asked = sight.run.choices if sight.run.over else sight.scene.batch
     writing = any(choice.subject.kind == "word" for choice in asked)
     return writing and not sight.stepwise and sight.viewers is None and any(sight.leaning)
-
-
-def _truncated(text: str) -> str:
-    if not text:
-        return "–"
-    return text if len(text) <= MAX_CELL else f"{text[: MAX_CELL - 1]}…"

@@ -83,7 +83,7 @@ def _title(sight: Visibility, batch: Sequence[Choice]) -> str:
         return f"Who crashes, {time_label(sight)}"
     if kinds == {"replay"}:
         return "Who gets an old letter?"
-    return "Your choices" if batch else "Messages"
+    return "Your choices" if batch else "Your move"
 
 
 def choice_heading(text: str) -> str:

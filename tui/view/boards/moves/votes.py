@@ -1,144 +1,54 @@
-"""The panel with the votes that each loyal lieutenant would count if nothing more changed."""
+"""The Votes panel: a column for each loyal lieutenant, and a row for each general whose vote he counts."""
 
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 
 from engine.ballot import Ballot
-from engine.orders import ATTACK
-from levels.phrases import initial, number_word, plural, shown
+from engine.orders import ATTACK, ORDERS
+from engine.protocols.oral.oral_messages import OralMessages
+from levels.phrases import initial, join_names, plural, shown
 from tui.view.board import Panel
 from tui.view.boards.visibility import Visibility
 from tui.view.panels.drawing import Line
 from tui.view.panels.grid import Cell, Grid, GridRow
+from tui.view.panels.prose import Prose
 
 HELP = (
-    "Each row shows the votes that a lieutenant counts, and his decision if nothing changes. The vote in "
-    "brackets is the order that he got from the commander. † marks a lie."
+    "Each column shows the votes that one lieutenant counts, and each row who they came from. A is ATTACK, "
+    "R is RETREAT, and ? is a vote that is not known yet. Lies are underlined."
 )
 REPORTS_HELP = (
-    "Each row shows the votes that a lieutenant counts, and his decision if nothing changes. The vote in "
-    "brackets is the order that he got from the commander. Every other vote is the majority of several "
-    "reports: select it to see their count."
+    "Each column shows the votes that one lieutenant counts: A is ATTACK, and R is RETREAT. A vote from "
+    "another lieutenant is the majority of several reports. Select it to see their count."
 )
+OWN_HELP = "Your votes: the commander's order, then what each lieutenant says that the order was."
 MAX_LISTED_REPORTS = 3
 """The maximum number of reports to list under a vote."""
-OWN_HELP = (
-    "Your votes: the commander's order (in brackets), then what each note says. "
-    "Below them is what the rule would decide. You can decide otherwise."
-)
+_MAX_SPELLED = 3
+"""The maximum number of columns in which orders are written out."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Column:
+    """What one general counts, by sender. A vote that is not known yet is ""."""
+
+    votes: Mapping[int, str]
+    liars: frozenset[int] = frozenset()
+    reports: Mapping[int, Ballot] = field(default_factory=dict)
+    decision: str = ""
 
 
 def panel(sight: Visibility) -> Panel | None:
-    """Return None if there are no votes."""
-    found = {p: sight.ballots(p) for p in sight.loyal}
-    ballots_by_general = {p: ballots for p, ballots in found.items() if ballots}
-    if not ballots_by_general:
+    """Return None if the protocol has no votes."""
+    if isinstance(sight.model.machine, OralMessages) and not sight.ahead.over:
+        return _so_far(sight)
+    columns = {p: _counted(sight, p, ballots) for p in sight.loyal if (ballots := sight.ballots(p))}
+    if not columns:
         return None
-    vectors = any(sum(len(b.about) == 1 for b in ballots) > 1 for ballots in ballots_by_general.values())
-    rows = []
-    voters = _voters(sight, ballots_by_general, vectors)
-    for p, ballots in ballots_by_general.items():
-        votes = _vector(sight, p, ballots) if vectors else _root(ballots)
-        row = _general_row(sight, p, votes, voters)
-        asked = {} if vectors else {b.about[-1]: b for b in ballots if len(b.about) == 2 and len(b.voters) > 1}
-        cells = (_explained(sight, p, v, asked, cell) for v, cell in zip(voters, row.cells, strict=True))
-        rows.append(replace(row, cells=tuple(cells)))
-        if asked and max(len(b.voters) for b in asked.values()) <= MAX_LISTED_REPORTS:
-            under = (Cell(_reports(sight, p, asked[v]) if v in asked else " ") for v in voters)
-            rows.append(GridRow("", tuple(under)))
-    legend = tuple(_legend(sight, ballots_by_general, vectors))
-    body = Grid("", tuple(sight.name(v) for v in voters), tuple(rows), below=legend)
-    several = any(cell.why for row in rows for cell in row.cells)
-    return Panel("votes", "Votes", body, "side", REPORTS_HELP if several else HELP)
-
-
-def _root(ballots: Sequence[Ballot]) -> dict[int, str]:
-    root = ballots[0]
-    return dict(zip(root.voters, root.votes, strict=True))
-
-
-def _vector(sight: Visibility, process: int, ballots: Sequence[Ballot]) -> dict[int, str]:
-    """In interactive consistency: the order that this general assumes for each of the others."""
-    votes = {b.about[0]: b.result for b in ballots if len(b.about) == 1}
-    return {**votes, process: str(sight.model.inputs[process])}
-
-
-def _voters(sight: Visibility, ballots_by_general: dict[int, tuple[Ballot, ...]], vectors: bool) -> list[int]:
-    if vectors:
-        return list(sight.processes)
-    return sorted({v for ballots in ballots_by_general.values() for v in ballots[0].voters})
-
-
-def _general_row(sight: Visibility, process: int, votes: dict[int, str], voters: Sequence[int]) -> GridRow:
-    lies = [t for t in sight.lies_to.get(process, ()) if len(t.path) < 2]
-    cells = []
-    for voter in voters:
-        vote = votes.get(voter)
-        if vote is None:
-            cells.append(Cell("·", mark="self"))
-            continue
-        lied = any(t.sender == voter and (t.order or sight.default(process)) == vote for t in lies)
-        cells.append(Cell(initial(vote), mark="own" if voter == process else "lie" if lied else ""))
-    attacks = sum(vote == ATTACK for vote in votes.values())
-    decision = sight.leaning[process] or sight.decided[process]
-    note = f"{attacks}:{len(votes) - attacks}"
-    return GridRow(sight.name(process), tuple(cells), f"{note} {shown(decision)}" if decision else note)
-
-
-def _explained(sight: Visibility, process: int, voter: int, asked: Mapping[int, Ballot], cell: Cell) -> Cell:
-    """Add a sentence that counts the reports behind a vote."""
-    if voter not in asked:
-        return cell
-    ballot, name = asked[voter], sight.name
-    text = f"{number_word(ballot.attacks)} ATTACK, {number_word(len(ballot.votes) - ballot.attacks)} RETREAT"
-    reports = plural(len(ballot.votes), "voice")
-    why = f"{name(process)} hears {reports} on what {name(0)} told {name(voter)}: {text}."
-    return replace(cell, why=why)
-
-
-def _reports(sight: Visibility, process: int, ballot: Ballot) -> str:
-    """The reports behind a vote, starting with its subject's own, as in "AR†"."""
-    about = ballot.about[-1]
-    lies = {
-        t.sender
-        for t in sight.lies_to.get(process, ())
-        if t.path == (ballot.about[:-1] if t.sender == about else ballot.about)
-    }
-    votes = dict(zip(ballot.voters, ballot.votes, strict=True))
-    # The lieutenant's own entry is what the vote's subject said directly. On an incomplete graph, it may be
-    # missing.
-    own = [(about, votes.pop(process))] if process in votes else []
-    speakers = [*own, *votes.items()]
-    text = "".join(f"{initial(vote)}{'†' if speaker in lies else ''}" for speaker, vote in speakers)
-    # Pad the text so that marking a lie doesn't shift the columns.
-    return text.ljust(len(speakers) + 1)
-
-
-def _legend(
-    sight: Visibility, ballots_by_general: dict[int, tuple[Ballot, ...]], vectors: bool
-) -> Iterable[Line]:
-    first = next(iter(ballots_by_general.values()))
-    if vectors:
-        yield Line("( ) his own order.", "muted")
-    else:
-        yield Line(f"( ) own order, one vote of {number_word(len(first[0].voters))}.", "muted")
-        if len(first) > 1 and len(first[1].voters) > 1:
-            few = len(first[1].voters) <= MAX_LISTED_REPORTS
-            yield Line(
-                "Below a vote: what he was told about it." if few else "Other votes: the majority of reports.",
-                "muted",
-            )
-    yield from _ties(sight, list(ballots_by_general))
-
-
-def _ties(sight: Visibility, ballots_by_general: Sequence[int]) -> Iterable[Line]:
-    defaults = {p: sight.default(p) for p in ballots_by_general}
-    values = set(defaults.values()) - {""}
-    if len(values) == 1:
-        yield Line(f"A tie is {shown(values.pop())}.", "muted")
-    elif values:
-        names = ", ".join(f"{sight.name(p)} {initial(d)}" for p, d in defaults.items())
-        yield Line(f"On a tie: {names}.", "muted")
+    nested = any(column.reports for column in columns.values())
+    notes = ["Each lieutenant's vote is the majority of all reports about him."] * nested
+    title = "Votes, if nothing changes" if sight.ahead is not sight.run else "Votes"
+    return Panel("votes", title, _table(sight, columns, notes), "side", REPORTS_HELP if nested else HELP)
 
 
 def own(sight: Visibility, general: int) -> Panel | None:
@@ -146,16 +56,92 @@ def own(sight: Visibility, general: int) -> Panel | None:
     ballots = sight.model.machine.ballots(general, sight.run.now.states[general])
     if not ballots:
         return None
-    root = ballots[0]
-    cells = tuple(
-        Cell(initial(vote), mark="own" if voter == general else "")
-        for voter, vote in zip(root.voters, root.votes, strict=True)
+    column = _Column(_by_sender(general, ballots[0]))
+    return Panel("votes", "Votes", _table(sight, {general: column}), "side", OWN_HELP)
+
+
+def _by_sender(general: int, ballot: Ballot) -> dict[int, str]:
+    """A general's own vote is the order that he got from the commander."""
+    return {
+        0 if voter == general else voter: vote for voter, vote in zip(ballot.voters, ballot.votes, strict=True)
+    }
+
+
+def _counted(sight: Visibility, general: int, ballots: Sequence[Ballot]) -> _Column:
+    reports = {}
+    if sum(len(ballot.about) == 1 for ballot in ballots) > 1:
+        # In interactive consistency, every general has an order of his own.
+        votes: dict[int, str] = {b.about[0]: b.result for b in ballots if len(b.about) == 1}
+        votes[general] = str(sight.model.inputs[general])
+    else:
+        votes = _by_sender(general, ballots[0])
+        reports = {b.about[-1]: b for b in ballots if len(b.about) == 2 and len(b.voters) > 1}
+    liars = frozenset(
+        lie.sender
+        for lie in sight.lies_to.get(general, ())
+        if len(lie.path) < 2 and (lie.order or sight.default(general)) == votes.get(lie.sender)
     )
-    rest = len(root.votes) - root.attacks
-    rows = (GridRow("heard", cells, f"{root.attacks} : {rest}{', a tie' if root.tie else ''}"),)
-    below = [Line(f"The rule would say {shown(root.result)}.", "muted")]
-    default = sight.default(general)
-    if root.tie and default:
-        below.append(Line(f"A tie is {shown(default)}.", "muted"))
-    body = Grid("", tuple(sight.name(v) for v in root.voters), rows, below=tuple(below))
-    return Panel("votes", "Votes", body, "side", OWN_HELP)
+    return _Column(votes, liars, reports, sight.leaning[general] or sight.decided[general])
+
+
+def _so_far(sight: Visibility) -> Panel:
+    """The orders and first notes that have been sent or drafted."""
+    machine, scene = sight.model.machine, sight.scene
+    told = {(m.sender, m.receiver): (m.order, m.lie) for m in sight.visible_messages if len(m.path) < 2}
+    for place, choice in enumerate(scene.batch):
+        about, label = choice.subject, sight.drafted(place)
+        if about.kind == "word" and about.round <= 2:
+            told[about.process, about.receiver] = label, label != choice.options[choice.honest].label
+    lieutenants = [p for p in sight.loyal if p]
+    if not told or not lieutenants:
+        return Panel("votes", "Votes", Prose((Line("Nobody has a vote to count yet.", "muted"),)), "side", HELP)
+    columns = {}
+    for p in lieutenants:
+        votes = {s: "" for s in (sight.processes if machine.rounds > 1 else (0,)) if s != p}
+        known = {s: told[s, p] for s in votes if (s, p) in told}
+        votes |= {s: order if order in ORDERS else sight.default(p) for s, (order, _) in known.items()}
+        columns[p] = _Column(votes, frozenset(s for s, (_, lie) in known.items() if lie))
+    notes = ["Later reports can overturn a note."] * (machine.rounds > 2)
+    return Panel("votes", "Votes so far", _table(sight, columns, notes, totals=False), "side", HELP)
+
+
+def _table(
+    sight: Visibility, columns: Mapping[int, _Column], notes: Sequence[str] = (), totals: bool = True
+) -> Grid:
+    spelled = len(columns) <= _MAX_SPELLED
+    rows = []
+    for sender in sorted({sender for column in columns.values() for sender in column.votes}):
+        cells = (_cell(sight, p, column, sender, spelled) for p, column in columns.items())
+        rows.append(GridRow(f"from {sight.name(sender)}", tuple(cells)))
+        reports = [column.reports.get(sender) for column in columns.values()]
+        if spelled and 0 < max(len(each.votes) if each else 0 for each in reports) <= MAX_LISTED_REPORTS:
+            cells = (Cell(" ".join(map(initial, each.votes)) if each else "") for each in reports)
+            rows.append(GridRow(" reports", tuple(cells)))
+    for order in ORDERS if totals else ():
+        counts = (Cell(str([*column.votes.values()].count(order))) for column in columns.values())
+        rows.append(GridRow(shown(order), tuple(counts), rule_above=order == ATTACK))
+    if any(decisions := [column.decision for column in columns.values()]):
+        rows.append(GridRow("decides", tuple(Cell((shown if spelled else initial)(d)) for d in decisions)))
+    legend = ["A is ATTACK, R is RETREAT."] * (not spelled)
+    below = (*_lies(sight, columns), *(Line(text, "muted") for text in (*legend, *notes)))
+    return Grid("to", tuple(map(sight.name, columns)), tuple(rows), below=below)
+
+
+def _cell(sight: Visibility, general: int, column: _Column, sender: int, spelled: bool) -> Cell:
+    vote, why, name = column.votes.get(sender), "", sight.name
+    if not vote:
+        return Cell("" if vote is None else "?")
+    if ballot := column.reports.get(sender):
+        why = (
+            f"{name(general)} has {plural(len(ballot.votes), 'report')} on what {name(0)} told {name(sender)}: "
+            f"{ballot.attacks} ATTACK, {len(ballot.votes) - ballot.attacks} RETREAT."
+        )
+    return Cell((shown if spelled else initial)(vote), mark="lie" if sender in column.liars else "", why=why)
+
+
+def _lies(sight: Visibility, columns: Mapping[int, _Column]) -> Iterator[Line]:
+    for liar in sorted({liar for column in columns.values() for liar in column.liars}):
+        victims = [sight.name(p) for p, column in columns.items() if liar in column.liars]
+        yield Line(
+            f"{sight.name(liar)} {'lied' if sight.run.over else 'lies'} to {join_names(victims)}.", "lie"
+        )

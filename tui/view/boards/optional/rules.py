@@ -18,10 +18,8 @@ def panels(scene: Snapshot, sight: Visibility | None) -> list[Panel]:
 
 
 def append_rules(scene: Snapshot, panel: Panel | None) -> Panel | None:
-    """Append the rules to a list or table panel, so that they need no panel of their own."""
-    if panel is None or not scene.rules or not isinstance(panel.body, Rows | Grid):
-        return panel
-    return replace(panel, body=replace(panel.body, below=(*panel.body.below, *lines(scene))))
+    """The rules have their own place below the picture."""
+    return panel
 
 
 def lines(scene: Snapshot) -> tuple[Line, ...]:
