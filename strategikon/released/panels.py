@@ -1,5 +1,6 @@
 """Panel constants that the game no longer reads."""
 
+MOST_CELL = 16
 PASS = "let through"
 MACHINES = {"OralMessages": "oral-messages", "SignedMessages": "signed-messages", "PhaseKing": "phase-king"}
 

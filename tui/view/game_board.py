@@ -10,6 +10,8 @@ from levels.stage.snapshot import Snapshot
 from tui.view import boards, scenes
 from tui.view.board import Board, Panel
 from tui.view.boards.assemble import LazyBoard
+from tui.view.panels.drawing import Line
+from tui.view.panels.prose import Prose
 from tui.view.read_only import replay_board, without_choices
 
 
@@ -31,6 +33,9 @@ def board_of(source: Position | Step | Session) -> Board:
 @singledispatch
 def bet_panel(source: Position | Session) -> Panel | None:
     shows = source.level and source.level.bet and source.level.bet.shows
+    if shows == "rules":
+        rules = Prose(tuple(map(Line, board_of(source).rules.splitlines())))
+        return Panel("rules", "Rules", rules, "low", "") if rules.lines else None
     return next((panel for panel in board_of(source).panels if panel.id == shows), None) if shows else None
 
 

@@ -121,12 +121,11 @@ class BoardView(Widget):
             main, covers = _part("scene", scene), set(scene.covers) - set(PINNED)
         else:
             main = min(panels, key=lambda panel: panel.slot != "main", default=_part("scene", _BLANK))
-            rest = [p for p in panels if p is not main and (p.first or (p.slot != "more" and p.id != "rules"))]
+            rest = [p for p in panels if p is not main and (p.first or p.slot != "more")]
             self._below = min(rest, key=lambda panel: (not panel.first, panel.id in PINNED), default=None)
             covers = {main.id, (self._below or main).id}
         self._home = "#hand" if self._below and self._below.first else "#scene"
         # The rules are below the scene. They also get a page if they might not fit there.
-        panels = tuple(panel for panel in panels if panel.id != "rules" or panel is main)
         if len(board.rules) > _LONG_RULES or board.rules.count("\n") > 2:
             panels += (Panel("rules", "Rules", self._rules, "more", "The rules of this level."),)
         drawer.fill(panels, covers)

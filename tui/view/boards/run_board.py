@@ -1,7 +1,5 @@
 """The board of a protocol run. Its panels depend on the kinds of the player's choices."""
 
-from dataclasses import replace
-
 from levels.key_text import KeyText
 from levels.phrases import join_names
 from levels.stage.snapshot import Snapshot
@@ -11,7 +9,6 @@ from tui.view.boards.assemble import as_tab, assemble_board
 from tui.view.boards.history import log, map, process_state, timeline
 from tui.view.boards.knowledge import ladder, notes
 from tui.view.boards.moves import decision, falls, gate, inbox, outbox, outcome, pending, tricks, votes
-from tui.view.boards.optional import rules
 from tui.view.boards.visibility import Visibility
 
 ChoicePanels = tuple[list[Panel | None], str]
@@ -25,8 +22,7 @@ def board(scene: Snapshot, sight: Visibility) -> Board:
     panels, status = kinds.get(kind(scene), other_panels)(sight)
     views = [map.panel(sight), timeline.panel(sight), log.panel(sight)]
     shown = {panel.id for panel in panels if panel is not None}
-    rest = replace(scene, rules="") if "rules" in shown else scene
-    return assemble_board(rest, sight, [*panels, *views], status, closing="dawn" if "dawn" in shown else "")
+    return assemble_board(scene, sight, [*panels, *views], status, closing="dawn" if "dawn" in shown else "")
 
 
 def generic(scene: Snapshot, sight: Visibility) -> Board:
@@ -41,8 +37,7 @@ def generic(scene: Snapshot, sight: Visibility) -> Board:
         states,
         ladder.panel(sight) if sight.is_two_generals and sight.viewers is None else None,
         valency_panel(sight),
-        # The rules take the Goal panel's place; the goal line at the top stays.
-        as_tab(goal.panel(scene, sight)) if scene.rules else goal.panel(scene, sight),
+        goal.panel(scene, sight),
         inbox.panel(sight, "more") if sight.seats and sight.relays_orders else None,
         map.panel(sight),
         timeline.panel(sight),
@@ -86,16 +81,7 @@ def seat_panels(sight: Visibility) -> ChoicePanels:
 def message_panels(sight: Visibility) -> ChoicePanels:
     # A traitor with a restricted view is not shown the loyal generals' votes.
     vote_panel = votes.panel(sight) if sight.viewers is None else None
-    goal_panel = goal.panel(sight.scene, sight)
-    rule_panels = rules.panels(sight.scene, sight)
-    panels = [
-        outbox.panel(sight),
-        vote_panel,
-        # Put the rules at the side, where a long outbox cannot hide them.
-        *(replace(panel, slot="side") for panel in rule_panels),
-        as_tab(goal_panel) if rule_panels else goal_panel,
-        inbox.panel(sight, "more"),
-    ]
+    panels = [outbox.panel(sight), vote_panel, goal.panel(sight.scene, sight), inbox.panel(sight, "more")]
     return panels, outbox.status(sight)
 
 

@@ -15,7 +15,6 @@ from tui.view.boards.history import log, map, timeline
 from tui.view.boards.knowledge import notes
 from tui.view.boards.knowledge.side_by_side import side_by_side
 from tui.view.boards.moves import decision, votes
-from tui.view.boards.optional import rules
 from tui.view.boards.visibility import Visibility, dealt_run_visibility
 from tui.view.panels.chronicle import Event
 from tui.view.panels.drawing import Line
@@ -46,24 +45,23 @@ def board(scene: Snapshot, task: Dawn) -> Board:
     sight = dealt_run_visibility(scene, task.dealt, task.general, frozenset((task.general,)), decided)
     night = f"{len(now.decided) + (not scene.over)} of {task.nights}"
     facts = (("night", night), ("default", shown(sight.default(task.general))))
-    rest = replace(scene, rules="")
     if question := task.question(now):
         asking = [
             p and (replace(p, title="Your count", help=_HELP_COUNT) if p.id == "decision" else p)
             for p in _panels_without_votes(scene, task, sight)
         ]
-        return assemble_board(rest, sight, asking, question)
+        return assemble_board(scene, sight, asking, question)
     if task.safe:
         clock = f"try {len(now.decided) + (not scene.over)}" if now.decided else ""
         return assemble_board(
-            rest, sight, _panels_without_votes(scene, task, sight), _status(task, now), clock=clock
+            scene, sight, _panels_without_votes(scene, task, sight), _status(task, now), clock=clock
         )
     met = f"worlds seen {len(task.met(now))} of {task.enough}"
     voted = votes.own(sight, task.general)
     if voted is None:
         # Without votes there is no argument for either decision, and the worlds are too long to fit beside it.
         return assemble_board(
-            rest,
+            scene,
             sight,
             _panels_without_votes(scene, task, sight),
             _status(task, now),
@@ -71,7 +69,7 @@ def board(scene: Snapshot, task: Dawn) -> Board:
             clock=f"night {night}",
         )
     panels = [
-        rules.append_rules(scene, received_letters.panel(sight, task.general)),
+        received_letters.panel(sight, task.general),
         voted,
         notes.panel(sight),
         _decision(task, now, sight),
@@ -90,7 +88,7 @@ def board(scene: Snapshot, task: Dawn) -> Board:
             status += " Decide again."
         # Focus the world that was just revealed.
         panels = [p and replace(p, first=p.id == "worlds") for p in panels]
-    return assemble_board(rest, sight, panels, status, told=met, clock=f"night {night}", closing="worlds")
+    return assemble_board(scene, sight, panels, status, told=met, clock=f"night {night}", closing="worlds")
 
 
 def _panels_without_votes(scene: Snapshot, task: Dawn, sight: Visibility) -> list[Panel | None]:
@@ -99,7 +97,7 @@ def _panels_without_votes(scene: Snapshot, task: Dawn, sight: Visibility) -> lis
     lines = [Line(text) for text in _revealed_worlds(task, now)]
     dawn = Prose(tuple(lines) or (Line(ALONE, "muted"),))
     return [
-        rules.append_rules(scene, received_letters.panel(sight, task.general)),
+        received_letters.panel(sight, task.general),
         _decision(task, now, sight),
         as_tab(goal.panel(scene, sight)),
         Panel("dawn", "Dawn", dawn, "low", HELP_ALONE),

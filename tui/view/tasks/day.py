@@ -13,12 +13,10 @@ from tui.view.board import Board, KeyAction, Panel
 from tui.view.boards import goal, letter_table
 from tui.view.boards.assemble import as_tab, assemble_board
 from tui.view.boards.history import log, process_state, timeline
-from tui.view.boards.optional import rules
 from tui.view.boards.visibility import Visibility
 from tui.view.panels import chronicle
 from tui.view.panels.body import Row
 from tui.view.panels.drawing import Line
-from tui.view.panels.glyphs import UNICODE
 from tui.view.panels.grid import Cell, Grid, GridRow
 from tui.view.panels.lines import Place
 from tui.view.panels.rows import Rows
@@ -73,9 +71,9 @@ def board(scene: Snapshot, task: FaultInjectionTask) -> Board:
     left = task.left(now)
     spent = {SPENT[kind]: f"{most - left[kind]} of {most}" for kind, most in task.allowed.items()}
     letters, held = _letters(scene, task, now, day, repeat), _preferences_panel(scene, sight, day)
-    fault_free = task.day(frozenset())
     panels = [
-        *([letters, held] if held else _with_facts(scene, sight, letters, fault_free)),
+        letters,
+        held or _reading_order_panel(sight) or process_state.panel(sight, brief=True),
         as_tab(goal.panel(replace(scene, spent={}), None, spent.items())),
         timeline.panel(sight),
         log.panel(
@@ -84,7 +82,7 @@ def board(scene: Snapshot, task: FaultInjectionTask) -> Board:
         ),
     ]
     return assemble_board(
-        replace(scene, rules=""),
+        scene,
         None,
         panels,
         ENDLESS if repeat else STATUS,
@@ -110,22 +108,6 @@ def _fault_keys(task: FaultInjectionTask, now: DayState) -> dict[Place, tuple[tu
     return found
 
 
-def _with_facts(
-    scene: Snapshot, sight: Visibility, letters: Panel, fault_free: FaultSchedule
-) -> list[Panel | None]:
-    read = _reading_order_panel(sight)
-    if read is not None:
-        # Faults make the list longer. It scrolls, so that the reading order stays visible.
-        planned = replace(letters, plans=(WIDTH, 1 + len(fault_free.lines) + len(fault_free.deeds)))
-        return [planned, rules.append_rules(scene, read)]
-    facts = process_state.panel(sight, brief=True)
-    if not (len(fault_free.lines) >= LONG_LIST_THRESHOLD and scene.rules and facts):
-        return [letters, rules.append_rules(scene, facts)]
-    # A small screen fits only two of the three panels. The list scrolls, so that the rules stay visible.
-    planned = replace(letters, plans=(letters.body.natural_width(UNICODE), LONG_LIST_THRESHOLD))
-    return [planned, *rules.panels(scene, sight), as_tab(facts)]
-
-
 def _preferences_panel(scene: Snapshot, sight: Visibility, day: FaultSchedule) -> Panel | None:
     """Each general's preferred order before and after the run; None if the protocol has none."""
     machine, now = sight.model.machine, day.run.now
@@ -139,7 +121,7 @@ def _preferences_panel(scene: Snapshot, sight: Visibility, day: FaultSchedule) -
         rows.append(
             GridRow(sight.name(p), (Cell(shown(initial or "")), Cell("a coin" if p in tossing else after)))
         )
-    grid = Grid("", ("before", "after"), tuple(rows), below=rules.lines(scene))
+    grid = Grid("", ("before", "after"), tuple(rows))
     return Panel("facts", "Votes", grid, "side", HELD_HELP)
 
 

@@ -13,7 +13,6 @@ from levels.tasks.race import LEAVE, REWARD, MiningRace, Picks, RaceState
 from tui.view.board import Board, Panel
 from tui.view.boards import goal
 from tui.view.boards.assemble import as_tab, assemble_board
-from tui.view.boards.optional import rules
 from tui.view.boards.rows import option_row
 from tui.view.panels.body import RenderContext, Row
 from tui.view.panels.drawing import Drawing, Line
@@ -44,7 +43,7 @@ def board(scene: Snapshot, task: MiningRace) -> Board:
     now: RaceState = scene.run.now
     over = task.at(now.picks).over
     panels = [
-        rules.append_rules(scene, _chains(scene, task)),
+        _chains(scene, task),
         _strategies(task, now.picks if over else None),
         as_tab(goal.panel(scene, None)),
     ]

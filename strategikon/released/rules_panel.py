@@ -1,4 +1,4 @@
-"""The Rules panel: what the player needs to know throughout, such as the generals' protocol."""
+"""The Rules panel, from before the rules had their own place below the picture."""
 
 from dataclasses import replace
 
@@ -18,8 +18,10 @@ def panels(scene: Snapshot, sight: Visibility | None) -> list[Panel]:
 
 
 def append_rules(scene: Snapshot, panel: Panel | None) -> Panel | None:
-    """The rules have their own place below the picture."""
-    return panel
+    """Append the rules to a list or table panel, so that they need no panel of their own."""
+    if panel is None or not scene.rules or not isinstance(panel.body, Rows | Grid):
+        return panel
+    return replace(panel, body=replace(panel.body, below=(*panel.body.below, *lines(scene))))
 
 
 def lines(scene: Snapshot) -> tuple[Line, ...]:
