@@ -32,26 +32,34 @@ def as_assigned(pack: Pack, folder: Path, key: bytes) -> Pack:
 
     An update may change a campaign level while the homework is out. Late students then get what the others got.
     """
+    found: Pack | None = None
     for path in sorted(folder.glob(f"*{SUFFIX}")):
         with suppress(LevelErrors):
-            about = read_assignment(path)
-            if about.pack_digest == pack.digest:
-                break
-            if about.pack != pack.id:
+            about, best = read_assignment(path), found or pack
+            if about.pack != pack.id or (found and about.pack_digest != found.digest):
                 continue
-            given = {level.play_digest for level in open_pack(path).levels}
-            earlier = copy(pack)
-            earlier._loaded = dict(pack._loaded)
-            for level in pack.levels:
-                for version in versions(level):
-                    theirs = version if level.id in pack.alike else variant(version, key, about.student)
-                    if theirs.play_digest in given:
-                        earlier._loaded[level.id] = version
-                        break
-            earlier.digest = digest_of(pack.id, earlier.levels)
-            if earlier.digest == about.pack_digest:
-                return earlier
-    return pack
+            # Versions that differ only in their texts share a digest and may share a student's variant.
+            levels = [assigned_level(best, id, key, about.student) for id in pack.ids]
+            if (about.pack_digest, about.digest) != (best.digest, digest_of(pack.id, levels)):
+                best = _with_versions_of(open_pack(path), best, pack, key)
+            if best.digest == about.pack_digest:
+                found = best
+    return found or pack
+
+
+def _with_versions_of(assignment: Pack, best: Pack, pack: Pack, key: bytes) -> Pack:
+    """`best`, with those versions of the pack's levels that give a student this assignment."""
+    given = {level.play_digest for level in assignment.levels}
+    earlier = copy(best)
+    earlier._loaded = dict(best._loaded)
+    for level in pack.levels:
+        for version in (best.level(level.id), *versions(level)):
+            theirs = version if level.id in pack.alike else variant(version, key, assignment.student)
+            if theirs.play_digest in given:
+                earlier._loaded[level.id] = version
+                break
+    earlier.digest = digest_of(pack.id, earlier.levels)
+    return earlier
 
 
 class AssignmentFolder:

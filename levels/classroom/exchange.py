@@ -66,21 +66,24 @@ class Exchange:
         self._range = rf"(?P<from>\bfrom )?\b(?P<first>{name})(?: to | through |\s*[-–]\s*)(?P<last>{name})\b"
         listed = rf"\b(?:{name})(?:(?:, (?:{name}))* (?:and|or) (?:{name}))?\b"
         self._named = re.compile(rf"{self._range}|{listed}")
-        together = [
-            frozenset(range(stage.scenario.table.symmetric_from or 0, stage.scenario.processes))
-            for stage in level.stages
-        ]
-        for text in _texts(level.data):
-            together += self._linked_groups(text)
-        alike: dict[tuple[bool, ...], list[int]] = {}
-        for seat in range(self.size):
-            alike.setdefault(tuple(seat in seats for seats in together), []).append(seat)
-        self.groups = tuple(tuple(seats) for seats in alike.values() if len(seats) > 1)
+        self.groups = self._groups() if level.seat_groups is None else level.seat_groups
         if not self.groups:
             raise NotExchangeable("its texts give each general a distinct role")
         common = [names[seat] for group in self.groups for seat in group if not _NAME.fullmatch(names[seat])]
         if common:
             raise NotExchangeable(f"“{common[0]}” may mean something other than a general in its texts")
+
+    def _groups(self) -> tuple[tuple[int, ...], ...]:
+        together = [
+            frozenset(range(stage.scenario.table.symmetric_from or 0, stage.scenario.processes))
+            for stage in self.level.stages
+        ]
+        for text in _texts(self.level.data):
+            together += self._linked_groups(text)
+        alike: dict[tuple[bool, ...], list[int]] = {}
+        for seat in range(self.size):
+            alike.setdefault(tuple(seat in seats for seats in together), []).append(seat)
+        return tuple(tuple(seats) for seats in alike.values() if len(seats) > 1)
 
     def _linked_groups(self, text: str) -> Iterator[frozenset[int]]:
         """The sets of generals that have to stay together, so that a text stays true."""

@@ -6,7 +6,7 @@ A pack can name campaign levels instead of containing them, so an update may cha
 from collections.abc import Iterator
 
 from levels.format import campaign
-from levels.format.earlier_versions import earlier_versions
+from levels.format.earlier_versions import earlier_versions, released_versions
 from levels.format.level import Level
 
 
@@ -15,6 +15,11 @@ def versions(level: Level) -> Iterator[Level]:
     yield level
     shipped = campaign.shipped()
     if shipped.has(level.id):
+        current = shipped.level(level.id)
+        released = list(released_versions(current))
         earlier = earlier_versions(level.id)
-        if any(level.play_digest == each.play_digest for each in (shipped.level(level.id), *earlier)):
+        if any(level.play_digest == each.play_digest for each in (current, *released, *earlier)):
+            # A pack's own copy keeps its texts, and so its variants, in every update.
+            named = level.digest == current.digest
+            yield from (each for each in released if named or each.play_digest != level.play_digest)
             yield from (each for each in earlier if each.digest != level.digest)

@@ -6,23 +6,30 @@
   these digests to play digests.
 - `ID.DIGEST.toml`: an earlier version of a level file, named after its ID and the first digits of its play
   digest. One is added when a change to a released level affects its moves; see CONTRIBUTING.md.
+- `released.toml`: the predictions of each released version, and the seats that its variants exchange, which
+  depend on its texts. Any level file with the same moves can be turned into that version, so changing a
+  prediction or a text needs no copy.
 """
 
-from collections.abc import Mapping
+import hashlib
+import json
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from functools import lru_cache
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 import tomli
 
 from levels.format import campaign
-from levels.format.level import Level
+from levels.format.level import Level, Prediction
 from levels.format.load import load
+from levels.format.play_digest import play_digest
 from levels.format.today_file import short_level, today_day
 
 FOLDER: Final = campaign.FOLDER / "earlier"
 DIGESTS_FILE: Final = "digests.toml"
+RELEASED_FILE: Final = "released.toml"
 _DIGITS: Final = 16
 
 
@@ -30,15 +37,46 @@ def played_version(level: Level, digest: str) -> Level | None:
     """The version of a level that has a saved game's `digest`; None if it is not available."""
     if digest in (level.play_digest, level.digest):
         return level
-    play = _first_release_digests(FOLDER).get(level.id, {}).get(digest, digest)
+    play = _table(FOLDER / DIGESTS_FILE).get(level.id, {}).get(digest, digest)
     if play == level.play_digest:
         return level
-    return _load_version(FOLDER / file_name(_campaign_id(level.id), play), level.id)
+    copy = _load_version(FOLDER / file_name(_campaign_id(level.id), play), level.id)
+    return copy or next((each for each in released_versions(level) if each.play_digest == play), None)
+
+
+def released_versions(level: Level) -> Iterator[Level]:
+    """The versions in `released.toml`, each made from the level or from an earlier copy with the same moves."""
+    for row in _table(FOLDER / RELEASED_FILE).get(_campaign_id(level.id), ()):
+        copies = (_as_released(copy, row) for copy in _copies(level.id))
+        if version := _as_released(level, row) or next(filter(None, copies), None):
+            yield version
+
+
+def _as_released(level: Level, row: Mapping[str, Any]) -> Level | None:
+    """The level with a row's predictions and seats; None if its moves differ from that version's."""
+    predictions = tuple(Prediction.model_validate_json(json.dumps(each)) for each in row.get("predict", ()))
+    if play_digest(level.data, level.bet, predictions) != row["digest"]:
+        return None
+    data = {key: value for key, value in level.data.items() if key != "predict"}
+    return replace(
+        level,
+        data={**data, "predict": row["predict"]} if predictions else data,
+        digest=hashlib.sha256(json.dumps([level.digest, row]).encode()).hexdigest(),
+        play_digest=row["digest"],
+        predictions=predictions,
+        seat_groups=tuple(map(tuple, row["seats"])),
+    )
 
 
 def earlier_versions(id: str) -> list[Level]:
-    files = sorted(FOLDER.glob(f"{_campaign_id(id)}.*.toml"))
-    return [level for file in files if (level := _load_version(file, id))]
+    """The earlier copies of a level's file."""
+    return list(_copies(id))
+
+
+def _copies(id: str) -> Iterator[Level]:
+    for file in sorted(FOLDER.glob(f"{_campaign_id(id)}.*.toml")):
+        if level := _load_version(file, id):
+            yield level
 
 
 def _campaign_id(id: str) -> str:
@@ -52,8 +90,7 @@ def file_name(id: str, play_digest: str) -> str:
 
 
 @lru_cache(maxsize=8)
-def _first_release_digests(folder: Path) -> Mapping[str, Mapping[str, str]]:
-    file = folder / DIGESTS_FILE
+def _table(file: Path) -> Mapping[str, Any]:
     return tomli.loads(file.read_text(encoding="utf-8")) if file.is_file() else {}
 
 

@@ -258,6 +258,7 @@ class Level:
         data: the parsed content of the file.
         predictions: the `[[predict]]` tables.
         free: `free` of `[score]`.
+        seat_groups: in a released version, the seats that its variants exchange; None if the texts decide.
     """
 
     id: str
@@ -281,6 +282,7 @@ class Level:
     board: BoardTable | None = None
     predictions: tuple[Prediction, ...] = ()
     free: bool | Literal["except-decisions"] = False
+    seat_groups: tuple[tuple[int, ...], ...] | None = None
 
     @property
     def exam(self) -> bool:

@@ -9,6 +9,7 @@ from engine.machine import RULES
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.earlier_versions import played_version
 from levels.format.level import Level
+from levels.format.play_digest import play_digest
 from levels.player_data.home import Home
 from levels.player_data.recorder import Recorder
 from levels.player_data.transcript import Header, Transcript
@@ -69,7 +70,8 @@ def resume(
     except (Refused, Stopped):
         recorder.close()
         raise
-    if form.play_digest != level.play_digest:
+    # Other predictions are not worth a notice.
+    if play_digest(form.data, form.bet) != play_digest(level.data, level.bet):
         session.update_position(feedback=EARLIER)
     return session
 

@@ -21,6 +21,7 @@ from engine.run import Run
 from engine.scripted_agents import Script
 from engine.timing.synchronous import Rounds
 from levels.format.campaign import shipped
+from levels.format.earlier_versions import released_versions
 from levels.format.level import Level
 from levels.stage.playable import PlayableStage
 from levels.tasks.dawn import Dawn
@@ -49,7 +50,8 @@ def dawn() -> Dawn:
 
 
 def predicted(id: str) -> str:
-    (prediction,) = level(id).predictions
+    """The answer to the level's prediction, which only an audience may still be asked."""
+    (prediction,) = level(id).predictions or next(released_versions(level(id))).predictions
     return prediction.answer
 
 
@@ -84,7 +86,7 @@ def test_only_losing_the_last_letter_splits_the_armies(number: int) -> None:
     assert alone == {length: (RETREAT, ATTACK) if number == 1 else (ATTACK, RETREAT)}
     assert [ends[taken].now.decisions for taken in range(1, length)] == [(RETREAT, RETREAT)] * number
     assert at.begin().finish_honestly().now.decisions == (ATTACK, ATTACK)
-    assert level("last-word").predictions[0].answer == "Narses"
+    assert predicted("last-word") == "Narses"
 
 
 # the-order
@@ -122,7 +124,7 @@ def test_both_decisions_fail_on_the_same_view() -> None:
     # L2 lied, and the order was ATTACK.
     assert (retreated.traitors, retreated.order) == ((2,), ATTACK)
     assert attacked.run.view(1) == retreated.run.view(1) == view
-    assert level("three-tents").predictions[0].answer == "neither"
+    assert predicted("three-tents") == "neither"
     # In every world one of the two is a traitor, and the rule would retreat.
     assert all(world.traitors for world in tents.worlds)
     assert tents.rule == RETREAT
@@ -156,9 +158,9 @@ def breaking_seats(id: str) -> set[int]:
 
 def test_one_lie_by_a_lieutenant_breaks_three_generals_but_never_four() -> None:
     assert breaking_seats("retreat-to-be-safe") == {1, 2}
-    assert level("retreat-to-be-safe").predictions[0].answer == "only a lieutenant's"
+    assert predicted("retreat-to-be-safe") == "only a lieutenant's"
     assert breaking_seats("the-fourth-general") == set()
-    assert level("the-fourth-general").predictions[0].answer == "none"
+    assert predicted("the-fourth-general") == "none"
 
 
 @pytest.mark.parametrize(("generals", "traitor", "count"), [(3, 0, 9), (4, 0, 27), (4, 3, 9)])

@@ -73,9 +73,13 @@ def test_a_lesson_level_is_short_and_has_no_opening_bet(id: str) -> None:
     assert each.bet is None
     assert each.free
     assert each.recap
-    assert len(each.predictions) == 1
     assert len(each.text.won.split()) <= 70
     assert all(0 < len((stage.goal.do or "").split()) <= 8 for stage in each.stages)
+
+
+def test_a_level_has_at_most_one_prediction_and_asks_it_at_the_start_of_a_later_stage() -> None:
+    for each in shipped().levels:
+        assert [type(prediction.after) for prediction in each.predictions] in ([], [int]), each.id
 
 
 def test_possible_and_impossible_twins_look_alike() -> None:
@@ -84,8 +88,7 @@ def test_possible_and_impossible_twins_look_alike() -> None:
     assert (one.text.lost, one.text.rules) == (other.text.lost, other.text.rules)
     assert one.text.before.split(". ")[-1] == other.text.before.split(". ")[-1]
     assert one.stages[0].goal.do == other.stages[0].goal.do
-    (first,), (second,) = one.predictions, other.predictions
-    assert (first.question, first.options) == (second.question, second.options)
+    assert one.predictions == other.predictions == ()
     from_l7, from_l1 = level("three-all").stages
     assert from_l7.claim
     assert from_l1.claim

@@ -1,15 +1,19 @@
 """Every released version of a level still opens, so that its saved games can be replayed and resumed.
 
-`level-forms.tsv` has the id of the level and its play digest. To add the current versions before a release:
-`python -m tests.released.test_level_forms`.
+`level-forms.tsv` has the id of the level and its play digest. To add the current versions to it and to
+`earlier/released.toml` before a release: `python -m tests.released.test_level_forms`.
 """
 
+import tomllib
 from pathlib import Path
 
 import pytest
 
+from levels.classroom.exchange import Exchange
+from levels.classroom.seat_tables import NotExchangeable
 from levels.format.campaign import shipped
-from levels.format.earlier_versions import played_version
+from levels.format.earlier_versions import FOLDER, RELEASED_FILE, played_version
+from levels.io.toml_text import toml_text
 
 FORMS = Path(__file__).with_name("level-forms.tsv")
 RELEASED = [tuple(line.split("\t")) for line in FORMS.read_text(encoding="utf-8").splitlines()]
@@ -22,6 +26,24 @@ def test_every_released_version_is_still_available(id: str, digest: str) -> None
     assert (form.id, form.play_digest) == (id, digest)
 
 
+def record(levels):
+    """Append these levels' predictions and interchangeable seats, unless they are already there."""
+    file = FOLDER / RELEASED_FILE
+    text = file.read_text(encoding="utf-8")
+    known = tomllib.loads(text)
+    for level in levels:
+        try:
+            seats = [list(group) for group in Exchange(level).groups]
+        except NotExchangeable:
+            seats = []
+        row = {"digest": level.play_digest, "seats": seats}
+        row |= {"predict": level.data["predict"]} if level.predictions else {}
+        if row not in known.get(level.id, ()):
+            text += f"\n{toml_text({level.id: [row]}).strip()}\n"
+    file.write_text(text, encoding="utf-8")
+
+
 if __name__ == "__main__":
+    record(shipped().levels)
     now = [(id, shipped().level(id).play_digest) for id in shipped().ids]
     FORMS.write_text("".join(f"{id}\t{digest}\n" for id, digest in sorted({*RELEASED, *now})), encoding="utf-8")

@@ -214,20 +214,18 @@ def test_a_custom_level_keeps_its_games_when_a_text_changes(tmp_path: Path) -> N
 
 
 def test_every_old_version_loads_and_is_named_after_its_play_digest() -> None:
-    for file in earlier_versions.FOLDER.glob("*.toml"):
-        if file.name != "digests.toml":
-            level = load(file)
-            assert file.name == earlier_versions.file_name(level.id, level.play_digest)
-            assert level.play_digest != campaign.shipped().level(level.id).play_digest
+    for file in earlier_versions.FOLDER.glob("*.*.toml"):
+        level = load(file)
+        assert file.name == earlier_versions.file_name(level.id, level.play_digest)
+        assert level.play_digest != campaign.shipped().level(level.id).play_digest
 
 
 @pytest.mark.soak
 def test_every_old_version_can_still_be_won() -> None:
-    for file in earlier_versions.FOLDER.glob("*.toml"):
-        if file.name != "digests.toml":
-            match = LevelSession(load(file))
-            follow(match)
-            assert match.status == "won", file.name
+    for file in earlier_versions.FOLDER.glob("*.*.toml"):
+        match = LevelSession(load(file))
+        follow(match)
+        assert match.status == "won", file.name
 
 
 def test_a_new_game_stores_the_play_digest_in_format_1(tmp_path: Path) -> None:

@@ -14,7 +14,7 @@ from levels.certification.limits import Limits
 from levels.classroom.archive import is_archive
 from levels.classroom.pack import PACK_FILE
 from levels.format.campaign import CHAPTER_FILE, file_of
-from levels.format.earlier_versions import DIGESTS_FILE
+from levels.format.earlier_versions import DIGESTS_FILE, RELEASED_FILE
 from levels.format.level import Level
 from levels.format.load import is_scenario, level_in
 from levels.format.placeholders import placeholder_keys
@@ -30,7 +30,7 @@ from tui.cli.commands.output import print_json
 from tui.cli.commands.packed_files import check_pack, files_of_pack, is_pack_file, read_level_source
 from tui.view.certification import certify
 
-METADATA_FILES = (CHAPTER_FILE, DIGESTS_FILE)
+METADATA_FILES = (CHAPTER_FILE, DIGESTS_FILE, RELEASED_FILE)
 """The TOML files in a level folder that hold metadata rather than levels."""
 
 MIN_PARALLEL_FILES = 4

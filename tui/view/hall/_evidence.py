@@ -32,7 +32,7 @@ def stage_evidence(level: Level, number: int) -> tuple[str, ...]:
     stage = level.stages[number]
     position = start(replace(level, stages=(stage,), bet=None))
     snapshot, letters = position.snapshot, list[str]()
-    # A question written for the hall states the rules that it needs.
+    # A question written for the hall needs the space.
     rules = [] if stage.hall else snapshot.rules.splitlines()
     if stage.player.role == "general":
         inbox = next((panel for panel in board_of(Step(position)).panels if panel.id == "inbox"), None)

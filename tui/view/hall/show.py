@@ -11,6 +11,8 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.classroom.hall.ballot import Ballot, Option, ballot_of
 from levels.classroom.hall.outcome import Outcome, outcome
 from levels.classroom.hall.phone_votes import PhoneVotes
+from levels.format.campaign import shipped
+from levels.format.earlier_versions import released_versions
 from levels.format.level import Bet, Level, Prediction
 from levels.format.placeholders import fill_outcome
 from levels.phrases import format_sentence, shown
@@ -42,6 +44,17 @@ class _StageResults:
     solution: Solution | None = None
 
 
+def _audience_predictions(level: Level) -> tuple[Prediction, ...]:
+    """A level's predictions. A campaign level also asks those of its releases that it no longer asks a player.
+
+    They interrupt a player, but an audience votes before it sees anything, and many levels have no other vote.
+    """
+    if not shipped().has(level.id) or shipped().level(level.id).digest != level.digest:
+        return level.predictions
+    versions = (*released_versions(level), level)
+    return tuple({each.after: each for version in versions for each in version.predictions}.values())
+
+
 class Show:
     """A presentation of a level. Pass an earlier value of `saved_state` to resume it.
 
@@ -57,7 +70,7 @@ class Show:
         self._results = [_StageResults() for _ in level.stages]
         self._ballots = [None if level.exam else self._ballot(number) for number in self._stages]
         self._guesses: dict[str, Bet | Prediction] = {BET: level.bet} if level.bet else {}
-        self._guesses |= {f"p{at}": each for at, each in enumerate(level.predictions)}
+        self._guesses |= {f"p{at}": each for at, each in enumerate(_audience_predictions(level))}
         if level.exam or (not self._guesses and not any(self._ballots)):
             raise NothingToVoteOn(
                 f"{level.title} has no bet and no single decision that a class could vote on."
@@ -132,7 +145,8 @@ class Show:
             # Stage titles are omitted because some are spoilers.
             if number or level.intro:
                 yield from paragraphs(stage.text.before if stage.text else None)
-            if level.intro and self._ballots[number] is None:
+            # Other votes show the rules above the question.
+            if level.intro and (self._ballots[number] is None or stage.hall):
                 yield from paragraphs(
                     (stage.text and stage.text.rules) or (None if number else level.text.rules)
                 )
