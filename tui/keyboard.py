@@ -1,6 +1,7 @@
 """App-wide input handling: drops stray presses, maps hjkl to arrows, and explains unused keys."""
 
 from collections.abc import Callable
+from functools import partial
 from typing import TYPE_CHECKING
 
 from textual import events
@@ -17,8 +18,8 @@ if TYPE_CHECKING:
 
 HJKL = {"h": "left", "j": "down", "k": "up", "l": "right"}
 
-NOTICE_SECONDS = 3.0
-"""How long the notice about an ignored key covers the status line of a new screen."""
+NOTICE_SECONDS = 5.0
+"""How long a notice covers the status line, unless a key is pressed first."""
 
 _UNGUARDED = {"up", "down", "backspace", "tab", "shift+tab", "ctrl+c", "ctrl+q", "ctrl+z"}
 """Keys that are harmless, or that must always work."""
@@ -89,7 +90,6 @@ class Keyboard:
             self.explain("")
             return True
         self.explain(f"Ignored {shown(key)}, in case it was an accident. Press it again.")
-        self._timer = self._app.set_timer(NOTICE_SECONDS, lambda: self.explain(""))
         return False
 
     def explain_if_unused(self, event: events.Key) -> None:
@@ -117,8 +117,11 @@ class Keyboard:
         if self._timer is not None:
             self._timer.stop()
             self._timer = None
-        for widget in self._app.screen.children:
-            if isinstance(widget, StatusLine):
-                widget.cover(text)
-            elif widget.has_class("dialog") and (text or widget.border_subtitle):
+        screen = self._app.screen
+        for line in screen.walk_children(StatusLine):
+            line.cover(text)
+            if text:
+                self._timer = self._app.set_timer(NOTICE_SECONDS, partial(line.cover, ""))
+        for widget in screen.children:
+            if widget.has_class("dialog") and (text or widget.border_subtitle):
                 widget.border_subtitle = Content(text) if text else None

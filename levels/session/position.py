@@ -229,6 +229,22 @@ class Position:
         batch = self.batch
         return self.turns.model.conflict(self.run.now, picks_of(batch, self.drafts)) if batch else None
 
+    @property
+    def rejected(self) -> bool:
+        """Whether the last move was a wrong answer to a task, which the player can now correct."""
+        model, node = self.turns.model, self.node
+        answered = self.status == "playing" and node.dispatched and node.parent is not None and not self.answers
+        return answered and isinstance(model, Task) and bool(model.answer(self.run.now))
+
+    @property
+    def repeated(self) -> bool:
+        """Whether the last try failed, and the player had already made the same one."""
+        if self.rejected:
+            before = self.node.parent
+            return before is not None and before.dispatched and before.parent is not None
+        same = (run.model is self.run.model and run.picks == self.run.picks for run in self.endings)
+        return self.status == "lost" and sum(same) > 1
+
     # Claims and stars.
 
     @property

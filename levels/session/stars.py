@@ -6,7 +6,7 @@ from typing import Final
 from levels.format.level import Level
 from levels.stage.task import Answered
 
-ORACLE_WARNING: Final = "It costs the third star. You pay once: after that, hints and the oracle are free here."
+ORACLE_WARNING: Final = "It costs the third star. You pay once: after that, all help in this level is free."
 """The warning shown before the first question to the oracle."""
 
 MIN_QUESTIONS: Final = 5

@@ -85,8 +85,8 @@ def _letter(id: str, key: str, title: str, help: str, idle: str) -> Command:
 
 def _jump(digit: int) -> Command:
     return Command(
-        f"panel-{digit}", (str(digit),), "jump", f"Go to page {digit}",
-        "Types a number, selects a tent, or opens a page.", "Navigation", ("play",), family="1-9",
+        f"panel-{digit}", (str(digit),), "jump", f"Type {digit}",
+        "Types a number, or selects the tent with that number.", "Navigation", ("play",), family="1-9",
     )  # fmt: skip
 
 

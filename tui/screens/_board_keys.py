@@ -1,17 +1,28 @@
 """Works out which commands are available on a board, and which ones the footer shows."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from typing import TYPE_CHECKING
 
 from tui.input.keymap import BY_ID, LETTERS, fit
+from tui.view.board import KeyAction
+from tui.view.panels.body import Row
 from tui.widgets.board import BoardView
 from tui.widgets.drawer import PINNED, name_of
 
 if TYPE_CHECKING:
     from tui.screens.board_screen import BoardScreen
 
-MAX_FOOTER_KEYS = 6
-_FOOTER_ORDER = {"act": -2, "next-level": -2, "up": -1, "hint": 1, "claim": 2, "next-panel": 3, "leave": 4}
+MAX_FOOTER_KEYS = 7
+_FOOTER_ORDER = {
+    "act": -2,
+    "next-level": -2,
+    "up": -1,
+    "hint": 1,
+    "claim": 2,
+    "next-panel": 3,
+    "undo": 4,
+    "leave": 5,
+}
 REPLAY_COMMANDS = frozenset(("losing-move", "by-itself"))
 """The commands that only work in a replay."""
 
@@ -35,18 +46,8 @@ def inactive_commands(screen: "BoardScreen") -> set[str]:
 def footer(screen: "BoardScreen") -> list[tuple[str, str]]:
     """The most relevant (key, label) pairs that fit in the footer."""
     view, idle = screen.view, screen.inactive_commands()
-    ids = {name: id for id, name in LETTERS.items()}
-    letters = {ids[each.key]: each for each in screen.letters() if ids.get(each.key, "") not in {"", *idle}}
     long, brief = tab_labels(view)
-    words = {id: letter.words for id, letter in letters.items()} | {
-        "act": screen._act() or screen.board.act, "next-panel": brief, "leave": "close" if view.opened else "",
-    }  # fmt: skip
-    if "act" not in idle:
-        # Omit a letter key that does the same as enter.
-        words |= {id: "" for id in letters if words[id] == words["act"]}
-    panel = view.focused_panel
-    arrows = "move" if words["act"] == "choose" else "choose"
-    words["up"] = arrows if panel and len(panel.choices) > 1 else ""
+    words = {"act": screen._act() or screen.board.act, "next-panel": brief, "leave": "close" * view.opened}
     if screen._READ_ONLY:
         wanted = [
             "act",
@@ -57,36 +58,59 @@ def footer(screen: "BoardScreen") -> list[tuple[str, str]]:
             "consult",
             *["leave"] * view.in_drawer,
         ]
+        waiting: set[str] = set()
     else:
-        rest = ["act", "claim", "next-panel", "leave", "hint", "undo", "forge", "finish"]
-        # Undo keeps its slot, so that the first move does not rearrange the line.
-        rest = [id for id in rest if id == "undo" or (id not in idle and words.get(id, id))]
-        own = [id for id, each in letters.items() if each.completes or each.immediate or not each.label]
-        crowded = len(letters) + len(rest) >= MAX_FOOTER_KEYS and "cycle" not in idle and own != list(letters)
-        values = [*own, "cycle"] if crowded or not letters else list(letters)
-        wanted = [*values, *rest, *["consult"] * ("hint" in screen.unsupported_commands()), "up"]
+        ids = {name: id for id, name in LETTERS.items()}
+        letters = {ids[each.key]: each for each in screen.letters() if each.key in ids}
+        # A letter key that does the same as enter is omitted.
+        words |= {id: each.words * (each.words != words["act"]) for id, each in letters.items()}
+        words["up"] = "choose" * bool(view.focused_panel and len(view.focused_panel.choices) > 1)
+        words["act"] = words["act"] or "submit"
+        asks = "consult" if "hint" in screen.unsupported_commands() else "hint"
+        editing = _editing_keys(letters, view.selection.row, "cycle" not in idle)
+        wanted = ["act", *editing, *["leave"] * view.in_drawer, asks, "claim", "next-panel", "leave"]
+        wanted += ["forge", "finish", "undo", "up"]
+        # These come and go during a turn. Their room is kept, so that they never push another key out.
+        waiting = idle & {"act", "undo", *editing}
+    shown = [id for id in dict.fromkeys(wanted) if id not in idle - waiting and words.get(id, id)]
+    labels = {id: words.get(id, BY_ID[id].words) for id in shown[: MAX_FOOTER_KEYS - 1]}
+    return fitting_keys(screen, labels, long, waiting)
 
-    chosen = [id for id in wanted if id not in idle and words.get(id, id)][: MAX_FOOTER_KEYS - 1]
-    return fitting_keys(screen, {id: words.get(id, BY_ID[id].words) for id in chosen}, long)
+
+def _editing_keys(letters: Mapping[str, KeyAction], row: Row | None, cycles: bool) -> list[str]:
+    """The commands that change the selection. Space stands for a long list of letter keys."""
+    if row and row.sets and row.at_once and not any(each.by_row for each in letters.values()):
+        return ["up"]
+    own = [id for id, each in letters.items() if each.completes or each.immediate or not each.label]
+    if letters and (own == list(letters) or len(letters) <= 2 or not cycles):
+        return list(letters)
+    return [*own, "cycle"]
 
 
-def fitting_keys(screen: "BoardScreen", words: Mapping[str, str], long_tab: str = "") -> list[tuple[str, str]]:
-    """The footer for these commands and labels, most important first. It uses long labels if they fit."""
+def fitting_keys(
+    screen: "BoardScreen", words: Mapping[str, str], long_tab: str = "", hidden: Collection[str] = ()
+) -> list[tuple[str, str]]:
+    """The footer for these commands and labels, most important first. It uses long labels if they fit.
+
+    The commands in `hidden` take up room, but are not shown.
+    """
     keyring, width = screen.game.keyring, screen.app.size.width - 2
     claim, tab = {"claim": "claim it is impossible"}, {"next-panel": long_tab} if long_tab else {}
 
-    def line(ids: Iterable[str], longer: Mapping[str, str]) -> list[tuple[str, str]]:
+    def line(ids: Iterable[str], labels: Mapping[str, str]) -> list[tuple[str, str]]:
         ordered = sorted(ids, key=lambda id: _FOOTER_ORDER.get(id, 0))
         return [
-            *((keyring.key(id), longer.get(id, words[id])) for id in ordered),
+            *((keyring.key(id), labels.get(id, words[id])) for id in ordered),
             (keyring.key("help"), "help"),
         ]
 
     ids = list(words)
-    for count in range(len(ids), 0, -1):
-        for longer in (claim | tab, claim, {"claim": "claim impossible"}):
-            if fit(keys := line(ids[:count], longer), width) == keys:
-                return keys
+    while ids:
+        last_resort = [{"claim": "claim"}] * (ids[-1] == "claim")
+        for labels in (claim | tab, claim, {"claim": "claim impossible"}, *last_resort):
+            if fit(keys := line(ids, labels), width) == keys:
+                return line((id for id in ids if id not in hidden), labels)
+        ids.pop()
     return line((), {})
 
 

@@ -79,9 +79,14 @@ class DraftEditor:
         """Draft an option and dispatch it with one key press."""
         self._screen._send(moves.Draft(place, label), kind="dispatch", follow_up=lambda _: moves.Dispatch())
 
+    @property
+    def _why(self) -> str:
+        """The description of the selected row, unless it is already below the scene."""
+        return "" if self._view.stage.scene and not self._view.in_drawer else self.row.why
+
     def _refuse(self, otherwise: str) -> None:
         """Explain why a key had no effect, citing a game rule if one applies, or else `otherwise`."""
-        why = template(self.row.why) if self.row.state != "open" else ""
+        why = template(self._why) if self.row.state != "open" else ""
         self._screen.say(self._screen.match.refusal("set") or why or otherwise, "gold")
 
     # Blocks.
@@ -170,7 +175,7 @@ class DraftEditor:
         if letter.label and len(places := self.places_offering(letter.label)) == 1:
             self._view.point_at(places[0])
             self._screen.show_keys()
-        self._screen.say(row.why or f"{{{id}}} does nothing here. {self._advice()}", "gold")
+        self._screen.say(self._why or f"{{{id}}} does nothing here. {self._advice()}", "gold")
 
     def _advice(self) -> str:
         return "{Cycle} changes the selection." if self.can_cycle else "Press {help} for a list of keys."
@@ -179,7 +184,7 @@ class DraftEditor:
         """Advance the cursor after a letter key. `here` is whether it was on the drafted choice."""
         view, undecided = self._view.selection, self._screen.match.undecided
         if view.sets:
-            # Enter picks the alternative under the cursor, so move the cursor to the new one.
+            # Enter may pick the alternative under the cursor, so move the cursor to the new one.
             view.point_at(place)
         elif letter.completes and undecided:
             view.point_at(next((later for later in undecided if later > place), undecided[0]))
@@ -210,7 +215,7 @@ class DraftEditor:
             label = labels[(at + self._direction(block[0])) % len(labels)]
             self.fill(self.places_offering(label, block), label)
         elif row.place is None or not self.can_cycle:
-            self._refuse(row.why or "There is nothing to change here.")
+            self._refuse(self._why or "There is nothing to change here.")
         elif row.keys and not (row.options or row.sets or row.turns):
             self.send(row.place, row.keys[0][1])
         elif row.sets and (not row.at_once or match.drafts.get(row.place) == row.sets):
@@ -284,11 +289,6 @@ class DraftEditor:
             self._screen._worker.cancel()
         self._view.show_pending(f"{typed}_")
         self._screen.say(f"Type {allowed(known)}. Backspace deletes.", "gold")
-
-    @property
-    def typing(self) -> bool:
-        """Whether the next digit would continue a number."""
-        return self._typed is not None
 
     def stop_typing(self) -> bool:
         """Finish typing a number. Returns True if it was invalid and the old value was restored."""

@@ -1,11 +1,14 @@
 """Moves back and forth through the steps of a game."""
 
+from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from levels.session import moves
 from levels.session.position import Position, Step
 from levels.stage.snapshot import MoveKind
+from levels.stage.tree import Entry
 from tui.view.board_queries import step_from
+from tui.widgets.board import Bookmark
 
 if TYPE_CHECKING:
     from tui.screens.board_screen import BoardScreen
@@ -14,6 +17,27 @@ if TYPE_CHECKING:
 class History:
     def __init__(self, screen: "BoardScreen") -> None:
         self._screen = screen
+        self._cursors: dict[Entry, Bookmark] = {}
+        """Where the cursor was when the player last changed a draft at each entry."""
+
+    def note(self, move: moves.Move) -> None:
+        """Remember the cursor before a move, for coming back to it."""
+        node = self._screen.match.step.position.node
+        if isinstance(move, moves.Draft | moves.Forge):
+            self._cursors[node] = self._screen.view.bookmark()
+        elif isinstance(move, moves.Dispatch):
+            self._cursors.pop(node, None)
+
+    def restore_cursor(self, before: Position) -> None:
+        """After a step through the history, select the choice that was undone, redone or changed last."""
+        now = self._screen.match.step.position
+        redone = before.node in now.node.ancestors()[1:]
+        for entry in now.node.ancestors()[redone:]:
+            if entry.run is not now.run:
+                return
+            if entry in self._cursors:
+                self._screen.view.return_to(self._cursors[entry])
+                return
 
     def undo_or_redo(self, move: moves.Move, kind: MoveKind) -> None:
         """Undo or redo one key press. At the gate, deciding the last message also dispatches."""
@@ -39,8 +63,8 @@ class History:
         else:
             self.goto(node, stay)
 
-    def goto(self, node: int, stay: bool = False) -> None:
-        """Go to a step of the history. `stay` keeps the cursor in its panel."""
+    def goto(self, node: int, stay: bool = False, then: Callable[[], None] = lambda: None) -> None:
+        """Go to a step of the history, and call `then`. `stay` keeps the cursor in its panel."""
         screen = self._screen
         before, start = screen._batch(), screen.match.step
         forward = not stay and node == step_from(screen.match.steps, 1)
@@ -54,7 +78,9 @@ class History:
                 screen.cursor_moved()
             else:
                 screen._begin_if_new(before)
+                screen._restore_cursor(start.position)
                 screen._follow()
+            then()
 
         screen._worker.after_current_job(
             lambda: screen._worker.play(

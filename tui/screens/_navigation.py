@@ -27,18 +27,14 @@ class Navigation:
         return bool(number)
 
     def jump(self, digit: int) -> None:
-        """Go to the tent with this number, or else to that page of the drawer."""
-        screen = self._screen
-        view, pages = screen.view, list(screen.view.drawer.pages)
-        playing = screen.panel is view.stage and screen.match.status == "playing"
-        if playing and view.stage.scene and (target := view.stage.scene.jump(digit)):
-            view.stage.select(target)
-        elif 1 <= digit <= len(pages):
-            view.open_page(pages[digit - 1])
+        """Go to the tent with this number."""
+        screen, stage = self._screen, self._screen.view.stage
+        playing = screen.panel is stage and screen.match.status == "playing"
+        if playing and stage.scene and (target := stage.scene.jump(digit)):
+            stage.select(target)
+            screen.cursor_moved()
         else:
-            screen.say(f"There is no page {digit}. {{Next-panel}} goes through the pages.", "gold")
-            return
-        screen.cursor_moved()
+            screen.say(f"{digit} does nothing here. Press {{help}} for a list of keys.", "gold")
 
     def search(self) -> None:
         screen = self._screen

@@ -87,10 +87,12 @@ class OracleQueries:
 
     def toggle(self) -> None:
         send = self._screen._send
-        self._confirm("consult", "What the oracle says", lambda: send(moves.ToggleOracle(), self._show_verdict))
+        self._confirm(
+            "consult", "Show whether you can still win?", lambda: send(moves.ToggleOracle(), self._show_verdict)
+        )
 
     def hint(self) -> None:
-        self._confirm("hint", "A hint", lambda: self.ask(moves.Hint(), self._show_hint))
+        self._confirm("hint", "Show a hint?", lambda: self.ask(moves.Hint(), self._show_hint, "Finding a hint"))
 
     def _confirm(self, kind: MoveKind, title: str, ask: Callable[[], None]) -> None:
         """Call `ask` if the move is allowed, after a warning if it costs a star."""
@@ -98,7 +100,7 @@ class OracleQueries:
         if refusal := screen.match.refusal(kind):
             screen.say(refusal, "gold")
         elif screen.match.asking_costs:
-            warning = Confirm(title, ORACLE_WARNING, yes="ask", no="play on")
+            warning = Confirm(title, ORACLE_WARNING, yes="yes, show it", no="no, play on")
             screen.app.push_screen(warning, lambda yes: ask() if yes else None)
         else:
             ask()

@@ -9,8 +9,8 @@ from levels.session import moves
 from levels.session.debrief import Debrief
 from levels.session.fooled import FriendMessage, friend_message, friend_message_kind
 from levels.session.position import Step
-from tui.input.keymap import scope_commands
-from tui.screens._board_keys import MAX_FOOTER_KEYS, fitting_keys, tab_labels
+from tui.input.keymap import LETTERS, scope_commands
+from tui.screens._board_keys import fitting_keys, tab_labels
 from tui.screens.base import GameScreen
 from tui.screens.campaign_list import recommended
 from tui.screens.chapter_end import ChapterEnd
@@ -29,6 +29,9 @@ if TYPE_CHECKING:
     from tui.screens.play import PlayScreen
 
 _REVIEWING = Wait("", "nothing")
+_FOOTER_KEYS = 5
+_EDITS = {"read-on", "cycle", "up", "down", "left", "right", *LETTERS}
+"""After a failed try, the player reaches for these keys to change something. They go back to the board."""
 _SHARE = {"answer": "send your answer", "result": "your result"}
 
 
@@ -94,7 +97,7 @@ class Result:
             action()
             return
         self._after_debrief = action
-        self._screen.say("The oracle is reviewing your game …", "network")
+        self._screen.say("Reviewing your game …", "network")
         if self._screen._worker.wait is not _REVIEWING:
             self._ask()
 
@@ -122,19 +125,9 @@ class Result:
         return self._status == "lost" and not self._once and not self.page
 
     @property
-    def label(self) -> str:
-        """The label of the divider below the scene."""
-        return self.ending.title
-
-    @property
     def status(self) -> tuple[str, Tone]:
-        key = self._game.keyring.key
         if self._in_story:
             return " ".join(" ".join((self.ending.headline, *self.ending.paragraphs)).split()), "gold"
-        if self._sends == "answer":
-            return f"Press {key('to-a-friend')} to send your answer back.", "gold"
-        if self._sends == "result":
-            return f"Press {key('to-a-friend')} to share your result.", "gold"
         if self._status == "won" and self.ending.won and not (self._next or self._once or self._ends_lesson):
             return "You have won every level.", "loyal"
         return "", "muted"
@@ -159,11 +152,13 @@ class Result:
             "won": "summary" if self._ends_lesson else "next level" if self._next else "campaign",
         }[self._status]
         helps = self._in_story and not view.in_drawer
+        reading = ("read on" if self.page else "details") if self._more else "back" * bool(self.page)
         return {
             "next-level": onward,
-            "claim": "impossible" * (helps and not self._match.refusal("claim")),
             "hint": "hint" * (helps and not self._match.refusal("hint")),
-            "read-on": ("read on" if self.page else "details") if self._more else "back" * bool(self.page),
+            "claim": "impossible" * (helps and not self._match.refusal("claim")),
+            "read-on": "" if self._in_story else reading,
+            "describe": "details" * self._in_story,
             "next-panel": tab_labels(view)[1],
             "to-a-friend": _SHARE.get(self._sends, "fool a friend") if self._sends else "",
             "back-to-fatal": "undo" * undoes,
@@ -177,7 +172,7 @@ class Result:
         words = self.words()
         if self._status == "between":
             del words["read-on"]
-        shown = [(id, text) for id, text in words.items() if text][: MAX_FOOTER_KEYS - 1]
+        shown = [(id, text) for id, text in words.items() if text][:_FOOTER_KEYS]
         return fitting_keys(self._screen, dict(shown))
 
     # Commands.
@@ -193,6 +188,11 @@ class Result:
         match id:
             case "next-level" | "act":
                 self._continue()
+            case _ if id in _EDITS and self._in_story and not view.in_drawer:
+                if id not in ("up", "down") or not view.stage.scroll_lines(-1 if id == "up" else 1):
+                    self.try_again()
+            case "describe" if self._in_story:
+                self.turn_page(1)
             case "read-on" | "cycle":
                 self.turn_page(1, wrap=True)
             case "up" | "left" | "down" | "right" if not view.in_drawer:
@@ -202,10 +202,9 @@ class Result:
                     self.turn_page(by)
             case "hint" if self._in_story and not self._match.refusal("hint"):
                 # A hint is about the next try, not about the run that is over.
-                self._screen._hint_wanted = True
-                self._try_again()
+                self.try_again(self._screen.do_hint)
             case "back-to-fatal":
-                self._when_complete(partial(self._undo_loss, self._screen.do_undo))
+                self._when_complete(self._undo_loss)
             case "restart" if self._match.over:
                 self._restart()
             case "to-a-friend" if self._sends:
@@ -245,7 +244,7 @@ class Result:
             else:
                 self._screen._send(moves.NextStage())
         elif self._status == "lost" and not self._once:
-            self._try_again()
+            self.try_again()
         elif self._next and level and (chapter := chapter_won(game.pack, game.home, level.id)):
             window = ChapterEnd(chapter, game.home.progress(), level.id, game.ascii)
             game.push_screen(window, lambda chosen: self._leave(chosen or self._next))
@@ -264,17 +263,29 @@ class Result:
         else:
             leave()
 
-    def _try_again(self) -> None:
-        """Go back to the choice of tent if the stage has one, or else to the losing move."""
-        first = self._match.step.position.tree.root.run.pending
-        if first is not None and first.subject.kind == "seat":
-            self._restart()
-        else:
-            self._when_complete(partial(self._undo_loss, self._restart))
+    def try_again(self, then: Callable[[], None] = lambda: None) -> None:
+        """Go back to the choice of tent if the stage has one, or else to the losing move. Then call `then`."""
+        screen, first = self._screen, self._match.step.position.tree.root.run.pending
 
-    def _undo_loss(self, otherwise: Callable[[], None]) -> None:
+        def arrive() -> None:
+            if self.ending.headline:
+                screen._show_text(f"Last try: {self.ending.headline}", "gold")
+            then()
+
+        def go_back() -> None:
+            if self.debrief is None or self.debrief.fatal is None:
+                screen._send(moves.Restart(), arrive)
+            else:
+                screen._history.goto(self.debrief.fatal, then=arrive)
+
+        if first is not None and first.subject.kind == "seat":
+            screen._send(moves.Restart(), arrive)
+        else:
+            self._when_complete(go_back)
+
+    def _undo_loss(self) -> None:
         if self.debrief is None or self.debrief.fatal is None:
-            otherwise()
+            self._screen.do_undo()
         else:
             self._screen._history.goto(self.debrief.fatal)
 

@@ -35,7 +35,7 @@ class GameScreen(Screen[None]):
     """A screen whose keys come from one scope of the command table.
 
     Each command calls the method `do_<id>`, with dashes replaced by underscores. Letter keys call
-    `do_letter`, and digits call `do_panel`.
+    `do_letter`.
     """
 
     SCOPE: ClassVar[Scope]

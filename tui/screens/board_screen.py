@@ -9,6 +9,7 @@ from pathlib import Path
 from textual import on
 from textual.app import ComposeResult
 from textual.geometry import Offset
+from textual.timer import Timer
 
 from levels.key_text import template
 from levels.session import moves
@@ -17,6 +18,7 @@ from levels.session.position import Position, Step
 from levels.session.session import Session
 from levels.stage.snapshot import MoveKind
 from tui.input.keymap import BY_ID, bindings
+from tui.keyboard import NOTICE_SECONDS
 from tui.screens import _board_keys
 from tui.screens._films import MoveAnimations
 from tui.screens._history import History
@@ -68,6 +70,8 @@ class BoardScreen(GameScreen):
         self._glyphs: object = None
         self._status_cursor: tuple[str, object] = ("", None)
         """The panel and cursor position that the status line refers to."""
+        self._notice: Timer | None = None
+        """Set while a notice replaces the story, and fires when it expires."""
         self._notes: SymbolHints | None = None
         self._move_count = 0
         """The number of moves made, not counting drafts."""
@@ -133,7 +137,7 @@ class BoardScreen(GameScreen):
         elif not quiet and (has_result or (pointing and not self.match.feedback)):
             self.update_status()
         elif not quiet:
-            self.say(*self._story())
+            self._show_text(*self._story())
         self.show_keys()
         self.drawn()
         self._oracle.resume()
@@ -170,18 +174,30 @@ class BoardScreen(GameScreen):
         return filming
 
     def say(self, text: str, tone: Tone = "plain") -> None:
-        """Show a message in the status line until the next move or cursor movement."""
-        self._status_cursor = self._cursor_key()
+        """Show a message in place of the story. A notice only stays for a few seconds, or until a key."""
+        self._show_text(text, tone)
+        if text and tone in ("gold", "muted"):
+            self._notice = self.set_timer(NOTICE_SECONDS, self._end_notice)
+
+    def _show_text(self, text: str, tone: Tone = "plain") -> None:
+        """Show a text until the next move or cursor movement."""
+        if self._notice is not None:
+            self._notice.stop()
+        self._status_cursor, self._notice = self._cursor_key(), None
         super().say(text, tone)
+
+    def _end_notice(self) -> None:
+        if self._notice is not None and not self._worker.wait.text:
+            self.update_status()
 
     def update_status(self) -> None:
         """Show the story, or describe the selected row if it is not described below the scene."""
         panel, view = self.panel, self.view
         described = panel is None or (self.board.scene is not None and not view.in_drawer)
         if panel and panel.why and not described:
-            self.say(panel.why)
+            self._show_text(panel.why)
         else:
-            self.say(*self._story())
+            self._show_text(*self._story())
 
     def _cursor_key(self) -> tuple[str, object]:
         panel = self.panel
@@ -252,19 +268,23 @@ class BoardScreen(GameScreen):
         if self._READ_ONLY:
             return "" if self.match.refusal("redo") else "next step"
         row = self.view.selection.row
-        if row is not None and row.at_once:
-            return row.act or self.board.act
-        return "choose" if self._enter_picks() else ""
+        if row is None or not self._enter_picks():
+            return ""
+        return row.act or self.board.act or ("choose" if self.match.undecided[1:] else "confirm")
 
     def _enter_picks(self) -> bool:
-        """Whether enter picks the selected alternative instead of submitting the move."""
-        panel = self.view.selection
-        return bool(panel.sets) and panel.sets.lower() != panel.value.lower() and "set" in self.board.moves
+        """Whether enter first picks the selected alternative: it is the only choice, or it must be made."""
+        row, match = self.view.selection.row, self.match
+        if row is None or row.place is None or "set" not in self.board.moves:
+            return False
+        missing = row.place not in match.drafts and not self.board.act
+        return row.at_once or (bool(row.sets) and (missing or len(match.batch) == 1))
 
     # Moves.
 
     def action_command(self, id: str) -> None:
         self.skip_animation()
+        self._end_notice()
         self._in_turn(id, partial(self._run_command, id))
 
     def _in_turn(self, id: str, action: Callable[[], None]) -> None:
@@ -295,9 +315,12 @@ class BoardScreen(GameScreen):
         """
         kind, before = kind or move.kind, self._batch()
         start = self.match.step
+        self._history.note(move)
 
         def arrive() -> None:
             self._show_step(kind, before)
+            if isinstance(move, moves.Undo | moves.Redo | moves.Goto | moves.Restart):
+                self._restore_cursor(start.position)
             then()
 
         def show(step: Step) -> None:
@@ -343,6 +366,11 @@ class BoardScreen(GameScreen):
             self.view.begin()
             self._status_cursor = self._cursor_key()
             self.show_keys()
+
+    def _restore_cursor(self, before: Position) -> None:
+        self._history.restore_cursor(before)
+        self._status_cursor = self._cursor_key()
+        self.show_keys()
 
     def _select_open_choice(self) -> None:
         """After a dispatch, select the only open choice, or the first message at the gate."""

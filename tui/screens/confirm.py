@@ -12,10 +12,10 @@ from tui.screens.window import Dialog
 
 
 class Confirm(Dialog[bool]):
-    """Enter (labelled `yes`) and the keys in `again` confirm. Escape (labelled `no`) cancels."""
+    """Enter (labelled `yes`), y and the keys in `again` confirm. Escape (labelled `no`) and n cancel."""
 
     AUTO_FOCUS = None
-    BINDINGS = [("enter", "answer(True)", "yes"), ("escape,space,q", "answer(False)", "no")]
+    BINDINGS = [("enter,y", "answer(True)", "yes"), ("escape,space,q,n", "answer(False)", "no")]
 
     def __init__(self, title: str, text: str, *, yes: str, no: str, again: Sequence[str] = ()) -> None:
         super().__init__()

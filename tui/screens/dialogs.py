@@ -73,11 +73,11 @@ class BeginAgain(Notice):
     Enter cancels, because with Caps Lock on, "r, enter" arrives as "R, enter".
     """
 
-    KEYS = (("y", "restart"), ("enter", "play on"))
-    BINDINGS = [("y,Y", "begin", "restart")]
+    KEYS = (("y", "yes, restart"), ("enter", "no, play on"))
+    BINDINGS = [("y,Y", "begin", "restart"), ("n,N", "close", "close")]
 
     def __init__(self, begin: Callable[[], None]) -> None:
-        lines = ["This goes back to the first move of the stage.", "If you pressed r, Caps Lock is on."]
+        lines = ["This goes back to the first move of the stage.", "Did you mean r? Then Caps Lock is on."]
         super().__init__("Restart this stage?", lines)
         self._begin = begin
 
@@ -165,7 +165,7 @@ class Argue(Dialog[int | None]):
 class Missed(Dialog[bool]):
     """Shown after a false claim. Offers to show the winning line, at the cost of the third star."""
 
-    KEYS = (("w", "watch it"), ("enter", "play on"))
+    KEYS = (("w", "watch the solution"), ("enter", "play on"))
     AUTO_FOCUS = None
     BINDINGS = [("w,W", "watch", "watch"), ("enter,escape,space,q,Q", "close", "close")]
 
@@ -177,7 +177,7 @@ class Missed(Dialog[bool]):
         with Vertical(classes="dialog") as box:
             box.border_title = Content("A false claim")
             yield Static(prose(self._text))
-            yield Static(prose("Find out how, or watch it step by step: that costs the third star."))
+            yield Static(prose("Play on to find it yourself. Watching the solution costs the third star."))
             yield Static(keys_line(*self.KEYS), classes="keys")
 
     def action_watch(self) -> None:

@@ -1,5 +1,6 @@
 """The play screen: turns keys into moves, and shows the resulting board, result or dialog."""
 
+import re
 from collections.abc import Callable
 from functools import partial
 from typing import TYPE_CHECKING
@@ -8,9 +9,11 @@ from textual import events, on
 
 from engine.cached import cached_property
 from levels.session import moves
-from levels.session.position import Step
+from levels.session.position import Position, Step
 from levels.session.session import Session
+from levels.stage.playable import PlayableStage
 from levels.stage.snapshot import MoveKind
+from levels.stage.solution import amount
 from levels.tasks.plan import Plan
 from tui.input.keymap import BY_ID, LETTERS, Scope, shown
 from tui.screens._drafting import DraftEditor
@@ -20,6 +23,8 @@ from tui.screens.board_screen import BoardScreen
 from tui.screens.dialogs import Argue, BeginAgain, Missed
 from tui.screens.watch import WatchScreen
 from tui.screens.worker import QUICK, Wait
+from tui.view.ending import NOT_YET
+from tui.view.panels.lines import Tone
 from tui.widgets.panel import PanelView
 
 if TYPE_CHECKING:
@@ -36,16 +41,15 @@ class PlayScreen(BoardScreen):
     """The result that is shown, once the stage is over."""
     _result_of: object = None
     _predicting: PredictionPrompt | None = None
-    _hint_wanted = False
-    """Whether to give a hint as soon as the player is back from a failed try."""
 
     @property
     def input_context(self) -> object:
-        """A result counts as a new screen. So do predictions and exam questions, whose answers are final."""
+        """A result counts as a new screen. So does a question, if a second enter could cost something."""
         level = self.match.level
-        return self.result or self._predicting, len(
-            self.match.run.picks
-        ) if level is not None and level.once else 0
+        if level is None:
+            return self.result, 0
+        question = self._predicting if level.free is not True else None
+        return self.result or question, len(self.match.run.picks) if level.once else 0
 
     # The result.
 
@@ -61,9 +65,24 @@ class PlayScreen(BoardScreen):
                 self._oracle.cancel()
                 self.result.start()
         self._update_prediction()
-        self.view.label_divider(INVITATION if self._predicting else self.result.label if self.result else "")
+        self.view.label_divider(INVITATION if self._predicting else self._verdict())
         self._draw_result()
         return bool(self.result or self._predicting)
+
+    def _verdict(self) -> str:
+        """The label of the divider after a try."""
+        position = self.match.step.position
+        title = self.result.ending.title if self.result else NOT_YET * position.rejected
+        return f"{title}: you have tried this before" if title and position.repeated else title
+
+    def _story(self) -> tuple[str, Tone]:
+        (text, tone), scene = super()._story(), self.board.scene
+        if not self.match.step.position.rejected:
+            return text, tone
+        if scene and scene.cause and not self.match.feedback:
+            text, tone = scene.cause, "gold"
+        # The divider already has the label.
+        return re.sub(f"^{NOT_YET}[.:] (.)", lambda found: found[1].upper(), text), tone
 
     def _update_prediction(self) -> None:
         """Ask a question only between turns, so that it never interrupts a draft or takes an enter."""
@@ -90,7 +109,7 @@ class PlayScreen(BoardScreen):
         if self.result is None or (self.view.in_drawer and self.panel and self.panel.why):
             super().update_status()
         else:
-            self.say(*self.result.status)
+            self._show_text(*self.result.status)
 
     def cursor_moved(self) -> None:
         self._draw_result()
@@ -112,9 +131,6 @@ class PlayScreen(BoardScreen):
     def _follow(self) -> None:
         if self.shows_results and self.match.status == "arguing":
             self._ask()
-        elif self._hint_wanted and self.result is None:
-            self._hint_wanted = False
-            self.do_hint()
 
     def _ask(self, complaint: str = "") -> None:
         dialog = Argue(self.match.question, complaint, self.match.claims_that, free=bool(self.board.terms))
@@ -123,8 +139,21 @@ class PlayScreen(BoardScreen):
     def _argued(self, number: int | None) -> None:
         if number is None:
             self._withdraw("You took the claim back. Play on.")
-        else:
-            self._worker.play(self.match, moves.Argue(number), self._show_ruling, Wait(), self._ask_again)
+            return
+        before = self.match.step.position.score
+
+        def claim_again(position: Position) -> moves.Move | None:
+            return moves.Claim() if position.score.wrong_numbers > before.wrong_numbers else None
+
+        def show(step: Step) -> None:
+            self.redraw()
+            if step.position.arguing:
+                self._ask(f"Not {number}. Count again.")
+            elif step.position.score.false_claims > before.false_claims:
+                self.app.push_screen(Missed(_refutation(step.position)), self._watch)
+
+        wait = Wait("Checking your claim", "input")
+        self._worker.play(self.match, moves.Argue(number), show, wait, self._ask_again, follow_up=claim_again)
 
     def _ask_again(self, error: Exception) -> None:
         self.failed(error)
@@ -134,14 +163,11 @@ class PlayScreen(BoardScreen):
     def _withdraw(self, message: str) -> None:
         self._send(moves.Withdraw(), lambda: self.say(message, "muted"))
 
-    def _show_ruling(self, step: Step) -> None:
-        self.redraw()
-        self._follow()
-        if step.position.missed is not None:
-            self.app.push_screen(Missed(step.feedback), self._watch)
-
     def _watch(self, wanted: bool | None) -> None:
-        if wanted:
+        """Continue after a false claim. If it followed a failed try, go back to the board first."""
+        if self.result is not None:
+            self.result.try_again(partial(self._watch, wanted))
+        elif wanted:
             self._worker.play(self.match, moves.Watch(), self._show_solution, Wait(), self.failed)
 
     def _show_solution(self, step: Step) -> None:
@@ -150,7 +176,7 @@ class PlayScreen(BoardScreen):
 
     def was_stopped(self) -> None:
         if self.match.status == "arguing":
-            self._withdraw("The oracle was stopped, so your claim was withdrawn. Play on.")
+            self._withdraw("The search was stopped, so your claim was withdrawn. Play on.")
 
     def _wait_for(self, kind: MoveKind | None) -> Wait:
         wait = super()._wait_for(kind)
@@ -176,11 +202,12 @@ class PlayScreen(BoardScreen):
         """The ids of the unavailable commands, including those that do not apply at the cursor."""
         if self.result is not None:
             words = self.result.words()
-            return (super().inactive_commands() - set(words)) | {id for id, text in words.items() if not text}
+            idle = {id for id, text in words.items() if not text} - {"describe"}
+            return (super().inactive_commands() - set(words)) | idle
         if self._predicting:
             return (super().inactive_commands() | {id for id, each in BY_ID.items() if each.needs}) - {"act"}
-        idle = {letter.key for letter in self.letters() if not self._drafting.letter_applies(letter)}
-        silent = super().inactive_commands() | {id for id, name in LETTERS.items() if name in idle}
+        unused = {letter.key for letter in self.letters() if not self._drafting.letter_applies(letter)}
+        silent = super().inactive_commands() | {id for id, name in LETTERS.items() if name in unused}
         place = self._drafting.row.place
         if "forge" not in silent and (place is None or not self.match.can_forge_at(place)):
             silent.add("forge")
@@ -240,10 +267,8 @@ class PlayScreen(BoardScreen):
             self.close_panel()
             return
         row = self._drafting.row
-        if row.at_once and row.place is not None and "set" in self.board.moves:
+        if self._enter_picks() and row.place is not None:
             self._drafting.send(row.place, row.sets or row.value)
-        elif self._enter_picks() and row.place is not None:
-            self._drafting.set(row.place, row.sets)
         else:
             self._send(moves.Dispatch())
 
@@ -304,3 +329,13 @@ class PlayScreen(BoardScreen):
             self._worker.after_current_job(lambda: self._drafting.set(place, label))
         else:
             self._worker.after_current_job(self.do_cycle)
+
+
+def _refutation(position: Position) -> str:
+    """The reply to a false claim, with the cost of the cheapest win but none of its moves."""
+    assert position.refutation is not None
+    assert isinstance(position.turns, PlayableStage)
+    cost, measure = position.turns.spent(position.refutation), position.turns.stage.goal.measure
+    return (
+        f"{position.feedback} There is a way that takes {amount(cost, measure)}." if cost else position.feedback
+    )

@@ -20,8 +20,7 @@ from tui.widgets.header import HeaderLine
 _STEPS = {"act": 1, "later": 1, "right": 1, "earlier": -1, "left": -1}
 _ARROWS = {"up": (0, -1), "down": (0, 1), "left": (-1, 0), "right": (1, 0)}
 _TABS = {"next-panel": 1, "previous-panel": -1}
-_PAGES = [id for id in BY_ID if id.startswith("panel-")]
-_COMMANDS = {*_STEPS, *_ARROWS, *_TABS, *_PAGES, "describe", "help", "palette", "settings", "leave"}
+_COMMANDS = {*_STEPS, *_ARROWS, *_TABS, "describe", "help", "palette", "settings", "leave"}
 
 
 class PlaybackScreen(GameScreen):
@@ -99,6 +98,7 @@ class PlaybackScreen(GameScreen):
         self.redraw()
 
     def do_panel(self, number: int) -> None:
+        """Open a page of the drawer by its position, from 1."""
         if number > len(pages := list(self.view.drawer.pages)):
             self.game.keyboard.explain(f"There is no page {number}.")
         else:

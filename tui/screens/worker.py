@@ -190,7 +190,7 @@ class Worker:
         awaited = bool(self.wait.text)
         self.cancel()
         if awaited:
-            self._screen.query_one(StatusLine).show("The oracle was stopped.", "muted")
+            self._screen.query_one(StatusLine).show("The search was stopped.", "muted")
         return awaited
 
     def cancel(self) -> None:

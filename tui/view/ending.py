@@ -10,6 +10,9 @@ from levels.stage.playable import PlayableStage
 from tui.view.game_board import board_of
 from tui.view.panels.goal import Goal
 
+NOT_YET = "Not yet"
+"""The label of a failed try that can be repeated."""
+
 
 @dataclass(frozen=True)
 class Ending:
@@ -56,7 +59,8 @@ def ending(step: Step) -> Ending:
         texts.append("\n".join(repair_lines(position.repaired)) if position.repaired else "")
         texts.append((here and here.won) or "")
     else:
-        title = "Your result" if position.answers else "Victory" if won else "Defeat"
+        lost = "Defeat" if level.once else NOT_YET
+        title = "Your result" if position.answers else "Victory" if won else lost
         texts.append(closing_text(level, stage, won))
         if won and level.subtitle:
             texts[-1] = f"{level.subtitle}. {texts[-1]}"

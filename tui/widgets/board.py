@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from itertools import islice
 
 from textual.app import ComposeResult
 from textual.geometry import NULL_OFFSET, Size, Spacing
@@ -15,7 +16,7 @@ from tui.view.panels.body import Body, RenderContext, drawn
 from tui.view.panels.drawing import Line
 from tui.view.panels.glyphs import UNICODE, Glyphs
 from tui.view.panels.grid import Grid
-from tui.view.panels.lines import InkLine
+from tui.view.panels.lines import InkLine, Place
 from tui.view.panels.prompts import Terms
 from tui.view.panels.prose import Prose
 from tui.view.panels.rows import Rows
@@ -29,6 +30,7 @@ from tui.widgets.regions import (
     DETAIL_HEIGHT,
     FRAME_X,
     FRAME_Y,
+    LOW,
     NARROW,
     Arrangement,
     SpaceRequest,
@@ -41,6 +43,11 @@ from tui.widgets.regions import (
 _BLANK = Prose(())
 _LONG_RULES = 170
 """The length in characters from which the rules may not fit below the scene on the smallest screen."""
+_MEASURED_CHOICES = 24
+"""The number of choices whose details are measured in advance. Longer lists repeat themselves."""
+
+Bookmark = tuple[str, Place | None, Place | None]
+"""The part that was being edited, and the cursors of the scene and the hand."""
 
 
 def _part(id: str, body: Body) -> Panel:
@@ -230,6 +237,9 @@ class BoardView(Widget):
         self._fill_part("#terms", _part("terms", Terms(self._divider or cost, claim=False)))
         room = self.detail_text_space()
         self._hand_height = hand.natural_height(room)
+        if scene and not self._text and ("#hand", room.width) not in self._heights:
+            panes = map(scene.detail_pane, islice(self.stage.choices, _MEASURED_CHOICES))
+            self._heights["#hand", room.width] = max((pane.natural_height(room) for pane in panes), default=0)
         self._needs = SpaceRequest(
             rules=self._fill_part("#rules", _part("rules", self._rules)).natural_height(room),
             pages={id: self._heights[id, side] + FRAME_Y if visible[1:] else size.height for id in visible},
@@ -251,7 +261,9 @@ class BoardView(Widget):
         story = self.story.height_for(width)
         body, height, full = self._text or (None, 0, False)
         if isinstance(body, Page):
-            needs = replace(self._needs, story=story or full, hand=height, rules=0, terms=False, result=True)
+            # A line is kept for messages if the scene can spare it.
+            story = story or full or height < self._available_size.height - LOW
+            needs = replace(self._needs, story=story, hand=height, rules=0, terms=False, result=True)
         else:
             story, hand = self._reserve(width, story)
             needs = replace(self._needs, story=story, hand=max(hand, height), terms=True, result=False)
@@ -265,8 +277,9 @@ class BoardView(Widget):
         """The lines for the story and the hand. They keep their room, so that the scene stays in place."""
         opening = max(2, self.story.height_for(width, self._board.story))
         story, total = self._reserved.get(width, (opening, opening + 1))
-        selection = min(self._hand_height, DETAIL_HEIGHT + 1) if self.stage.scene else self._hand_height
-        total = max(total, story + selection)
+        most = DETAIL_HEIGHT + 1 if self.stage.scene else self._hand_height
+        selection = min(self._hand_height, most)
+        total = max(total, story + selection, story + min(self._heights.get(("#hand", width), 0), most))
         self._reserved[width] = story, total
         # A long message first uses the lines that the hand leaves empty.
         story = max(story, message)
@@ -371,6 +384,18 @@ class BoardView(Widget):
         id = next((id for id in (self._focused, "#scene", "#hand") if self._views[id].point_at(place)), "")
         self._focus_part(id or self._focused)
         return bool(id)
+
+    def bookmark(self) -> Bookmark:
+        return "#hand" if self.selection is self.hand else self._home, self.stage.cursor, self.hand.cursor
+
+    def return_to(self, bookmark: Bookmark) -> None:
+        """Move the cursors back to a bookmark, if they still exist. An open page keeps the focus."""
+        part, *cursors = bookmark
+        for view, cursor in zip((self.stage, self.hand), cursors, strict=True):
+            if cursor is not None and cursor in view.choices:
+                view.select(cursor)
+        if not self.in_drawer:
+            self._focus_part(part)
 
     def begin(self) -> None:
         """Select the first choice of a new turn."""

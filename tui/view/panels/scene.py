@@ -53,7 +53,7 @@ class Scene(Body):
         return ()
 
     def jump(self, digit: int) -> Place | None:
-        """The position that a digit key jumps to; None if it opens a page of the drawer."""
+        """The position that a digit key jumps to; None if there is none."""
         return None
 
     def ticks(self, before: "Scene") -> int:
