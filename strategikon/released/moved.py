@@ -1497,6 +1497,7 @@ REMOVED: dict[str, dict[str, tuple[str, str]]] = {
     "levels.session.viewing": {"Viewing": ("sessions", "board")},
     "levels.war_room.session": {"Sandbox": ("sessions", "ANSWERED MOVES")},
     "tui.app": {"StrategikonApp": ("interface", "finish")},
+    "tui.screens._drafting": {"DraftEditor": ("screen_members", "typing")},
     "tui.screens.board_screen": {"BoardScreen": ("screen_members", f"{_WORKER} attempt make once_made")},
     "tui.screens.campaign_list": {"Road": ("interface", "line_of_chapter")},
     "tui.screens.present": {"PresentScreen": ("screen_members", f"{_WORKER} failed was_stopped")},

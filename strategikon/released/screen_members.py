@@ -189,6 +189,14 @@ class _BoardMethods:
         self.attempt(move, act, idle)
 
 
+class DraftEditor:
+    _typed: str | None
+
+    @property
+    def typing(self) -> bool:
+        return self._typed is not None
+
+
 class BoardScreen(_WorkerMethods, _BoardMethods):
     @staticmethod
     def _adapt_subclass(screen: Any) -> None:

@@ -79,7 +79,7 @@ class BoardScreen(GameScreen):
     def compose(self) -> ComposeResult:
         yield HeaderLine()
         yield self.view
-        yield KeyLine()
+        yield KeyLine(steady=True)
 
     def on_mount(self) -> None:
         self.redraw()

@@ -4,7 +4,6 @@ from rich.cells import cell_len
 from textual import events
 from textual.message import Message
 
-from tui.view.panels.glyphs import UNICODE
 from tui.widgets import footer
 
 
@@ -19,9 +18,7 @@ class KeyLine(footer.KeyLine):
     def key_at(self, x: int) -> str:
         """The key whose name or label is at column `x`, or "" in a gap."""
         at, key = 0, ""
-        for text, style in footer.draw(
-            self._keys, self.content_size.width, getattr(self.app, "glyphs", UNICODE)
-        ):
+        for text, style in self._line:
             if style == "gold bold":
                 key = text
             elif not text.strip():

@@ -14,15 +14,17 @@ from tui.view.panels.lines import InkLine, Span
 from tui.widgets.selectable import Selectable
 
 GAP = 3
+_ROOMY = 100
+"""The width from which a board's keys always fit with the wider gap."""
 
 
-def draw(keys: Sequence[tuple[str, str]], width: int, glyphs: Glyphs) -> InkLine:
+def draw(keys: Sequence[tuple[str, str]], width: int, glyphs: Glyphs, max_gap: int = GAP) -> InkLine:
     """Render as many keys as fit, narrowing the gaps first and then dropping keys from the end."""
     shown = list(keys)
     while shown:
         words = sum(cell_len(key) + 1 + cell_len(text) for key, text in shown)
         gaps = len(shown) - 1
-        gap = next((gap for gap in (GAP, 2) if words + gap * gaps <= width), 0)
+        gap = next((gap for gap in (max_gap, 2) if words + gap * gaps <= width), 0)
         if gap:
             break
         shown.pop()
@@ -43,8 +45,10 @@ class KeyLine(Selectable):
     }
     """
 
-    def __init__(self) -> None:
+    def __init__(self, steady: bool = False) -> None:
+        """If `steady`, the gaps do not depend on the keys, so that a new key does not move the others."""
         super().__init__()
+        self._steady = steady
         self._keys: tuple[tuple[str, str], ...] = ()
 
     def show(self, keys: Iterable[tuple[str, str]]) -> None:
@@ -54,9 +58,14 @@ class KeyLine(Selectable):
             self._keys = now
             self.refresh()
 
+    @property
+    def _line(self) -> InkLine:
+        width = self.content_size.width
+        gap = 2 if self._steady and width < _ROOMY else GAP
+        return draw(self._keys, width, getattr(self.app, "glyphs", UNICODE), gap)
+
     def render_line(self, y: int) -> Strip:
         ink = ink_for(self.app)
         width = self.content_size.width
-        line = draw(self._keys, width, getattr(self.app, "glyphs", UNICODE))
-        strip = Strip([Segment(text, ink(style)) for text, style in line])
+        strip = Strip([Segment(text, ink(style)) for text, style in self._line])
         return self.with_selection(strip.adjust_cell_length(width, ink.blank), y)
