@@ -4,6 +4,8 @@ from collections.abc import Sequence
 from functools import lru_cache
 from math import pi, sin
 
+from tui.view.panels.cells import cell_len
+from tui.view.panels.lines import InkLine
 from tui.view.scenes.sketch import Point, Sketch, between
 
 
@@ -57,10 +59,17 @@ class Siege(Sketch):
     def is_clear(self, x: int, y: int, margin: int = 1) -> bool:
         return all(self.at(x + dx, y) == " " for dx in range(-margin, margin + 1))
 
-    def path(self, start: Point, end: Point) -> list[Point]:
-        """The free cells on a straight line, at most every second column."""
+    def spans(self, x: int, y: int, line: InkLine) -> None:
+        """Write a line starting at `x`."""
+        for text, style in line:
+            self.put(x, y, text, style)
+            x += cell_len(text)
+
+    def path(self, start: Point, end: Point, margin: int = 1) -> list[Point]:
+        """The cells on a straight line with `margin` free cells on both sides, at most every second column."""
         steps = max(1, abs(end[0] - start[0]) // 2, abs(end[1] - start[1]))
-        return [at for step in range(steps + 1) if self.is_clear(*(at := between(start, end, step / steps)))]
+        cells = (between(start, end, step / steps) for step in range(steps + 1))
+        return [at for at in cells if self.is_clear(*at, margin)]
 
     def trail(self, path: Sequence[Point], style: str, arrow: bool = False) -> None:
         for at in path:
@@ -71,9 +80,11 @@ class Siege(Sketch):
             self.put(*path[-1], head, f"{style} bold")
 
     def rider(self, path: Sequence[Point], part: float, text: str, style: str) -> None:
-        """Draw a letter at the fraction `part` of its path."""
+        """Draw a letter at the fraction `part` of its path, unless another one is there."""
         if path:
-            self.sprite(*path[round((len(path) - 1) * part)], (f"[{text}]",), f"{style} bold")
+            x, y = path[round((len(path) - 1) * part)]
+            if not {"[", "]"} & {self.at(x + dx, y) for dx in range(-len(text) // 2 - 1, len(text) // 2 + 2)}:
+                self.sprite(x, y, (f"[{text}]",), f"{style} bold")
 
     def march(self, path: Sequence[Point], part: float, beaten: bool) -> None:
         """Draw an army marching to the wall. A beaten army falls there rank by rank."""

@@ -1,35 +1,34 @@
 """The ring of tents. It needs only messages and decisions, so it fits any protocol."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 from itertools import combinations
 
-from engine.actions import Capture, Choose, Delay, Resend, Rewrite, Say
+from engine.actions import Choose, Say
 from engine.model import Model
 from engine.orders import ATTACK, ORDERS
-from levels.option_text import option_text
-from levels.phrases import BOTH, NOTHING, initial, order_of, round_of_total, shown, upper
-from levels.stage.letters import slots
+from levels.phrases import BOTH, initial, round_of_total, upper
 from levels.stage.snapshot import Snapshot
 from tui.view.board import Board
 from tui.view.boards.optional.purse import balance
 from tui.view.boards.visibility import Visibility, run_visibility
-from tui.view.panels.body import Row
 from tui.view.panels.scene import Scene
 from tui.view.scenes.ring import tents
-from tui.view.scenes.ring.hand import EditableMessage
+from tui.view.scenes.ring._account import Account
+from tui.view.scenes.ring._letters import letters
 from tui.view.scenes.ring.picture import MAX_IN_RING, Rider
 from tui.view.scenes.ring.scene import Ring
 
-_MARKS = {BOTH: "A+R", NOTHING: "-"} | {order: initial(order) for order in ORDERS}
-_FATES: Mapping[type, str] = {Capture: "lost", Delay: "late", Rewrite: "new", Resend: "old"}
+_MARKS = {BOTH: "A+R"} | {order: initial(order) for order in ORDERS}
 
 
 def build(snapshot: Snapshot, board: Board) -> Scene | None:
-    if not isinstance(snapshot.model, Model) or snapshot.part.role == "general":
+    model, goal = snapshot.model, snapshot.goal
+    if not isinstance(model, Model) or snapshot.part.role == "general":
         return None
-    sight = run_visibility(snapshot, snapshot.model)
+    example = bool(snapshot.over and not snapshot.run.over and goal and goal.expect == "impossible")
+    sight = run_visibility(_with_lies(snapshot, model) if example else snapshot, model)
     kinds = {choice.subject.kind for choice in snapshot.batch}
     panel = next((panel for panel in board.panels if panel.first), board.panels[0])
     rows = [row for row in panel.body.choices().values() if row.place is not None] if kinds else []
@@ -42,34 +41,76 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
         )
         make = partial(Ring, seats=seats, covers=("field", panel.id))
     elif kinds <= {"word", "fate", "replay"} and not any(row.sets for row in rows):
-        make = partial(Ring, letters=tuple(_letters(sight, rows)), covers=("field",))
+        make = partial(Ring, letters=letters(sight, rows), covers=("field",))
     else:
         make = partial(Ring, menu=panel.body, covers=("field", panel.id))
-    army, forecast = tents.is_army(sight), "" if sight.run.over else tents.outcome(sight)
+    account, camps, over = tents.account_of(sight), list(tents.tents(sight)), sight.run.over
+    open_end = over and sight.viewers is None and bool(account.followers)
+    cause = account.cause() if open_end and goal and (example or not snapshot.holds) else None
+    marked = cause.process if cause else _odd_one(account) if open_end else None
+    if marked is not None:
+        camps[marked] = camps[marked]._replace(marked=True, cross_check=account.cross_check(marked))
+    army, forecast = tents.is_army(sight), "" if over else tents.outcome(sight)
     small = len(sight.processes) <= MAX_IN_RING
-    dawn = army and sight.run.over and sight.viewers is None and ATTACK in sight.decided
+    dawn = army and open_end and ATTACK in sight.decided
+    moved_on = any(c.subject.kind == "seat" or account.is_mine(c) for c in sight.run.choices)
     return make(
-        tents.tents(sight),
+        tuple(camps),
         roads=_roads(sight) if small else (),
         riders=_riders(sight) if small else (),
-        clock=_clock(sight),
+        clock="An example with lies:" if example else _clock(sight),
         army=army,
         march=float(dawn),
         united=dawn and all(sight.decided[p] == ATTACK for p in sight.loyal),
         mine=sight.seats,
-        forecast=" ".join(filter(None, (forecast and f"As it stands, {forecast}.", balance(sight)))),
-        headline=tents.headline(sight),
+        forecast=forecast and f"As it stands, {forecast}.",
+        after=None if sight.stepwise else partial(tents.tents, sight),
+        headline="" if example else tents.headline(sight),
+        cause=cause.sentence if cause and not example else "",
+        story=account.story() if goal and moved_on and kinds - {"seat"} else "",
     )
 
 
+def _with_lies(snapshot: Snapshot, model: Model) -> Snapshot:
+    """Finish the run with the player lying, to illustrate a correct claim that no lie works.
+
+    A commander lies to every second lieutenant, since the same lie to all would be just another order.
+    """
+    run, seats = snapshot.run, snapshot.part.seats or tuple(snapshot.run.now.traitors)
+    while (choice := run.pending) is not None:
+        pick, subject = choice.honest, choice.subject
+        if subject.kind == "seat":
+            pick = len(choice.options) - 1
+            seats = tuple(o.action.value for o in choice.options[pick:] if isinstance(o.action, Choose))
+        elif (
+            choice.owner.seat in seats
+            and subject.receiver not in seats
+            and (subject.process or subject.receiver % 2)
+        ):
+            lies = (
+                at for at, o in enumerate(choice.options) if isinstance(o.action, Say) and o.label in ORDERS
+            )
+            pick = next((at for at in lies if at != choice.honest), pick)
+        run = run.then(pick)
+    return replace(snapshot, run=run, preview=None, matters=None, part=replace(snapshot.part, own_view=False))
+
+
+def _odd_one(account: Account) -> int | None:
+    """The first of the loyal tents that differ from the commander, or else from most others."""
+    decided = account.sight.decided
+    orders = [decided[p] for p in account.followers]
+    usual = (account.sight.has_commander and decided[0]) or max(
+        orders, key=lambda o: (orders.count(o), o == ATTACK)
+    )
+    return next((p for p in account.followers if decided[p] != usual), None)
+
+
 def _clock(sight: Visibility) -> str:
-    if sight.run.over or not sight.clock or (sight.relays_orders and sight.model.machine.rounds < 3):
-        return ""
-    if sight.stepwise:
-        return f"Step {sight.clock}"
-    now, subtitle = round_of_total(sight.model, sight.round), sight.model.machine.round_subtitle(sight.round)
-    # At 80 columns, a subtitle fits only beside the short name of the round.
-    return upper(f"{now.removeprefix('passing ')}: {subtitle}" if subtitle else now)
+    """The round, unless the story says enough, and the army's gold."""
+    machine, lines = sight.model.machine, [balance(sight)]
+    if not (sight.run.over or sight.stepwise or not sight.round or machine.rounds < 3):
+        lines.insert(0, upper(round_of_total(sight.model, sight.round).removeprefix("passing ")))
+    return ". ".join(filter(None, lines))
 
 
 def _roads(sight: Visibility) -> tuple[tuple[int, int], ...]:
@@ -90,47 +131,3 @@ def _riders(sight: Visibility) -> tuple[Rider, ...]:
         if t.round <= last and t.state in ("sent", "captured")
     }
     return tuple(Rider(*key, _MARKS.get(t.order, "="), t.state == "captured") for key, t in sent.items())
-
-
-def _letters(sight: Visibility, rows: list[Row]) -> Iterator[EditableMessage]:
-    batch = sight.scene.batch
-    written = slots(sight.model, sight.run.now, batch) if batch else ()
-    several = len({slot.author for slot in written if slot}) > 1
-    for row in rows:
-        assert row.place is not None
-        choice, slot = batch[row.place], written[row.place]
-        subject, action = choice.subject, choice.option(row.value).action
-        sender, tail = slot.author if slot else subject.process, ""
-        if isinstance(action, Say):
-            value, mark = "both orders" if row.value == BOTH else shown(row.value), _MARKS.get(row.value, "msg")
-            lead, tail = _wording(sight, subject.path, action)
-            if action.payload is None:
-                value = "nothing"
-            if tail == f"“{value}”":
-                tail = ""
-            if several or sender != subject.process:
-                lead = f"as {sight.name(subject.process)}: {lead}"
-        elif subject.kind == "replay":
-            sender, lead, value = -1, "Deliver an old letter:", row.cells[row.shows].strip()
-            mark = _MARKS.get(order_of(action.payload), "old") if isinstance(action, Resend) else ""
-        else:
-            lead, mark = (
-                f"{row.cells[row.shows - 1]} from {sight.name(sender)}:",
-                _FATES.get(type(action), "due"),
-            )
-            value = option_text(sight.model, choice, row.value)
-        yield EditableMessage(row.place, row, sender, subject.receiver, lead, value, tail, mark)
-
-
-def _wording(sight: Visibility, path: tuple[int, ...], action: Say) -> tuple[str, str]:
-    """The words before and after the order in a letter."""
-    machine = sight.model.machine
-    if sight.relays_orders and path:
-        chain = " said ".join(map(sight.name, reversed(path)))
-        if action.payload is None:
-            return f"About what {chain} said:", ""
-        return f"{chain} {'said' if path[1:] else 'told me'}", ""
-    if action.payload is None or sight.relays_orders:
-        return "you send", ""
-    seals = ", ".join(map(sight.name, machine.seals(action.payload)))
-    return "you send", f"sealed by {seals}" if seals else f"“{machine.message_text(action.payload)}”"

@@ -1,4 +1,4 @@
-"""The ring's detail pane: the selected tent's messages, and their effect on the receiver."""
+"""The player's letters, and the detail pane that lists those for which a tent has no room."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -6,13 +6,18 @@ from typing import NamedTuple
 
 from tui.view.panels.body import RenderContext, Row
 from tui.view.panels.drawing import Drawing, Line, Spot
-from tui.view.panels.glyphs import spell
+from tui.view.panels.glyphs import Glyphs, spell
 from tui.view.panels.lines import InkLine, Place, all_prose, fill, tint, tone_of, width_of
 from tui.view.panels.scene import Scene
 
+_LIE = " (lie)"
+
 
 class EditableMessage(NamedTuple):
-    """A message that the player can change. It reads `lead`, `value`, `tail`; the map shows only `mark`."""
+    """A message that the player can change. It reads `lead`, `value`; `mark` is a shorter `lead`.
+
+    `tail` is what else there is to know about it, such as its seals.
+    """
 
     place: int
     row: Row
@@ -23,9 +28,26 @@ class EditableMessage(NamedTuple):
     tail: str
     mark: str
 
+    def line(self, lead: str, selected: bool, glyphs: Glyphs) -> InkLine:
+        left, right, style = ("‹", "›", "gold bold") if selected else ("[", "]", "muted")
+        spans = (
+            *tint(f"{lead} ".lstrip(), "gold" if selected else "plain", letters=False),
+            (left, style),
+            (self.value, f"{tone_of(self.value, 'plain')} bold{' chosen' * selected}"),
+            (right, style),
+            (_LIE * self.row.lie, "lie"),
+        )
+        return tuple((spell(text, glyphs), style) for text, style in spans)
+
+    def width(self, lead: str) -> int:
+        """The width of `line` with any order in it, so that a change does not move other letters."""
+        return len(lead) + 3 + max(len(self.value), len("RETREAT")) + len(_LIE) * (self.sender >= 0)
+
 
 @dataclass(frozen=True)
 class Hand(Scene):
+    """Without the focus, the first letter is selected, since that is the one that keys change."""
+
     title: str
     letters: tuple[EditableMessage, ...]
     notes: tuple[Line, ...]
@@ -33,30 +55,12 @@ class Hand(Scene):
     def choices(self) -> Mapping[Place, Row]:
         return {(index, 0): letter.row for index, letter in enumerate(self.letters)}
 
-    def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        return ((cursor[0] + dy) % len(self.letters), 0) if dy else None
-
     def draw(self, room: RenderContext) -> Drawing:
-        lines = all_prose((Line(self.title),), room.width, room.glyphs)
-        texts = [self._text(letter, room, (index, 0)) for index, letter in enumerate(self.letters)]
-        half = room.width // 2
-        paired = len(texts) > 2 and all(width_of(text) <= half for text in texts)
-        rows, top, spots = (len(texts) + 1) // 2 if paired else len(texts), len(lines), []
-        lines += [()] * rows
-        for index, text in enumerate(texts):
-            x, y = index // rows * half, top + index % rows
-            lines[y] = (*fill(lines[y], x), *text)
-            spots.append(Spot((index, 0), y, x, width_of(text)))
+        lines, spots = all_prose((Line(self.title),), room.width, room.glyphs), []
+        width = 2 + max((letter.width(letter.mark) for letter in self.letters), default=0)
+        for index, letter in enumerate(self.letters):
+            x = index % max(1, room.width // width) * width
+            text = letter.line(letter.mark, (index, 0) == (room.cursor if room.lit else (0, 0)), room.glyphs)
+            lines.append((*fill(lines.pop(), x), *text) if x else text)
+            spots.append(Spot((index, 0), len(lines) - 1, x, width_of(text)))
         return Drawing(lines + all_prose(self.notes, room.width, room.glyphs), spots)
-
-    def _text(self, letter: EditableMessage, context: RenderContext, at: Place) -> InkLine:
-        here = context.lit and at == context.cursor
-        spans = (
-            *tint(f"  {letter.lead}", letters=False),
-            (" ‹" if here else " ", "gold bold"),
-            (letter.value, f"{tone_of(letter.value, 'gold')} bold under"),
-            ("› " if here else " ", "gold bold"),
-            (letter.tail and f"{letter.tail} ", "muted"),
-            ("† lie" * letter.row.lie, "lie"),
-        )
-        return tuple((spell(text, context.glyphs), style) for text, style in spans)

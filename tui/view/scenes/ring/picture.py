@@ -1,5 +1,6 @@
 """Draws the tents around the city, or in columns if they do not fit."""
 
+import re
 from dataclasses import dataclass
 from typing import NamedTuple
 
@@ -7,25 +8,42 @@ from engine.orders import ATTACK
 from tui.view.panels.body import RenderContext
 from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Drawing, Spot
-from tui.view.panels.lines import fit
+from tui.view.panels.glyphs import spell
+from tui.view.panels.lines import InkLine, crop, fit, tint, width_of, wrap
 from tui.view.scenes import art
 from tui.view.scenes.people import full_name
 from tui.view.scenes.ring.hand import EditableMessage
 from tui.view.scenes.sketch import COMPUTER, LARGE_COMPUTER, LARGE_TENT, TENT, Point
 
 MAX_IN_RING = 10
+MAX_AT_TENT = 2
+"""The number of letters that are shown below a tent. If there are more, the detail pane lists them."""
+CAMP_WIDTH = 26
+
+Caption = tuple[str, ...]
+"""Alternative wordings of one line, longest first."""
 
 
 class Tent(NamedTuple):
-    """A process, as far as the player may know it. Each caption lists alternative wordings, longest first."""
+    """A process, as far as the player may know it.
+
+    Attributes:
+        captions: its role or its decision.
+        detail: a sentence for the detail pane.
+        cross_check: the lines of a count that settled one of its votes. They are drawn in the centre.
+        evidence: what it holds, by sender. It is drawn above the captions if all of it fits.
+        marked: whether the result was decided here.
+    """
 
     name: str
     tone: str
     rank: str
-    captions: tuple[tuple[str, ...], ...]
+    captions: tuple[Caption, ...]
     order: str = ""
     detail: str = ""
     cross_check: str = ""
+    evidence: tuple[Caption, ...] = ()
+    marked: bool = False
 
 
 class Rider(NamedTuple):
@@ -38,10 +56,11 @@ class Rider(NamedTuple):
 
 @dataclass(frozen=True)
 class Picture:
-    """The picture of the ring. A tent's cursor position is (process, 0).
+    """The picture of the ring. A cursor position is a process and the index of a letter below its tent.
 
     Attributes:
         roads: the links, unless the graph is complete.
+        clock: a note for the top left corner.
         army: whether there is a city to attack. If not, the processes are drawn as computers.
         ride, march: the progress of the `riders` (None unless animating) and of the attackers, from 0 to 1.
         united: whether all loyal generals attack.
@@ -58,9 +77,8 @@ class Picture:
     united: bool = False
 
     def letters_at(self, process: int) -> tuple[EditableMessage, ...]:
-        """The letters that a tent sends, or else those that it receives."""
-        sent = tuple(letter for letter in self.letters if letter.sender == process)
-        return sent or tuple(letter for letter in self.letters if letter.receiver == process)
+        """The letters that a tent receives."""
+        return tuple(letter for letter in self.letters if letter.receiver == process)
 
     def draw(self, room: RenderContext) -> Drawing:
         count = len(self.tents)
@@ -68,93 +86,165 @@ class Picture:
             return self._columns(room)
         side = max(1, (count - 1) // 2)
         sheet = art.Siege(room, max(room.height, 3 * side, 8 if count % 2 else 10))
-        tiers = max(side + 1, 3) if count > 3 else 2
-        size = (min(22, room.width // 3), max(3, min(5, (sheet.height - 2) // tiers)))
+        tallest = min(7, sheet.height // side, sheet.height - 3 if count % 2 else (sheet.height - 2) // 2)
+        size = (min(CAMP_WIDTH, room.width // 3), tallest)
         tops = art.ring(count, sheet.width, sheet.height, size)
-        centre = (sheet.width // 2, (sheet.height + count % 2 * 2 - 1) // 2)
-        g = room.glyphs
-        if self.army:
-            space = sheet.height - 2 * size[1] if room.width > 60 else 0
-            walls = g.city_large if space > 10 else g.city if space > 7 else g.city_small
-            sheet.fortress(centre, walls, self.united and self.march > 0.7)
-        if room.width > 60 and tops[-1][1]:
-            clock = fit(self.clock, room.width // 2 - 6 - len(self.tents[0].rank), g)
-            sheet.label(1 + cell_len(clock) // 2, 0, clock, "muted")
-        for process, top in enumerate(tops):
-            self._camp(sheet, process, top, size)
-        self._traffic(sheet, [(x, y + size[1] // 2) for x, y in tops], centre)
+        bottoms = [self._camp(sheet, process, top, size) for process, top in enumerate(tops)]
+        clock = wrap(self.clock, size[0]) if self.clock else []
+        in_corner = len(clock) <= tops[-1][1]
+        for y, line in enumerate(clock, 0 if in_corner else bottoms[0]):
+            sheet.write(1 if in_corner else (sheet.width - cell_len(line)) // 2, y, line, "muted")
+        # Among three tents, the city stays clear of the road between the lower two.
+        end = tops[1][1] + 1 if count == 3 and tops[1][1] > 6 else sheet.height
+        gap = range(bottoms[0] + len(clock) * (not in_corner), end if count % 2 else tops[count // 2][1])
+        city = self._centre(sheet, gap, size[0])
+        self._traffic(sheet, [(x, y + 1) for x, y in tops], city)
         return sheet.drawing()
 
-    def _camp(self, sheet: art.Siege, process: int, top: Point, size: Point) -> None:
+    def _camp(self, sheet: art.Siege, process: int, top: Point, size: Point) -> int:
+        """Draw a tent and the lines below it, and return the next free line."""
         tent, (x, y), (width, height) = self.tents[process], top, size
-        shape = ((TENT, LARGE_TENT) if self.army else (COMPUTER, LARGE_COMPUTER))[height > 4]
-        wide, mark, half = width > 20, self._mark(process, width > 20), len(shape[-1]) // 2
-        sheet.sprite(x, y, shape, tent.tone)
-        y += len(shape)
-        if mark:
-            sheet.label(x + half + 1 + wide + cell_len(mark) // 2, y - 1, mark)
-        if wide:
-            sheet.put(x - half - 1 - len(tent.rank), y - 1, tent.rank, "muted")
-        name = _fitting((full_name(tent.name), tent.name), width - 2, sheet)
-        sheet.choice(x, y, name, (process, 0))
-        sheet.spots += [Spot((process, 0), line, x - half, 2 * half + 1) for line in range(top[1], y)]
-        for down, caption in enumerate(tent.captions[: height - len(shape) - 1], 1):
-            style = tent.tone if tent.tone in ("gold", "lie") else "plain"
-            sheet.label(x, y + down, _fitting(caption, width - 1, sheet), style)
+        shape = ((TENT, LARGE_TENT) if self.army else (COMPUTER, LARGE_COMPUTER))[height > 6]
+        cursor, half, wide = sheet.room.cursor, len(shape[-1]) // 2, width > 20
+        name = full_name(tent.name) if width > 13 else tent.name
+        if height > 4:
+            sheet.sprite(x, y, shape, tent.tone)
+            y += len(shape)
+            if wide:
+                sheet.put(x + half + 2, y - 1, tent.rank, "muted")
+        else:
+            # There is no line for the tent, so it stands beside the name.
+            name += f", {tent.rank}" * (wide and bool(tent.rank) and len(name + tent.rank) < width - 7)
+            sheet.sprite(x - cell_len(name) // 2 - 2, y, shape, tent.tone)
+        here = cursor is not None and cursor[0] == process
+        named = f"‹{name}›" if here and not 0 < len(self.letters_at(process)) <= MAX_AT_TENT else name
+        sheet.label(x + 3 * (height <= 4), y, named, "gold bold" if here or tent.marked else "plain bold")
+        sheet.spots += [Spot((process, 0), line, x - 5, 11) for line in range(top[1], y + 1)]
+        for index, line in self._lines(sheet, process, width, top[1] + height - y - 1):
+            y += 1
+            left = x - width_of(line) // 2
+            sheet.spans(left, y, line)
+            if index is not None:
+                sheet.spots.append(Spot((process, index), y, x - min(width, 20) // 2, min(width, 20)))
+        return y + 1
 
-    def _mark(self, process: int, wide: bool = False) -> str:
-        """Summarize the messages to a tent in a few characters."""
-        letters = [letter for letter in self.letters if letter.receiver == process and letter.mark]
-        marks = {letter.mark for letter in letters}
-        lie = "†" * any(letter.row.lie for letter in letters)
-        if wide and marks in ({"A"}, {"R"}):
-            return f"gets {marks.pop()}{lie}"
-        if wide and marks == {"A", "R"}:
-            return f"A and R{lie}"
-        return f"[{'mix' if len(marks) > 1 else marks.pop()}]{lie}" if letters else ""
+    def _lines(self, sheet: art.Siege, process: int, width: int, most: int) -> list[tuple[int | None, InkLine]]:
+        """The lines below a tent. Those of letters come with their index."""
+        tent, letters, room = self.tents[process], self.letters_at(process), sheet.room
+        lines: list[tuple[int | None, InkLine]] = []
+        if len(letters) > MAX_AT_TENT:
+            lies = sum(letter.row.lie for letter in letters)
+            count = f"{len(letters)} letters"
+            told = (f"{count}, {lies} {'lie' if lies == 1 else 'lies'}",) if lies else ()
+            lines.append((0, ((_fitting((*told, count), width - 1, sheet), "lie" if lies else "muted"),)))
+        else:
+            for index, letter in enumerate(letters):
+                selected = room.cursor == (process, index)
+                wordings = [letter.line(lead, selected, room.glyphs) for lead in (letter.lead, letter.mark, "")]
+                # The lie's label is the last to go.
+                wordings[2:2] = [(*wordings[1][:-1], (" lie" * letter.row.lie, "lie"))]
+                line = next((each for each in wordings if width_of(each) <= width), wordings[-1][:-1])
+                lines.append((index, crop(line, width, room.glyphs)))
+        lines += [(None, self._caption(sheet, tent, each, width - 3 * tent.marked)) for each in tent.captions]
+        if len(lines) + len(tent.evidence) <= most:
+            lines[:0] = [(None, self._caption(sheet, tent, each, width)) for each in tent.evidence]
+        if tent.marked and lines and width_of(last := lines[-1][1]) <= width - 2:
+            rule = room.glyphs.rule * max(0, (width - width_of(last)) // 2 - 2) + " "
+            rule *= width_of(last) <= width - 4
+            left, right = room.glyphs.slope_right + rule, rule[::-1] + room.glyphs.slope_left
+            lines[-1] = (lines[-1][0], ((left, "gold"), *last, (right, "gold")))
+        return lines[:most]
 
-    def _traffic(self, sheet: art.Siege, entrances: list[Point], centre: Point) -> None:
+    def _caption(self, sheet: art.Siege, tent: Tent, caption: Caption, width: int) -> InkLine:
+        """Orders and decisions have their colours, and the player's names are gold."""
+        text = spell(_fitting(caption, width - 1, sheet), sheet.glyphs)
+        mine = "|".join(("your?", *(re.escape(each.name) for each in self.tents if each.tone == "gold")))
+        style, spans = tent.tone if tent.tone in ("gold", "lie") else "plain", []
+        for at, part in enumerate(re.split(rf"\b({mine}|attacks?|retreats?)\b", text)):
+            tone = next((order for order in ("attack", "retreat") if part.startswith(order)), "gold")
+            spans += [(part, f"{tone} bold")] if at % 2 else tint(part, style)
+        return tuple((part, f"{tone} chosen" if tent.marked else tone) for part, tone in spans)
+
+    def _centre(self, sheet: art.Siege, gap: range, width: int) -> Point | None:
+        """Draw the cross-check and the city in these lines, and return where the city is if it has room."""
+        x, g = sheet.width // 2, sheet.glyphs
+        tent = next((tent for tent in self.tents if tent.cross_check), None)
+        card = tent.cross_check.splitlines() if tent and width == CAMP_WIDTH else []
+        card *= len(card) <= len(gap)
+        free = len(gap) - len(card) - bool(card)
+        cities = (g.city_large, g.city, g.city_small) if width > 20 else (g.city_small,)
+        walls = next((walls for walls in cities if len(walls) + 2 * (len(walls) - 3) * 2 <= free), ())
+        walls *= self.army
+        y = gap.start + max(0, len(gap) - len(card) - len(walls) - bool(walls)) // 2
+        for down, line in enumerate(card, y + len(walls) + bool(walls)):
+            assert tent is not None
+            spans = self._caption(sheet, tent, (line,), width)
+            sheet.spans(x - width_of(spans) // 2, down, spans)
+        if not walls:
+            return None if self.army else (x, y)
+        fallen, centre = self.united and self.march > 0.7, (x, y + len(walls) // 2)
+        sheet.fortress(centre, walls, fallen)
+        if self.march > 0.7 and y + len(walls) < gap.stop and width > 20:
+            sheet.label(
+                x, y + len(walls), "the armies take the city" if fallen else "a split army is beaten", "muted"
+            )
+        return centre
+
+    def _links(self, cursor: Point | None) -> list[tuple[int, int]]:
+        """The roads to highlight: those of the selected letters."""
+        letters = self.letters_at(cursor[0]) if cursor else ()
+        if cursor and len(letters) <= MAX_AT_TENT:
+            letters = letters[cursor[1] :][:1] or tuple(e for e in self.letters if e.sender == cursor[0])
+        return [(letter.sender, letter.receiver) for letter in letters if letter.sender >= 0]
+
+    def _traffic(self, sheet: art.Siege, entrances: list[Point], city: Point | None) -> None:
         """Draw the ground, messengers and soldiers.
 
         Paths are found first, so only camps and walls block them.
         """
-        selected = self.letters_at(sheet.room.cursor[0]) if sheet.room.cursor else ()
-        links = dict.fromkeys(self.roads, "muted")
-        links |= {(e.sender, e.receiver): "gold" for e in selected if e.sender >= 0}
+        links = dict.fromkeys(self.roads, "muted") | dict.fromkeys(self._links(sheet.room.cursor), "gold")
         roads = [(sheet.path(entrances[a], entrances[b]), style) for (a, b), style in links.items()]
-        riders = [(r, sheet.path(entrances[r.sender], entrances[r.receiver])) for r in self.riders if self.ride]
-        attackers = (door for door, tent in zip(entrances, self.tents, strict=True) if tent.order == ATTACK)
-        armies = [sheet.path(door, centre) for door in attackers if self.march]
-        if self.army:
-            sheet.scenery()
-        elif not self.roads:
-            roads[:0] = [(sheet.path(door, centre), "line") for door in entrances]
+        # Letters are spelled out if only a few travel at once.
+        words = {"A": "ATTACK", "R": "RETREAT"} if len(self.tents) < 5 and sheet.width > 60 else {}
+        riders = [
+            (r, sheet.path(entrances[r.sender], entrances[r.receiver], 5 if words else 2))
+            for r in self.riders
+            if self.ride
+        ]
+        attackers = [door for door, tent in zip(entrances, self.tents, strict=True) if tent.order == ATTACK]
+        armies = [sheet.path(door, city, 2) for door in attackers if city and self.march]
+        if not self.army and not self.roads and city:
+            roads[:0] = [(sheet.path(door, city), "line") for door in entrances if not self.tents[-1].order]
         for path, style in roads:
             sheet.trail(path, style, arrow=style == "gold")
+        if self.army:
+            sheet.scenery()
         for rider, path in riders:
             stopped = rider.lost and (self.ride or 0) > 0.5
             part, mark = (0.5, "x") if stopped else (self.ride or 0, rider.mark)
-            sheet.rider(path, part, mark, {"A": "attack", "R": "retreat"}.get(mark, "network"))
+            sheet.rider(path, part, words.get(mark, mark), {"A": "attack", "R": "retreat"}.get(mark, "network"))
         for path in armies:
             sheet.march(path, self.march, beaten=not self.united)
 
     def _columns(self, context: RenderContext) -> Drawing:
         columns, top = max(1, context.width // 36), 4 * self.army
+        most = MAX_AT_TENT if any(len(self.letters_at(p)) == MAX_AT_TENT for p in range(len(self.tents))) else 1
         rows, width = -(-len(self.tents) // columns), context.width // columns
-        sheet = art.Siege(context, top + rows)
+        sheet = art.Siege(context, top + rows * most)
         if self.army:
             sheet.fortress((context.width // 2, 1), context.glyphs.city_small, self.united and self.march > 0.7)
         for process, tent in enumerate(self.tents):
-            x, y = process // rows * width, top + process % rows
+            x, y = process // rows * width, top + process % rows * most
             sheet.put(x + 1, y, context.glyphs.tent * 2 if self.army else context.glyphs.square, tent.tone)
             sheet.choice(x + 7, y, fit(tent.name, 7, context.glyphs), (process, 0))
-            caption = _fitting(tent.captions[0], width - 19, sheet) if tent.captions else ""
-            text = f"{self._mark(process):7}{caption}"
-            sheet.label(x + 12 + cell_len(text) // 2, y, text)
+            for down, (index, line) in enumerate(self._lines(sheet, process, width - 13, most)):
+                sheet.spans(x + 12, y + down, line)
+                if index:
+                    sheet.spots.append(Spot((process, index), y + down, x + 4, 7))
         return sheet.drawing()
 
 
-def _fitting(wordings: tuple[str, ...], width: int, sheet: art.Siege) -> str:
+def _fitting(wordings: Caption, width: int, sheet: art.Siege) -> str:
     """The first wording that fits, or else the start of the last one."""
     return fit(
         next((text for text in wordings if cell_len(text) <= width), wordings[-1]), max(1, width), sheet.glyphs

@@ -1,36 +1,42 @@
-"""The ring scene: cursor movement, the detail pane and animations."""
+"""The ring scene: its choices, the detail pane and animations."""
 
-from collections.abc import Mapping
-from dataclasses import dataclass, replace
-from math import cos, sin, tau
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field, replace
 
 from engine.cached import cached_property
 from levels.key_text import KeyText
 from tui.view.panels.body import Body, RenderContext, Row
 from tui.view.panels.drawing import Drawing, Line
-from tui.view.panels.lines import Place
+from tui.view.panels.lines import Place, all_prose
 from tui.view.panels.prose import Prose
 from tui.view.panels.scene import Scene
+from tui.view.scenes.film import MAX_TICKS
 from tui.view.scenes.people import full_name
 from tui.view.scenes.ring.hand import Hand
-from tui.view.scenes.ring.picture import MAX_IN_RING, Picture, Rider
+from tui.view.scenes.ring.picture import MAX_AT_TENT, MAX_IN_RING, Picture, Rider, Tent
 
-RIDE, MARCH = 6, 8
-"""The lengths of the two parts of the animation, in ticks."""
+RIDE, MARCH = 8, 5
+"""The lengths in ticks of a round of letters, if there is time for it, and of the march."""
 MAX_RIDERS = 12
+_MAX_ROUNDS = 3
 
 
 @dataclass(frozen=True)
 class Ring(Picture, Scene):
-    """`seats` are the tents that the player can take, and `mine` those already taken.
+    """The ring of tents, with the player's choices.
 
-    `menu` is a list below the ring, for choices that do not belong to a single tent.
+    Attributes:
+        seats, mine: the tents that the player can take, and those already taken.
+        forecast: a line below the ring that says how the drafts would end.
+        menu: a list below the ring, for choices that do not belong to a single tent.
+        after: gives the tents as they were after a round, for the animation.
     """
 
     seats: tuple[tuple[int, Row], ...] = ()
     mine: tuple[int, ...] = ()
     forecast: str = ""
     menu: Body | None = None
+    after: Callable[[int], tuple[Tent, ...]] | None = field(default=None, compare=False)
 
     def choices(self) -> Mapping[Place, Row]:
         return self._choices
@@ -39,93 +45,99 @@ class Ring(Picture, Scene):
     def _choices(self) -> Mapping[Place, Row]:
         if self.menu:
             return self.menu.choices()
-        if not self.letters:
-            return {(process, 0): row for process, row in self.seats}
-        return {(process, 0): self._row(process) for process in range(len(self.tents))}
+        rows = {(process, 0): row for process, row in self.seats}
+        for process, tent in enumerate(self.tents):
+            letters = self.letters_at(process)
+            if self.block((process, 0)):
+                rows[process, 0] = Row((tent.name,), state="open")
+            for index, letter in enumerate(letters if len(letters) <= MAX_AT_TENT else letters[:1]):
+                rows[process, index] = letter.row
+        return rows
 
     def draw(self, room: RenderContext) -> Drawing:
-        if self.menu:
-            menu = self.menu.draw(replace(room, height=0))
-            above = super().draw(replace(room, height=room.height - len(menu.lines), cursor=None)).lines
-            spots = [replace(spot, y=spot.y + len(above)) for spot in menu.spots]
-            return Drawing([*above, *menu.lines], spots)
-        drawing, places = super().draw(room), self.choices()
-        return replace(drawing, spots=[spot for spot in drawing.spots if spot.at in places])
+        menu = self.menu.draw(replace(room, height=0)) if self.menu else Drawing([], [])
+        below = [
+            *menu.lines,
+            *all_prose((Line(self.forecast, "muted"),) * bool(self.forecast), room.width, room.glyphs),
+        ]
+        space = replace(room, height=room.height - len(below), cursor=None if self.menu else room.cursor)
+        ring = Picture.draw(self._with_offer(room.cursor), space)
+        spots = [replace(spot, y=spot.y + len(ring.lines)) for spot in menu.spots]
+        return Drawing(
+            [*ring.lines, *below], spots or [spot for spot in ring.spots if spot.at in self.choices()]
+        )
 
-    def _row(self, process: int) -> Row:
-        letters, name = self.letters_at(process), self.tents[process].name
-        if not letters:
-            return Row((name,), why=f"You have no letter for {name} this turn. Move to another tent.")
-        return letters[0].row if len(letters) == 1 else Row((name,), state="open")
+    def _with_offer(self, cursor: Place | None) -> "Ring":
+        """While the player chooses a tent, the selected one is drawn as the traitor's."""
+        if not self.seats or cursor is None:
+            return self
+        tents, tent = list(self.tents), self.tents[cursor[0]]
+        offer = ("be the traitor here" if self.army else "be the faulty one", "you?")
+        writes = "the orders" if tent.rank == "commander" else "his letters"
+        captions = (offer, (f"and write {writes}", "")) if self.army else (offer,)
+        tents[cursor[0]] = tent._replace(tone="gold", captions=captions, evidence=())
+        return replace(self, tents=tuple(tents))
+
+    def _links(self, cursor: Place | None) -> list[tuple[int, int]]:
+        if not self.seats or cursor is None or self.roads:
+            return super()._links(cursor)
+        readers = (p for p, tent in enumerate(self.tents) if p != cursor[0] and tent.rank != "commander")
+        return [(cursor[0], p) for p in readers]
 
     def start(self) -> Place | None:
         readers = sorted({letter.receiver for letter in self.letters}, key=lambda p: (p in self.mine, p))
         return (readers[0], 0) if readers else super().start()
 
-    def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        """Go to the neighbour in this direction. With five tents or more, left and right go around the ring."""
-        places, count = list(self.choices()), len(self.tents)
-        index = places.index(cursor)
-        if self.menu:
-            return places[(index + dy) % len(places)] if dy else None
-        if count > MAX_IN_RING or (dx and count > 4):
-            return places[(index + dx + dy) % len(places)]
-        return max(
-            (places[(index + 1) % len(places)], places[index - 1]),
-            key=lambda at: round(dx * sin(tau * at[0] / count) - dy * cos(tau * at[0] / count), 6),
-        )
-
     def block(self, cursor: Place) -> tuple[int, ...]:
-        letters = self.letters_at(cursor[0])
-        return tuple(letter.place for letter in letters) if len(letters) > 1 else ()
+        """The player's own tent stands for all the letters that it sends, if there are many."""
+        if cursor[0] not in self.mine or self.letters_at(cursor[0]):
+            return ()
+        places = tuple(letter.place for letter in self.letters if letter.sender == cursor[0])
+        return places if len(places) > len(self.tents) else ()
 
     def jump(self, digit: int) -> Place | None:
         at = (digit - self.tents[0].name.endswith("1"), 0)
         return at if not self.menu and at in self.choices() else None
 
     def detail_pane(self, cursor: Place | None) -> Body:
-        if self.menu:
-            why = self.choices()[cursor].why if cursor else ""
-            return Prose((Line(why), Line(self.forecast, "muted")))
-        forecast = (Line(self.forecast, "muted"),) if self.forecast else ()
-        if cursor is None:
-            return Prose(forecast)
+        if self.menu or cursor is None:
+            return Prose(())
+        if block := self.block(cursor):
+            return Prose((Line(f"A change here sets all {len(block)} of your letters at once."),))
         tent, letters = self.tents[cursor[0]], self.letters_at(cursor[0])
-        name = full_name(tent.name)
-        if self.seats:
-            return Prose((Line(f"Play the traitor as {name}?", "gold"), Line(tent.detail)))
-        sends = bool(letters) and letters[0].sender == cursor[0]
-        title = (
-            f"{'From' if sends else 'To'} {name}:" if letters else f"You have no letter for {name} this turn."
-        )
-        if len(letters) > 1:
-            title = KeyText(
-                f"{title} {len(letters)} letters. {{Cycle}} changes all; {{next-panel}} selects one."
-            )
-        if sends:
-            letters = tuple(e._replace(lead=f"to {self.tents[e.receiver].name}: {e.lead}") for e in letters)
-        details = (Line(text) for text in (tent.cross_check, tent.detail) if text)
-        return Hand(title, letters, (*details, *forecast))
+        if len(letters) <= MAX_AT_TENT:
+            tails = (letter.tail for letter in letters[cursor[1] :][:1])
+            return Prose(tuple(Line(text) for text in (*tails, tent.detail) if text))
+        title = KeyText(f"Letters to {full_name(tent.name)} ({{next-panel}} lets you choose among them):")
+        return Hand(title, letters, (Line(tent.detail),) * bool(tent.detail))
 
-    def _new_riders(self, before: "Ring") -> tuple[Rider, ...]:
-        """One rider for each road of this turn. If the player sent any, only those are shown."""
+    def _rounds(self, before: "Ring") -> list[tuple[Rider, ...]]:
+        """The riders of each round of this turn. If there are too many, the player's come first."""
         new = sorted(set(self.riders) - set(before.riders))
-        new = [rider for rider in new if rider.sender in self.mine] or new
-        first = {(r.sender, r.receiver): r for r in new if r.round == new[0].round}
-        return tuple(first.values())[:: len(first) // (MAX_RIDERS + 1) + 1]
+        numbers = sorted({rider.round for rider in new})
+        rounds = []
+        for group in [numbers] if len(numbers) > _MAX_ROUNDS else ([number] for number in numbers):
+            riders = list({(r.sender, r.receiver): r for r in reversed(new) if r.round in group}.values())
+            others = [rider for rider in riders if rider.sender not in self.mine]
+            mine = [rider for rider in riders if rider.sender in self.mine]
+            rounds.append((*mine, *others[:: len(others) // (MAX_RIDERS + 1) + 1]))
+        return rounds
 
     def ticks(self, before: Scene) -> int:
         if not isinstance(before, Ring) or not len(before.tents) == len(self.tents) <= MAX_IN_RING:
             return 0
-        return RIDE * bool(self._new_riders(before)) + MARCH * (self.march > before.march)
+        return min(MAX_TICKS, RIDE * len(self._rounds(before)) + MARCH * (self.march > before.march))
 
     def frame(self, before: Scene, tick: int) -> Scene:
-        left = self.ticks(before) - 1 - tick
-        if left <= 0 or not isinstance(before, Ring):
+        total = self.ticks(before)
+        if tick >= total - 1 or not isinstance(before, Ring):
             return self
-        if self.march and left < MARCH:
-            return replace(self, march=1 - left / MARCH)
-        riders, ride = self._new_riders(before), min(1, (tick + 0.1) / (RIDE - 2))
+        rounds, riding = self._rounds(before), total - max(1, MARCH * (self.march > before.march))
+        if tick >= riding:
+            return replace(self, march=(tick - riding + 1) / MARCH)
+        index, ride = divmod((tick + 0.5) * len(rounds) / riding, 1)
+        riders = rounds[int(index)]
+        tents = self.after(riders[0].round - 1) if index and self.after else before.tents
         return replace(
-            self, tents=before.tents, clock=before.clock, letters=(), riders=riders, ride=ride, march=0
+            before, tents=tents, letters=(), seats=(), menu=None, riders=riders, ride=ride, mine=self.mine
         )

@@ -1,0 +1,159 @@
+"""What a tent holds and why it decides as it does. Each protocol with its own evidence has a subclass."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from itertools import groupby
+from typing import Any, NamedTuple
+
+from engine.cached import cached_property
+from engine.orders import ORDERS
+from levels.phrases import initial, join_names, number_word, shown, upper
+from tui.view.boards.visibility import Visibility, VisibleMessage
+from tui.view.scenes.people import given_name
+from tui.view.scenes.ring.picture import Caption
+
+Vote = tuple[int, str]
+"""A sender, and the order that is counted for him."""
+
+
+class Cause(NamedTuple):
+    """The tent to mark in the picture, and why the player's try failed there."""
+
+    process: int
+    sentence: str
+
+
+@dataclass(frozen=True)
+class Account:
+    """The evidence in the configuration `now`, after `rounds` rounds. By default, the protocol's own facts."""
+
+    sight: Visibility
+    now: Any
+    rounds: int
+
+    def evidence(self, process: int) -> tuple[Caption, ...]:
+        facts = self._facts(process)
+        if not facts:
+            return ()
+        key, value = max(facts, key=lambda fact: any(map(str.isdigit, fact[1])))
+        return ((f"{key} {value}", value),)
+
+    def detail(self, process: int) -> str:
+        """What the evidence leaves out."""
+        facts = self._facts(process) if type(self) is Account else []
+        return upper("; ".join(map(" ".join, facts))) if facts[1:] else ""
+
+    def reason(self, process: int) -> Caption:
+        """The words before the decision, such as "2 : 1, so he"."""
+        return ()
+
+    def cross_check(self, process: int) -> str:
+        """The lines of a count that settled one of the tent's votes."""
+        return ""
+
+    def cause(self) -> Cause | None:
+        """Why the finished run missed the goal; None if the protocol's own verdict has to say it."""
+        return None
+
+    def story(self) -> str:
+        """What the player is asked to write in this round."""
+        return ""
+
+    def _facts(self, process: int) -> list[tuple[str, str]]:
+        facts = self.sight.model.machine.facts(process, self.now.states[process])
+        return [(key, shown(value)) for key, value in facts if value]
+
+    # The run.
+
+    @cached_property
+    def followers(self) -> list[int]:
+        """The loyal processes, without the commander."""
+        return [p for p in self.sight.loyal if p or not self.sight.has_commander]
+
+    @cached_property
+    def lies(self) -> list[VisibleMessage]:
+        """The player's lies to loyal processes."""
+        mine = (t for t in self.sight.visible_messages if t.lie and (t.forged or t.sender in self.sight.seats))
+        return [t for t in mine if t.receiver in self.followers]
+
+    @property
+    def united(self) -> bool:
+        return len({self.now.decisions[p] for p in self.followers}) == 1
+
+    @property
+    def idle(self) -> str:
+        """The start of a cause if the player has changed nothing, or else ""."""
+        if any(
+            self.sight.run.picks[at] != c.honest
+            for at, c in enumerate(self.sight.run.choices)
+            if self.is_mine(c)
+        ):
+            return ""
+        return "You told no lie" if self.sight.seats else "You left the letters alone"
+
+    def is_mine(self, choice: Any) -> bool:
+        """Whether a choice is one of the player's letters."""
+        if self.sight.seats:
+            return choice.subject.kind == "word" and choice.owner.seat in self.sight.seats
+        return choice.subject.kind in ("fate", "replay")
+
+    def mishap(self, message: VisibleMessage) -> str:
+        """Why a message did not count in its round, or "" if it did."""
+        if message.payload is None:
+            return "silent"
+        if message.state == "captured":
+            return "lost"
+        return "late" if message.round <= self.sight.rounds_over and message.arrived != message.round else ""
+
+    def vote(self, message: VisibleMessage) -> Vote:
+        return message.sender, self.sight.default(message.receiver) if self.mishap(message) else message.order
+
+    # Wording.
+
+    def label(self, process: int) -> str:
+        """A process's name in the picture."""
+        return "you" if self.sight.seats == (process,) else self.sight.name(process)
+
+    def names(self, *group: int) -> str:
+        """The processes' names in a sentence."""
+        names = ["you" if self.sight.seats == (p,) else given_name(self.sight.name(p)) for p in group]
+        return join_names(sorted(names, key="you".__eq__))
+
+    def does(self, process: int, many: bool = False) -> str:
+        return self.sight.model.machine.decision_text(self.now.decisions[process], many)
+
+    def by_sender(self, votes: Iterable[Vote], notes: dict[int, str] | None = None) -> tuple[Caption, ...]:
+        """One line for each order, such as "ATTACK from C, L2". `notes` are remarks about senders."""
+        counted = sorted(votes)
+        if counted[4:] and len({vote for _, vote in counted}) == 1 and not any((notes or {}).values()):
+            order = shown(counted[0][1])
+            return ((f"{order} from all {number_word(len(counted))}", f"all {order}", f"all {order[:1]}"),)
+        groups = ((order, [p for p, vote in counted if vote == order]) for order in ORDERS)
+        return tuple(self.listing(shown(order), group, notes or {}) for order, group in groups if group)
+
+    def listing(self, what: str, senders: Sequence[int], notes: dict[int, str]) -> Caption:
+        labels = {p: self.label(p) + (f" ({notes[p]})" if notes.get(p) else "") for p in senders}
+        alone = {0, *self.sight.seats, *filter(notes.get, senders)}
+        ranges: list[str] = []
+        for _, group in groupby(enumerate(senders), lambda at: (at[1] - at[0], at[1] in alone and (at[1],))):
+            run = [labels[p] for _, p in group]
+            ranges += [f"{run[0]}-{run[-1]}"] if run[2:] else run
+        return (
+            f"{what} from {', '.join(labels.values())}",
+            f"{what} from {' '.join(labels.values())}",
+            f"{what} from {', '.join(ranges)}",
+            f"{what}: {' '.join(ranges)}",
+            f"{len(senders)} {what}",
+            f"{len(senders)} {initial(what)}",
+        )
+
+
+def tally(votes: Sequence[str]) -> str:
+    """Such as "2 : 1", in the order of the lines of `by_sender`."""
+    return " : ".join(str(votes.count(order)) for order in sorted(ORDERS, key=lambda o: o not in votes))
+
+
+def score(votes: Sequence[str], winner: str) -> str:
+    """Such as "two to one"."""
+    won = votes.count(winner)
+    return f"{number_word(won)} to {number_word(len(votes) - won) if len(votes) > won else 'none'}"

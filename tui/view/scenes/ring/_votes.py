@@ -1,0 +1,154 @@
+"""The account of oral messages: who voted for what in each tent, and which vote held."""
+
+from engine.ballot import Ballot
+from engine.orders import ATTACK, RETREAT
+from levels.phrases import number_word, shown, upper
+from tui.view.boards.visibility import VisibleMessage
+from tui.view.scenes.people import given_name
+from tui.view.scenes.ring._account import Account, Cause, Vote, score, tally
+from tui.view.scenes.ring.picture import CAMP_WIDTH, Caption
+
+
+class Votes(Account):
+    def evidence(self, process: int) -> tuple[Caption, ...]:
+        heard, ballot = self._heard(process), self._final(process)
+        votes = _votes(process, ballot) if ballot else map(self.vote, heard)
+        return self.by_sender(votes, {t.sender: self.mishap(t) for t in heard})
+
+    def reason(self, process: int) -> Caption:
+        ballot = self._final(process)
+        if ballot is None:
+            return ()
+        count = tally(ballot.votes)
+        return f"{count}{' tie' * ballot.tie}, so he", f"{count}{' tie' * ballot.tie},", count.replace(" ", "")
+
+    def cross_check(self, process: int) -> str:
+        ballot = self._check(process)
+        if ballot is None:
+            return ""
+        source = self.label(ballot.about[-1])
+        lines = (
+            next((text for text in caption if len(text) < CAMP_WIDTH), caption[-1])
+            for caption in self.by_sender(_votes(process, ballot))
+        )
+        title = f"{self.label(process)} checks {'your' if source == 'you' else source + chr(39) + 's'} note:"
+        result = f"{'tie' if ballot.tie else tally(ballot.votes)}, counts as {shown(ballot.result)}"
+        return "\n".join((title, *lines, result))
+
+    def story(self) -> str:
+        sight = self.sight
+        if not sight.seats:
+            return "Now the lieutenants send each other notes about what they heard." * (sight.round == 2)
+        writers = sorted({choice.subject.process for choice in sight.scene.batch})
+        who = " and ".join(given_name(sight.name(p)) for p in writers)
+        if sight.round == 1:
+            return f"You are {who}. You need not give every lieutenant the same order."
+        if sight.round == 2:
+            return f"As {who}, send the others a note about Caesar's order: the truth, or a lie."
+        return f"Now the notes are checked. As {who}, report what the others' notes to you said, or lie."
+
+    def cause(self) -> Cause | None:
+        finals = {p: ballot for p in self.followers if (ballot := self._final(p))}
+        if not finals:
+            return None
+        if not self.united:
+            return self._uneven(finals)
+        first, ballot = next(iter(finals.items()))
+        same = len({each.votes for each in finals.values()}) == 1
+        result = f"{score(ballot.votes, ballot.result)} for {shown(ballot.result)}"
+        if ballot.tie:
+            result = f"a tie, which means {shown(ballot.result)}"
+        if self.idle and same:
+            return Cause(first, f"{self.idle}, so every loyal lieutenant counts the same votes: {result}.")
+        if cause := self._corrected():
+            return cause
+        # A lying commander is not outvoted: his orders come back as the lieutenants' notes.
+        if not same or (0 in self.sight.loyal and ballot.result == self.sight.decided[0]):
+            touched = {t.receiver for t in self.lies if t.sender}
+            closest = min(finals, key=lambda p: (finals[p].votes.count(finals[p].result), p not in touched))
+            return self._outvoted(closest, finals[closest])
+        if self.sight.seats == (0,):
+            why = "The lieutenants tell each other your orders"
+        elif self.sight.model.machine.rounds > 2:
+            why = "The lieutenants compare the notes that they got"
+        else:
+            why = "Every loyal lieutenant gets the same notes"
+        return Cause(first, f"{why}, so they all count the same votes: {result}.")
+
+    def _uneven(self, finals: dict[int, Ballot]) -> Cause | None:
+        goal = self.sight.scene.goal
+        if goal is None or goal.make != "split":
+            return None
+        sides = ([p for p in finals if finals[p].result == order] for order in (ATTACK, RETREAT))
+        few, many = sorted(sides, key=len)
+        if len(many) - len(few) < 2:
+            return None
+        return Cause(
+            many[0],
+            f"The split is {number_word(len(many))} against {number_word(len(few))}: only {self.names(*few)} "
+            f"counted enough votes for {shown(finals[few[0]].result)}.",
+        )
+
+    def _outvoted(self, process: int, ballot: Ballot) -> Cause:
+        votes = _votes(process, ballot)
+        won = sorted(p for p, vote in votes if vote == ballot.result)
+        lost = sorted(p for p, vote in votes if vote != ballot.result)
+        start = f"{self.names(process)} {self.does(process)} anyway"
+        if ballot.tie:
+            mine = [vote for p, vote in votes if p and p in self.sight.seats and p in lost]
+            tied = f"your {shown(mine[0])} only ties the vote" if mine else "the vote is tied"
+            return Cause(process, f"{start}: {tied}, and a tie means {shown(ballot.result)}.")
+        if not lost:
+            return Cause(process, f"{start}: all of his votes still say {shown(ballot.result)}.")
+        mishaps = [t for t in self._heard(process) if t.sender in lost and self.mishap(t) in ("late", "lost")]
+        losers = self.names(*lost)
+        if len(mishaps) == len(lost):
+            losers = f"the {self.mishap(mishaps[0])} letter{'s' * (len(lost) > 1)}"
+        elif not self.sight.seats and not self.sight.ahead.now.traitors:
+            losers += ", who missed the order"
+        winners = self.names(*won) if len(won) < 5 else f"{number_word(len(won))} others"
+        return Cause(process, f"{start}: {winners} outvote {losers}, {score(ballot.votes, ballot.result)}.")
+
+    def _corrected(self) -> Cause | None:
+        """A lie that did not survive the second round of notes."""
+        for lie in reversed(self.lies):
+            ballot = self._check(lie.receiver)
+            if ballot and self._overruled(lie, ballot):
+                name, count = self.names(lie.receiver), score(ballot.votes, ballot.result)
+                verdict = (
+                    f"a tie means {shown(ballot.result)}"
+                    if ballot.tie
+                    else f"{shown(ballot.result)} wins, {count}"
+                )
+                if lie.path[1:]:
+                    what = f"your report about {self.names(ballot.about[-1])} with the other reports"
+                else:
+                    what = "your note with what you told the others"
+                return Cause(lie.receiver, upper(f"{name} compares {what}: {verdict}."))
+        return None
+
+    def _overruled(self, lie: VisibleMessage, ballot: Ballot) -> bool:
+        return ballot.about == (*lie.path, lie.sender)[:2] and self.vote(lie)[1] != ballot.result
+
+    def _heard(self, process: int) -> list[VisibleMessage]:
+        """The order and the first notes, once they have arrived."""
+        last = min(2, self.rounds) if self.sight.relays_orders else 0
+        return [t for t in self.sight.messages_to.get(process, ()) if t.round <= last]
+
+    def _final(self, process: int) -> Ballot | None:
+        order = self.now.decisions[process]
+        ballots = self.sight.ballots(process) if order and process in self.sight.loyal else ()
+        return ballots[0] if ballots and ballots[0].result == order else None
+
+    def _check(self, process: int) -> Ballot | None:
+        """The disputed note that matters most: one that the player's last lie was about, or else the closest."""
+        ballots = self.sight.ballots(process) if self._final(process) else ()
+        disputed = [ballot for ballot in ballots if len(ballot.about) == 2 and len(set(ballot.votes)) > 1]
+        lied = {(*t.path, t.sender)[:2]: t.round for t in self.lies if t.receiver == process}
+        return min(disputed, key=lambda b: (-lied.get(b.about, 0), b.votes.count(b.result)), default=None)
+
+
+def _votes(process: int, ballot: Ballot) -> list[Vote]:
+    """A general's own vote is listed under the process that sent it to him."""
+    sources = (ballot.about[-1] if p == process and ballot.about else p for p in ballot.voters)
+    return list(zip(sources, ballot.votes, strict=True))
