@@ -99,7 +99,7 @@ def test_a_released_level_has_the_same_variants(id):
     assert hashlib.sha256(digests.encode()).hexdigest()[:16] == checksum
 
 
-@pytest.mark.parametrize("id", ["ask-them-twice", "the-order"])
+@pytest.mark.parametrize("id", ["twenty-five-notes", "the-order"])
 def test_a_late_student_gets_the_variant_from_before_a_rewording(id, tmp_path, monkeypatch):
     pack, students = open_pack(week(tmp_path, [id])), ("ada", "bob", "cleo", "dan", "eve")
     (pack._loaded[id],) = released_versions(pack.level(id))
