@@ -54,12 +54,12 @@ def hint(asked: HintContext, tier: Tier) -> Hint:
             return _impossible(asked, tier)
         case "impossible" if asked.first.verdict != "winnable":
             return Hint(
-                tier, "You can no longer win from here. The oracle does not know whether you ever could."
+                tier, "You can no longer win from here. The game could not work out whether you ever could."
             )
         case "impossible":
             return _lost(asked, tier)
         case _:
-            return Hint(tier, f"The oracle does not know: {asked.now.because.text}")
+            return Hint(tier, f"The game could not work out a hint: {asked.now.because.text}")
 
 
 # The goal can still be reached.
@@ -192,7 +192,7 @@ def _round_hint(asked: HintContext, turn: _KeyChoice) -> Hint:
     model = asked.playing.model
     when = round_text(model, turn.round) if turn.round and isinstance(model, Model) else ""
     if turn.round and here:
-        return Hint(2, f"The key move is now: {when}.", round=turn.round)
+        return Hint(2, "The key move is in this round.", round=turn.round)
     if turn.round:
         until = "let all letters pass" if turn.owner == "network" else "be honest"
         return Hint(2, f"The key move comes later: {when}. Until then, {until}.", round=turn.round)
@@ -222,8 +222,8 @@ def _impossible(asked: HintContext, tier: Tier) -> Hint:
             covered = asked.now.because.rule == "every behaviour covered" and len(proof) > 1
             return Hint(2, proof[1] if covered else proof[0])
         case _:
-            press = " Claim it." if asked.claimable else ""
-            return Hint(3, f"This goal is impossible, and always was.{press}")
+            press = " Claim that it is impossible." if asked.claimable else ""
+            return Hint(3, f"Nobody can reach this goal.{press}")
 
 
 def _votes_hint(asked: HintContext) -> Hint | None:
@@ -250,7 +250,9 @@ def _lost(asked: HintContext, tier: Tier) -> Hint:
             return Hint(2, f"You can no longer win from here.{where}")
         case _:
             if not asked.returns:
-                return Hint(3, "Restart this stage with R: nothing else undoes the losing move.")
+                return Hint(
+                    3, KeyText("Press {restart} to restart this stage: nothing else undoes the losing move.")
+                )
             return Hint(3, KeyText("Press {undo} to take back the losing move, then ask for a hint again."))
 
 

@@ -42,7 +42,8 @@ def small_star(level: Level, position: "Position") -> Star | None:
     asked = [(level.predictions[at], chosen) for at, chosen in position.predicted.items()]
     lines = (f"{each.question} {_verdict(chosen, each.answer)}" for each, chosen in asked)
     right = all(chosen == each.answer for each, chosen in asked)
-    return Star("prediction", right, "\n".join(lines)) if asked else None
+    verdict = "right" if right else "wrong" if any(chosen for _, chosen in asked) else "skipped"
+    return Star(f"prediction {verdict}", right, "\n".join(lines)) if asked else None
 
 
 def _verdict(chosen: str, right: str) -> str:

@@ -94,7 +94,6 @@ def repair_lines(repaired: Repaired) -> tuple[str, ...]:
             f"{head}: {end}."
             for head, end in zip(repaired.heads, (repaired.before, repaired.after), strict=True)
         ),
-        *(f"{as_sentence(name)[:-1]}: {now}, instead of {then}." for name, then, now in repaired.ends),
     )
 
 
@@ -151,7 +150,7 @@ def _why(ended: Ended, goal: str) -> str:
     return "" if why == _headline(ended, goal) else why
 
 
-CLAIM_CONFIRMED = "You were right: it is impossible."
+CLAIM_CONFIRMED = "You were right: nobody can do this."
 _DONE = {
     "table": "Every cell is right.",
     "laws": "Every rule fails.",
@@ -172,7 +171,7 @@ def _headline(ended: Ended, goal: str) -> str:
 
 
 def impossible_text(goal: str) -> str:
-    return f"This goal is impossible: {goal}."
+    return f"Nobody can reach the goal “{goal}”."
 
 
 def _proof(level: Level, solutions: tuple[Solution, ...]) -> tuple[str, ...]:
@@ -181,7 +180,7 @@ def _proof(level: Level, solutions: tuple[Solution, ...]) -> tuple[str, ...]:
     for number, solution in enumerate(solutions):
         if solution.verdict == "impossible" and solution.proof:
             if len(level.stages) > 1:
-                lines.append(f"{level.stages[number].title or f'Stage {number + 1}'}:")
+                lines.append(f"For stage {number + 1}:")
             lines += solution.proof
     return tuple(lines)
 

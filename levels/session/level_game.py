@@ -203,7 +203,7 @@ class LevelGame(Game):
             feedback = f"It can be done{claims.scope(turns, ', from one of the tents')}."
         elif solution.verdict != "impossible":
             why = solution.because.text
-            feedback = f"The oracle does not know whether it can be done. This costs you nothing. {why}"
+            feedback = f"The game could not work out whether it can be done. This costs you nothing. {why}"
         elif number != self.workings.number(position.stage, turns.stage.claim):
             score = replace(score, wrong_numbers=score.wrong_numbers + 1)
             feedback = f"Not {number}. Count again: {position.question}"

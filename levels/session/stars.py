@@ -4,9 +4,10 @@ from dataclasses import dataclass
 from typing import Final
 
 from levels.format.level import Level
+from levels.phrases import amount
 from levels.stage.task import Answered
 
-ORACLE_WARNING: Final = "It costs the third star. You pay once: after that, all help in this level is free."
+ORACLE_WARNING: Final = "It costs a star. You pay once: after that, all help in this level is free."
 """The warning shown before the first question to the oracle."""
 
 MIN_QUESTIONS: Final = 5
@@ -76,7 +77,7 @@ def _par(level: Level, score: Score) -> Star:
     for mistakes, why in (
         (score.false_claims, "you called it impossible, but it can be done"),
         (score.wrong_checks and level.free == "except-decisions", "you made a wrong decision"),
-        (score.wrong_numbers and not level.free, "the number for your claim was wrong"),
+        (score.wrong_numbers and not level.free, "the number that you gave for your claim was wrong"),
         (score.wrong_checks and not level.free, "you submitted a wrong answer"),
     ):
         if mistakes:
@@ -90,23 +91,23 @@ def _par(level: Level, score: Score) -> Star:
         pars += 1
         if spent > par:
             unit = getattr(stage.task, "unit", stage.goal.measure)
-            over.append(f"{spent} {unit}, where {par} {'is' if par == 1 else 'are'} enough")
+            over.append(f"you used {amount(spent, unit)}, but {par:,} {'is' if par == 1 else 'are'} enough")
     if over:
-        return Star("par", False, "; ".join(over))
-    if level.free is True and not pars:
-        return Star("no false claim", True, "")
-    return (
-        Star("par", True, "nobody can do better")
-        if pars
-        else Star("no mistake", True, f"no false claim, no wrong {'decision' if level.free else 'answer'}")
-    )
+        return Star("best possible", False, "; ".join(over))
+    if pars:
+        return Star("best possible", True, "nobody can do better")
+    if level.free is not True:
+        return Star("no mistake", True, f"every {'decision' if level.free else 'answer'} was right")
+    if any(stage.claim is not None for stage in level.stages):
+        return Star("no false claim", True, "you never called a possible goal impossible")
+    return Star("persistence", True, "you kept going, and failed tries cost nothing here")
 
 
 def _unaided_star(level: Level, score: Score) -> Star:
     if score.hints:
         return Star("on your own", False, "you took a hint")
     if score.consulted:
-        return Star("on your own", False, "you asked the oracle")
+        return Star("on your own", False, "you asked whether you could still win")
     if score.shown_line:
         return Star("on your own", False, "you watched the solution")
     if level.bet is not None and score.bet != level.bet.answer:

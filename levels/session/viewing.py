@@ -26,7 +26,7 @@ class Viewing:
 
     KINDS: ClassVar[frozenset[MoveKind]] = frozenset(("undo", "redo"))
     READ_ONLY: ClassVar[str] = KeyText(
-        "This is what the oracle would do: {earlier} and {later} step through it, {leave} leaves."
+        "This is the solution: {earlier} and {later} step through it, {leave} leaves."
     )
 
     title: str

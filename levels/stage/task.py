@@ -69,7 +69,7 @@ class Repaired:
     Attributes:
         says: the better rule, in one sentence.
         before, after: the outcome of the attack under each rule, in one sentence each.
-        ends: for each process that ends differently: its name, and how it ends under either rule.
+        ends: ignored.
         heads: the labels for `before` and `after`.
     """
 

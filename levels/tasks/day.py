@@ -256,14 +256,7 @@ class FaultInjectionTask(Task[DayState]):
         both = ((self.protocol, before), (better, after))
         about = "agreement" if self.stage.goal.name in self.results else self.stage.goal.name
         reasons = [find_property(model, about).judge(model, end).why for model, end in both]
-        ends = []
-        for p in range(min(better.machine.processes, self.protocol.machine.processes)):
-            was, is_ = (_final_state(model, p, end.states[p]) for model, end in both)
-            changed = [(one, other) for one, other in zip(was, is_, strict=True) if one != other]
-            if changed:
-                then, instead = (", ".join(map(" ".join, side)) for side in zip(*changed, strict=True))
-                ends.append((better.name(p), then, instead))
-        return Repaired(repair.says, reasons[0], reasons[1], tuple(ends))
+        return Repaired(repair.says, reasons[0], reasons[1])
 
     def _reached(self, mishaps: frozenset[Fault]) -> tuple[bool, str]:
         if self.stage.goal.name == "doubt":
@@ -334,7 +327,11 @@ class FaultInjectionTask(Task[DayState]):
         run, picks = start, []
         for fault in next(self._orders(start.now, best - done)):
             run = turns.dispatch(run, {0: label(fault)})
-            picks.append(Pick("scheduler", PROMPT, label(fault), 1, brief=label(fault)))
+            text = f"{fault.kind} letter {fault.line}"
+            if fault.kind == "crash":
+                when = f"letter {fault.line}" if fault.line else f"action {fault.deed}"
+                text = f"crash {self.protocol.name(fault.process)} before {when}"
+            picks.append(Pick("scheduler", PROMPT, label(fault), 1, text, label(fault)))
         run = turns.dispatch(run, {0: END})
         because = Explanation("every day tried", "It cannot be done with fewer faults.")
         return Solution("winnable", "mishaps", len(picks), because, 1, run, told=lambda: tuple(picks))
@@ -441,12 +438,6 @@ class FaultInjectionTask(Task[DayState]):
         if step.capture is not None:
             return Fault(step.capture, "capture")
         return Fault(step.before or 0, "crash", step.crash, step.deed or 0)
-
-
-def _final_state(model: Model, process: int, state: Any) -> tuple[tuple[str, str], ...]:
-    """The messages that a process has read or, if the protocol does not track that, its state."""
-    read = model.machine.reads(process, state)
-    return model.machine.facts(process, state) if read is None else (("read", ", ".join(read)),)
 
 
 TASK = FaultInjectionTask

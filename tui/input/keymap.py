@@ -78,6 +78,19 @@ LETTERS: dict[str, str] = {
 }
 
 
+_LETTER_HELP = {
+    "capture": "Captures the selected letter, so that it never arrives.",
+    "let through": "Lets the selected letter arrive.",
+    "capture all": "Captures all the letters at the gate.",
+    "timeout": "Lets the timer of the selected participant expire.",
+    "delay": "Holds the selected letter back, so that it arrives late.",
+    "crash": "Crashes the selected participant at this point.",
+    "stays up": "Lets the selected general carry on without crashing.",
+    "rewrite row": "Changes what the traitor's row says.",
+}
+"""The help for keys whose meaning depends on the level, by their footer label."""
+
+
 def _letter(id: str, key: str, title: str, help: str, idle: str) -> Command:
     """A role-specific letter key. The board supplies its footer label."""
     return Command(id, (key,), "", title, help, "Orders", ("play",), "set", idle=idle)
@@ -133,7 +146,7 @@ COMMANDS: tuple[Command, ...] = (
             KeyText("Nobody can time out or crash here.")),
     Command("claim", ("i",), "impossible", "Claim: this cannot be done",
             "Claims that nobody could reach this goal. You will have to give one number from the proof; "
-            "a false claim costs the second star.",
+            "a false claim costs a star.",
             "Orders", ("play",), "claim", rank=50,
             idle=KeyText("There is nothing to claim here.")),
     Command("forge", ("f",), "forge", "Forge a seal",
@@ -165,11 +178,11 @@ COMMANDS: tuple[Command, ...] = (
             "Time", ("play",), rank=57, idle=KeyText("{by-itself} only works in a replay.")),
     # Looking.
     Command("hint", ("h",), "hint", "Ask for a hint",
-            "Shows the next hint. A hint costs the third star.",
+            "Shows the next hint. A hint costs a star.",
             "Looking", ("play",), "hint", rank=60, idle="There are no more hints."),
-    Command("consult", ("v",), "oracle", "Toggle the oracle's verdict",
-            "Shows whether you can still win, and at what cost. In a level it "
-            "costs the third star.",
+    Command("consult", ("v",), "oracle", "Ask the oracle, a perfect player",
+            "Asks the oracle, a perfect player, whether you can still win. In a level it "
+            "costs a star.",
             "Looking", ("play",), "consult", rank=72, idle="The oracle is not available here."),
     Command("worlds", ("w",), "worlds", "Compare the worlds side by side",
             "Shows two worlds that one general cannot tell apart, and who could be a traitor. "
@@ -198,7 +211,7 @@ COMMANDS: tuple[Command, ...] = (
             "Starts the selected level from the beginning, even if you have a saved game.",
             "The game", ("campaign",), rank=5),
     Command("replay", ("r",), "replay", "Replay your last attempt at this level",
-            "Steps through your last finished attempt, with the oracle's comments.",
+            "Steps through your last finished attempt, with a comment on each move.",
             "The game", ("campaign",), rank=22),
     Command("go-on", ("g",), "resume", "Resume your saved game",
             "Resumes your game where you left off.", "The game", ("campaign", "war-room"), rank=10),
@@ -385,7 +398,11 @@ class KeyBindings:
             if command.letter:
                 if command.letter not in words:
                     continue
-                text = f"{words[command.letter][:1].upper()}{words[command.letter][1:]}. {command.help}"
+                label = words[command.letter]
+                text = _LETTER_HELP.get(
+                    label.removesuffix(" it").removesuffix(" here"),
+                    text if command.letter in "ars=be" else f"{label.capitalize()}.",
+                )
             if command.family and command.id not in self.changed:
                 if command.family in families:
                     continue

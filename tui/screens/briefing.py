@@ -110,7 +110,7 @@ class BriefingScreen(GameScreen):
 
     def on_mount(self) -> None:
         if self._has_bet:
-            self.say("Choose with the arrows. A bet is final, and a lost bet costs the third star.", "muted")
+            self.say("Choose with the arrows. A bet is final, and a lost bet costs a star.", "muted")
         self.show_keys()
 
     def footer_keys(self) -> list[tuple[str, str]]:

@@ -13,7 +13,7 @@ from tui.input.keymap import BY_ID
 from tui.look.rich_text import keys_line, prose
 from tui.screens.window import Dialog, Reading
 
-COSTS = "A false claim or a wrong number costs the second star."
+COSTS = "A false claim or a wrong number costs a star."
 
 
 class Notice(Dialog[None]):
@@ -134,7 +134,7 @@ class Argue(Dialog[int | None]):
     ) -> None:
         super().__init__()
         self._claim, self._question, self._error_text = claim, question, complaint
-        self._costs = "A false claim costs the second star." if free else COSTS
+        self._costs = "A false claim costs a star." if free else COSTS
 
     def compose(self) -> ComposeResult:
         with Vertical(classes="dialog") as box:
@@ -177,7 +177,7 @@ class Missed(Dialog[bool]):
         with Vertical(classes="dialog") as box:
             box.border_title = Content("A false claim")
             yield Static(prose(self._text))
-            yield Static(prose("Play on to find it yourself. Watching the solution costs the third star."))
+            yield Static(prose("Play on to find it yourself. Watching the solution costs a star."))
             yield Static(keys_line(*self.KEYS), classes="keys")
 
     def action_watch(self) -> None:

@@ -10,10 +10,12 @@ from textual.containers import Vertical, VerticalScroll
 from textual.content import Content
 from textual.widgets import Static
 
-from tui.input.keymap import BY_ID, GROUPS, KeyBindings, Scope
+from tui.input.keymap import BY_ID, GROUPS, LETTERS, KeyBindings, Scope
 from tui.look.rich_text import keys_line, prose
 from tui.screens.window import Reading
 from tui.view.board import KeyAction, Panel
+
+_PASSING = frozenset({"act", "cycle", "undo", "redo", "restart", "hint", *LETTERS})
 
 
 def help_lines(
@@ -28,7 +30,8 @@ def help_lines(
 ) -> list[Content]:
     """Render the help at most `cells` wide: the panel, then symbols and terms, then keys by group.
 
-    Commands in `silent` are currently unavailable and are dimmed. Those in `never` are omitted.
+    Commands in `never` are omitted. So are those in `silent`, which are currently unavailable, unless the next
+    move may bring them back: these are dimmed.
     """
     lines: list[Content] = []
     if panel is not None:
@@ -40,7 +43,8 @@ def help_lines(
             first, *more = textwrap.wrap(meaning, max(20, cells - symbol_width - 4))
             lines.append(Content.assemble((f"  {symbol:<{symbol_width}}  ", "$gold bold"), prose(first)))
             lines += [Content(" " * (symbol_width + 4) + text) for text in more]
-    keys = [line for line in keyring.lines(scope, letters) if line.id not in never]
+    omitted = never | (silent - _PASSING)
+    keys = [line for line in keyring.lines(scope, letters) if line.id not in omitted]
     width = max(len(line.keys) for line in keys)
     for group in GROUPS:
         here = [line for line in keys if line.group == group]

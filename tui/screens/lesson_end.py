@@ -37,7 +37,7 @@ class LessonEnd(Notice):
             Content.assemble(*((text, f"${tone}" if tone else "") for text, tone in row))
             for row in landscape(ascii, cells)
         ]
-        small = "+" if ascii else "☆"
+        small = "+" if ascii else "★"
         scores = (stars(progress.stars(id), ascii) + small * progress.small_star(id) for id in self._lesson)
         recaps = [
             Content.assemble((f"{next(scores) if title else '':<5}", "$gold"), (title, "bold"), prose(text))

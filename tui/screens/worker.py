@@ -32,7 +32,7 @@ ANNOUNCE_SECONDS = 0.1
 HOLD_SECONDS = 0.25
 """How long input is held back for a quick job. After that it shows its progress, and escape cancels it."""
 BAR_WIDTH = 12
-THINKING = "The oracle is thinking"
+THINKING = "Thinking"
 
 
 def reraise(error: Exception) -> None:

@@ -45,8 +45,6 @@ def ending(step: Step) -> Ending:
     if won and position.argued:
         assert isinstance(position.turns, PlayableStage)
         headline, why = CLAIM_CONFIRMED, impossible_text(position.turns.sentence)
-        if position.status == "between":
-            texts.append(why)
     elif position.answers or not headline:
         headline = as_sentence(why)
     if not won and scene and scene.cause:

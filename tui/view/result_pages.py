@@ -27,6 +27,9 @@ A general in a large army relays thousands of notes, and only the log lists them
 VICTORY_TICKS = 7
 """The length of the victory animation, in ticks."""
 TWIN = "Related level:"
+_MAX_RUN_LINES = 50
+_MIN_PART = 4
+"""The fewest lines of a split block that a page may have."""
 _TONES = {True: "loyal", False: "lie", None: "gold"}
 
 
@@ -54,9 +57,12 @@ class Page(Body):
         end, glyphs = self.ending, context.glyphs
         title = " ".join(end.title.upper()) if end.won and end.stars else end.title
         middle: list[Span] = [(f"  {title}  ", "gold bold" if end.won else f"{_TONES[end.won]} bold")]
-        middle += [_star(star.earned and self.tick >= 2 * at, glyphs) for at, star in enumerate(end.stars, 1)]
-        if end.small_star and end.small_star.earned:
-            middle.append((f"{glyphs.small_star} ", "gold"))
+        # As in the campaign, which only knows their number, the earned stars come first.
+        earned = sum(star.earned for star in end.stars)
+        middle += [_star(at <= earned and self.tick >= 2 * at, glyphs) for at in range(1, len(end.stars) + 1)]
+        if small := end.small_star:
+            mark = f"{glyphs.small_star} " * small.earned
+            middle.append((f" {mark}{small.name} ", "gold" if small.earned else "muted"))
         middle.append((" " * bool(end.stars), "plain"))
         side = max(0, (context.width - width_of(middle)) // 2)
         length = max(0, side - max(6, len(self.number) + 1)) * min(self.tick + 1, 4) // 4
@@ -129,42 +135,70 @@ class Typesetter:
         return list(body.draw(RenderContext(self.width, 0, self.glyphs, lit=False)).lines) if body else []
 
     def summary(self, debrief: Debrief, twin: str) -> Iterator[Block]:
-        """The fix, the score and the level's lesson. The lesson is withheld after a loss."""
-        yield self.section("With one change", self.text("\n".join(debrief.repaired)))
-        stars = [line for star in debrief.stars for line in self.star(star)]
-        yield self.text(debrief.why) + stars + self.text(debrief.bet, "muted")
-        if small := debrief.small_star:
-            mark = (f"{self.glyphs.small_star} ", "gold") if small.earned else self._mark(None)
-            yield self.text(small.why, lead=(mark,))
+        """The proof, the prediction, the level's lesson and the score. The lesson is withheld after a loss."""
+        proof = self.section("The proof", self.text("\n".join(debrief.proof)))
+        if debrief.snapshot.claimed:
+            yield proof
+        small = debrief.small_star
+        yield self.section("Your prediction", self.text(small.why if small else "") + self.text(debrief.bet))
+        yield self.text(debrief.why if debrief.won is None or debrief.answers else "")
         yield [line for promise in debrief.promises for line in self.promise(promise)]
         width = max((cell_len(name) + 2 for name, _ in debrief.counts), default=0)
         yield [((name.ljust(width), "muted"), (value, "plain")) for name, value in debrief.counts]
         if debrief.won is not False and not debrief.answers:
             idea = self.section("The idea", self.text(debrief.idea) + self.text(debrief.theorem))
-            yield idea + self.text(debrief.source and f"Source: {debrief.source}", "muted")
-        yield self.text(twin, "gold", ((f"{TWIN}  ", "muted"),))
+            idea += self.text(debrief.source and f"Source: {debrief.source}", "muted")
+            yield idea + self.text(twin and f"{TWIN} {twin}", "muted")
+        yield self.section("With one change", self.text("\n".join(debrief.repaired)))
+        if not debrief.snapshot.claimed:
+            yield proof
+        yield self.section("Your stars", [line for star in debrief.stars for line in self.star(star)])
 
     def details(self, debrief: Debrief) -> Iterator[Block]:
-        """The answers, the run, the proof and the optimal solution."""
+        """The answers, the run, and the best solution if the player has not found it."""
         for number, answer in enumerate(debrief.answers, 1):
             lines = self.answer(number, answer)
             yield self.section("Your answers", lines) if number == 1 else lines
+        if not all(star.earned for star in debrief.stars[1:2]):
+            yield self.section("The best solution", self.text("\n".join(debrief.best)))
         trace, worlds = review_of(debrief)
         yield self.section("Two worlds", self.body(worlds))
-        marked = any(matters for _, matters in trace)
-        yield self.section("Your run", self.trace(trace), f"{self.glyphs.cursor} key moments" * marked)
-        yield self.section("The proof", self.text("\n".join(debrief.proof)))
-        par = "" if debrief.par is None else f"par {debrief.par}"
-        yield self.section("The oracle's solution", self.text("\n".join(debrief.best)), par)
+        if not debrief.snapshot.claimed:
+            yield self._run(trace)
+
+    def _run(self, trace: Sequence[tuple[str, bool]]) -> Block:
+        """The whole run or, if that is long, only its key moments. The log always has all of it."""
+        key = [event for event in trace if event[1]]
+        if len(lines := self.trace(trace[: _MAX_RUN_LINES + 1])) <= _MAX_RUN_LINES:
+            return self.section("Your run", lines, f"{self.glyphs.cursor} marks the key moments" * bool(key))
+        lines = self.trace(key[: _MAX_RUN_LINES + 1])
+        if _MIN_PART <= len(lines) <= _MAX_RUN_LINES:
+            return self.section("Key moments of your run", lines, "the Log page has the rest")
+        return []
 
 
-def _paginate(blocks: Iterable[Block], height: int) -> list[Block]:
-    """Fill pages with blocks. A block is split only if no page could hold it."""
+def _paginate(blocks: Sequence[Block], height: int) -> list[Block]:
+    """Spread blocks evenly over the fewest pages."""
+    count = len(_fill(blocks, height))
+    tries = (_fill(blocks, lower) for lower in range(min(height, 2 * _MIN_PART), height + 1))
+    return next(filled for filled in tries if len(filled) <= count)
+
+
+def _fill(blocks: Iterable[Block], height: int) -> list[Block]:
+    """Fill pages with blocks. A block is split only if that leaves several of its lines on each page."""
     filled: list[Block] = []
-    for block in filter(None, blocks):
-        if filled and len(filled[-1]) + 1 + (len(block) if len(block) <= height else 3) <= height:
-            block = [*filled.pop(), (), *block]
-        filled += [block[at : at + height] for at in range(0, len(block), height)]
+    for block in blocks:
+        rest = block
+        while rest:
+            free = height - len(filled[-1]) - 1 if filled and rest is block else 0
+            if free >= len(rest) or min(free, len(rest) - _MIN_PART) >= _MIN_PART:
+                filled[-1].append(())
+            else:
+                free = height
+                filled.append([])
+            taken = len(rest) if free >= len(rest) else max(1, min(free, len(rest) - _MIN_PART))
+            filled[-1] += rest[:taken]
+            rest = rest[taken:]
     return filled
 
 
@@ -190,7 +224,9 @@ def pages(
         for line in wrap(spell(headline, room.glyphs), setter.width)
     ]
     story = [setter.text(text) for text in end.paragraphs]
-    story.append([line for star in end.stars if not star.earned and end.won for line in setter.star(star)])
+    missed = [star.why for star in end.stars if not star.earned and end.won]
+    lost = f"You missed {'two stars' if missed[1:] else 'a star'}: {', and '.join(missed)}." * bool(missed)
+    story.append(setter.text(lost, lead=(_star(False, room.glyphs),)))
     details: list[Block] = []
     if debrief is not None:
         summary = setter.summary(replace(debrief, why="") if debrief.why == headline else debrief, twin)
@@ -208,6 +244,9 @@ def pages(
     while story and len(first) + len(story[0]) <= height:
         first += [()] * spaced + story.pop(0)
     rest = _paginate([*story, *details], full_height - 1)
+    if not story and len(rest) == 1 and len(rest[0]) <= height:
+        # A few lines need not hide the picture.
+        return [Page(end, tuple(first)), Page(end, tuple(rest[0]))]
     return [
         Page(end, tuple(first)),
         *(

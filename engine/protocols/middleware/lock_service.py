@@ -179,7 +179,7 @@ class LockService(Machine):
         return texts[payload.what]
 
     def timeout_text(self, process: int, key: Any) -> str:
-        return f"lease {key.token} expires" if isinstance(key, Lease) else "finishes the work"
+        return f"lets lease {key.token} expire" if isinstance(key, Lease) else "finishes the work"
 
     def facts(self, process: int, state: Any) -> tuple[tuple[str, str], ...]:
         if process == self.lock:
@@ -233,7 +233,7 @@ class LockService(Machine):
             if later < earlier:
                 return Verdict(False, f"the write with token {later} overwrote the one with token {earlier}")
         for token in store.refused:
-            return Verdict(True, f"the store refused the late write with token {token}")
+            return Verdict(True, f"the late write with token {token} was refused")
         return Verdict(True, "all writes came in the order of their tokens")
 
     def _mutual_exclusion(self, model: Model, configuration: Configuration) -> Verdict:

@@ -78,4 +78,4 @@ def _oracle(snapshot: Snapshot) -> Iterable[tuple[str, str]]:
     if snapshot.oracle is not None:
         thinking = f"thinking … {snapshot.thought:,} positions" if snapshot.thought else "thinking …"
         for line in snapshot.oracle or (thinking,):
-            yield "solver", line
+            yield "oracle", line

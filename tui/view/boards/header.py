@@ -7,6 +7,9 @@ from tui.view.board import Header
 from tui.view.boards.goal import costs_so_far
 from tui.view.boards.visibility import Visibility
 
+_ROLES = {"architect": "planner", "lawgiver": "rule maker", "scheduler": "saboteur"}
+"""The roles whose names in a level file would mean nothing to a player."""
+
 
 def header(scene: Snapshot, sight: Visibility | None, told: str = "", clock: str = "") -> Header:
     """Build the header. A task passes `told` to replace the cost, and `clock` to replace the round."""
@@ -36,7 +39,7 @@ def _seat(snapshot: Snapshot, sight: Visibility | None) -> str:
         case "scribe":
             return f"the scribe of {names}"
         case _:
-            return f"the {role}"
+            return f"the {_ROLES.get(role, role)}"
 
 
 def _clock(snapshot: Snapshot, sight: Visibility | None, clock: str) -> str:

@@ -38,7 +38,7 @@ def _row(group: Sequence[Row], names: Sequence[str]) -> GridRow:
     to = {row.cells[2] or sender: row for row in group if row.cells[0]}
     cells = tuple(_cell(to[name]) if name in to else Cell("") for name in names)
     label = f"{sender} to" if group[0].cells[2] else sender
-    return GridRow(label, cells, f"{words} † lie" if group[0].lie else words)
+    return GridRow(label, cells, f"{words} (a lie)" if group[0].lie else words)
 
 
 def _cell(letter: Row) -> Cell:

@@ -58,7 +58,7 @@ def _label(sight: Visibility, process: int) -> str:
 
 
 def _verdicts(sight: Visibility, goal: Goal) -> Iterator[Line]:
-    yield from (Line(f"solver: {text}", "network") for name, text in goal.facts if name == "solver")
+    yield from (Line(f"oracle: {text}", "network") for name, text in goal.facts if name == "oracle")
     for promise in goal.promises:
         if promise.holds is False:
             yield Line(f"{promise.name} is broken: {promise.why}", "lie")

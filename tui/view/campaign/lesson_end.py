@@ -47,7 +47,7 @@ def lesson_end(pack: "Pack", lesson: tuple[str, ...], cells: int) -> list[tuple[
 
 def total_stars(lesson: tuple[str, ...], progress: "Progress") -> str:
     small = sum(map(progress.small_star, lesson))
-    extra = f", and {small} small star{'s' * (small > 1)} for predictions" if small else ""
+    extra = f", and {small} extra star{'s' * (small > 1)} for predicting correctly" if small else ""
     return f"You earned {sum(map(progress.stars, lesson))} of {3 * len(lesson)} stars{extra}."
 
 

@@ -91,7 +91,7 @@ def measure(facts: ListMetrics, room: int, glyphs: Glyphs) -> tuple[str, list[in
     """Return the longest lie marker that fits, the column widths and the column gap."""
     if not facts.lies:
         return "", *_widths(facts, room)
-    for lie in (f"  {glyphs.dagger} a lie", f" {glyphs.dagger} lie", f" {glyphs.dagger}"):
+    for lie in ("  (a lie)", " (lie)", " lie"):
         widths, gap = _widths(facts, room - cell_len(lie))
         if widths == list(facts.widths):
             break

@@ -65,13 +65,12 @@ def _contains(pattern: str, text: str) -> bool:
 _MAP: Final = (Field, Roads)
 
 SYMBOLS: Final[tuple[Symbol, ...]] = (
-    Symbol("†", "a traitor, a lie, or a wrong result"),
+    Symbol("†", "a traitor or a lie"),
     Symbol("?", "he may or may not be loyal", (Field,), pattern=r"\?(?=\w)"),
     Symbol("?", "undecided: his choice so far", (Timeline,), pattern=r"\? [A-Z]"),
     Symbol("?", "not known yet", (Rows,), pattern=r" \?(?= |$)"),
     Symbol("✓", "achieved, or still holds", (Goal,)),
     Symbol("✓", "right", (Grid,)),
-    Symbol("✓", "you have seen this result", (Rows,)),
     Symbol("×", "not achieved yet, or violated", (Goal,)),
     Symbol("×", "a captured letter or a crashed general", (Field, Timeline)),
     Symbol("×", "wrong, or crashed", (Grid,)),
@@ -146,8 +145,7 @@ class Word:
 
 WORDS: Final[tuple[Word, ...]] = (
     Word("common knowledge", "both know that both know, and so on"),
-    Word("par", "the lowest cost of a win; match it for a star", r"\bpar:? +(\d|hidden)"),
-    Word("par hidden", "it would give the answer away", r"\bpar:? +hidden"),
+    Word("best possible", "match it for a star"),
     Word("world", "one possible version of events", r"\bworlds?\b"),
     Word("lies", "dishonest letters", r"\blies:? +\d"),
     Word("validity", "they obey a loyal commander"),

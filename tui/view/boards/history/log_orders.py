@@ -81,15 +81,14 @@ def _sentences_for(
         heard.setdefault(message.receiver, []).append(message)
     for receiver, received in sorted(heard.items()):
         notes = ", ".join(_note(sight, message) for message in received)
-        mark = ". † is a lie" if any(t.lie for t in received) else ""
         name = _object_name(sight, receiver)
-        yield f"{_subject_name(sight, speaker)} told {name} what he had heard: {notes}{mark}.", received
+        yield f"{_subject_name(sight, speaker)} told {name} what he had heard: {notes}.", received
 
 
 def _note(sight: Visibility, message: VisibleMessage) -> str:
     """Abbreviate a message: "L3 A" if L3 said ATTACK, "L3: L2 A" if L3 said that L2 said so."""
     who = ": ".join(sight.name(p) for p in reversed(message.path[1:]))
-    return f"{who} {initial(message.order or None)}{'†' if message.lie else ''}"
+    return f"{who} {initial(message.order or None)}{' (a lie)' * message.lie}"
 
 
 def _content(sight: Visibility, path: tuple[int, ...], order: str) -> str:

@@ -33,7 +33,7 @@ def of_run(sight: Visibility, general: int, patience: SearchLimits = DRAW_TIME_L
     if worlds.most == 0:
         return None
     if worlds.traitor_sets is None:
-        text = "The oracle did not find the possible traitors in time."
+        text = "The search did not find the possible traitors in time."
         return Panel("reckoning", title, Prose((Line(text, "muted"),)), "low", HELP)
     certain = classify_processes(worlds.traitor_sets, len(sight.processes), general)
     # There is one line for each mark, since the panel has little space.

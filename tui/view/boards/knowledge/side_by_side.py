@@ -11,7 +11,7 @@ from levels.phrases import order_of, shown
 from tui.view.panels.pair import ComparisonLine
 
 UNKNOWN = "not seen yet"
-LIE = " †"
+LIE = " (a lie)"
 TAKEN = ", taken"
 
 Key = tuple[int, int, int, tuple[int, ...], int]
@@ -77,7 +77,7 @@ def messages_by_key(run: Run[Any], rounds: int | None = None) -> dict[Key, Messa
 
 
 def line(model: Model, key: Key, word: MessageContent | None, viewer: int) -> str:
-    """Format a message, as in "L2 tells L1: C said RETREAT †".
+    """Format a message, as in "L2 tells L1: C said RETREAT (a lie)".
 
     Lies and captures are not marked on the viewer's own messages, since the viewer cannot detect them.
     """

@@ -65,7 +65,7 @@ def _valences(model: Model, now: Configuration) -> Valences:
 
 def _current_valency(found: Valences) -> Line:
     if found.now is None:
-        return Line("The oracle did not find the possible decisions in time.", "muted")
+        return Line("The search did not find the possible decisions in time.", "muted")
     orders = [shown(order) for order in sorted(found.now, key=str)]
     tone: Tone = "gold" if found.bivalent else "plain"
     if not orders:

@@ -50,7 +50,7 @@ def of_run(sight: Visibility, general: int, patience: SearchLimits = DRAW_TIME_L
 
 def worlds_panel(sight: Visibility, general: int) -> Panel:
     title = "Worlds as you see them" if general in sight.seats else f"Worlds as {sight.name(general)} sees them"
-    return Panel("worlds", title, Prose((Line("The oracle is looking for them …", "muted"),)), "more", RUN_HELP)
+    return Panel("worlds", title, Prose((Line("Looking for them …", "muted"),)), "more", RUN_HELP)
 
 
 def find_worlds(sight: Visibility, general: int, patience: SearchLimits = DRAW_TIME_LIMITS) -> Worlds | str:
@@ -121,14 +121,14 @@ def _required_decision(where: str, who: str, duty: Duty, later: str) -> str:
 def _no_other_world(who: str, worlds: Worlds) -> str:
     if worlds.complete:
         return f"No other world looks like this to {who}."
-    return f"Time ran out before the oracle found another world that looks like this to {who}."
+    return f"Time ran out before the search found another world that looks like this to {who}."
 
 
 def _same_in_all_worlds(who: str, worlds: Worlds) -> str:
     order = shown(worlds.duty.order)
     if worlds.settled:
         return f"No world that looks like this requires {who} to do anything but {order}."
-    return f"Time ran out before the oracle found a world that requires {who} to do anything but {order}."
+    return f"Time ran out before the search found a world that requires {who} to do anything but {order}."
 
 
 def _most_important(lines: Sequence[ComparisonLine]) -> tuple[tuple[ComparisonLine, ...], int]:

@@ -17,7 +17,7 @@ from tui.view.panels.drawing import Line
 from tui.view.panels.rows import Rows
 
 HELP = KeyText(
-    "The letters that your generals are about to send. † marks a lie: a loyal general would not write this. "
+    "The letters that your generals are about to send. A lie is one that a loyal general would not write. "
     "A letter key or {cycle} changes the letter under the cursor, and {act} sends them all."
 )
 MAX_SENDERS_WITH_HISTORY = 3
@@ -270,13 +270,10 @@ def _earlier_rounds(sight: Visibility, sealed: Sequence[VisibleMessage]) -> Iter
             paths.setdefault(each.path, []).append(each)
         for path, group in paths.items():
             says = "  ".join(
-                f"{sight.name(t.receiver)} {initial(t.order or None)}{'†' if t.lie else ''}" for t in group
+                f"{sight.name(t.receiver)} {initial(t.order or None)}{' (a lie)' * t.lie}" for t in group
             )
             prefix = f"{quote_chain(sight.model, path)}  " if len(paths) > 1 else ""
             yield Line(f"{prefix}{says}")
-        lies = sum(t.lie for t in mine)
-        if lies:
-            yield Line(f"† {plural(lies, 'lie')}.", "muted")
 
 
 def status(sight: Visibility) -> str:

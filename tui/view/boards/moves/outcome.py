@@ -12,10 +12,7 @@ from tui.view.panels.body import Row
 from tui.view.panels.drawing import Line
 from tui.view.panels.rows import Rows
 
-HELP = (
-    "What the two armies can do at dawn, and how each case ends. → marks what they do if every letter from now "
-    "on is let through; it does not show what taking the next one would do. ✓ marks results that you have seen."
-)
+HELP = "What the two armies can do at dawn, how each case ends, and which of them you have already seen."
 ACTION_LABELS = ("stays", "marches")
 
 
@@ -27,13 +24,14 @@ class Results(Rows):
         _, first, second, _ = self.columns
         lines = []
         for now, one, other, result, seen in (row.cells for row in self.rows):
-            marks = ", ".join(["the current forecast"] * (now != " ") + ["met"] * (seen != " "))
+            marks = ", ".join(["the current forecast"] * (now != " ") + ["seen"] * (seen != " "))
             lines.append(f"{first} {one}, {second} {other}: {result}{f' ({marks})' if marks else ''}")
         return [*lines, *(line.text for line in self.below)]
 
 
 def panel(sight: Visibility) -> Panel:
-    now = tuple(marches(sight, p) for p in sight.processes)
+    known = sight.run.over or sight.scene.forecast
+    now = tuple(marches(sight, p) for p in sight.processes) if known else ()
     seen = {
         tuple(ACTION_LABELS[decision == ATTACK] for decision in run.now.decisions)
         for run in sight.scene.endings
@@ -41,15 +39,15 @@ def panel(sight: Visibility) -> Panel:
     rows = []
     for actions in product(ACTION_LABELS, ACTION_LABELS):
         here = now == actions
-        cells = ("→" if here else " ", *actions, _result(sight, *actions), "✓" if actions in seen else " ")
+        cells = ("→" if here else " ", *actions, _result(sight, *actions), "seen" if actions in seen else " ")
         rows.append(Row(cells, state="settled" if here else "waiting"))
     names = ("", *(sight.name(p) for p in sight.processes), "")
     below = [Line(f"Your bet: “{sight.scene.bet}”", "muted")] if sight.scene.bet else []
-    title = "Dawn" if sight.run.over else "Dawn, if no more are taken"
+    title = "Dawn, if no more are taken" if known and not sight.run.over else "Dawn"
     return Panel("dawn", title, Results(names, tuple(rows), below=tuple(below)), "low", HELP)
 
 
 def _result(sight: Visibility, one: str, other: str) -> str:
     if one == other:
-        return "city falls" if one == "marches" else "nothing"
-    return f"{sight.name(0 if one == 'marches' else 1)[0]} beaten"
+        return "city falls" if one == "marches" else "no battle"
+    return "one is beaten"
