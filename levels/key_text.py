@@ -11,6 +11,7 @@ DEFAULT_KEYS: Final[Mapping[str, str]] = {
     "act": "enter", "cycle": "space", "claim": "i", "forge": "f", "finish": "g",
     "letter-attack": "a", "letter-retreat": "r", "letter-silence": "s", "letter-tie": "=",
     "letter-x": "x", "letter-c": "c", "letter-n": "n", "letter-b": "b", "letter-e": "e", "letter-o": "o",
+    "letter-k": "k", "letter-z": "z",
     "undo": "u", "redo": "U", "earlier": "[", "later": "]", "restart": "R", "losing-move": "l",
     "by-itself": "p", "hint": "h", "consult": "v", "worlds": "w", "timeline": "t", "describe": "d",
     "left-right": "left and right", "next-panel": "tab", "hand-in": "e", "help": "?", "leave": "esc",

@@ -1,6 +1,6 @@
 """The task "day": inject delays, message losses and crashes into a run that is otherwise automatic.
 
-After each fault, the board previews the rest of the run (`engine.day`), until the player ends the day.
+After each fault, the rest of the run is computed again (`engine.day`), until the player ends the day.
 """
 
 from collections import deque
@@ -26,6 +26,7 @@ from engine.oracle.sure import guaranteed_count
 from engine.oracle.theorems.paxos_search import find_livelock
 from engine.owner import SCHEDULER
 from engine.properties import find_property
+from engine.protocols.middleware.group.messages import ordinal
 from engine.run import Run
 from levels.format.field_types import Process
 from levels.format.level import Stage, StageTables
@@ -403,7 +404,11 @@ class FaultInjectionTask(Task[DayState]):
             return Hint(1, f"Look at the letters from {names(line.message.sender)}.")
         if tier == 2:
             return Hint(2, f"Which letter should not reach {names(line.message.receiver)} on time?")
-        return Hint(3, f"Letter {line.number}: {WORDS[rest[0].kind]}.", place=0, label=label(rest[0]))
+        road = line.message.sender, line.message.receiver
+        earlier = self.day(frozenset(now.mishaps)).lines[: line.number]
+        count = sum((each.message.sender, each.message.receiver) == road for each in earlier)
+        which = f"The {ordinal(count)} letter from {names(road[0])} to {names(road[1])}"
+        return Hint(3, f"{which}: {WORDS[rest[0].kind]}.", place=0, label=label(rest[0]))
 
     def _crash_hint(self, now: DayState, crash: Fault, tier: Tier) -> Hint:
         """A hint about a crash just before a process's internal action."""

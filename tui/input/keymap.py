@@ -75,6 +75,8 @@ LETTERS: dict[str, str] = {
     "letter-b": "b",
     "letter-e": "e",
     "letter-o": "o",
+    "letter-k": "k",
+    "letter-z": "z",
 }
 
 
@@ -132,8 +134,12 @@ COMMANDS: tuple[Command, ...] = (
     _letter("letter-tie", "equals_sign", "Set a tie", "Marks the selected cell as a tie.",
             KeyText("There is no vote to mark as a tie here.")),
     _letter("letter-x", "x", "Capture, or rewrite the traitor's row",
-            "Captures a letter, crashes a process, or rewrites the traitor's row in a table.",
-            KeyText("There is nothing to capture, crash or rewrite here.")),
+            "Captures a letter, or rewrites the traitor's row in a table.",
+            KeyText("There is nothing to capture or rewrite here.")),
+    _letter("letter-z", "z", "Delay the letter", "Makes the selected letter arrive late.",
+            KeyText("There is no letter to delay here.")),
+    _letter("letter-k", "k", "Crash the process", "Crashes a process at the selected point.",
+            KeyText("Nobody can crash here.")),
     _letter("letter-c", "c", "Let the letter through", "Lets the letter at the gate through.",
             KeyText("No letter is waiting at the gate.")),
     _letter("letter-n", "n", "Name the other general", "Selects the general with that initial.",
@@ -143,7 +149,7 @@ COMMANDS: tuple[Command, ...] = (
     _letter("letter-e", "e", "Clear the old letters", "Delivers every letter that no longer has any effect.",
             KeyText("No old letters are waiting.")),
     _letter("letter-o", "o", "Let the timeout fire", "Fires the timeout of the selected process.",
-            KeyText("Nobody can time out or crash here.")),
+            KeyText("Nobody can time out here.")),
     Command("claim", ("i",), "impossible", "Claim: this cannot be done",
             "Claims that nobody could reach this goal. You will have to give one number from the proof; "
             "a false claim costs a star.",

@@ -11,6 +11,8 @@ from levels.io.sanitize import clean
 from tui.input.keymap import BY_ID, Scope, scope_commands, shown
 
 _NAMES = {key.value for key in Keys} | {f"f{number}" for number in range(1, 25)}
+_LATER_COMMANDS = ("letter-k", "letter-z")
+"""Settings from earlier releases may use these commands' keys. The commands then move to the capital letter."""
 _MODIFIERS = {"shift", "ctrl", "alt", "super", "hyper", "meta"}
 
 
@@ -32,6 +34,10 @@ def validate_bindings(changed: Mapping[str, str]) -> tuple[dict[str, str], str]:
             )
         else:
             found[id] = names
+    taken = {key for names in found.values() for key in names}
+    for id in _LATER_COMMANDS:
+        if id not in found and (key := BY_ID[id].keys[0]) in taken:
+            found[id] = (key.upper(),)
     while clash := _find_conflict(found):
         refused, other, key = clash
         del found[refused]

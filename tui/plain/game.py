@@ -19,6 +19,7 @@ from tui.plain.narrator import Narrator
 from tui.plain.options import options
 from tui.view.board import Board, KeyAction, Panel
 from tui.view.board_queries import next_blank, only_place, step_from
+from tui.view.boards.letter_keys import letter_for
 from tui.view.game_board import board_of
 from tui.view.panels.pair import Pair
 
@@ -183,7 +184,7 @@ class PlainGame(Narrator):
         for head, text in self._choices(match):
             self.item(head, text)
         answer = self.ask()
-        letter = next((each for each in board_of(match).letters if each.key == answer.lower()), None)
+        letter = letter_for(answer.lower(), board_of(match).letters) if answer else None
         try:
             if answer.removeprefix("-").isdecimal():
                 self._pick(match, parse_number(answer))

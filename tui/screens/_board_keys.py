@@ -68,6 +68,8 @@ def footer(screen: "BoardScreen") -> list[tuple[str, str]]:
         words["act"] = words["act"] or "submit"
         asks = "consult" if "hint" in screen.unsupported_commands() else "hint"
         editing = _editing_keys(letters, view.selection.row, "cycle" not in idle)
+        if view.selection.row and view.selection.row.undoes:
+            editing, words["cycle"] = ["cycle"], "take it back"
         wanted = ["act", *editing, *["leave"] * view.in_drawer, asks, "claim", "next-panel", "leave"]
         wanted += ["forge", "finish", "undo", "up"]
         # These come and go during a turn. Their room is kept, so that they never push another key out.

@@ -12,6 +12,7 @@ from tui.input.keymap import LETTERS
 from tui.screens._numbers import allowed, append_digit, numbers
 from tui.view.board import KeyAction
 from tui.view.board_queries import next_blank, places_of
+from tui.view.boards.letter_keys import letter_for
 from tui.view.panels.body import Row
 
 if TYPE_CHECKING:
@@ -144,7 +145,7 @@ class DraftEditor:
 
     def letter(self, id: str) -> None:
         screen, row = self._screen, self.row
-        letter = next((each for each in screen.letters() if each.key == LETTERS[id]), None)
+        letter = letter_for(LETTERS[id], screen.letters())
         if letter is None:
             hidden = any(each.key == LETTERS[id] for each in screen.board.letters)
             why = (
@@ -201,7 +202,7 @@ class DraftEditor:
     @property
     def can_cycle(self) -> bool:
         row = self.row
-        return bool(
+        return row.undoes or bool(
             self.block or (row.place is not None and (row.options[1:] or row.sets or row.turns or row.keys))
         )
 
@@ -216,6 +217,8 @@ class DraftEditor:
             self.fill(self.places_offering(label, block), label)
         elif row.place is None or not self.can_cycle:
             self._refuse(self._why or "There is nothing to change here.")
+        elif row.undoes:
+            self._screen.do_undo()
         elif row.keys and not (row.options or row.sets or row.turns):
             self.send(row.place, row.keys[0][1])
         elif row.sets and (not row.at_once or match.drafts.get(row.place) == row.sets):

@@ -40,11 +40,12 @@ class History:
                 return
 
     def undo_or_redo(self, move: moves.Move, kind: MoveKind) -> None:
-        """Undo or redo one key press. At the gate, deciding the last message also dispatches."""
+        """Undo or redo one key press. A fault, or the last decision at the gate, also dispatches."""
 
         def again(position: Position) -> moves.Move | None:
             gate = not position.over and any(choice.subject.kind == "fate" for choice in position.batch)
-            return move if gate and not position.undecided and not position.refusal(kind) else None
+            fault = position.drafts and any(choice.measure == "mishaps" for choice in position.batch)
+            return move if (fault or (gate and not position.undecided)) and not position.refusal(kind) else None
 
         self._screen._send(move, follow_up=again)
 

@@ -54,6 +54,7 @@ class KeyAction:
         by_row: whether to look up the label in `Row.keys` of the selected row.
         move: a move to make instead of selecting an option.
         completes: whether to dispatch as soon as every choice is answered.
+        formerly: the key that did this in an earlier release. It still works if nothing else uses it.
     """
 
     key: str
@@ -64,6 +65,7 @@ class KeyAction:
     by_row: bool = False
     move: Literal["", "empty", "finish"] = ""
     completes: bool = False
+    formerly: str = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,6 +9,14 @@ from levels.phrases import BOTH, NOTHING, TIE
 from tui.view.board import KeyAction
 
 ORDER_KEYS = (KeyAction("a", ATTACK, "attack"), KeyAction("r", RETREAT, "retreat"))
+FAULT_KEYS = {"capture": "x", "delay": "z", "crash": "k"}
+"""The key for each kind of fault, on every board."""
+
+
+def letter_for(key: str, letters: Sequence[KeyAction]) -> KeyAction | None:
+    """The action that a key has now, or else the one that it used to have."""
+    found = [each for each in letters if each.key == key] or [each for each in letters if each.formerly == key]
+    return found[0] if found else None
 
 
 def letters(batch: Sequence[Choice]) -> tuple[KeyAction, ...]:
@@ -28,7 +36,7 @@ def letters(batch: Sequence[Choice]) -> tuple[KeyAction, ...]:
         found += _schedule(batch[0])
     crashes = [choice for choice in batch if choice.subject.kind == "crash" and len(choice.options) > 1]
     if crashes and all(choice.options[1].label == crashes[0].options[1].label for choice in crashes):
-        found.append(KeyAction("x", crashes[0].options[1].label, "crash"))
+        found.append(KeyAction(FAULT_KEYS["crash"], crashes[0].options[1].label, "crash", formerly="x"))
         found.append(KeyAction("c", crashes[0].options[0].label, "stays up"))
     fates = [choice for choice in batch if choice.subject.kind == "fate"]
     if fates:
@@ -38,9 +46,11 @@ def letters(batch: Sequence[Choice]) -> tuple[KeyAction, ...]:
 
 def _schedule(choice: Choice) -> list[KeyAction]:
     """The keys for the scheduler's choice. They apply to the row under the cursor."""
-    keys = (("x", "crash", Crash), ("o", "timeout", Expiry))
+    keys = ((FAULT_KEYS["crash"], "crash", Crash, "x"), ("o", "timeout", Expiry, ""))
     return [
-        KeyAction(key, "", text, immediate=True, by_row=True) for key, text, kind in keys if choice.offers(kind)
+        KeyAction(key, "", text, immediate=True, by_row=True, formerly=old)
+        for key, text, kind, old in keys
+        if choice.offers(kind)
     ]
 
 
@@ -52,7 +62,8 @@ def _gate(fates: Sequence[Choice]) -> list[KeyAction]:
     if takes[0] and all(take == takes[0] for take in takes):
         late = isinstance(takes[0][0].action, Delay)
         words = "delay" if late else "capture" if len(fates[0].subject.path) == 1 else "capture all"
-        keys.append(KeyAction("x", takes[0][0].label, words, immediate=at_once, completes=True))
+        key = FAULT_KEYS["delay" if late else "capture"]
+        keys.append(KeyAction(key, takes[0][0].label, words, immediate=at_once, completes=True, formerly="x"))
     through = fates[0].options[0].label
     keys.append(KeyAction("c", through, "let through", immediate=at_once, completes=True))
     return keys

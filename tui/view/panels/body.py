@@ -25,6 +25,7 @@ class Row:
         keys: (letter key, label) for keys that set a special label on this row; see `KeyAction.by_row`.
         turns: the label that space sets; "" for the next option.
         act: the footer label for enter on this row; "" for the board's `act`.
+        undoes: whether space takes back the last move, which was made on this row.
     """
 
     cells: tuple[str, ...]
@@ -41,6 +42,7 @@ class Row:
     keys: tuple[tuple[str, str], ...] = ()
     act: str = ""
     turns: str = ""
+    undoes: bool = False
 
 
 @dataclass(frozen=True, slots=True)

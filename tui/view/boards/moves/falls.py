@@ -11,10 +11,10 @@ from tui.view.panels.grid import Cell, Grid, GridRow
 
 HELP = KeyText(
     "Who crashes in this round, and which of his letters still go out: generals in rows, letters in columns. "
-    "{letter-x} crashes him before he writes, {letter-c} keeps him up, {cycle} stops or sends the letter "
+    "{letter-k} crashes him before he writes, {letter-c} keeps him up, {cycle} stops or sends the letter "
     "under the cursor."
 )
-STATUS = KeyText("{letter-x} crashes a general; {cycle} stops or sends one letter. {Act} plays the round.")
+STATUS = KeyText("{letter-k} crashes a general; {cycle} stops or sends one letter. {Act} plays the round.")
 MAX_GENERALS = 5
 """The maximum number of generals whose columns fit on a small screen."""
 

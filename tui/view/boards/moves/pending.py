@@ -14,6 +14,7 @@ from levels.key_text import KeyText
 from levels.option_text import option_text, timeout_text
 from levels.phrases import format_sentence, order_of, plural, shown
 from tui.view.board import Panel
+from tui.view.boards.letter_keys import FAULT_KEYS
 from tui.view.boards.moves import falls, outbox, tricks
 from tui.view.boards.moves.outbox import brief, time_label
 from tui.view.boards.rows import choice_row, option_row
@@ -167,7 +168,7 @@ def _schedule(sight: Visibility, choice: Choice) -> Panel:
         cells, process, why = _describe_action(sight, action, sent)
         keys = []
         if process in crashes:
-            keys.append(("x", crashes[process]))
+            keys.append((FAULT_KEYS["crash"], crashes[process]))
         if isinstance(action, Expiry):
             keys.append(("o", label))
         elif process in timers:

@@ -55,16 +55,19 @@ class Sheet(Sketch):
                 text, style = f"‹{text[1:-1]}›", "gold bold chosen" if self.room.lit else "muted"
         self.clip(x, y, text, style, self.width - x)
 
-    def people(self, people: Sequence[Person], lanes: Sequence[int], width: int) -> int:
-        """Draw each person above a lane, and return the number of lines used."""
+    def people(self, people: Sequence[Person], lanes: Sequence[int], width: int, spare: int = 4) -> int:
+        """Draw each person above a lane, and return the number of lines used. Figures need `spare` lines."""
+        tall = self.height >= MIN_SPRITE_HEIGHT
         figure: list[str] = []
         for index, (person, x) in enumerate(zip(people, lanes, strict=True)):
             face = "(x_x)" if person.crashed else "(-_o)" if person.traitor else "(o_o)"
             figure = [face if width > 5 else face[1:-1]]
             if person.tent and width > 11:
                 figure = [f"{self.glyphs.tent * 2} {face} {self.glyphs.tent * 2}"]
-            if self.height >= MIN_SPRITE_HEIGHT and width > 5:
+            if tall and width > 5 and spare >= 4:
                 figure = [HATS[index % len(HATS)], *figure, "/|_|\\"]
+            elif spare < 2 and not tall:
+                figure = []
             tone = "muted" if person.crashed else "lie" if person.traitor else person.tone
             for y, line in enumerate(figure):
                 self.in_lane(x, y, line, tone, width)

@@ -2,38 +2,54 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import pairwise
+from itertools import groupby, pairwise, product
 from typing import Literal
 
 from tui.view.panels.body import Body, RenderContext, Row
 from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Drawing, Line
+from tui.view.panels.glyphs import UNICODE, Glyphs
 from tui.view.panels.lines import Place, wrap
 from tui.view.panels.prose import Prose
 from tui.view.panels.scene import Scene
 from tui.view.scenes.schedule.cast import Person, Sheet
 from tui.view.scenes.sketch import columns
 
+RESTARTS = "crashes and restarts"
+Fate = Literal["arrives", "waiting", "late", "lost"]
+
 
 @dataclass(frozen=True)
 class End:
-    """The point where an event meets a lifeline. It is selectable if it has a cursor position `at`."""
+    """The point where an event meets a lifeline. It is selectable if it has a cursor position `at`.
+
+    `letter` links a late message to its arrival.
+    """
 
     lane: int
     label: str = ""
-    fate: Literal["arrives", "waiting", "late", "lost"] = "arrives"
+    fate: Fate = "arrives"
     at: Place | None = None
+    letter: int = 0
 
 
 @dataclass(frozen=True)
 class Event:
-    """A row of the chart. An "arrival" ends the wait of late messages; "heading" and "option" are only text."""
+    """A row of the chart. An "arrival" ends the wait of late messages; "heading" and "option" are only text.
+
+    A `marked` event decided the result. It is highlighted, and stays in view.
+    """
 
     kind: Literal["message", "arrival", "action", "crash", "restart", "heading", "option"]
     text: str
     sources: tuple[End, ...] = ()
     targets: tuple[End, ...] = ()
     tone: str = "plain"
+    marked: bool = False
+
+    @property
+    def is_fault(self) -> bool:
+        return self.kind == "crash" or any(end.fate in ("late", "lost") for end in self.targets)
 
     @property
     def ends(self) -> list[End]:
@@ -41,26 +57,35 @@ class Event:
 
 
 def merged(events: Iterable[Event]) -> tuple[Event, ...]:
-    """Merge consecutive copies of a message to different receivers into one row."""
+    """Merge consecutive events that fit into one row."""
     rows: list[Event] = []
     for event in events:
-        last = rows[-1] if rows else None
-        if (
-            last
-            and last.targets
-            and event.targets
-            and replace(last, targets=event.targets) == event
-            and not {end.lane for end in last.targets} & {end.lane for end in event.targets}
-        ):
-            rows[-1] = replace(last, targets=last.targets + event.targets)
+        if rows and (both := _joined(rows[-1], event)):
+            rows[-1] = replace(both, marked=rows[-1].marked or event.marked)
         else:
             rows.append(event)
     return tuple(rows)
 
 
+def _joined(last: Event, event: Event) -> Event | None:
+    """One row for the copies of a message, the same action of several processes, or a crash and its restart."""
+    if (last.kind, event.kind) == ("crash", "restart") and last.sources[0].lane == event.sources[0].lane:
+        return replace(last, text=RESTARTS)
+    if (last.kind, last.text) != (event.kind, event.text):
+        return None
+    if {end.lane for end in last.targets or last.sources} & {
+        end.lane for end in event.targets or event.sources
+    }:
+        return None
+    if event.targets:
+        return replace(last, targets=last.targets + event.targets) if last.sources == event.sources else None
+    selectable = any(end.at for end in (*last.ends, *event.ends))
+    return None if selectable else replace(last, sources=last.sources + event.sources)
+
+
 @dataclass(frozen=True)
 class Chart(Scene):
-    """A sequence diagram. The header and notes stay in view, and the events scroll with the cursor.
+    """A sequence diagram. If the events do not fit, those far from the cursor or the marked ones are folded.
 
     Attributes:
         caption: the heading of the notes below the lifelines.
@@ -69,6 +94,7 @@ class Chart(Scene):
         news: the events to animate; if empty, all from the first one that changed.
         present: the event to keep in view when there is no cursor; None for the last.
         playhead: during an animation, the number of events played so far. Its fraction moves a message along.
+        planned: the number of events to leave room for, so that the rows stay in place after a fault.
     """
 
     people: tuple[Person, ...]
@@ -80,6 +106,7 @@ class Chart(Scene):
     news: range = range(0)
     present: int | None = None
     playhead: float | None = None
+    planned: int = 0
 
     def choices(self) -> Mapping[Place, Row]:
         return dict(self.rows)
@@ -89,7 +116,7 @@ class Chart(Scene):
 
     def detail_pane(self, cursor: Place | None) -> Body:
         row = self.choices().get(cursor) if cursor else None
-        return Prose((*([Line(row.why)] if row else ()), *self.outlook))
+        return Prose((*([Line(row.why)] if row and row.why else ()), *self.outlook))
 
     def _positions(self) -> dict[Place, tuple[int, int]]:
         return {end.at: (y, end.lane) for y, event in enumerate(self.events) for end in event.ends if end.at}
@@ -101,7 +128,7 @@ class Chart(Scene):
         ahead = [
             (abs(y - row), bool(dy) and (at in senders) != (cursor in senders), abs(x - lane), at)
             for at, (y, x) in positions.items()
-            if (y - row) * dy > 0 or (y == row and (x - lane) * dx > 0)
+            if (y - row) * dy > 0 or (x - lane) * dx > 0
         ]
         return min(ahead)[-1] if ahead else None
 
@@ -123,107 +150,173 @@ class Chart(Scene):
         sheet, count = Sheet(room), len(self.people)
         width = self._chart_width(room.width)
         lanes, column = columns(width, count), width // count
-        top = sheet.people(self.people, lanes, column)
-        # Notes use the whole width, so they need names when the lines above them do not.
-        notes = [(p.name, *p.notes) if width < room.width else p.notes for p in self.people]
-        column = room.width // count
-        most = max(3 if sheet.height >= 15 else 2, min(5, sheet.height - top - 1 - len(self.events)))
-        notes = [_wrapped(lines, column - 1, most) for lines in notes]
-        ground = sheet.height - 1 - min(most, max(map(len, notes)) if column > 7 else 0)
-        pitch = 2 if 2 * len(self.events) <= ground - top else 1
-        window = self._window(room.cursor, (ground - top) // pitch)
-        self._lifelines(sheet, lanes, range(top, ground), window.start, pitch)
-        for index in window:
-            done = 1.0 if self.playhead is None else self.playhead - index
-            if done > 0:
-                _event(sheet, self.events[index], lanes, top + pitch * (index - window.start), width, done)
-        sheet.put(0, ground, room.glyphs.full * room.width, "line")
-        sheet.clip(1, ground, f" {self.caption} ", "muted", room.width)
-        hidden = (room.glyphs.up, window.start), (room.glyphs.down, len(self.events) - window.stop)
-        if more := " ".join(f"{arrow}{number}" for arrow, number in hidden if number):
-            sheet.put(room.width - len(more) - 8, ground, f" {more} more ", "gold")
-        if self.playhead is None:
-            for x, lines, person in zip(columns(room.width, count), notes, self.people, strict=True):
-                for y, line in enumerate(lines, ground + 1):
-                    sheet.in_lane(x, y, line, person.tone if line == person.name else "plain", column - 1)
+        texts = [_text_lines(event, lanes, width, room.width) for event in self.events]
+        needed = max(self.planned, sum(map(len, texts)))
+        most = max(4 if self.headline else 3 if sheet.height >= 15 else 2, min(5, sheet.height - 3 - needed))
+        notes = [_wrapped(person.notes, column - 1, most) if column > 7 else [] for person in self.people]
+        ground = sheet.height - max(len(lines) + bool(lines) for lines in notes)
+        top = sheet.people(self.people, lanes, column, ground - needed)
+        gap = int(needed + max(self.planned, len(texts)) <= ground - top)
+        # At the end, the caption counts the hidden events, which leaves more lines for the others.
+        folding = not self.headline or ground == sheet.height
+        kept = self._kept(room.cursor, [len(lines) + gap for lines in texts], ground - top, folding)
+        lifelines, y = _Lifelines(sheet, lanes), top
+        for shown, group in groupby(range(len(self.events)), kept.__contains__):
+            indices = list(group)
+            for index in indices:
+                event, lines = self.events[index], texts[index]
+                done = 1.0 if self.playhead is None else self.playhead - index
+                lifelines.draw(range(y, y + shown))
+                if done >= 1:
+                    lifelines.follow(event)
+                if shown:
+                    lifelines.draw(range(y + 1, y + len(lines) + gap))
+                    if done > 0:
+                        _event(sheet, event, lines, lanes, y, width, done)
+                    y += len(lines) + gap
+            if folding and not shown:
+                where = "earlier" if not indices[0] else "later" if index == len(texts) - 1 else "more"
+                _heading(sheet, y, _steps(len(indices), where), "muted")
+                y += 1
+        lifelines.draw(range(y, ground))
+        if ground < sheet.height:
+            sheet.put(0, ground, room.glyphs.full * room.width, "line")
+            hidden = 0 if folding else len(texts) - len(kept)
+            caption = self.caption + f" ({_steps(hidden, 'minor')} not shown)" * bool(hidden)
+            sheet.clip(1, ground, f" {caption} ", "muted", room.width)
+        for x, lines in zip(lanes, notes, strict=True) if self.playhead is None else ():
+            for y, line in enumerate(lines, ground + 1):
+                sheet.in_lane(x, y, line, "plain", column - 1)
         return sheet.drawing()
 
     def _chart_width(self, width: int) -> int:
         """Leave a column for the texts on the right if they do not fit between the lines."""
         lanes = columns(width, len(self.people))
         events = [event for event in self.events if event.kind not in ("heading", "option")]
-        if width < 60 or all(_text_gap(event, lanes, width)[1] >= cell_len(event.text) for event in events):
+        if width < 50 or all(_text_gap(event, lanes, width)[1] >= cell_len(event.text) for event in events):
             return width
-        # Long texts may take more than half, as long as the names still fit above their lines.
-        named = len(lanes) * max(8, *(cell_len(person.name) + 1 for person in self.people))
-        least = max(min(width // 2, named), min(width, 5 * len(lanes)))
+        words = [word for p in self.people for word in (p.name, *" ".join(p.notes).split())]
+        named = len(lanes) * max(8, *(cell_len(word) + 1 for word in words))
+        least = max(min(width - 24, named), min(width, 5 * len(lanes)))
         return max(least, width - max(cell_len(e.text) for e in events) - 1)
 
-    def _window(self, cursor: Place | None, size: int) -> range:
-        """The events in view: those around the playhead or the cursor, or else the present."""
-        focus = len(self.events) if self.present is None else self.present
-        if cursor is not None:
-            focus = self._positions().get(cursor, (focus, 0))[0]
-        if self.playhead is not None:
-            focus = int(self.playhead)
-        start = max(0, min(focus - size // 2, len(self.events) - size))
-        return range(start, min(start + size, len(self.events)))
-
-    def _lifelines(self, sheet: Sheet, lanes: Sequence[int], ys: range, start: int, pitch: int) -> None:
-        """A crash leaves a gap in a line, and a late message runs down beside it until it arrives."""
-        down: set[int] = set()
-        late: set[tuple[int, str]] = set()
-        played = self.events if self.playhead is None else self.events[: int(self.playhead)]
-        for line, y in enumerate(range(ys.start - start * pitch, ys.stop)):
-            for lane, x in enumerate(lanes if y in ys else ()):
-                sheet.put(x, y, " " if lane in down else sheet.glyphs.wall, "line")
-                if any(lane == waiting for waiting, _ in late):
-                    sheet.put(x + 1, y, sheet.glyphs.wire_draft, "gold")
-            for event in played[line // pitch : line // pitch + 1]:
-                late |= {(end.lane, end.label) for end in event.ends if end.fate == "late"}
-                if event.kind == "arrival":
-                    late -= {(end.lane, end.label) for end in event.ends}
-                elif event.kind == "crash":
-                    down.add(event.sources[0].lane)
-                elif event.kind == "restart":
-                    down.discard(event.sources[0].lane)
+    def _kept(self, cursor: Place | None, heights: Sequence[int], size: int, folding: bool) -> set[int]:
+        """The events that fit in `size` lines. If `folding`, each run of the others takes one line."""
+        everything = range(len(self.events))
+        if sum(heights) <= size:
+            return set(everything)
+        focus = [index for index in reversed(everything) if self.events[index].marked]
+        faults = [index for index in everything if self.events[index].is_fault and self.headline]
+        if cursor in (positions := self._positions()):
+            focus = [positions[cursor][0]]
+        elif not focus:
+            present = len(everything) if self.present is None else self.present
+            focus = [min(everything[-1], int(present if self.playhead is None else self.playhead))]
+        kept: set[int] = set()
+        used = int(folding)
+        for index in (*focus, *faults, *sorted(everything, key=lambda at: min(abs(at - f) for f in focus))):
+            folds = folding * (sum(at in everything and at not in kept for at in (index - 1, index + 1)) - 1)
+            wanted = index in focus or index in faults or kept & {index - 1, index + 1}
+            if wanted and index not in kept and (used + heights[index] + folds <= size or not kept):
+                kept.add(index)
+                used += heights[index] + folds
+        return kept
 
 
-def _wrapped(notes: tuple[str, ...], width: int, height: int) -> tuple[str, ...]:
-    """Wrap long notes, unless that would push one of them out of view."""
-    lines = tuple(line for note in notes for line in wrap(note, width))
-    return lines if len(lines) <= height else notes
+class _Lifelines:
+    """A crash leaves a gap in a line, and a late message runs down beside it until it arrives."""
+
+    def __init__(self, sheet: Sheet, lanes: Sequence[int]) -> None:
+        self._sheet, self._lanes = sheet, lanes
+        self._down: set[int] = set()
+        self._late: set[tuple[int, int]] = set()
+
+    def follow(self, event: Event) -> None:
+        self._late |= {(end.lane, end.letter) for end in event.ends if end.fate == "late"}
+        if event.kind == "arrival":
+            self._late -= {(end.lane, end.letter) for end in event.ends}
+        elif event.kind == "crash" and event.text != RESTARTS:
+            self._down |= {end.lane for end in event.sources}
+        elif event.kind == "restart":
+            self._down -= {end.lane for end in event.sources}
+
+    def draw(self, ys: range) -> None:
+        sheet = self._sheet
+        for y, (lane, x) in product(ys, enumerate(self._lanes)):
+            sheet.put(x, y, " " if lane in self._down else sheet.glyphs.wall, "line")
+            if any(lane == waiting for waiting, _ in self._late):
+                sheet.put(x + 1, y, sheet.glyphs.wire_draft, "gold")
+
+
+def _steps(count: int, adjective: str) -> str:
+    return f"{count} {adjective} step{'s' * (count > 1)}"
+
+
+def _wrapped(notes: tuple[str, ...], width: int, height: int) -> list[str]:
+    """The first note, and as many more as fit in full."""
+    lines: list[str] = []
+    for note in notes:
+        if lines and len(lines) + len(wrap(note, width)) > height:
+            break
+        lines += wrap(note, width)
+    return lines
+
+
+def _text_lines(event: Event, lanes: Sequence[int], width: int, full_width: int) -> list[str]:
+    if event.kind in ("heading", "option"):
+        return [event.text]
+    space = full_width - width or _text_gap(event, lanes, width)[1]
+    return wrap(event.text, space) or [""] if space > 7 else [event.text if space > 2 else ""]
 
 
 def _text_gap(event: Event, lanes: Sequence[int], width: int) -> tuple[int, int]:
     """The position and width of an event's text: on its arrow if it fits there, or else beside it."""
-    xs, size = [lanes[end.lane] for end in event.ends], cell_len(event.text)
-    # The word "crash" is wider than the other marks on a line.
-    pad = 5 if event.kind == "crash" and event.targets else 3
-    gaps = [(max(a + 4, (a + b - size + 1) // 2), b - a - 8) for a, b in pairwise(xs)]
-    gaps += [(xs[-1] + pad, width - xs[-1] - pad), (max(0, xs[0] - pad - size), xs[0] - pad)]
+    ends, size = event.ends, cell_len(event.text)
+    xs = [lanes[end.lane] for end in ends]
+    # Leave room for each end's mark, its arrowhead and a space.
+    pads = [max(3, len(_mark(event, end, UNICODE, width // len(lanes)))) // 2 + 2 for end in ends]
+    gaps = [
+        (max(a + left + 1, (a + b - size + 1) // 2), b - a - left - right)
+        if a + left + size + right < b
+        else (a + left + (event.sources[0].lane > ends[0].lane if event.sources else 0), b - a - left - right)
+        for (a, left), (b, right) in pairwise(zip(xs, pads, strict=True))
+    ]
+    gaps += [
+        (xs[-1] + pads[-1], width - xs[-1] - pads[-1]),
+        (max(3, xs[0] - pads[0] - size), xs[0] - pads[0] - 3),
+    ]
     return next((gap for gap in gaps if gap[1] >= size), max(gaps, key=lambda gap: gap[1]))
 
 
-def _event(sheet: Sheet, event: Event, lanes: Sequence[int], y: int, width: int, done: float) -> None:
+def _heading(sheet: Sheet, y: int, text: str, tone: str) -> None:
+    sheet.put(0, y, sheet.glyphs.lane_ahead * sheet.width, "line")
+    sheet.clip(1, y, f" {text} ", tone, sheet.width - 1)
+
+
+def _event(
+    sheet: Sheet, event: Event, lines: Sequence[str], lanes: Sequence[int], y: int, width: int, done: float
+) -> None:
     if event.kind == "heading":
-        sheet.put(0, y, sheet.glyphs.lane_ahead * sheet.width, "line")
-        sheet.clip(1, y, f" {event.text} ", event.tone, sheet.width - 1)
+        _heading(sheet, y, event.text, event.tone)
         return
     if event.kind == "option":
         sheet.button(1, y, f"  {event.text}  ", event.tone, event.sources[0].at)
         return
-    _wires(sheet, event, lanes, y, min(1, done))
+    _wires(sheet, replace(event, tone="gold bold") if event.marked else event, lanes, y, min(1, done))
     if done < 1:
         return
     x, space = (width, sheet.width - width) if width < sheet.width else _text_gap(event, lanes, width)
-    selected = any(end.at and end.at == sheet.room.cursor for end in event.ends)
-    if space > 2:
-        sheet.put(x - 1, y, " " * (min(space, cell_len(event.text)) + 2), "plain")
-        tone = event.tone if event.tone in ("lie", "muted") or not event.targets else "plain"
-        sheet.clip(x, y, event.text, f"{tone} bold" if selected else tone, space)
+    tone = event.tone if event.tone in ("lie", "muted") or not event.targets else "plain"
+    if event.marked:
+        tone = "gold bold"
+        sheet.put(0, y, sheet.glyphs.cursor * 2, tone)
+    elif any(end.at and end.at == sheet.room.cursor for end in event.ends):
+        tone += " bold"
+    for down, line in enumerate(filter(None, lines)):
+        sheet.put(x - 1, y + down, " " * (min(space, cell_len(line)) + 2), "plain")
+        sheet.clip(x, y + down, line, tone, space)
     for end in event.ends:
-        _end(sheet, event, end, lanes[end.lane], y)
+        _end(sheet, event, end, lanes[end.lane], y, width // len(lanes))
 
 
 def _wires(sheet: Sheet, event: Event, lanes: Sequence[int], y: int, done: float) -> None:
@@ -238,15 +331,25 @@ def _wires(sheet: Sheet, event: Event, lanes: Sequence[int], y: int, done: float
                 sheet.put(tip, y, sheet.glyphs.square, "gold bold")
 
 
-def _end(sheet: Sheet, event: Event, end: End, x: int, y: int) -> None:
-    glyphs, target = sheet.glyphs, end in event.targets
-    tone = {"late": "gold bold", "lost": "lie bold"}.get(end.fate, event.tone)
+def _mark(event: Event, end: End, glyphs: Glyphs, column: int) -> str:
+    """What a lifeline shows of an event. Brackets mean that it can be selected."""
+    target = end in event.targets
     if end.fate == "lost" or (event.kind == "crash" and not target):
-        text, tone = " crash " if event.targets and not target else " × ", "lie bold"
-    elif end.label:
-        text = f"[{end.label}]"
-    else:
-        text = f"({glyphs.bullet})" if end.at else glyphs.square if target else glyphs.bullet
+        return " crash " if event.targets and not target else " × "
+    if end.fate == "late":
+        return " late "
+    if end.label and len(end.label) + 3 < column:
+        return f"[{end.label}]" if end.at else f" {end.label} "
+    if target:
+        return f"[{glyphs.square}]" if end.at else glyphs.square
+    return f"({glyphs.bullet})" if end.at else glyphs.bullet
+
+
+def _end(sheet: Sheet, event: Event, end: End, x: int, y: int, column: int) -> None:
+    glyphs, target, text = sheet.glyphs, end in event.targets, _mark(event, end, sheet.glyphs, column)
+    tone = {"late": "gold bold", "lost": "lie bold"}.get(end.fate, event.tone)
+    if event.kind == "crash" and not target:
+        tone = "lie bold"
     x -= len(text) // 2
     if target and any(source.lane < end.lane for source in event.sources):
         sheet.put(x - 1, y, glyphs.right, tone)

@@ -6,8 +6,6 @@ from typing import Any
 
 from engine.configuration import Configuration
 from engine.day import FaultSchedule
-from engine.events import Event as Input
-from engine.events import Receive, Restart, Timeout
 from engine.machine import Machine
 from engine.protocols.middleware.gossip_membership import STATUSES, GossipMembership
 from engine.protocols.middleware.group.messages import Copy, News
@@ -18,6 +16,7 @@ from engine.protocols.middleware.pubsub.machine import PublishSubscribe
 from engine.protocols.middleware.remote_call import DEBIT, SERVER, RemoteCall
 from tui.view.scenes.schedule.cast import Person, colour
 from tui.view.scenes.schedule.chart import End, Event
+from tui.view.scenes.schedule.trace import trace
 
 RESOURCE_BAR_WIDTH = 12
 """The width of the bar for the whole shared resource, in cells."""
@@ -100,24 +99,14 @@ def _group_text(machine: GroupDisplay, payload: Any) -> str:
 
 
 def server_steps(machine: Machine, day: FaultSchedule) -> Iterator[tuple[int, Event]]:
-    """The RPC server's actions on each request, by step. The journal omits them, so the server is replayed."""
-    if not isinstance(machine, RemoteCall):
-        return
-    inputs: list[tuple[int, Input]] = [
-        (line.step, Receive(line.message))
-        for line in day.lines
-        if line.step and line.message.receiver == SERVER and line.fate in ("arrives", "late")
-    ]
-    inputs += [
-        (entry.round, Timeout(entry.payload) if entry.kind == "timeout" else Restart())
-        for entry in day.run.journal
-        if entry.process == SERVER and entry.kind in ("timeout", "restarted")
-    ]
-    state = machine.begin(SERVER)
-    for step, event in sorted(inputs, key=lambda pair: pair[0]):
-        after, _ = machine.step(SERVER, state, event)
-        if isinstance(event, Receive):
-            done = {f"pays {DEBIT}": after.debits != state.debits, "writes it down": after.table != state.table}
-            text = ", ".join(what for what, changed in done.items() if changed) or "has seen it before"
-            yield step, Event("action", text, (End(SERVER),), tone=colour(SERVER))
-        state = after
+    """What the RPC server does with each request, by step."""
+    for step in trace(day) if isinstance(machine, RemoteCall) else ():
+        if step.process == SERVER and step.line:
+            before, after = step.before, step.after
+            done = {
+                f"pays {DEBIT}": after.debits != before.debits,
+                "writes it down": after.table != before.table,
+            }
+            known = "finds it on his list" if before.table else "is already working on it"
+            text = ", ".join(what for what, changed in done.items() if changed) or known
+            yield step.number, Event("action", text, (End(SERVER),), tone=colour(SERVER))

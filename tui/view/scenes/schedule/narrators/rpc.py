@@ -1,0 +1,43 @@
+"""A day with one remote call."""
+
+from engine.day import TimeoutAction
+from engine.protocols.middleware.remote_call import CLIENT, SERVER
+from tui.view.scenes.schedule.narrators.base import Cause, Evidence, Narrator
+from tui.view.scenes.schedule.trace import Step
+
+
+class RemoteCallNarrator(Narrator):
+    def action(self, deed: TimeoutAction) -> str:
+        return "gets no receipt in time" if deed.process == CLIENT else deed.text
+
+    @property
+    def _work(self) -> list[Step]:
+        return [step for step in self.steps if step.process == SERVER]
+
+    @property
+    def _payments(self) -> list[Step]:
+        return [step for step in self._work if step.after.debits != step.before.debits]
+
+    @property
+    def _duplicates(self) -> list[Step]:
+        return [step for step in self._work if step.line and step.before.table]
+
+    def failure(self) -> Cause | None:
+        client, server = self.name(CLIENT), self.name(SERVER)
+        if len(self._payments) != 1:
+            return None
+        if self._duplicates:
+            return Cause(
+                f"{server} found the repeated request on his list, so he paid only once", self._duplicates
+            )
+        if self.day.lines[0].fate != "arrives":
+            text = f"the first request did not reach {server} in time, so the second was new and he paid once"
+            return Cause(text, self._payments)
+        receipts = [step.line for step in self.steps if step.process == CLIENT and step.line]
+        if receipts and not any(deed.process == CLIENT for deed in self.day.deeds):
+            text = f"{server} paid once and his receipt came in time, so {client} never asked again"
+            return Cause(text, [*self._payments, *receipts])
+        return None
+
+    def success(self) -> Evidence:
+        return self._payments or [*self._work[:1], *self._duplicates]
