@@ -68,7 +68,7 @@ def board(scene: Snapshot, task: FaultInjectionTask) -> Board:
     letters, held = _letters(seen), _preferences_panel(sight, day, seen.revealed)
     facts = held or _reading_order_panel(sight) or process_state.panel(sight, brief=True)
     if facts and not (held or seen.revealed):
-        facts = replace(facts, title=f"{facts.title} at the start")
+        facts = replace(facts, title="At the start")
     panels = [
         letters,
         facts,

@@ -94,7 +94,8 @@ class Chart(Scene):
         news: the events to animate; if empty, all from the first one that changed.
         present: the event to keep in view when there is no cursor; None for the last.
         playhead: during an animation, the number of events played so far. Its fraction moves a message along.
-        planned: the number of events to leave room for, so that the rows stay in place after a fault.
+        planned: while faults are being chosen, the number of events to leave room for, so that the rows stay
+            in place. Such a chart changes at once, without an animation.
     """
 
     people: tuple[Person, ...]
@@ -138,7 +139,7 @@ class Chart(Scene):
         return self.news or range(next(changed, len(self.events)), len(self.events))
 
     def ticks(self, before: Scene) -> int:
-        return min(14 if self.headline else 8, 4 * len(self._played(before)))
+        return 0 if self.planned else min(14 if self.headline else 8, 4 * len(self._played(before)))
 
     def frame(self, before: Scene, tick: int) -> Scene:
         played, ticks = self._played(before), self.ticks(before)
