@@ -15,8 +15,8 @@ NEXT_STAGE = (Dispatch(), NextStage(), SkipPrediction())
 
 @cache
 def after(id: str, *moves: Move) -> Board:
-    """The board after these moves. The level's `[board]` table is dropped, so that no panel is hidden."""
-    data = {key: value for key, value in shipped().level(id).data.items() if key != "board"}
+    """The board after these moves. It hides no panel, and shows the forecast."""
+    data = {**shipped().level(id).data, "board": {"preview": True}}
     session = LevelSession(loads(toml_text(data)))
     for move in moves:
         session.play(move)

@@ -198,7 +198,8 @@ async def test_the_war_room_shows_its_properties_and_can_undo(tmp_path):
 def test_pages_fit_and_contain_the_whole_debrief(id):
     session = won(id)
     debrief, end = session.debrief, ending(session.step)
-    expected = [debrief.text, debrief.why, debrief.bet, *debrief.proof, *debrief.best, *debrief.repaired]
+    expected = [debrief.text, debrief.bet, *debrief.proof, *debrief.repaired]
+    expected += [debrief.why] * bool(debrief.answers)
     expected += [each.why for each in (*debrief.stars, *debrief.answers)]
     expected += [event.partition("  ")[2] for event, _ in review_of(debrief).trace]
     expected += [] if debrief.answers else [debrief.idea, debrief.theorem, debrief.source]

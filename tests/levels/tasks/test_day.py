@@ -56,11 +56,10 @@ def played(stages: int = 1) -> LevelSession:
 def test_the_same_fault_is_harmless_under_the_better_rule() -> None:
     match = played()
     assert match.status == "won"
-    says, before, after, *ends = match.debrief.repaired
+    says, before, after = match.debrief.repaired
     assert says == "The answer says what Bruno had read."
     assert before == "Your attack: the guard reads the answer before its question."
     assert after == "The same attack now: nobody reads the answer before its question."
-    assert [end.partition(":")[0] for end in ends] == ["The guard"]
 
 
 def test_the_repair_is_also_shown_between_stages() -> None:

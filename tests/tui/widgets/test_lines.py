@@ -20,7 +20,7 @@ GOAL = Goal("Split them", False, "")
 def test_header_shows_everything_when_there_is_room():
     line = plain(header.draw(HEADER, 118, UNICODE, GOAL))
     assert line.startswith("You are L6, a traitor. Goal: Split them   ")
-    assert line.endswith("Seven tents   round 2 of 2   lies 3   par 3")
+    assert line.endswith("Seven tents · round 2 of 2 · lies 3 · par 3")
     assert len(line) == 118
 
 
@@ -30,7 +30,7 @@ def test_narrow_header_omits_the_round_description():
     )
     assert "round 5 of 36: their answers" in plain(header.draw(gossip, 90, UNICODE))
     narrow = plain(header.draw(gossip, 78, UNICODE))
-    assert "round 5 of 36   captures 1" in narrow
+    assert "round 5 of 36 · captures 1" in narrow
 
 
 def test_header_drops_the_least_important_parts_first():

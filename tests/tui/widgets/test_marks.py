@@ -14,12 +14,12 @@ ROW = tuple(Cell("A" if mark != "blank" else "", at, ("A",), mark) for at, mark 
 @pytest.mark.parametrize(
     ("at", "shown"),
     [
-        (0, "L1[A!]A× A✓(A) A† _"),
-        (1, "L1 A![A×]A✓(A) A† _"),
-        (2, "L1 A! A×[A](A) A† _"),
-        (3, "L1 A! A× A✓[A] A† _"),
-        (4, "L1 A! A× A✓(A)[A†]_"),
-        (5, "L1 A! A× A✓(A) A†[_]"),
+        (0, "L1[A!]A× A✓(A) A  _"),
+        (1, "L1 A![A×]A✓(A) A  _"),
+        (2, "L1 A! A×[A](A) A  _"),
+        (3, "L1 A! A× A✓[A] A  _"),
+        (4, "L1 A! A× A✓(A)[A] _"),
+        (5, "L1 A! A× A✓(A) A [_]"),
     ],
 )
 def test_selected_cell_has_matching_brackets(at: int, shown: str) -> None:
@@ -31,5 +31,5 @@ def test_selected_cell_has_matching_brackets(at: int, shown: str) -> None:
 def test_a_lie_and_a_fixed_cell_differ_in_ascii() -> None:
     table = Grid("", ("", "", "", "", "", "x"), (GridRow("L1", ROW),))
     line = plain(table.draw(RenderContext(21, 4, ASCII)).lines[1])
-    assert line.split() == ["L1", "A!", "Ax", "A+(A)", "A%", "_"]
+    assert line.split() == ["L1", "A!", "Ax", "A+(A)", "A", "_"]
     assert "v" not in (ASCII.check, ASCII.dagger)

@@ -1,5 +1,7 @@
 """The city's board: the letters and their fates, the ladder, dawn."""
 
+import pytest
+
 from tests.tui.view.boards.reading import cells, events, ids, of_text, opened, opened_earlier, panel, rows
 from tui.view.boards import board
 from tui.view.game_board import board_of
@@ -117,19 +119,20 @@ def test_ladder_has_one_rung_per_delivered_letter() -> None:
         assert body.rungs[taken].note == f"letter {taken + 1} taken"
 
 
+@pytest.mark.usefixtures("forecast")
 def test_dawn_forecast_assumes_no_more_captures() -> None:
     match = opened_earlier("last-word")
     assert panel(board_of(match), "dawn").title == "Dawn, if no more are taken"
     assert cells(board_of(match), "dawn") == [
-        (" ", "stays", "stays", "nothing", " "),
-        (" ", "stays", "marches", "N beaten", " "),
-        (" ", "marches", "stays", "B beaten", " "),
+        (" ", "stays", "stays", "no battle", " "),
+        (" ", "stays", "marches", "one is beaten", " "),
+        (" ", "marches", "stays", "one is beaten", " "),
         ("→", "marches", "marches", "city falls", " "),
     ]
     match.set(0, "capture")
     match.dispatch()
     assert panel(board_of(match), "dawn").title == "Dawn"
-    assert cells(board_of(match), "dawn")[0] == ("→", "stays", "stays", "nothing", "✓")
+    assert cells(board_of(match), "dawn")[0] == ("→", "stays", "stays", "no battle", "seen")
     fates = [row[-1] for row in cells(board_of(match), "dispatches")]
     assert fates == ["taken", "never sent", "never sent", "never sent"]
     why = rows(board_of(match), "dispatches").rows[1].why
@@ -140,7 +143,7 @@ def test_results_table_ticks_outcomes_from_any_attempt_or_stage() -> None:
     match = opened_earlier("last-word")
 
     def met() -> list[str]:
-        return [row[3] for row in cells(board_of(match), "dawn") if row[4] == "✓"]
+        return [row[3] for row in cells(board_of(match), "dawn") if row[4] == "seen"]
 
     def play(*labels: str) -> None:
         for label in labels:
@@ -150,17 +153,17 @@ def test_results_table_ticks_outcomes_from_any_attempt_or_stage() -> None:
     play("capture")
     match.undo()
     play(*["let through"] * 4)
-    assert met() == ["nothing", "city falls"]
+    assert met() == ["no battle", "city falls"]
     match.undo()
-    assert met() == ["nothing", "city falls"]
+    assert met() == ["no battle", "city falls"]
     play("capture")
     assert match.status == "between"
     match.next_stage()
-    assert met() == ["nothing", "N beaten", "city falls"]
+    assert met() == ["no battle", "one is beaten", "city falls"]
     play(*["let through"] * 4, "capture")
-    assert met() == ["nothing", "N beaten", "B beaten", "city falls"]
+    assert met() == ["no battle", "one is beaten", "one is beaten", "city falls"]
     told = panel(board_of(match), "dawn").body.text()
-    assert "Belisarius marches, Narses stays: B beaten (the current forecast, met)" in told
+    assert "Belisarius marches, Narses stays: one is beaten (the current forecast, seen)" in told
 
 
 def test_capturing_the_last_letter_leaves_one_army_alone() -> None:
@@ -168,7 +171,7 @@ def test_capturing_the_last_letter_leaves_one_army_alone() -> None:
     for label in ("let through",) * 3 + ("capture",):
         match.set(0, label)
         match.dispatch()
-    assert cells(board_of(match), "dawn")[1] == ("→", "stays", "marches", "N beaten", "✓")
+    assert cells(board_of(match), "dawn")[1] == ("→", "stays", "marches", "one is beaten", "seen")
     goal = panel(board_of(match), "goal").body
     assert isinstance(goal, Goal)
     assert (goal.holds, goal.why) == (True, "Narses marches, Belisarius stays")

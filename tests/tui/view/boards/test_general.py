@@ -91,7 +91,7 @@ def test_the_order_with_three_loyal_generals() -> None:
         ("notes", "from L2", "“C told me ATTACK”"),
         ("notes", "to L2", "“C told me ATTACK”"),
     ]
-    assert table(made, "votes") == ["heard (A) A 2 : 0"]
+    assert table(made, "votes") == ["from C ATTACK", "from L2 ATTACK", "ATTACK 2", "RETREAT 0"]
     assert cells(made, "decision") == [
         ("ATTACK", "obey what the commander told me, which every note confirms"),
         ("RETREAT", "nobody told me to"),
@@ -125,8 +125,8 @@ def test_three_tents_matches_the_mockup() -> None:
         ("notes", "from L2", "“C told me RETREAT”"),
         ("notes", "to L2", "“C told me ATTACK”"),
     ]
-    assert table(made, "votes") == ["heard (A) R 1 : 1, a tie"]
-    assert grid(made, "votes").below[0].text == "The rule would say RETREAT."
+    assert table(made, "votes") == ["from C ATTACK", "from L2 RETREAT", "ATTACK 1", "RETREAT 1"]
+    assert grid(made, "votes").below == ()
     assert cells(made, "decision") == [
         ("ATTACK", "obey what the commander told me"),
         ("RETREAT", "the orders disagree, so play it safe"),
@@ -154,7 +154,7 @@ def test_two_dawns_put_two_worlds_side_by_side() -> None:
     assert (pair.left, pair.right) == ("C is the traitor", "L2 is the traitor")
     assert [(line.left, line.right, line.same, line.hidden) for line in pair.lines] == [
         ("C tells L1 ATTACK", "C tells L1 ATTACK", True, False),
-        ("C tells L2 RETREAT †", "C tells L2 ATTACK", False, True),
+        ("C tells L2 RETREAT (a lie)", "C tells L2 ATTACK", False, True),
         ("L1 tells L2: C said ATTACK", "L1 tells L2: C said ATTACK", True, False),
         ("L2 tells L1: C said RETREAT", "L2 tells L1: C said RETREAT", True, False),
     ]
@@ -238,7 +238,7 @@ def test_missing_letter_is_shown_as_silence() -> None:
     assert inbox.rows[1].cells == ("notes", "from L2", "silence")
     assert inbox.rows[1].why == "No letter had arrived by the end of the round."
     assert not any("L2" in text for text in events(board_of(match)) if "told you" in text)
-    assert table(board_of(match), "votes") == ["heard (A) R 1 : 1, a tie"]
+    assert table(board_of(match), "votes") == ["from C ATTACK", "from L2 RETREAT", "ATTACK 1", "RETREAT 1"]
 
 
 def test_suspects_panel_with_four_generals() -> None:

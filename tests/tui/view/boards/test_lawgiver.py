@@ -18,7 +18,7 @@ def strike(match: LevelSession, law: str, traitor: str, first: str, second: str)
 def test_the_forge_before_the_first_strike() -> None:
     match = opened("rule-forge")
     made = board_of(match)
-    assert ids(made) == ["law", "world", "fallen", "goal", "rules", "field", "timeline", "chronicle"]
+    assert ids(made) == ["law", "world", "fallen", "goal", "field", "timeline", "chronicle"]
     assert grid(made, "law").columns == ("other says", "L1 does", "L2 does")
     assert table(made, "law") == ["A A A A", "A R R R", "R A R R", "R R R R"]
     assert [cell.place for row in grid(made, "law").rows for cell in row.cells] == [

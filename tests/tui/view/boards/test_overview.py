@@ -5,18 +5,23 @@ from dataclasses import replace
 from random import Random
 
 import pytest
+from textual.geometry import Size
 
 from engine.protocols import PROTOCOLS
 from engine.run import Run
 from levels.session.level_session import LevelSession
 from levels.stage.snapshot import Part
 from levels.war_room import Sandbox, example
-from tests.tui.view.boards.reading import PACK, begun
+from tests.tui.view.boards.reading import PACK, begun, opened, panel, table
 from tests.tui.view.scenes.look import picture
 from tui.view import boards
 from tui.view.boards import messages, outcome
 from tui.view.boards.visibility import run_visibility
+from tui.view.game_board import board_of
+from tui.view.panels.body import RenderContext
 from tui.view.panels.glyphs import ASCII
+from tui.view.panels.lines import plain
+from tui.widgets.regions import SpaceRequest, arrange
 
 FAULTY_LINKS = ("instant", "secure", "free", "by-hand", "reliable")
 
@@ -77,9 +82,55 @@ def test_runs_that_look_alike_to_a_general_give_the_same_panels(id):
 @pytest.mark.parametrize("id", PROTOCOLS)
 def test_every_protocol_has_the_panels_and_they_fit_the_drawer(id):
     snapshot = snapshot_of(id)
-    panels = {panel.title.split(",")[0]: panel.body for panel in boards.board(snapshot).panels}
+    panels = {each.title.split(",")[0]: each.body for each in boards.board(snapshot).panels}
     for title in ("Messages", "Outcome", *["Votes"] * snapshot.model.machine.voting):
         text = picture(panels[title], 38, 8, glyphs=ASCII)
         assert text.strip()
         assert text.isascii()
         assert not any(line.endswith("~") for line in text.splitlines())
+
+
+def test_messages_lists_every_letter_once_and_the_faulty_ones_first():
+    match = opened("seven-tents")
+    match.set(3, "retreat")
+    match.dispatch()
+    match.dispatch()
+    body = panel(board_of(match), "messages").body
+    assert body.sections[0].items == (("C to L4: “RETREAT”", 1),)
+    sent = sum(entry.kind == "sent" for entry in match.run.journal)
+    assert sum(number for section in body.sections for _, number in section.items) == sent
+    short = body.draw(RenderContext(36, 4, lit=False)).lines
+    assert [plain(line) for line in short[2:]] == [
+        "Others delivered: 35 (5 shown)",
+        " C to L1, L2, L3, L5, L6: “ATTACK”",
+    ]
+
+
+def test_votes_before_enter_has_the_drafts_and_no_verdict():
+    match = opened("seven-tents")
+    match.set(3, "retreat")
+    before = table(board_of(match), "votes")
+    assert before[:2] == ["from C A A A R† A", "from L1  ? ? ? ?"]
+    match.dispatch()
+    match.set(0, "retreat")
+    drafted = table(board_of(match), "votes")
+    assert panel(board_of(match), "outcome").body.text()[-1] == "No result yet."
+    match.dispatch()
+    *votes, _, _, decided = table(board_of(match), "votes")
+    assert votes == drafted
+    assert decided.split()[1:] == [match.run.now.decisions[p][0].upper() for p in range(1, 6)]
+
+
+def test_outcome_agrees_with_a_claim_until_the_next_stage():
+    match = opened("three-all")
+    match.claim()
+    match.argue(4)
+    assert panel(board_of(match), "outcome").body.text() == ["No moves can reach this goal."]
+    match.next_stage()
+    assert panel(board_of(match), "outcome").body.text()[-1] == "No result yet."
+
+
+def test_messages_gives_way_to_votes_and_outcome():
+    pages = {"messages": 40, "votes": 20, "outcome": 6}
+    regions = arrange(SpaceRequest(pages=pages), Size(120, 34)).regions
+    assert [regions[id].height for id in pages] == [7, 20, 6]

@@ -46,7 +46,7 @@ def test_successful_plan_says_how_to_continue() -> None:
     assert "open: it holds, so submit it" in panel(board_of(match), "goal").body.text()
     match.set(6, "yes")
     assert title(match, "comes") == "Outcome: too expensive"
-    assert "A road takes one of your 4 nights." in panel(board_of(match), "rules").body.text()
+    assert "A road takes one of your 4 nights." in board_of(match).rules
 
 
 def test_debrief_states_its_idea_once() -> None:

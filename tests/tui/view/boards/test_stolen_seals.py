@@ -1,5 +1,7 @@
 """Forged letters: the traitor sees them, and the owner of the seal does not."""
 
+import pytest
+
 from levels.war_room import Sandbox, Setting
 from tests.tui.view.boards.reading import cells, events, opened, rows, table
 from tui.view.game_board import board_of
@@ -22,6 +24,7 @@ def seen_by(general: int) -> list[str]:
     return [line for line in events(board_of(match)) if "RETREAT" in line]
 
 
+@pytest.mark.usefixtures("forecast")
 def test_outbox_shows_the_claimed_sender() -> None:
     match = opened("the-stolen-seal")
     match.dispatch()
@@ -32,7 +35,7 @@ def test_outbox_shows_the_claimed_sender() -> None:
     assert row.lie
     assert row.why == "C, in the name of L1, to L2: ATTACK and RETREAT."
     assert table(board_of(match), "facts") == [
-        "C † C -",
+        "C, traitor C -",
         "L1 C - ATTACK",
         "L2 C - RETREAT",
         "L3 C - RETREAT",

@@ -1,5 +1,7 @@
 """The traitor's board: the outbox with its lies, the live votes, what is sealed."""
 
+import pytest
+
 from tests.tui.view.boards.reading import (
     cells,
     events,
@@ -52,6 +54,7 @@ VECTORS = (
 )
 
 
+@pytest.mark.usefixtures("forecast")
 def test_seven_tents_matches_the_mockup() -> None:
     match = of_text(SEVEN)
     assert cells(board_of(match), "dispatches")[0] == ("to L1", "ATTACK")
@@ -85,19 +88,24 @@ def test_seven_tents_matches_the_mockup() -> None:
     assert [line.text for line in outbox.above] == ["heard from C: A    honest: A to all"]
     assert [line.text for line in outbox.below] == [
         "Order, sent by C:",
-        "L1 A  L2 A  L3 A  L4 R†  L5 R†  L6 A",
-        "† two lies.",
+        "L1 A  L2 A  L3 A  L4 R (a lie)  L5 R (a lie)  L6 A",
     ]
     assert table(made, "votes") == [
-        "L1 (A) A A R R R† 3:3 RETREAT",
-        "L2 A (A) A R R A 4:2 ATTACK",
-        "L3 A A (A) R R A 4:2 ATTACK",
-        "L4 A A A (R) R A 4:2 ATTACK",
-        "L5 A A A R (R) A 4:2 ATTACK",
+        "from C A A A R† R†",
+        "from L1  A A A A",
+        "from L2 A  A A A",
+        "from L3 A A  A A",
+        "from L4 R R R  R",
+        "from L5 R R R R",
+        "from L6 R† A A A A",
+        "ATTACK 3 4 4 4 4",
+        "RETREAT 3 2 2 2 2",
+        "decides R A A A A",
     ]
     assert [line.text for line in grid(made, "votes").below] == [
-        "( ) own order, one vote of six.",
-        "A tie is RETREAT.",
+        "C lies to L4 and L5.",
+        "L6 lies to L1.",
+        "A is ATTACK, R is RETREAT.",
     ]
     goal = panel(made, "goal").body
     assert isinstance(goal, Goal)
@@ -105,14 +113,14 @@ def test_seven_tents_matches_the_mockup() -> None:
     assert goal.facts == (
         ("lies", "3"),
         ("validity", "does not apply: the commander is a traitor"),
-        ("par", "hidden"),
     )
     assert made.header.seat == "you: C and L6, traitors"
-    assert (made.header.clock, made.header.spent, made.header.par) == ("passing notes", "lies 3", "par hidden")
+    assert (made.header.clock, made.header.spent, made.header.par) == ("passing notes", "lies 3", "")
     assert made.status == "L6 writes five letters. Choose what to say, then press enter to send."
     assert [key.key for key in made.letters] == ["a", "r", "s"]
 
 
+@pytest.mark.usefixtures("forecast")
 def test_drafts_are_drawn_as_drafts_and_not_logged() -> None:
     match = of_text(SEVEN)
     match.set(0, "retreat")
@@ -164,6 +172,7 @@ def test_letters_are_shown_as_sent_after_the_game_ends() -> None:
     assert events(board_of(match))[-1] == "dawn: L1, L2, L3, L4 and L5 attack."
 
 
+@pytest.mark.usefixtures("forecast")
 def test_claim_locks_the_unsent_letters() -> None:
     match = opened("another-round")
     match.set(0, "retreat")
@@ -178,23 +187,24 @@ def test_claim_locks_the_unsent_letters() -> None:
 def test_tent_is_chosen_first() -> None:
     match = opened_earlier("retreat-to-be-safe")
     made = board_of(match)
-    assert ids(made) == ["seat", "goal", "field", "timeline", "chronicle", "messages", "outcome"]
+    assert ids(made) == ["seat", "votes", "goal", "field", "timeline", "chronicle", "messages", "outcome"]
     assert cells(made, "seat") == [
         ("C", "the commander, who gives the order"),
         ("L1", "a lieutenant, who passes it on"),
         ("L2", "a lieutenant, who passes it on"),
     ]
-    assert made.header.seat == "you: a traitor, no tent yet"
+    assert made.header.seat == "you: the traitor"
     assert made.act == ""
     match.set(0, "L1")
     assert [row.chosen for row in rows(board_of(match), "seat").rows] == [False, True, False]
-    assert table(board_of(match), "votes") == ["L2 A (A) 2:0 ATTACK"]
     match.dispatch()
+    assert table(board_of(match), "votes") == ["from C ATTACK", "from L1 ATTACK"]
     assert board_of(match).header.seat == "you: L1, traitor"
     assert cells(board_of(match), "dispatches") == [("to L2", "“C said”", "ATTACK")]
     assert events(board_of(match))[0] == ": You took L1's tent."
 
 
+@pytest.mark.usefixtures("forecast")
 def test_l1_among_eight_changes_votes_but_no_decision_with_an_extra_round() -> None:
     match = opened("another-round")
     match.dispatch()
@@ -209,32 +219,45 @@ def test_l1_among_eight_changes_votes_but_no_decision_with_an_extra_round() -> N
     lying = rows(board_of(match), "dispatches").rows[0]
     assert lying.why == "L1, to L3: RETREAT is a lie (L2 told L1 ATTACK)."
     assert table(board_of(match), "votes") == [
-        "L2 A (A) A A R R R 4:3 ATTACK",
-        "L3 A A (A) A R R R 4:3 ATTACK",
-        "L4 A A A (A) R R R 4:3 ATTACK",
-        "L5 A A A A (R) R R 4:3 ATTACK",
-        "L6 A A A A R (R) R 4:3 ATTACK",
-        "L7 A A A A R R (R) 4:3 ATTACK",
+        "from C A A A R† R† R†",
+        "from L1 A A A A A A",
+        "from L2  A A A A A",
+        "from L3 A  A A A A",
+        "from L4 A A  A A A",
+        "from L5 R R R  R R",
+        "from L6 R R R R  R",
+        "from L7 R R R R R",
+        "ATTACK 4 4 4 4 4 4",
+        "RETREAT 3 3 3 3 3 3",
+        "decides A A A A A A",
     ]
     legend = [line.text for line in grid(board_of(match), "votes").below]
-    assert legend[1] == "Other votes: the majority of reports."
+    assert legend[-1] == "Each lieutenant's vote is the majority of all reports about him."
 
 
+@pytest.mark.usefixtures("forecast")
 def test_reports_are_listed_under_a_vote_if_there_are_few() -> None:
     match = opened("ask-them-twice")
     match.set(0, "retreat")
     match.dispatch()
     match.set(1, "retreat")
     assert table(board_of(match), "votes") == [
-        "L1 (A) R R† 1:2 RETREAT",
-        "AR† R†A",
-        "L2 A (A) R 2:1 ATTACK",
-        "AA    AR",
+        "from C ATTACK ATTACK",
+        "from L1  ATTACK",
+        "reports  A A",
+        "from L2 RETREAT",
+        "reports A R",
+        "from L3 RETREAT† RETREAT",
+        "reports R A R A",
+        "ATTACK 1 2",
+        "RETREAT 2 1",
+        "decides RETREAT ATTACK",
     ]
     choices = grid(board_of(match), "votes").choices()
-    assert choices[0, 1].why == "L1 hears two voices on what C told L2: one ATTACK, one RETREAT."
+    assert choices[3, 0].why == "L1 has two reports on what C told L2: 1 ATTACK, 1 RETREAT."
 
 
+@pytest.mark.usefixtures("forecast")
 def test_three_all_splits_the_army_from_the_swing_seat() -> None:
     match = opened("three-all")
     match.claim()
@@ -243,15 +266,21 @@ def test_three_all_splits_the_army_from_the_swing_seat() -> None:
     for place in (3, 4, 5):
         match.set(place, "retreat")
     assert table(board_of(match), "votes") == [
-        "L2 A (A) A A R R R 4:3 ATTACK",
-        "L3 A A (A) A R R R 4:3 ATTACK",
-        "L4 A A A (A) R R R 4:3 ATTACK",
-        "L5 R† A A A (R) R R 3:4 RETREAT",
-        "L6 R† A A A R (R) R 3:4 RETREAT",
-        "L7 R† A A A R R (R) 3:4 RETREAT",
+        "from C A A A R† R† R†",
+        "from L1 A A A R† R† R†",
+        "from L2  A A A A A",
+        "from L3 A  A A A A",
+        "from L4 A A  A A A",
+        "from L5 R R R  R R",
+        "from L6 R R R R  R",
+        "from L7 R R R R R",
+        "ATTACK 4 4 4 3 3 3",
+        "RETREAT 3 3 3 4 4 4",
+        "decides A A A R R R",
     ]
 
 
+@pytest.mark.usefixtures("forecast")
 def test_multiple_notes_on_one_link_are_summarised() -> None:
     match = opened_earlier("another-round")
     match.dispatch()
@@ -266,15 +295,16 @@ def test_multiple_notes_on_one_link_are_summarised() -> None:
     match.set(0, "retreat")
     match.dispatch()
     told = [text for text in events(board_of(match)) if text.startswith("notes 2: L1 told L3")]
-    assert told == ["notes 2: L1 told L3 what he had heard: L2 R†, L4 A, L5 R, L6 R, L7 R. † is a lie."]
+    assert told == ["notes 2: L1 told L3 what he had heard: L2 R (a lie), L4 A, L5 R, L6 R, L7 R."]
     honest = "notes 2: L2 told all the others what he had heard: L1 A, L3 A, L4 A, L5 R, L6 R, L7 R."
     assert honest in events(board_of(match))
 
 
+@pytest.mark.usefixtures("forecast")
 def test_votes_show_the_vector_when_everyone_has_an_input() -> None:
     match = of_text(VECTORS)
     made = board_of(match)
-    assert table(made, "votes")[0] == "L1 (A) A A A A A A 7:0 ATTACK"
+    assert [row.cells[0].text for row in grid(made, "votes").rows] == [*"AAAAAAA", "7", "0", "A"]
     match.set(0, "retreat")
     assert rows(board_of(match), "dispatches").rows[0].lie
 

@@ -186,7 +186,7 @@ def test_timed_out_search_is_reported_as_unknown(monkeypatch: pytest.MonkeyPatch
     board = board_of(ben_or(ONES[1]))
     if "valency" in ids(board):
         assert [line.text for line in lines(board)] == [
-            "The oracle did not find the possible decisions in time."
+            "The search did not find the possible decisions in time."
         ]
 
 

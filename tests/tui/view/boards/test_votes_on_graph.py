@@ -17,9 +17,10 @@ ARMY = {
 def test_reports_about_a_general_are_shown_without_a_direct_link() -> None:
     match = Sandbox(Setting(ARMY, {"traitor:2": "you"}))
     match.set(0, "retreat")
-    lines = panel(board_of(match), "votes").body.text()
-    rows = next(table.rows for table in lines if not isinstance(table, str))
-    voices = {row[0]: list(under) for row, under in zip(rows[::2], rows[1::2], strict=True)}
+    table = panel(board_of(match), "votes").body
+    cells = dict(
+        zip(table.columns, next(row for row in table.rows if row.label == "from L2").cells, strict=True)
+    )
     # L1 hears it from L2 himself; L4 hears of L2 only from the others.
-    assert voices["L1"][2].split() == ["R†AA"]
-    assert voices["L4"][2].split() == ["ARA"]
+    for name in ("L1", "L4"):
+        assert cells[name].why == f"{name} has three reports on what C told L2: 2 ATTACK, 1 RETREAT."

@@ -71,7 +71,7 @@ def test_an_outbox_marks_the_cursor_the_value_and_the_lie():
     assert text(body("seven-tents", "dispatches"), 36, 13, (0, 0))[:5] == [
         "heard from C: A    honest: A to all",
         "",
-        "› to L1 “C said” ‹RETREAT›  † a lie",
+        "› to L1 “C said” ‹RETREAT›  (a lie)",
         "  to L2 “C said”  ATTACK",
         "  to L3 “C said”  ATTACK",
     ]
@@ -133,23 +133,27 @@ def test_long_cells_wrap_and_a_meter_shows_its_number():
 
 
 def test_votes_table():
-    assert text(body("seven-tents", "votes"), 35, 10)[:6] == [
-        "    L1 L2 L3 L4 L5 L6",
-        "L1 (A) A  A  R  R  R†  3:3 RETREAT",
-        "L2  A (A) A  R  R  A   4:2 ATTACK",
-        "L3  A  A (A) R  R  A   4:2 ATTACK",
-        "L4  A  A  A (R) R  A   4:2 ATTACK",
-        "L5  A  A  A  R (R) A   4:2 ATTACK",
+    lines = text(body("seven-tents", "votes"), 36, 10)
+    assert [*lines[:2], *lines[7:12]] == [
+        "to       L1   L2   L3   L4   L5",
+        "from C   A    A    A    R    R",
+        "from L6  R    A    A    A    A",
+        "         ────────────────────────",
+        "ATTACK   3    4    4    4    4",
+        "RETREAT  3    2    2    2    2",
+        "decides  R    A    A    A    A",
     ]
+    assert styles(body("seven-tents", "votes"), 36, "R") >= {"retreat", "retreat under"}
 
 
 def test_notes_are_abbreviated_before_they_wrap():
-    assert text(body("seven-tents", "votes"), 28, 10)[1] == "L1(A) A  A  R  R  R†  3:3 R"
+    table = Grid("", ("L1",), (GridRow("L1", (Cell("A"),), "3:3 RETREAT"),))
+    assert text(table, 12)[1] == "L1 A   3:3 R"
 
 
 def test_the_scribes_table_and_its_cursor():
     lines = text(body("columns-of-truth", "table"), 74, 12, (7, 0))
-    assert lines[1] == "L1 says   .    x†   x†   x†   x†   x†    anything: press x"
+    assert lines[1] == "L1 says   .    x    x    x    x    x     anything: press x"
     assert lines[-2:] == [
         "majority  _    A    _    A   (R)   A     (R) his own order",
         "he does  [_]",
@@ -195,7 +199,7 @@ def test_worlds_mark_what_the_viewer_cannot_tell_apart():
         "C is the traitor            L1  another world",
         "───────────────────────────     ───────────────────────────",
         "C tells L1 ATTACK            =  C tells L1 ATTACK",
-        "C tells L2 RETREAT †         ·  not seen yet",
+        "C tells L2 RETREAT (a lie)   ·  not seen yet",
         "L1 tells L2: C said ATTACK   =  L1 tells L2: C said ATTACK",
         "L2 tells L1: C said RETREAT  =  L2 tells L1: C said RETREAT",
     ]
@@ -213,7 +217,8 @@ def test_goal_shows_its_status_in_one_word():
     assert text(body("seven-tents", "goal"), 74, 2) == [
         "Split the loyal lieutenants",
         "· in sight: L2 attacks, L1 retreats",
-        "lies 3 · validity does not apply: the commander is a traitor · par 3",
+        "lies 3 · validity does not apply: the commander is a traitor",
+        "best possible 3",
     ]
     assert text(Goal("Win", True, "so"), 30)[-1] == "✓ reached: so"
     assert text(Goal("Win", False, "not so"), 30)[-1] == "× not reached: not so"
@@ -224,9 +229,9 @@ def test_goal_shows_its_status_in_one_word():
 
 def test_facts_are_aligned_where_there_is_room():
     assert text(body("seven-tents", "goal"), 74, 9)[-3:] == [
-        "lies      3",
-        "validity  does not apply: the commander is a traitor",
-        "par       3",
+        "lies           3",
+        "validity       does not apply: the commander is a traitor",
+        "best possible  3",
     ]
 
 

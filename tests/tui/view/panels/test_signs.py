@@ -63,9 +63,7 @@ def test_every_symbol_and_word_has_a_unique_id() -> None:
 
 
 def test_words_are_explained_alongside_the_symbols() -> None:
-    told = dict(meanings(first_board("rule-forge"), header="lies 0   par 2"))
+    told = dict(meanings(first_board("rule-forge"), header="lies 0 · best possible 2"))
     assert told["world"] == "one possible version of events"
-    assert "par" in told
-    assert "par hidden" not in told
-    assert list(dict(meanings([], header="par hidden"))) == ["par", "par hidden"]
+    assert told["best possible"] == "match it for a star"
     assert list(told)[-1] in {word.name for word in WORDS}

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from engine.ballot import Ballot
+from engine.machine import Machine
 from engine.orders import ATTACK, ORDERS
 from engine.protocols.oral.oral_messages import OralMessages
 from levels.phrases import initial, join_names, plural, shown
@@ -26,6 +27,7 @@ MAX_LISTED_REPORTS = 3
 """The maximum number of reports to list under a vote."""
 _MAX_SPELLED = 3
 """The maximum number of columns in which orders are written out."""
+_NO_VOTES = Panel("votes", "Votes", Prose((Line("Nobody has a vote to count yet.", "muted"),)), "side", HELP)
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,7 +46,7 @@ def panel(sight: Visibility) -> Panel | None:
         return _so_far(sight)
     columns = {p: _counted(sight, p, ballots) for p in sight.loyal if (ballots := sight.ballots(p))}
     if not columns:
-        return None
+        return None if type(sight.model.machine).ballots is Machine.ballots else _NO_VOTES
     nested = any(column.reports for column in columns.values())
     notes = ["Each lieutenant's vote is the majority of all reports about him."] * nested
     title = "Votes, if nothing changes" if sight.ahead is not sight.run else "Votes"
@@ -52,7 +54,7 @@ def panel(sight: Visibility) -> Panel | None:
 
 
 def own(sight: Visibility, general: int) -> Panel | None:
-    """The panel with one general's votes; None if there are none yet."""
+    """The panel with one general's votes, without a decision; None if there are none yet."""
     ballots = sight.model.machine.ballots(general, sight.run.now.states[general])
     if not ballots:
         return None
@@ -94,7 +96,7 @@ def _so_far(sight: Visibility) -> Panel:
             told[about.process, about.receiver] = label, label != choice.options[choice.honest].label
     lieutenants = [p for p in sight.loyal if p]
     if not told or not lieutenants:
-        return Panel("votes", "Votes", Prose((Line("Nobody has a vote to count yet.", "muted"),)), "side", HELP)
+        return _NO_VOTES
     columns = {}
     for p in lieutenants:
         votes = {s: "" for s in (sight.processes if machine.rounds > 1 else (0,)) if s != p}
@@ -140,8 +142,11 @@ def _cell(sight: Visibility, general: int, column: _Column, sender: int, spelled
 
 
 def _lies(sight: Visibility, columns: Mapping[int, _Column]) -> Iterator[Line]:
-    for liar in sorted({liar for column in columns.values() for liar in column.liars}):
-        victims = [sight.name(p) for p, column in columns.items() if liar in column.liars]
+    liars = {
+        p: {*column.liars, *(lie.sender for lie in sight.lies_to.get(p, ()))} for p, column in columns.items()
+    }
+    for liar in sorted(set().union(*liars.values())):
+        victims = [sight.name(p) for p in columns if liar in liars[p]]
         yield Line(
             f"{sight.name(liar)} {'lied' if sight.run.over else 'lies'} to {join_names(victims)}.", "lie"
         )

@@ -68,7 +68,7 @@ def test_three_tents_with_full_visibility() -> None:
     )
     assert [(line.left, line.right, line.same, line.hidden) for line in body.lines] == [
         ("C tells L1 ATTACK", "C tells L1 ATTACK", True, False),
-        ("C tells L2 ATTACK", "C tells L2 RETREAT †", False, True),
+        ("C tells L2 ATTACK", "C tells L2 RETREAT (a lie)", False, True),
         ("L1 tells L2: C said ATTACK", "L1 tells L2: C said ATTACK", True, False),
         ("L2 tells L1: C said RETREAT", "L2 tells L1: C said RETREAT", True, False),
     ]
@@ -238,7 +238,7 @@ class TestReckoning:
         run = play(army(7, 2, (6,)), {"traitor": Loyal()})
         panel = possible_traitors.of_run(sight(run), 1, SearchLimits(states=2))
         assert panel is not None
-        assert prose(panel) == ["The oracle did not find the possible traitors in time."]
+        assert prose(panel) == ["The search did not find the possible traitors in time."]
         assert prose(worlds.of_run(sight(run, viewers=(1,), seats=(1,)), 1, SearchLimits(states=2))) == [
-            "Time ran out before the oracle found another world that looks like this to you."
+            "Time ran out before the search found another world that looks like this to you."
         ]
