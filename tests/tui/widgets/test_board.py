@@ -13,7 +13,7 @@ from tui.widgets.panel import PanelView
 
 def sight(app):
     """The ids of the panels that can be seen."""
-    return {view.panel.id for view in app.query(PanelView) if view.region.area} - {"index", "terms"}
+    return {view.panel.id for view in app.query(PanelView) if view.region.area} - {"index", "terms", "rules"}
 
 
 @pytest.mark.parametrize(
@@ -28,7 +28,7 @@ async def test_the_scene_has_the_focus_or_else_the_first_panel(level, scene, fir
         assert app.panel(first).lit
 
 
-async def test_digits_and_tab_open_pages():
+async def test_pages_open_by_number_and_with_tab():
     app = BoardApp(seven_tents())
     async with app.run_test(size=(80, 24)) as pilot:
         await pilot.pause()
@@ -77,9 +77,11 @@ async def test_a_click_on_the_index_opens_that_page():
     app = BoardApp(BOARDS["last-word"]())
     async with app.run_test(size=(120, 36)) as pilot:
         await pilot.pause()
-        await pilot.click(offset=(117, 33))
+        index = app.view.laid.regions["#index"]
+        spot = app.panel("index")._drawing.spots[1]
+        await pilot.click(offset=(app.panel("index").content_region.x + spot.x, index.y + 1))
         await pilot.pause()
-        assert app.view.focused_panel.panel.id == "chronicle"
+        assert app.view.focused_panel.panel.id == "outcome"
 
 
 async def test_the_theme_changes_every_line():

@@ -7,7 +7,7 @@ from tui.view.panels.glyphs import ASCII, UNICODE
 from tui.view.panels.goal import Goal
 from tui.view.panels.lines import plain
 from tui.widgets import footer, header, status
-from tui.widgets.drawer import Drawer, short
+from tui.widgets.drawer import Drawer, name_of, short
 
 HEADER = Header(
     "4 · Notes and Votes", "x", "Seven tents", "you: L6, a traitor", "round 2 of 2", "lies 3", "par 3"
@@ -67,15 +67,14 @@ def test_status_is_truncated_at_a_word_boundary_with_an_ellipsis():
     assert [plain(line) for line in status.draw(sentence, "plain", 80, ASCII)] == [sentence]
 
 
-def test_a_wide_index_has_a_digit_for_every_page_and_does_not_move_with_the_focus():
+def test_a_wide_index_names_every_page_and_does_not_move_with_the_focus():
     drawer = Drawer()
     board = BOARDS["last-word"]()
     drawer.fill(board.panels, board.scene.covers)
     (line,) = {plain(drawer.index(id, ()).draw(RenderContext(118)).lines[0]) for id in drawer.pages}
     spots = drawer.index("", ()).draw(RenderContext(118)).spots
     assert len(line) == 118
-    assert "1 Messages" in line
-    assert [int(line[spot.x]) for spot in spots] == list(range(1, len(drawer.pages) + 1))
+    assert [line[spot.x : spot.x + spot.width] for spot in spots] == [*map(name_of, drawer.pages.values())]
 
 
 def test_a_narrow_index_names_the_focused_page():

@@ -5,6 +5,7 @@ from pathlib import Path
 from levels.format.campaign import shipped
 from levels.player_data.home import Home
 from tui.app import StrategikonApp
+from tui.view.panels.lines import plain
 from tui.widgets.panel import PanelView
 
 
@@ -14,12 +15,13 @@ async def test_votes_panel_is_drawn_after_a_seat_is_chosen(tmp_path: Path) -> No
     app.animation_level = "none"
     async with app.run_test(size=(120, 36)) as pilot:
         await pilot.pause()
-        assert "votes" not in {view.panel.id for view in app.screen.query(PanelView) if view.panel}
-        await pilot.press("space")
+        assert app.screen.view.panel_view("votes").panel.title == "Votes"
+        await pilot.press("enter")
+        await app.workers.wait_for_complete()
         await pilot.pause()
         await pilot.pause()
         views = {view.panel.id: view for view in app.screen.query(PanelView) if view.region.area}
-        assert views["votes"].lines
+        assert plain(views["votes"].lines[1]).startswith("from C")
         for view in views.values():
             assert view._key is not None
             assert view._key[:2] == view._room

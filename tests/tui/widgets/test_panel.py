@@ -106,7 +106,7 @@ async def test_only_changed_lines_are_repainted():
         painted = []
         panel.refresh_lines_at = painted.append
         app.view.show(seven_tents("attack"))
-        assert painted == [1]
+        assert painted == [7, 9, 10, 11]  # L6's vote, the two totals, and the decision
         painted.clear()
         app.view.show(seven_tents("attack"))
         assert painted == []
@@ -178,7 +178,8 @@ async def test_overflow_is_counted_in_the_border_and_scrolls():
         panel = await app.page("column", pilot)
         room = panel.content_size.height
         assert str(panel._border_subtitle) == f"↓{40 - room} more"
-        assert app.panel("work").render_line(19).text.endswith("↓20 more")
+        shown = app.panel("work").content_size.height
+        assert app.panel("work").render_line(shown - 1).text.endswith(f"↓{40 - shown} more")
         assert panel.move(0, 1)
         assert str(panel._border_subtitle) == f"↑1 ↓{39 - room} more"
         assert panel.render_line(0).text.startswith("line 1 ")
@@ -223,7 +224,7 @@ async def test_hostile_text_is_shown_literally():
     app = BoardApp(board(*(Panel(id, hostile, rows, "more", hostile) for id in ("work", "inbox"))))
     async with app.run_test(size=(160, 50)) as pilot:
         await pilot.pause()
-        assert hostile in str(app.panel("inbox")._border_title)
+        assert hostile in str((await app.page("inbox", pilot))._border_title)
         assert hostile in app.panel("inbox").render_line(1).text
 
 

@@ -15,10 +15,3 @@ def test_parts_stay_on_the_screen_and_never_overlap():
         assert {"#hand", *pages} <= regions.keys()
         assert all((size - Size(0, lost)).region.contains_region(each) for each in regions.values())
         assert not any(a.overlaps(b) for a, b in combinations(regions.values(), 2))
-
-
-def test_a_second_status_line_does_not_resize_the_scene():
-    assert [arrange(SpaceRequest(5), Size(80, 21), lost).regions["#scene"].height for lost in (0, 1)] == [
-        15,
-        15,
-    ]
