@@ -53,11 +53,11 @@ def test_the_seats_are_taken_one_after_the_other() -> None:
     match = opened()
     with pytest.raises(Refused, match="Choose your general first"):
         match.dispatch()
-    assert board_of(match).header.seat == "you: a traitor, no tent yet"
+    assert board_of(match).header.seat == "you: the traitor"
     assert board_of(match).status == "You control 2 traitors. Choose their tents, one at a time."
     match.set(0, "L6")
     assert board_of(match).status == "Press enter to take L6's tent."
-    assert board_of(match).header.seat == "you: a traitor, no tent yet"
+    assert board_of(match).header.seat == "you: the traitor"
     match.dispatch()
     assert board_of(match).header.seat == "you: L6, traitor"
     assert board_of(match).status == "You are L6: choose the next tent."

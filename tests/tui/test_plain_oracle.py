@@ -71,7 +71,7 @@ def test_oracle_costs_the_third_star_and_warns_first() -> None:
     assert "oracle (costs a star)" in played(match, "board")
     out = played(match, "oracle", "oracle", "2", "dispatch", "2", "skip", "dispatch")
     assert match.status == "won"
-    assert "no star: on your own, you asked the oracle" in out
+    assert "no star: on your own, you asked whether you could still win" in out
 
 
 def test_slow_search_is_announced_once(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -82,9 +82,9 @@ def test_slow_search_is_announced_once(monkeypatch: pytest.MonkeyPatch) -> None:
 
     monkeypatch.setattr(levels.session.level_cache, "solve", long)
     out = played(tents(), "hint")
-    assert out.count("The oracle is thinking …") == 1
+    assert out.count("Thinking …") == 1
     monkeypatch.setattr(plain, "SLOW_SEARCH_STATES", 10**9)
-    assert "The oracle is thinking" not in played(tents(), "hint")
+    assert "Thinking" not in played(tents(), "hint")
 
 
 def test_war_room_oracle_reports_which_properties_can_still_be_broken() -> None:

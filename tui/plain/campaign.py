@@ -225,5 +225,5 @@ def _print_lesson_end(game: PlainGame, home: Home, pack: Pack, lesson: tuple[str
 
 
 def _stars_suffix(progress: Progress, id: str) -> str:
-    extra = ", and a small star" * progress.small_star(id)
+    extra = ", and a right prediction" * progress.small_star(id)
     return f"  won, {progress.stars(id)} of 3 stars{extra}" if progress.won(id) else ""

@@ -29,7 +29,7 @@ WORDS = (
 )
 SLOW_SEARCH_STATES = 4_096
 """The number of positions searched before a "thinking" message is printed."""
-WATCH_PROMPT = "Find out how, or type watch to see it step by step: that costs the third star."
+WATCH_PROMPT = "Find out how, or type watch to see it step by step: that costs a star."
 
 # Shortcuts: the full-screen keys that briefings mention, where they also make sense here.
 _SHORTCUTS = {
@@ -159,7 +159,7 @@ class PlainGame(Narrator):
             nonlocal announced
             if states >= SLOW_SEARCH_STATES and not announced:
                 announced = True
-                self.line("The oracle is thinking …")
+                self.line("Thinking …")
 
         step = match.play(move, SearchLimits(on_progress=on_progress))
         self.begun |= step.record is not None

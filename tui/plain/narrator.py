@@ -134,7 +134,7 @@ class Narrator(Console):
                 f"{'star' if star.earned else 'no star'}: {star.name}{f', {star.why}' if star.why else ''}"
             )
         if small := debrief.small_star:
-            self.say(f"{'small star' if small.earned else 'no small star'}: {small.why}")
+            self.say(f"{small.name.capitalize()}: {small.why}")
         if debrief.bet:
             self.say(debrief.bet)
         if debrief.won is not False and not debrief.answers:
@@ -147,7 +147,7 @@ class Narrator(Console):
             ("What decided it:", [text for text, matters in review_of(debrief).trace if matters]),
             ("With one change:", debrief.repaired),
             ("The proof:", debrief.proof),
-            ("The oracle's solution:", debrief.best),
+            ("The best solution:", debrief.best),
         ):
             if lines:
                 self.say(head)

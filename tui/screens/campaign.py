@@ -174,7 +174,7 @@ class CampaignScreen(GameScreen):
         parts.append(Content(""))
         if self._progress.won(level.id):
             earned = self._progress.stars(level.id)
-            extra = ", and an extra star" * self._progress.small_star(level.id)
+            extra = ", and a right prediction" * self._progress.small_star(level.id)
             parts.append(
                 Content.assemble(
                     (stars(earned, self.game.ascii), "$gold"), (f"  {earned} of 3 stars{extra}", "$muted")

@@ -13,6 +13,7 @@ from tui.screens.campaign_list import stars
 from tui.screens.dialogs import Notice
 from tui.view.campaign.cards import title_of
 from tui.view.campaign.lesson_end import TITLE, lesson_end, level_after, total_stars
+from tui.view.panels.glyphs import spell
 
 if TYPE_CHECKING:
     from levels.format.campaign import Pack
@@ -37,13 +38,14 @@ class LessonEnd(Notice):
             Content.assemble(*((text, f"${tone}" if tone else "") for text, tone in row))
             for row in landscape(ascii, cells)
         ]
-        small = "+" if ascii else "★"
+        small = self.game.glyphs.small_star
         scores = (stars(progress.stars(id), ascii) + small * progress.small_star(id) for id in self._lesson)
         recaps = [
             Content.assemble((f"{next(scores) if title else '':<5}", "$gold"), (title, "bold"), prose(text))
             for title, text in lesson_end(self._pack, self._lesson, cells - 5)
         ]
-        self._lines = (*picture, "", *recaps, "", Content.styled(total_stars(self._lesson, progress), "$gold"))
+        total = spell(total_stars(self._lesson, progress), self.game.glyphs)
+        self._lines = (*picture, "", *recaps, "", Content.styled(total, "$gold"))
         yield from super().compose()
 
     def key_hints(self) -> Sequence[tuple[str, str]]:

@@ -141,7 +141,7 @@ def test_traitor_hints_say_who_when_and_what() -> None:
     name = match.playing.model.name
     assert whom.text == f"Look at {name(whom.process)}: which of his votes can you change?"
     assert whom.process in (1, 2)
-    assert (when.text, when.round) == ("The key move is now: notes 1.", 2)
+    assert (when.text, when.round) == ("The key move is in this round.", 2)
     choice = match.batch[what.place]
     assert what.label != choice.options[choice.honest].label
     assert what.text.endswith(f"{what.label.upper()}.")
@@ -167,7 +167,7 @@ def test_city_hints_say_to_pass_letters_until_the_critical_one() -> None:
         match.set(0, "let through")
         match.dispatch()
     _, when, what = asked(match)
-    assert when.text == "The key move is now: letter 4."
+    assert when.text == "The key move is in this round."
     assert (what.place, what.label) == (0, "capture")
 
 
@@ -236,7 +236,7 @@ def test_after_a_losing_move_the_hint_identifies_it() -> None:
     # Another first letter, and it is not lost: the hint is of the round that is left.
     match.set(0, "retreat")
     match.dispatch()
-    assert asked(match)[1].text == "The key move is now: notes 2."
+    assert asked(match)[1].text == "The key move is in this round."
 
 
 def test_the_hint_names_the_losing_move_not_the_latest_one() -> None:
@@ -272,7 +272,7 @@ def test_without_undo_the_hint_says_to_restart() -> None:
     first, second, third = texts(match)
     assert first.endswith("restart this stage.")
     assert second.startswith("You can no longer win from here.")
-    assert third == "Restart this stage with R: nothing else undoes the losing move."
+    assert third == "Press R to restart this stage: nothing else undoes the losing move."
 
 
 def test_hints_for_an_impossible_goal_lead_to_the_proof() -> None:
@@ -281,7 +281,7 @@ def test_hints_for_an_impossible_goal_lead_to_the_proof() -> None:
     whom, lemma, end = asked(match)
     assert whom.text == "Look at L1: which of his votes can you change?"
     assert lemma.text in proof
-    assert end.text == "This goal is impossible, and always was. Claim it."
+    assert end.text == "Nobody can reach this goal. Claim that it is impossible."
 
 
 def test_hints_never_suggest_a_claim_that_is_not_allowed() -> None:
@@ -290,13 +290,15 @@ def test_hints_never_suggest_a_claim_that_is_not_allowed() -> None:
     match = LevelSession(loads(text.replace('[[hint]]\ntext = "Count the votes."\n', ""), "wrong.toml"))
     match.bet(1)
     assert match.refusal("claim") is not None
-    assert texts(match)[2] == "This goal is impossible, and always was."
+    assert texts(match)[2] == "Nobody can reach this goal."
 
 
 def test_the_hint_says_when_the_oracle_does_not_know(monkeypatch: pytest.MonkeyPatch) -> None:
     unknown = Solution("unknown", "lies", None, Explanation("limit", "The search was stopped."), 7)
     monkeypatch.setattr(levels.session.level_cache, "solve", lambda *_: unknown)
-    assert set(texts(opened("retreat-to-be-safe"))) == {"The oracle does not know: The search was stopped."}
+    assert set(texts(opened("retreat-to-be-safe"))) == {
+        "The game could not work out a hint: The search was stopped."
+    }
 
 
 def test_an_unsolved_start_is_not_described_as_winnable(
@@ -309,7 +311,7 @@ def test_an_unsolved_start_is_not_described_as_winnable(
     match.set(0, "C")
     match.dispatch()
     assert set(texts(match)) == {
-        "You can no longer win from here. The oracle does not know whether you ever could."
+        "You can no longer win from here. The game could not work out whether you ever could."
     }
 
 

@@ -132,7 +132,7 @@ def test_the_oracle_costs_the_third_star_even_if_turned_off_again(times: int) ->
     match.dispatch()
     earned = match.stars
     assert [star.earned for star in earned] == [True, True, times == 0]
-    assert (earned[2].why == "you asked the oracle") == (times > 0)
+    assert (earned[2].why == "you asked whether you could still win") == (times > 0)
 
 
 def test_replaying_a_consultation_runs_no_query(questions: list[tuple[int, ...]]) -> None:

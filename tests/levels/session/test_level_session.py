@@ -231,7 +231,7 @@ def test_a_claim_that_the_oracle_cannot_judge_costs_nothing(changes: dict[str, s
     match.claim()
     match.argue(2)
     assert match.feedback.startswith(
-        f"The oracle does not know whether it can be done. This costs you nothing. {why}"
+        f"The game could not work out whether it can be done. This costs you nothing. {why}"
     )
     assert (match.status, match.false_claims, match.wrong_numbers, match.missed) == ("playing", 0, 0, None)
 

@@ -16,7 +16,9 @@ from tui.widgets.panel import PanelView
 MAX_WORDS = 45
 BELOW_THE_PICTURE = ("#terms", "#story", "#hand", "#rules")
 LABEL = re.compile(r"\b(?!i+\b)[A-Za-z]{3,}\b|\b[A-Z]\d+\b")
-FORECASTS = re.compile(r"As it stands|reaches the goal|Goal not reached|Goal✓|If the rest arrive|will end")
+FORECASTS = re.compile(
+    r"As it stands|(reaches|not reach) the goal|Goal not reached|If the rest arrive|will end"
+)
 UNDEFINED = re.compile(r"\bpar\b|†|\[-\]|\bslides? \d|, instead of|Try another answer|Change something and")
 
 

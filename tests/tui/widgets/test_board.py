@@ -78,8 +78,8 @@ async def test_a_click_on_the_index_opens_that_page():
     async with app.run_test(size=(120, 36)) as pilot:
         await pilot.pause()
         index = app.view.laid.regions["#index"]
-        spot = app.panel("index")._drawing.spots[1]
-        await pilot.click(offset=(app.panel("index").content_region.x + spot.x, index.y + 1))
+        view = app.view._views["#index"]
+        await pilot.click(offset=(view.content_region.x + view._drawing.spots[1].x, index.y + 1))
         await pilot.pause()
         assert app.view.focused_panel.panel.id == "outcome"
 

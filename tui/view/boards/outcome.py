@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from engine.orders import ORDERS
+from engine.orders import ATTACK, ORDERS
 from levels.phrases import format_sentence, join_names, quoted, shown
 from tui.view.board import Panel
 from tui.view.boards.visibility import Visibility
@@ -48,6 +48,8 @@ def _label(sight: Visibility, process: int) -> str:
     if scene.task and not (scene.over or scene.forecast):
         # The run of a task already has its ending.
         return ""
+    if decision in ORDERS and sight.is_two_generals:
+        return "Marching" if decision == ATTACK else "Staying in camp"
     if decision in ORDERS:
         return shown(decision)
     if decision:

@@ -3,6 +3,7 @@
 import textwrap
 from typing import TYPE_CHECKING
 
+from levels.phrases import plural
 from tui.view.campaign.cards import optional_ids
 
 if TYPE_CHECKING:
@@ -47,7 +48,7 @@ def lesson_end(pack: "Pack", lesson: tuple[str, ...], cells: int) -> list[tuple[
 
 def total_stars(lesson: tuple[str, ...], progress: "Progress") -> str:
     small = sum(map(progress.small_star, lesson))
-    extra = f", and {small} extra star{'s' * (small > 1)} for predicting correctly" if small else ""
+    extra = f", and predicted correctly (✓) in {plural(small, 'level')}" if small else ""
     return f"You earned {sum(map(progress.stars, lesson))} of {3 * len(lesson)} stars{extra}."
 
 

@@ -71,7 +71,7 @@ class Glyphs:
 
     @property
     def small_star(self) -> str:
-        return "+" if self.name == "ascii" else "★"
+        return self.check
 
 
 UNICODE: Final = Glyphs(

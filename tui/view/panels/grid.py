@@ -142,9 +142,9 @@ def layout(
 ) -> Drawing:
     """Draw the table. If it is too wide, the remaining columns continue below."""
     body = _transliterated(body, glyphs)
-    labels = max([cell_len(body.corner), *(cell_len(row.label) for row in body.rows)], default=0)
-    labels = min(labels, max(2, width // 3))
     sizes = _sizes(body)
+    labels = max([cell_len(body.corner), *(cell_len(row.label) for row in body.rows)], default=0)
+    labels = min(labels, max(2, width // 3, width - sum(sizes)))
     if labels and labels + sum(sizes) + 3 + max((cell_len(row.note) for row in body.rows), default=0) <= width:
         labels += 1
     notes = _notes(body, width - labels - sum(sizes) - 2)

@@ -25,26 +25,27 @@ class StateTable(Grid):
         for row, columns in zip(self.rows, self.used, strict=True):
             if columns:
                 table = tables.setdefault(columns, [["", *(self.columns[c] for c in columns)]])
-                cells = (row.cells[c].text.replace("ATTACK", "A").replace("RETREAT", "R") for c in columns)
+                cells = (row.cells[c].text for c in columns)
                 table.append([f"{row.label} {row.note}".strip(), *cells])
         lines = [line for table in tables.values() for line in _compact(table, room)]
         return Drawing(lines + all_prose(self.below, room.width, room.glyphs))
 
 
 def _compact(table: Sequence[Sequence[str]], context: RenderContext) -> Iterator[InkLine]:
-    """A table with wrapped headings, or a sentence for each row if that is still too wide."""
-    heads, *rows = ([spell(cell, context.glyphs) for cell in row] for row in table)
-    widths = [max(map(cell_len, (*head.split(), *cells))) for head, *cells in zip(heads, *rows, strict=True)]
-    gap = " " * min(2, (context.width - sum(widths)) // (len(widths) - 1))
-    if not gap:
-        for name, *cells in rows:
-            facts = "; ".join(map(" ".join, zip(heads[1:], cells, strict=True)))
-            for at, part in enumerate(wrap(f"{name}: {facts}", max(8, context.width - 2))):
-                yield tint("  " * bool(at) + part)
-        return
-    for style, block in (("muted", zip_longest(*map(wrap, heads, widths), fillvalue="")), ("plain", rows)):
-        for row in block:
-            yield tint(
-                gap.join(pad(cell, width, context.glyphs) for cell, width in zip(row, widths, strict=True)),
-                style,
-            )
+    """A table with wrapped headings. The columns that do not fit continue in another table below."""
+    names, *columns = ([spell(cell, context.glyphs) for cell in column] for column in zip(*table, strict=True))
+    first = min(_width(names), context.width // 2)
+    while columns:
+        shown, widths = [names], [first]
+        while columns and (not shown[1:] or sum(widths) + len(widths) + _width(columns[0]) <= context.width):
+            widths.append(min(_width(columns[0]), context.width - first - 1))
+            shown.append(columns.pop(0))
+        gap = " " * min(2, (context.width - sum(widths)) // (len(widths) - 1))
+        for at, row in enumerate(zip(*shown, strict=True)):
+            for parts in zip_longest(*map(wrap, row, widths), fillvalue=""):
+                cells = (pad(part, width, context.glyphs) for part, width in zip(parts, widths, strict=True))
+                yield tint(gap.join(cells), "plain" if at else "muted")
+
+
+def _width(column: Sequence[str]) -> int:
+    return max(map(cell_len, (*column[0].split(), *column[1:])))

@@ -35,7 +35,6 @@ def test_outbox_shows_the_claimed_sender() -> None:
     assert row.lie
     assert row.why == "C, in the name of L1, to L2: ATTACK and RETREAT."
     assert table(board_of(match), "facts") == [
-        "C, traitor C -",
         "L1 C - ATTACK",
         "L2 C - RETREAT",
         "L3 C - RETREAT",

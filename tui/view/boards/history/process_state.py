@@ -3,6 +3,7 @@
 from levels.phrases import shown
 from tui.view.board import Panel
 from tui.view.boards.visibility import Visibility
+from tui.view.panels.drawing import Line
 from tui.view.panels.grid import Cell, GridRow
 from tui.view.panels.state_table import StateTable
 
@@ -21,6 +22,11 @@ def panel(sight: Visibility, brief: bool = False) -> Panel | None:
     states = {
         p: _facts(sight, p, seating) for p in sight.processes if sight.viewers is None or p in sight.viewers
     }
+    if sight.scene.goal is not None and (
+        loyal := {p: f for p, f in states.items() if sight.kind(p) != "traitor"}
+    ):
+        # Nobody acts on a traitor's state, so a level leaves it out.
+        states = loyal
     columns = tuple(
         dict.fromkeys(
             name
@@ -50,8 +56,9 @@ def panel(sight: Visibility, brief: bool = False) -> Panel | None:
         tuple(at for at, name in enumerate(heads) if name in facts or at == len(columns))
         for facts in states.values()
     )
+    below = (Line("A cell names who sealed the order.", "muted"),) * ("ATTACK by" in heads)
     title = "Votes" if sight.model.machine.voting else "State"
-    return Panel("facts", title, StateTable("", heads, rows, used=used), "side", HELP)
+    return Panel("facts", title, StateTable("", heads, rows, below=below, used=used), "side", HELP)
 
 
 def _facts(sight: Visibility, process: int, seating: bool) -> dict[str, str]:
@@ -68,4 +75,5 @@ def _shows_forecast(sight: Visibility) -> bool:
     """Whether to forecast each process's decision from the current drafts."""
     asked = sight.run.choices if sight.run.over else sight.scene.batch
     writing = any(choice.subject.kind == "word" for choice in asked)
+    writing = writing and sight.ahead is not sight.run
     return writing and not sight.stepwise and sight.viewers is None and any(sight.leaning)
