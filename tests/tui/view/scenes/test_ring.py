@@ -1,11 +1,13 @@
 """The ring: what it says, what it hides, and its films."""
 
+import re
 from functools import cache
-from itertools import pairwise
 
 import pytest
 
-from levels.session.moves import Dispatch
+from levels.format import campaign
+from levels.session.level_session import LevelSession
+from levels.session.moves import Dispatch, Draft
 from levels.war_room import Sandbox, example
 from tests.tui.view.scenes.look import boards, picture
 from tui.view.game_board import board_of
@@ -20,32 +22,80 @@ def scenes(level):
     return [board.scene for _, board in boards(level) if isinstance(board.scene, Ring)]
 
 
-def test_lies_change_the_counts_at_the_tents():
-    honest, lying, _ = scenes("three-all")[-3:]
-    assert picture(honest).count("4 of 7 say ATTACK") == 6
-    assert picture(lying).count("4 of 7 say RETREAT") == picture(lying).count("gets R†") == 3
+def played(level, *turns):
+    """The scene after these turns. Each maps a receiver to what he is told, or is the seat to take."""
+    session = LevelSession(campaign.shipped().level(level))
+    for turn in turns:
+        for place, choice in enumerate(session.batch):
+            label = turn if isinstance(turn, str) else turn.get(choice.subject.receiver)
+            if label:
+                session.play(Draft(place, label))
+        session.play(Dispatch())
+    return board_of(session).scene
 
 
-def test_a_tent_shows_its_votes_and_where_they_came_from():
-    lying, dawn = next(pair for pair in pairwise(scenes("ask-them-twice")) if pair[1].headline)
-    assert "A R R → RETREAT" in picture(lying)
-    assert "A R R → retreats" in picture(dawn)
-    assert lying.tents[1].detail == "L1 counts ATTACK from C; RETREAT from L2 and you."
-    assert lying.tents[1].cross_check == "Reports of L2's note: 1 ATTACK, 1 RETREAT. A tie counts as RETREAT."
+def test_tents_show_the_drafts_and_what_they_hold_but_no_verdict():
+    honest, lying, dawn = map(picture, scenes("three-all")[-3:])
+    assert (honest.count("(lie)"), lying.count("you say [RETREAT] (lie)")) == (0, 3)
+    assert lying.count("ATTACK from C") == lying.count("RETREAT from C") == 3
+    assert not re.search(r"\d : \d|attack|retreat", lying)
+    assert dawn.count("4 : 3, so he attacks") == dawn.count("3 : 4, so he retreats") == 3
+
+
+def test_a_win_shows_the_deciding_votes_and_their_cross_check_in_twelve_lines():
+    text = picture(scenes("twenty-five-notes")[-1], 80, 12)
+    assert len(text.splitlines()) == 12
+    for line in ("RETREAT from L4, L5, you", "3 : 3 tie", "L1 checks L5's note:", "RETREAT from L3, L4, you"):
+        assert line in text
+
+
+@pytest.mark.parametrize(
+    ("level", "turns", "tent", "cause"),
+    [
+        ("the-fourth-general", ("L3", {2: "retreat"}), "L2", "Caesar and Primus outvote you, two to one."),
+        ("the-fourth-general", ("C", {1: "retreat"}), "L1", "the same votes: two to one for ATTACK."),
+        ("retreat-to-be-safe", ("L1", {}), "L2", "You told no lie"),
+        ("seven-tents", (dict.fromkeys((1, 2, 3), "retreat"), {1: "retreat"}), "L2", "your ATTACK only ties"),
+        ("ask-them-twice", ({}, {2: "retreat"}), "L2", "Caesar and you outvote Primus"),
+        (
+            "another-round",
+            ({4: "retreat"}, {}),
+            "L4",
+            "with what you told the others: ATTACK wins, five to one",
+        ),
+        ("instant", ({2: "late by 1"}, {}), "L2", "Primus and Tertius outvote the late letter"),
+        ("shared-seals", ({3: "retreat"}, {}, {}), "L4", "Tertius forwards RETREAT to Quartus in time"),
+        ("all-the-kings", ("G2", {}, {}, {3: "retreat"}), "G4", "ignores you: he counted four votes"),
+        ("echo-ready", ({1: "silence"},), "L2", "only two of the three matching echoes"),
+    ],
+)
+def test_a_failure_names_its_cause_and_marks_that_tent(level, turns, tent, cause):
+    scene = played(level, *turns)
+    assert cause in scene.cause
+    assert [each.name for each in scene.tents if each.marked] == [tent]
+
+
+def test_a_correct_claim_is_illustrated_by_a_run_with_lies():
+    text = picture(scenes("the-fourth-general")[-1], 80, 12)
+    assert "lying, as an example" in text
+    assert text.count("RETREAT from you") == text.count("2 : 1, so he attacks") == 2
 
 
 def test_hidden_counts_stay_hidden():
     for scene in scenes("twenty-five-notes")[:-1]:
-        assert [tent.captions for tent in scene.tents[:6]] == [(("?",),)] * 6
+        assert not any(tent.captions for tent in scene.tents[:6])
+        assert all(line[0].startswith("told you") for tent in scene.tents for line in tent.evidence)
         assert not scene.forecast
         assert {rider.sender for rider in scene.riders if rider.receiver != 6} <= {6}
 
 
-def test_block_covers_all_letters_to_a_tent_or_from_your_own():
+def test_only_your_own_tent_changes_several_letters_and_it_says_so():
     scene = scenes("twenty-five-notes")[2]
     assert scene.block((6, 0)) == tuple(range(20))
-    assert len(scene.block((1, 0))) == 4
-    assert tuple(row.place for row in scene.detail_pane((1, 0)).choices().values()) == scene.block((1, 0))
+    assert "all 20 of your letters" in picture(scene.detail_pane((6, 0)))
+    assert not scene.block((1, 0))
+    listed = list(scene.detail_pane((1, 0)).choices().values())
+    assert (len(listed), listed[0]) == (4, scene.choices()[1, 0])
 
 
 @pytest.mark.parametrize(("level", "name"), [("retreat-to-be-safe", "L2"), ("all-the-kings", "G2")])
@@ -71,12 +121,13 @@ def test_headline(level, headline):
 def test_letters_travel_and_then_a_split_army_falls():
     before, after = scenes("three-all")[-2:]
     frames = [picture(after.frame(before, tick)) for tick in range(after.ticks(before))]
-    assert len(frames) == 14
+    assert len(frames) == 13
     assert "[R]" in frames[2]
+    assert {rider.sender for rider in after.frame(before, 2).riders} > {1}
     assert "attacks" not in frames[2]
     assert "ii" in frames[9]
     assert "ii" not in frames[-1]
-    assert after.frame(before, 13) == after
+    assert after.frame(before, 12) == after
 
 
 @pytest.mark.parametrize("count", [*range(2, 12), 30])
@@ -91,6 +142,7 @@ def test_every_tent_is_readable_and_reachable(count):
     reached = {(0, 0)}
     for _ in tents:
         reached |= {scene.step(at, *way) for at in reached for way in ((0, 1), (0, -1), (1, 0), (-1, 0))}
+        reached.discard(None)
     assert reached == set(scene.choices())
 
 
@@ -102,6 +154,7 @@ def test_every_choice_of_the_war_room_is_on_the_ring(protocol):
     while session.batch:
         scene = board_of(session).scene
         places = {row.place for at in scene.choices() for row in scene.detail_pane(at).choices().values()}
+        places |= {row.place for row in scene.choices().values()} - {None}
         assert places == set(range(len(session.batch)))
         assert bool(scene.roads) == (protocol == "oral-messages-on-graph")
         session.play(Dispatch())

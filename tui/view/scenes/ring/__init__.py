@@ -8,7 +8,7 @@ from itertools import combinations
 from engine.actions import Choose, Say
 from engine.model import Model
 from engine.orders import ATTACK, ORDERS
-from levels.phrases import BOTH, initial, round_of_total, upper
+from levels.phrases import BOTH, initial
 from levels.stage.snapshot import Snapshot
 from tui.view.board import Board
 from tui.view.boards.optional.purse import balance
@@ -49,7 +49,12 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
     cause = account.cause() if open_end and goal and (example or not snapshot.holds) else None
     marked = cause.process if cause else _odd_one(account) if open_end else None
     if marked is not None:
-        camps[marked] = camps[marked]._replace(marked=True, cross_check=account.cross_check(marked))
+        check = "" if account.idle else account.cross_check(marked)
+        camps[marked] = camps[marked]._replace(marked=True, cross_check=check)
+    for seat in sight.seats if example and not account.idle else ():
+        camps[seat] = camps[seat]._replace(
+            captions=(*camps[seat].captions, ("lying, as an example", "example"))
+        )
     army, forecast = tents.is_army(sight), "" if over else tents.outcome(sight)
     small = len(sight.processes) <= MAX_IN_RING
     dawn = army and open_end and ATTACK in sight.decided
@@ -58,7 +63,7 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
         tuple(camps),
         roads=_roads(sight) if small else (),
         riders=_riders(sight) if small else (),
-        clock="An example with lies:" if example else _clock(sight),
+        clock=_clock(sight),
         army=army,
         march=float(dawn),
         united=dawn and all(sight.decided[p] == ATTACK for p in sight.loyal),
@@ -90,26 +95,31 @@ def _with_lies(snapshot: Snapshot, model: Model) -> Snapshot:
             lies = (
                 at for at, o in enumerate(choice.options) if isinstance(o.action, Say) and o.label in ORDERS
             )
-            pick = next((at for at in lies if at != choice.honest), pick)
+            pick = next((at for at in (*lies, *range(len(choice.options))) if at != choice.honest), pick)
         run = run.then(pick)
     return replace(snapshot, run=run, preview=None, matters=None, part=replace(snapshot.part, own_view=False))
 
 
 def _odd_one(account: Account) -> int | None:
-    """The first of the loyal tents that differ from the commander, or else from most others."""
+    """A loyal tent that differs from the commander or from most others; if possible, one that was lied to."""
     decided = account.sight.decided
     orders = [decided[p] for p in account.followers]
     usual = (account.sight.has_commander and decided[0]) or max(
         orders, key=lambda o: (orders.count(o), o == ATTACK)
     )
-    return next((p for p in account.followers if decided[p] != usual), None)
+    touched = {choice.subject.receiver for choice in account.changes}
+    return min(
+        (p for p in account.followers if decided[p] != usual), key=lambda p: p not in touched, default=None
+    )
 
 
 def _clock(sight: Visibility) -> str:
     """The round, unless the story says enough, and the army's gold."""
     machine, lines = sight.model.machine, [balance(sight)]
-    if not (sight.run.over or sight.stepwise or not sight.round or machine.rounds < 3):
-        lines.insert(0, upper(round_of_total(sight.model, sight.round).removeprefix("passing ")))
+    # With a commander, the first round only brings his order.
+    now, total = sight.round - sight.has_commander, machine.rounds - sight.has_commander
+    if now > 0 and total > 1 and not (sight.run.over or sight.stepwise):
+        lines.insert(0, f"{'Notes: round' if sight.has_commander else 'Round'} {now} of {total}")
     return ". ".join(filter(None, lines))
 
 

@@ -6,6 +6,7 @@ from itertools import groupby
 from typing import Any, NamedTuple
 
 from engine.cached import cached_property
+from engine.configuration import Choice
 from engine.orders import ORDERS
 from levels.phrases import initial, join_names, number_word, shown, upper
 from tui.view.boards.visibility import Visibility, VisibleMessage
@@ -65,6 +66,10 @@ class Account:
 
     # The run.
 
+    @property
+    def machine(self) -> Any:
+        return self.sight.model.machine
+
     @cached_property
     def followers(self) -> list[int]:
         """The loyal processes, without the commander."""
@@ -80,18 +85,18 @@ class Account:
     def united(self) -> bool:
         return len({self.now.decisions[p] for p in self.followers}) == 1
 
+    @cached_property
+    def changes(self) -> list[Choice]:
+        """The letters that the player did not leave as they were."""
+        made = zip(self.sight.run.choices, self.sight.run.picks, strict=True)
+        return [choice for choice, pick in made if pick != choice.honest and self.is_mine(choice)]
+
     @property
     def idle(self) -> str:
         """The start of a cause if the player has changed nothing, or else ""."""
-        if any(
-            self.sight.run.picks[at] != c.honest
-            for at, c in enumerate(self.sight.run.choices)
-            if self.is_mine(c)
-        ):
-            return ""
-        return "You told no lie" if self.sight.seats else "You left the letters alone"
+        return "" if self.changes else "You told no lie" if self.sight.seats else "You changed no letter"
 
-    def is_mine(self, choice: Any) -> bool:
+    def is_mine(self, choice: Choice) -> bool:
         """Whether a choice is one of the player's letters."""
         if self.sight.seats:
             return choice.subject.kind == "word" and choice.owner.seat in self.sight.seats
@@ -125,13 +130,14 @@ class Account:
     def by_sender(self, votes: Iterable[Vote], notes: dict[int, str] | None = None) -> tuple[Caption, ...]:
         """One line for each order, such as "ATTACK from C, L2". `notes` are remarks about senders."""
         counted = sorted(votes)
-        if counted[4:] and len({vote for _, vote in counted}) == 1 and not any((notes or {}).values()):
+        if counted[3:] and len({vote for _, vote in counted}) == 1 and not any((notes or {}).values()):
             order = shown(counted[0][1])
             return ((f"{order} from all {number_word(len(counted))}", f"all {order}", f"all {order[:1]}"),)
         groups = ((order, [p for p, vote in counted if vote == order]) for order in ORDERS)
         return tuple(self.listing(shown(order), group, notes or {}) for order, group in groups if group)
 
     def listing(self, what: str, senders: Sequence[int], notes: dict[int, str]) -> Caption:
+        senders = sorted(senders, key=lambda p: self.label(p) == "you")
         labels = {p: self.label(p) + (f" ({notes[p]})" if notes.get(p) else "") for p in senders}
         alone = {0, *self.sight.seats, *filter(notes.get, senders)}
         ranges: list[str] = []

@@ -7,7 +7,7 @@ from engine.actions import Resend, Say
 from engine.configuration import Choice, Slot
 from engine.orders import ORDERS
 from levels.option_text import option_text
-from levels.phrases import BOTH, order_of, shown, upper
+from levels.phrases import BOTH, join_names, order_of, shown, upper
 from levels.stage.letters import slots
 from tui.view.boards.visibility import Visibility
 from tui.view.panels.body import Row
@@ -28,7 +28,7 @@ _Wording = tuple[str, str, str, str]
 
 
 def letters(sight: Visibility, rows: list[Row]) -> tuple[EditableMessage, ...]:
-    """In a level, letters between the player's own traitors are left to the drawer: no loyal general sees them."""
+    """In a level, letters between the player's own traitors are left to the drawer."""
     found = tuple(_all_letters(sight, rows))
     public = tuple(letter for letter in found if letter.receiver not in sight.seats)
     return public if public and sight.scene.goal and sight.scene.part.role == "traitor" else found
@@ -62,15 +62,15 @@ def _written(sight: Visibility, choice: Choice, slot: Slot | None, row: Row, sig
     value = "nothing" if action.payload is None else "both" if row.value == BOTH else shown(row.value)
     if sight.relays_orders and path[1:]:
         about = " said ".join(map(sight.name, reversed(path[1:]))) + " said"
-        mark = f"{signed}: {about}" if signed else f"you: {about}"
-        return f"{signed or 'you'} say {about}", "no note" if action.payload is None else value, "", mark
+        lead = f"{signed or 'you'}: {about}"
+        return lead, "no note" if action.payload is None else value, "", lead if signed else about
     verb = _VERBS.get(getattr(slot and slot.honest, "kind", ""), "say" if path else "send")
     if verb == "send" and sight.has_commander and not choice.subject.process and sight.name(0) == "C":
         verb = "order"
     tail = ""
     if action.payload is not None and row.value != BOTH:
         if len(seals := machine.seals(action.payload)) > 1:
-            tail = f"This letter has the seals of {', '.join(map(sight.name, seals))}."
+            tail = f"This letter has the seals of {join_names([sight.name(seal) for seal in seals])}."
         elif row.value not in ORDERS:
             tail = f"“{machine.message_text(action.payload)}”"
     if signed:

@@ -1,10 +1,8 @@
 """The accounts of signed messages, phase king, reliable broadcast and voting computers."""
 
-from typing import Any
-
 from engine.orders import ORDERS
 from engine.protocols.synchronous.phase_king import HOLDS, RULES
-from levels.phrases import number_word, shown, upper
+from levels.phrases import number_word, order_of, shown, upper
 from tui.view.boards.visibility import VisibleMessage
 from tui.view.scenes.ring._account import Account, Cause, score, tally
 from tui.view.scenes.ring.picture import Caption
@@ -12,13 +10,18 @@ from tui.view.scenes.ring.picture import Caption
 
 class Seals(Account):
     def evidence(self, process: int) -> tuple[Caption, ...]:
-        lines = []
+        lines: list[Caption] = []
         for chain in sorted(self.now.states[process].held):
             order, seals = shown(chain.order), list(map(self.sight.name, chain.signers))
             lines.append(
                 (f"{order} sealed by {', '.join(seals)}", f"{order}, seals {' '.join(seals)}",
                  f"{order} from {seals[-1]}", order)
             )  # fmt: skip
+        held = {chain.order for chain in self.now.states[process].held}
+        unpaid = (e for e in self.sight.run.journal if e.kind == "unpaid" and e.round <= self.rounds)
+        missed = {order_of(e.payload): e.process for e in unpaid if e.peer == process}
+        for order in sorted(missed.keys() - held):
+            lines.append((f"no gold for {self.sight.name(missed[order])}'s {shown(order)}", "unpaid"))
         return tuple(lines)
 
     def reason(self, process: int) -> Caption:
@@ -26,7 +29,7 @@ class Seals(Account):
         return f"{held}, so he", f"{held}:"
 
     def story(self) -> str:
-        machine, round_ = self.sight.model.machine, self.sight.round
+        machine, round_ = self.machine, self.sight.round
         if round_ == 1:
             return "The commander seals his orders and sends them out."
         last = "This is the last round" if round_ == machine.rounds else "The orders are being forwarded"
@@ -35,7 +38,7 @@ class Seals(Account):
     def cause(self) -> Cause | None:
         if not self.united:
             return None
-        machine: Any = self.sight.model.machine
+        machine = self.machine
         held = {p: self.now.states[p].held for p in self.followers}
         first = self.followers[0]
         for t in self.lies:
@@ -48,9 +51,10 @@ class Seals(Account):
         if len({frozenset(chain.order for chain in chains) for chains in held.values()}) > 1:
             return Cause(
                 first,
-                f"They hold different letters, but none holds only {_other(self.sight.decided[first])}, so they all {self.does(first, True)}.",
+                f"Their letters differ, but with both orders or none they also {self.does(first, True)}.",
             )
-        result = f"{'every loyal lieutenant' if self.followers[1:] else self.names(first)} holds {holds} and {self.does(first)}"
+        who = "every loyal lieutenant" if self.followers[1:] else self.names(first)
+        result = f"{who} holds {holds} and {self.does(first)}"
         if self.idle:
             return Cause(first, f"{self.idle}, so {result}.")
         sent = {
@@ -58,28 +62,20 @@ class Seals(Account):
         }
         relayed = [(p, chain) for p in held for chain in held[p] if (p, chain) in sent]
         if not relayed:
-            return Cause(
-                first,
-                f"Your letters bring nobody an order that another lacks: {result}."
-                if self.followers[1:]
-                else f"The commander's own letter still arrives, so {result}.",
+            why = (
+                "Nobody is shown another sealed order"
+                if 0 in self.sight.loyal
+                else "They all get the same orders"
             )
+            return Cause(first, f"{why}, so {result}.")
         told = {t.order for t in self.lies}
         process, chain = max(relayed, key=lambda each: (each[1].order in told, each[1].signers[-1]))
         forwards = f"{self.names(chain.signers[-1])} forwards {shown(chain.order)} to {self.names(process)}"
-        paid = "The gold lasts until " * bool(self.sight.model.faults.roads.price)
+        paid = "There is still gold when " * bool(self.sight.model.faults.roads.price)
         return Cause(process, f"{paid}{forwards}{' in time' * (not paid)}, so {result}.")
 
 
-def _other(order: str) -> str:
-    return shown(ORDERS[order == ORDERS[0]])
-
-
 class Kings(Account):
-    @property
-    def machine(self) -> Any:
-        return self.sight.model.machine
-
     def evidence(self, process: int) -> tuple[Caption, ...]:
         state, last = self.now.states[process], self._last(HOLDS)
         if not last or (self.machine.kind(self.rounds) == RULES and self.rounds < self.machine.rounds):
@@ -104,7 +100,8 @@ class Kings(Account):
             return "The votes are counted. You are the king, so announce the result to each general."
         reign = "You are" if king in self.sight.seats else f"{self.names(king)} is"
         last = "last " * (king == self.machine.faults)
-        return f"{reign} the {last}king. Before the king speaks, everyone sends everyone a {'vote' if kind == HOLDS else 'proposal'}."
+        what = "vote" if kind == HOLDS else "proposal"
+        return f"{reign} the {last}king. Before the king speaks, everyone sends everyone a {what}."
 
     def cause(self) -> Cause | None:
         if not self.united:
@@ -115,24 +112,24 @@ class Kings(Account):
             return Cause(first, f"{self.idle}, so they all count the same votes and {self.does(first, True)}.")
         for t in self._sent(self.machine.rounds):
             if t.receiver in self.followers and self.vote(t)[1] != order:
-                support = number_word(self.now.states[t.receiver].support)
-                return Cause(
-                    t.receiver,
-                    f"{self.names(t.receiver)} ignores the king: he counted {support} votes for {shown(order)}.",
-                )
+                votes = f"{number_word(self.now.states[t.receiver].support)} votes for {shown(order)}"
+                whom = "you" if king in self.sight.seats else "the king"
+                return Cause(t.receiver, f"{self.names(t.receiver)} ignores {whom}: he counted {votes}.")
         if king in self.sight.seats:
             swayed = [p for p in self.followers if not self.machine.ignores_king(self.now.states[p])]
             if swayed:
                 return Cause(
                     swayed[0],
-                    f"{self.names(swayed[0])} obeys you as the last king, but you told him {shown(order)}, like everyone else.",
+                    f"{self.names(swayed[0])} obeys you as the last king, "
+                    f"but you told him {shown(order)}, like everyone else.",
                 )
             return Cause(
                 first, f"Everyone counts enough votes for {shown(order)} in the last reign to ignore the king."
             )
         return Cause(
             king,
-            f"The last king, {self.names(king)}, is loyal: he tells everyone {shown(order)}, and nobody speaks after him.",
+            f"The last king, {self.names(king)}, is loyal: he tells everyone {shown(order)}, "
+            "and nobody speaks after him.",
         )
 
     def _last(self, kind: str) -> int:
@@ -152,8 +149,7 @@ class Broadcast(Account):
     def _line(self, what: str, votes: tuple[tuple[int, str], ...]) -> Caption:
         """Only matching messages count, so this lists those for the leading order."""
         order, senders = _leading(votes)
-        listed = self.listing(what, senders, {})
-        return f"{what} {shown(order)}: {' '.join(map(self.label, senders))}", *listed[:-1]
+        return *self.listing(f"{what} {shown(order)}", senders, {})[:-1], f"{len(senders)} {what}"
 
     def reason(self, process: int) -> Caption:
         ready = len(_leading(self.now.states[process].readies)[1])
@@ -168,7 +164,7 @@ class Broadcast(Account):
     def cause(self) -> Cause | None:
         if not self.united:
             return None
-        machine: Any = self.sight.model.machine
+        machine = self.machine
         states, first = self.now.states, self.followers[0]
         if self.now.decisions[first] is None:
             kind = "readies" if any(states[p].readied for p in self.followers) else "echoes"
@@ -181,7 +177,9 @@ class Broadcast(Account):
             )
             has = f"only {number_word(counts[best])}" if counts[best] else "none"
             return Cause(
-                best, f"Nobody acts: even {self.names(best)} has {has} of the {needed} matching {what}."
+                best,
+                f"Nobody acts: {self.names(best)} has {has} of the {needed} matching {what}, "
+                "and nobody has more.",
             )
         if self.idle:
             return Cause(
@@ -209,10 +207,12 @@ class Computers(Account):
 
     def reason(self, process: int) -> Caption:
         outputs = self.now.states[process].outputs
+        if outputs and self.machine.majority(self.now.states[process]) is None:
+            return "no majority; it", "no majority;"
         return (f"{tally(outputs)}, it", tally(outputs)) if outputs else ()
 
     def cause(self) -> Cause | None:
-        machine: Any = self.sight.model.machine
+        machine = self.machine
         first = self.followers[0]
         state = self.now.states[first]
         order, out = machine.majority(state), machine.voted_out(state)
@@ -225,6 +225,7 @@ class Computers(Account):
         return Cause(
             out[0],
             upper(
-                f"{agree} still form a majority, {score(state.outputs, order)}, and vote out {self.names(*out)}."
+                f"{agree} still form a majority, {score(state.outputs, order)}, "
+                f"and vote out {self.names(*out)}."
             ),
         )

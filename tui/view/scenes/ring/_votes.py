@@ -26,12 +26,12 @@ class Votes(Account):
         ballot = self._check(process)
         if ballot is None:
             return ""
-        source = self.label(ballot.about[-1])
+        whose = "your" if self.sight.seats == ballot.about[1:] else f"{self.label(ballot.about[1])}'s"
         lines = (
             next((text for text in caption if len(text) < CAMP_WIDTH), caption[-1])
             for caption in self.by_sender(_votes(process, ballot))
         )
-        title = f"{self.label(process)} checks {'your' if source == 'you' else source + chr(39) + 's'} note:"
+        title = f"{self.label(process)} checks {whose} note:"
         result = f"{'tie' if ballot.tie else tally(ballot.votes)}, counts as {shown(ballot.result)}"
         return "\n".join((title, *lines, result))
 
@@ -44,7 +44,7 @@ class Votes(Account):
         if sight.round == 1:
             return f"You are {who}. You need not give every lieutenant the same order."
         if sight.round == 2:
-            return f"As {who}, send the others a note about Caesar's order: the truth, or a lie."
+            return f"As {who}, send the others a note about {self.names(0)}'s order: the truth, or a lie."
         return f"Now the notes are checked. As {who}, report what the others' notes to you said, or lie."
 
     def cause(self) -> Cause | None:
@@ -69,7 +69,7 @@ class Votes(Account):
             return self._outvoted(closest, finals[closest])
         if self.sight.seats == (0,):
             why = "The lieutenants tell each other your orders"
-        elif self.sight.model.machine.rounds > 2:
+        elif self.machine.rounds > 2:
             why = "The lieutenants compare the notes that they got"
         else:
             why = "Every loyal lieutenant gets the same notes"
@@ -81,7 +81,7 @@ class Votes(Account):
             return None
         sides = ([p for p in finals if finals[p].result == order] for order in (ATTACK, RETREAT))
         few, many = sorted(sides, key=len)
-        if len(many) - len(few) < 2:
+        if not few or len(many) - len(few) < 2:
             return None
         return Cause(
             many[0],
@@ -106,6 +106,8 @@ class Votes(Account):
             losers = f"the {self.mishap(mishaps[0])} letter{'s' * (len(lost) > 1)}"
         elif not self.sight.seats and not self.sight.ahead.now.traitors:
             losers += ", who missed the order"
+        elif any(t.receiver == process and t.path[1:] and t.path[1] in lost for t in self.lies):
+            start = f"Your report turns a vote, but {start}"
         winners = self.names(*won) if len(won) < 5 else f"{number_word(len(won))} others"
         return Cause(process, f"{start}: {winners} outvote {losers}, {score(ballot.votes, ballot.result)}.")
 
@@ -141,7 +143,7 @@ class Votes(Account):
         return ballots[0] if ballots and ballots[0].result == order else None
 
     def _check(self, process: int) -> Ballot | None:
-        """The disputed note that matters most: one that the player's last lie was about, or else the closest."""
+        """The disputed note that matters most: that of the player's last lie, or else the closest."""
         ballots = self.sight.ballots(process) if self._final(process) else ()
         disputed = [ballot for ballot in ballots if len(ballot.about) == 2 and len(set(ballot.votes)) > 1]
         lied = {(*t.path, t.sender)[:2]: t.round for t in self.lies if t.receiver == process}

@@ -28,14 +28,14 @@ class EditableMessage(NamedTuple):
     tail: str
     mark: str
 
-    def line(self, lead: str, selected: bool, glyphs: Glyphs) -> InkLine:
+    def line(self, lead: str, selected: bool, glyphs: Glyphs, lie: str = _LIE) -> InkLine:
         left, right, style = ("‹", "›", "gold bold") if selected else ("[", "]", "muted")
         spans = (
             *tint(f"{lead} ".lstrip(), "gold" if selected else "plain", letters=False),
             (left, style),
             (self.value, f"{tone_of(self.value, 'plain')} bold{' chosen' * selected}"),
             (right, style),
-            (_LIE * self.row.lie, "lie"),
+            (lie * self.row.lie, "lie"),
         )
         return tuple((spell(text, glyphs), style) for text, style in spans)
 

@@ -91,14 +91,16 @@ class Picture:
         tops = art.ring(count, sheet.width, sheet.height, size)
         bottoms = [self._camp(sheet, process, top, size) for process, top in enumerate(tops)]
         clock = wrap(self.clock, size[0]) if self.clock else []
-        in_corner = len(clock) <= tops[-1][1]
-        for y, line in enumerate(clock, 0 if in_corner else bottoms[0]):
+        in_corner, end = len(clock) <= tops[-1][1], sheet.height if count % 2 else tops[count // 2][1]
+        end -= len(clock) * (not in_corner)
+        for y, line in enumerate(clock if in_corner or end >= bottoms[0] else (), 0 if in_corner else end):
             sheet.write(1 if in_corner else (sheet.width - cell_len(line)) // 2, y, line, "muted")
-        # Among three tents, the city stays clear of the road between the lower two.
-        end = tops[1][1] + 1 if count == 3 and tops[1][1] > 6 else sheet.height
-        gap = range(bottoms[0] + len(clock) * (not in_corner), end if count % 2 else tops[count // 2][1])
-        city = self._centre(sheet, gap, size[0])
-        self._traffic(sheet, [(x, y + 1) for x, y in tops], city)
+        if count == 3 and tops[1][1] > 6:
+            # The city stays clear of the road between the lower tents.
+            end = tops[1][1] + 1
+        city = self._centre(sheet, range(bottoms[0], end), size[0])
+        # Roads pass below the top tent, so that they do not seem to lead through it.
+        self._traffic(sheet, [(x, max(y + 1, bottoms[0] * bool(p))) for p, (x, y) in enumerate(tops)], city)
         return sheet.drawing()
 
     def _camp(self, sheet: art.Siege, process: int, top: Point, size: Point) -> int:
@@ -111,7 +113,8 @@ class Picture:
             sheet.sprite(x, y, shape, tent.tone)
             y += len(shape)
             if wide:
-                sheet.put(x + half + 2, y - 1, tent.rank, "muted")
+                right = x + half + 2 + len(tent.rank) <= sheet.width
+                sheet.put(x + half + 2 if right else x - half - 1 - len(tent.rank), y - 1, tent.rank, "muted")
         else:
             # There is no line for the tent, so it stands beside the name.
             name += f", {tent.rank}" * (wide and bool(tent.rank) and len(name + tent.rank) < width - 7)
@@ -140,9 +143,11 @@ class Picture:
         else:
             for index, letter in enumerate(letters):
                 selected = room.cursor == (process, index)
-                wordings = [letter.line(lead, selected, room.glyphs) for lead in (letter.lead, letter.mark, "")]
-                # The lie's label is the last to go.
-                wordings[2:2] = [(*wordings[1][:-1], (" lie" * letter.row.lie, "lie"))]
+                wordings = [
+                    letter.line(lead, selected, room.glyphs, lie)
+                    for lead in (letter.lead, letter.mark, "")
+                    for lie in (" (lie)", " lie")
+                ]
                 line = next((each for each in wordings if width_of(each) <= width), wordings[-1][:-1])
                 lines.append((index, crop(line, width, room.glyphs)))
         lines += [(None, self._caption(sheet, tent, each, width - 3 * tent.marked)) for each in tent.captions]
@@ -181,7 +186,7 @@ class Picture:
             spans = self._caption(sheet, tent, (line,), width)
             sheet.spans(x - width_of(spans) // 2, down, spans)
         if not walls:
-            return None if self.army else (x, y)
+            return None
         fallen, centre = self.united and self.march > 0.7, (x, y + len(walls) // 2)
         sheet.fortress(centre, walls, fallen)
         if self.march > 0.7 and y + len(walls) < gap.stop and width > 20:
@@ -212,9 +217,12 @@ class Picture:
             if self.ride
         ]
         attackers = [door for door, tent in zip(entrances, self.tents, strict=True) if tent.order == ATTACK]
-        armies = [sheet.path(door, city, 2) for door in attackers if city and self.march]
-        if not self.army and not self.roads and city:
-            roads[:0] = [(sheet.path(door, city), "line") for door in entrances if not self.tents[-1].order]
+        # Soldiers stay near the walls, away from the captions.
+        armies = [
+            [(x, y) for x, y in sheet.path(door, city, 2) if abs(x - city[0]) < 13 and abs(y - city[1]) < 5]
+            for door in attackers
+            if city and self.march
+        ]
         for path, style in roads:
             sheet.trail(path, style, arrow=style == "gold")
         if self.army:

@@ -100,15 +100,18 @@ class Ring(Picture, Scene):
         return at if not self.menu and at in self.choices() else None
 
     def detail_pane(self, cursor: Place | None) -> Body:
-        if self.menu or cursor is None:
+        if cursor is None:
             return Prose(())
+        if self.menu:
+            row = self.choices()[cursor]
+            return Prose(() if row.why.rstrip(".") in " ".join(row.cells) else (Line(row.why),))
         if block := self.block(cursor):
             return Prose((Line(f"A change here sets all {len(block)} of your letters at once."),))
         tent, letters = self.tents[cursor[0]], self.letters_at(cursor[0])
         if len(letters) <= MAX_AT_TENT:
             tails = (letter.tail for letter in letters[cursor[1] :][:1])
             return Prose(tuple(Line(text) for text in (*tails, tent.detail) if text))
-        title = KeyText(f"Letters to {full_name(tent.name)} ({{next-panel}} lets you choose among them):")
+        title = KeyText(f"You write to {full_name(tent.name)} ({{next-panel}} reaches the other letters):")
         return Hand(title, letters, (Line(tent.detail),) * bool(tent.detail))
 
     def _rounds(self, before: "Ring") -> list[tuple[Rider, ...]]:

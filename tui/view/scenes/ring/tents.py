@@ -89,7 +89,7 @@ def _rank(sight: Visibility, process: int) -> str:
     machine: Any = sight.model.machine
     if hasattr(machine, "king"):
         if not sight.round and process <= machine.faults:
-            return f"king {process + 1}"
+            return "last king" if process == machine.faults else "later king" if process else "first king"
         return "king" * (machine.king(min(sight.round, machine.rounds)) == process)
     if process in getattr(machine, "stolen", ()):
         return "seal stolen"
