@@ -104,9 +104,8 @@ def _odd_one(account: Account) -> int | None:
     """A loyal tent that differs from the commander or from most others; if possible, one that was lied to."""
     decided = account.sight.decided
     orders = [decided[p] for p in account.followers]
-    usual = (account.sight.has_commander and decided[0]) or max(
-        orders, key=lambda o: (orders.count(o), o == ATTACK)
-    )
+    commanded = decided[0] if account.sight.has_commander else ""
+    usual = commanded or max(orders, key=lambda order: (orders.count(order), order == ATTACK))
     touched = {choice.subject.receiver for choice in account.changes}
     return min(
         (p for p in account.followers if decided[p] != usual), key=lambda p: p not in touched, default=None

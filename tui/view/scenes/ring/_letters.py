@@ -60,8 +60,8 @@ def _written(sight: Visibility, choice: Choice, slot: Slot | None, row: Row, sig
     machine, path = sight.model.machine, choice.subject.path
     action: Any = choice.option(row.value).action
     value = "nothing" if action.payload is None else "both" if row.value == BOTH else shown(row.value)
-    if sight.relays_orders and path[1:]:
-        about = " said ".join(map(sight.name, reversed(path[1:]))) + " said"
+    if sight.relays_orders and (relayed := path[sight.has_commander :]):
+        about = " said ".join(map(sight.name, reversed(relayed))) + " said"
         lead = f"{signed or 'you'}: {about}"
         return lead, "no note" if action.payload is None else value, "", lead if signed else about
     verb = _VERBS.get(getattr(slot and slot.honest, "kind", ""), "say" if path else "send")
@@ -71,7 +71,7 @@ def _written(sight: Visibility, choice: Choice, slot: Slot | None, row: Row, sig
     if action.payload is not None and row.value != BOTH:
         if len(seals := machine.seals(action.payload)) > 1:
             tail = f"This letter has the seals of {join_names([sight.name(seal) for seal in seals])}."
-        elif row.value not in ORDERS:
+        elif row.value not in ORDERS or (path and not sight.relays_orders and not seals):
             tail = f"“{machine.message_text(action.payload)}”"
     if signed:
         return f"{signed}, {verb}", value, tail, signed

@@ -58,9 +58,11 @@ class Hand(Scene):
     def draw(self, room: RenderContext) -> Drawing:
         lines, spots = all_prose((Line(self.title),), room.width, room.glyphs), []
         width = 2 + max((letter.width(letter.mark) for letter in self.letters), default=0)
+        selected = room.cursor[0] if room.cursor and room.lit else 0
         for index, letter in enumerate(self.letters):
             x = index % max(1, room.width // width) * width
-            text = letter.line(letter.mark, (index, 0) == (room.cursor if room.lit else (0, 0)), room.glyphs)
+            text = letter.line(letter.mark, index == selected, room.glyphs)
             lines.append((*fill(lines.pop(), x), *text) if x else text)
             spots.append(Spot((index, 0), len(lines) - 1, x, width_of(text)))
-        return Drawing(lines + all_prose(self.notes, room.width, room.glyphs), spots)
+        tails = (Line(letter.tail) for letter in self.letters[selected:][:1] if letter.tail)
+        return Drawing(lines + all_prose((*tails, *self.notes), room.width, room.glyphs), spots)

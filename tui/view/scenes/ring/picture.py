@@ -9,7 +9,7 @@ from tui.view.panels.body import RenderContext
 from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Drawing, Spot
 from tui.view.panels.glyphs import spell
-from tui.view.panels.lines import InkLine, crop, fit, tint, width_of, wrap
+from tui.view.panels.lines import InkLine, Span, crop, fit, tint, width_of, wrap
 from tui.view.scenes import art
 from tui.view.scenes.people import full_name
 from tui.view.scenes.ring.hand import EditableMessage
@@ -164,7 +164,8 @@ class Picture:
         """Orders and decisions have their colours, and the player's names are gold."""
         text = spell(_fitting(caption, width - 1, sheet), sheet.glyphs)
         mine = "|".join(("your?", *(re.escape(each.name) for each in self.tents if each.tone == "gold")))
-        style, spans = tent.tone if tent.tone in ("gold", "lie") else "plain", []
+        style = tent.tone if tent.tone in ("gold", "lie") else "plain"
+        spans: list[Span] = []
         for at, part in enumerate(re.split(rf"\b({mine}|attacks?|retreats?)\b", text)):
             tone = next((order for order in ("attack", "retreat") if part.startswith(order)), "gold")
             spans += [(part, f"{tone} bold")] if at % 2 else tint(part, style)

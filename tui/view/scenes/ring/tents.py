@@ -90,7 +90,7 @@ def _rank(sight: Visibility, process: int) -> str:
     if hasattr(machine, "king"):
         if not sight.round and process <= machine.faults:
             return "last king" if process == machine.faults else "later king" if process else "first king"
-        return "king" * (machine.king(min(sight.round, machine.rounds)) == process)
+        return "king" if machine.king(min(sight.round, machine.rounds)) == process else ""
     if process in getattr(machine, "stolen", ()):
         return "seal stolen"
     return "commander" if process == 0 and sight.has_commander and is_army(sight) else ""
