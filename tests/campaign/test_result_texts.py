@@ -118,15 +118,14 @@ CLAIMS = [
     Claim("three-tents", 1, LOST, "L2 attacked without you", why("L2 attacks, L1 retreats")),
     Claim("three-tents", 2, LOST, "the same answer every night", lambda e: len(set(e.run.now.decided)) == 1),
     Claim("the-order", 1, LOST, "L2 attacked without you", why("L2 attacks, L1 retreats")),
-    Claim("retreat-to-be-safe", 1, WON, "he disobeyed his commander", why("though the loyal commander")),
+    Claim("retreat-to-be-safe", 1, WON, "doubt his commander", why("though the loyal commander")),
     Claim("twin-worlds", 1, WON, "C had told you RETREAT", plan("retreat")),
     Claim("twin-worlds", 2, WON, "one order from C and the opposite from L2", plan("retreat")),
     Claim("twin-worlds", 3, WON, "Two lieutenants heard ATTACK, two heard RETREAT", two_heard_retreat),
-    Claim("ask-them-twice", 1, LOST, "Both lieutenants obeyed", why("^L1 and L2 attack$")),
-    Claim("seven-tents", 1, WON, "C made the vote close, and L6 tipped it", tipped_a_close_vote),
+    Claim("seven-tents", 1, WON, "Caesar made the vote close, and Sextus tipped", tipped_a_close_vote),
     Claim("seven-tents", 2, WON, "Seven generals and two rounds", plan("7", "2")),
     Claim("the-price", 1, WON, "Ten generals and three rounds", plan("10", "3")),
-    Claim("three-all", 2, WON, "everyone did what your note said", lambda end: len(end.moves) == 3),
+    Claim("three-all", 2, WON, "you held the deciding vote", lambda end: len(end.moves) == 3),
     Claim("twenty-five-notes", 1, WON, "You lied about a liar", lambda end: 5 in lies(end)[-1][1]),
     Claim("one-bridge-burns", 1, WON, "except the one beside", lambda e: e.moves[int(e.moves[0][-1])] == "no"),
     Claim("dominoes", 1, WON, "G3 crashed between two letters", crashed_between_two_letters),
@@ -141,9 +140,6 @@ CLAIMS = [
     Claim("keep-them-guessing", 1, WON, "Nobody decided", why("starting order, and nobody has decided")),
     Claim("keep-them-guessing", 1, LOST, "Someone decided, or changed", why("attack|retreat|but began with")),
     Claim("toss-a-coin", 1, WON, "one day in four", why("is 1/4")),
-    Claim("broken-wax", 1, LOST, "L1 attacked", why("L1 attacks")),
-    Claim("broken-wax", 2, LOST, "L1 attacked", why("L1 attacks")),
-    Claim("shared-seals", 1, LOST, "L3 and L4 made the same decision", same_decision),
     Claim("the-long-road", 1, WON, "The road to the farthest camp", plan("no", "yes", "no", "no", "no")),
     Claim("the-stolen-seal", 1, WON, "The forgery", lambda e: any(x.writer == 0 for x in events(e, "altered"))),
     Claim("the-stolen-seal", 2, WON, "L1 sees the forgeries", lambda end: end.moves[0].startswith("show L1")),
@@ -151,10 +147,8 @@ CLAIMS = [
     Claim("two-towers", 1, LOST, "Every plane got its own slot", why("4 planes got a slot each")),
     Claim("two-towers", 2, WON, "North sat on five free slots", plan("each from its own slots", "5")),
     Claim("reliable", 1, LOST, "The account is right", why("charged 10 in total")),
-    Claim("instant", 1, LOST, "Everybody obeyed", why("L1, L2 and L3 attack")),
     Claim("endless", 1, WON, "seven honest lieutenants retreated", why("L1 to L7 retreat")),
     Claim("secure", 1, WON, "The old RETREAT", lambda end: "RETREAT, sealed by C" in end.moves[0]),
-    Claim("secure", 1, LOST, "The army obeyed", why("L1, L2 and L3 attack")),
     Claim("free", 1, WON, "The gold ran out", lambda end: events(end, "unpaid")),
     Claim("free", 2, WON, "the coin that L3 needed to warn L2", unpaid(3, 2)),
     Claim("by-hand", 1, LOST, "you acted alone", lambda end: decisions(end).count("retreat") == 1),
@@ -162,8 +156,7 @@ CLAIMS = [
     Claim("the-receipt", 1, LOST, "paid once", why("charged 10 in total")),
     Claim("the-receipt", 2, WON, "The rider got nothing", why("never carried out")),
     Claim("the-receipt", 2, LOST, "paid once", why("charged 10 in total")),
-    Claim("buried-alive", 1, LOST, "Nobody was buried", why("no live member is believed dead")),
-    Claim("buried-alive", 2, WON, "The deceased objected", objected),
+    Claim("buried-alive", 2, WON, "The denial got lost", objected),
     Claim("the-crier", 1, LOST, "read the question first", lambda end: "Open" in reads(end, 3)[0]),
     Claim("the-crier", 2, WON, "closed the gate, then opened it", lambda end: "Close" in reads(end, 3)[0]),
     Claim("the-crier", 2, LOST, "in the right order", lambda end: "Open" in reads(end, 3)[0]),
@@ -185,7 +178,6 @@ CLAIMS = [
     Claim("already-chosen", 2, WON, "RETREAT was already final", why("accepted RETREAT at 2")),
     Claim("spot-the-mutant", 1, WON, "Nobody missed line 4", plan("line 4")),
     Claim("echo-ready", 1, WON, "The other is still waiting", why("has delivered an order, and L. never does")),
-    Claim("echo-ready", 1, LOST, "Everyone acted, or nobody did", why("^(all have|nobody has) delivered")),
 ]
 
 NARROWED = {
@@ -229,9 +221,8 @@ def test_every_claim_quotes_its_level():
 
 
 def test_a_replay_attack_does_not_always_turn_the_whole_army():
-    text = text_of("secure", 1, WON)
-    said = {fill_outcome(text, end.why).split(" though")[0] for end in all_ends("secure", 1) if end.won}
-    assert said == {" L1 retreats", " L2 retreats", " L3 retreats", " L1, L2 and L3 retreat"}
+    said = {end.why.split(" though")[0] for end in all_ends("secure", 1) if end.won}
+    assert said == {"L1 retreats", "L2 retreats", "L3 retreats", "L1, L2 and L3 retreat"}
 
 
 @pytest.mark.soak
@@ -247,14 +238,3 @@ def test_the_repair_stops_every_winning_attack(id):
     playing = PlayableStage(shipped().level(id).stages[0])
     for end in ends(playing):
         assert not end.won or repaired_run(playing, end.run).after.startswith("the loyal commander said ATTACK")
-
-
-def test_a_split_with_too_many_lies_is_not_called_agreement():
-    playing = PlayableStage(shipped().level("twenty-five-notes").stages[0])
-    run = playing.begin()
-    while batch := playing.batch(run):
-        to_l1 = {place: "retreat" for place, choice in enumerate(batch) if choice.subject.receiver == 1}
-        run = playing.dispatch(run, to_l1)
-    judged = playing.judge(run)
-    assert not judged.reached
-    assert fill_outcome(text_of("twenty-five-notes", 1, LOST), judged.why).startswith("L2 attacks, L1 retreats")

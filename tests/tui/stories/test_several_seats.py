@@ -15,7 +15,7 @@ async def test_player_takes_two_tents_and_wins(tmp_path: Path) -> None:
         await traitors.begin()
         assert traitors.sentence == "You control 2 traitors. Choose their tents, one at a time."
         await traitors.press("3")
-        assert "Play the traitor as L3 Tertius?" in traitors.shown()
+        assert "‹L3 Tertius›" in traitors.shown()
         assert traitors.footer["enter"] == "take this tent"
         await traitors.press("enter")
         assert traitors.sentence == "You are L3: choose the next tent."

@@ -28,8 +28,7 @@ def played(level, *turns):
     for turn in turns:
         for place, choice in enumerate(session.batch):
             label = turn if isinstance(turn, str) else turn.get(choice.subject.receiver)
-            if label:
-                session.play(Draft(place, label))
+            session.play(Draft(place, label or choice.option(None).label))
         session.play(Dispatch())
     return board_of(session).scene
 
@@ -63,7 +62,7 @@ def test_a_win_shows_the_deciding_votes_and_their_cross_check_in_twelve_lines():
             "L4",
             "with what you told the others: ATTACK wins, five to one",
         ),
-        ("instant", ({2: "late by 1"}, {}), "L2", "Primus and Tertius outvote the late letter"),
+        ("instant", ({2: "late by 1"}, {}), "L1", "outvote Secundus, who missed the order"),
         ("shared-seals", ({3: "retreat"}, {}, {}), "L4", "Tertius forwards RETREAT to Quartus in time"),
         ("all-the-kings", ("G2", {}, {}, {3: "retreat"}), "G4", "ignores you: he counted four votes"),
         ("echo-ready", ({1: "silence"},), "L2", "only two of the three matching echoes"),
@@ -73,6 +72,11 @@ def test_a_failure_names_its_cause_and_marks_that_tent(level, turns, tent, cause
     scene = played(level, *turns)
     assert cause in scene.cause
     assert [each.name for each in scene.tents if each.marked] == [tent]
+
+
+def test_a_split_with_too_many_lies_is_not_called_agreement():
+    cause = played("twenty-five-notes", {1: "retreat"}, {1: "retreat"}).cause
+    assert cause.startswith("L2 attacks, L1 retreats, but with 3 lies")
 
 
 def test_a_correct_claim_is_illustrated_by_a_run_with_lies():

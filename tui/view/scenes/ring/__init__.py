@@ -8,7 +8,7 @@ from itertools import combinations
 from engine.actions import Choose, Say
 from engine.model import Model
 from engine.orders import ATTACK, ORDERS
-from levels.phrases import BOTH, initial
+from levels.phrases import BOTH, format_sentence, initial
 from levels.stage.snapshot import Snapshot
 from tui.view.board import Board
 from tui.view.boards.optional.purse import balance
@@ -46,7 +46,8 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
         make = partial(Ring, menu=panel.body, covers=("field", panel.id))
     account, camps, over = tents.account_of(sight), list(tents.tents(sight)), sight.run.over
     open_end = over and sight.viewers is None and bool(account.followers)
-    cause = account.cause() if open_end and goal and (example or not snapshot.holds) else None
+    missed = over and goal is not None and (example or not snapshot.holds)
+    cause = account.cause() if open_end and missed else None
     marked = cause.process if cause else _odd_one(account) if open_end else None
     if marked is not None:
         check = "" if account.idle else account.cross_check(marked)
@@ -71,8 +72,8 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
         forecast=forecast and f"As it stands, {forecast}.",
         after=None if sight.stepwise else partial(tents.tents, sight),
         headline="" if example else tents.headline(sight),
-        cause=cause.sentence if cause and not example else "",
-        story=account.story() if goal and moved_on and kinds - {"seat"} else "",
+        cause="" if example or not missed else cause.sentence if cause else format_sentence(snapshot.why),
+        story=(board.status if "seat" in kinds else account.story()) if goal and moved_on and kinds else "",
     )
 
 
