@@ -1,6 +1,5 @@
 """The start and the end of the real first lesson."""
 
-import pytest
 
 from levels.format.campaign import FIRST_LESSON, shipped
 from tui.capture.screenshots import MemoryHome, Studio, studio
@@ -31,9 +30,9 @@ async def test_the_summary_fits_on_one_screen_and_leads_to_the_main_path() -> No
         assert await level_opened_by_enter(game) == "the-pedlar"
 
 
-@pytest.mark.parametrize(("id", "shown"), [("retreat-to-be-safe", True), ("the-fourth-general", False)])
-async def test_a_level_can_hide_the_outcome_until_the_letters_are_sent(id: str, shown: bool) -> None:
-    async with studio((80, 24), start=id) as game:
+async def test_the_outcome_is_hidden_until_the_letters_are_sent() -> None:
+    async with studio((80, 24), start="the-fourth-general") as game:
         await game.settled()
-        await game.pilot.press("enter")
-        assert any("→ ATTACK" in line.text for line in await game.settled()) == shown
+        for shown in (False, True):
+            await game.pilot.press("enter")
+            assert any("3 : 0" in line.text for line in await game.settled()) == shown

@@ -27,7 +27,7 @@ async def test_player_takes_two_tents_and_wins(tmp_path: Path) -> None:
         assert traitors.shown().count("you, traitor") == 2
 
         await traitors.press("r 2 r enter")
-        assert "L6 writes" in traitors.shown()
+        assert "As Sextus, send the others a note" in traitors.shown()
         await traitors.press("r enter")
         assert traitors.is_over
         assert traitors.stars == 3
