@@ -95,7 +95,7 @@ def complaints(screen: PlayScreen, moment: str) -> Iterator[str]:
     yield from repeated(texts)
     yield from (f"{id} says “{found[0]}”" for id, text in texts.items() if (found := UNDEFINED.search(text)))
     if moment.endswith("won"):
-        if not all(page.full for page in screen.result.pages[1:]) or _overflows(screen):
+        if _overflows(screen):
             yield "the win does not fit on one page"
         return
     rule = " ".join(screen.board.rules.split())

@@ -21,7 +21,7 @@ FEEDBACK = {
     "cowards-not-liars": [("enter right*2 space enter", "C tells L1 ATTACK and L2 nothing")],
     "columns-of-truth": [("right*4 a", "What the commander told L5 himself: RETREAT. It is his own vote.")],
     "seven-tents/2": [("enter", "C and L1 break it with 3 lies: L3 attacks, L2 retreats.")],
-    "twenty-five-notes": [("", "L5 told L3 and L4"), ("enter shift+tab*3", "L5 told L3 and L4")],
+    "twenty-five-notes": [("", "L5 tells L3 and L4"), ("enter shift+tab*3", "L5 tells L3 and L4")],
     "who-lied": [
         ("enter*3", "Mark every general first"),
         ("space down space down space enter", "C may be loyal: if L3 lied, every letter fits."),
