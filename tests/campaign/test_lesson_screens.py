@@ -1,6 +1,5 @@
 """The start and the end of the real first lesson."""
 
-
 from levels.format.campaign import FIRST_LESSON, shipped
 from tui.capture.screenshots import MemoryHome, Studio, studio
 from tui.screens.lesson_end import LessonEnd
