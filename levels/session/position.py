@@ -305,6 +305,11 @@ class Position:
         return self.level.predictions[at] if self.level and at is not None else None
 
     @property
+    def due_prediction(self) -> Prediction | None:
+        """The prediction to interrupt the player with. None before the first submission, whatever it names."""
+        return self.prediction if self.stage or self.tried else None
+
+    @property
     def small_star(self) -> Star | None:
         """The ungraded star for the predictions; None until the level is won, or if none was asked."""
         return _predictions.small_star(self.level, self) if self.level and self.status == "won" else None

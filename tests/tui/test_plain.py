@@ -82,7 +82,7 @@ def test_a_claim_is_argued_with_a_number() -> None:
 
 def test_lost_level_can_return_to_the_losing_move() -> None:
     out, ended = played("1\ndispatch\nback\n2\ndispatch\n", "lies")
-    assert "Lost. All loyal generals attack together, and the city falls." in out
+    assert "Not yet. You told no lie" in out
     assert ended == "won"
 
 
@@ -93,7 +93,7 @@ def test_the_screens_letter_keys_work_in_plain_mode() -> None:
 
 
 def test_immediate_letter_keys_also_dispatch() -> None:
-    out, ended = played("2\n" + "skip\n1\n2\n", "last-word")
+    out, ended = played("1\ncapture\n" + "skip\n1 let\n2 x\n", "last-word")
     assert "Stage 2." in out
     assert ended == "won"
 
@@ -188,13 +188,13 @@ def typed(id: str, lines: str) -> tuple[str, Any]:
 
 def test_the_screens_keys_can_be_typed_as_lines() -> None:
     # Each letter at the gate in its turn, and the last answer lets them go.
-    assert typed("the-pedlar", "c\nskip\nc\nx\nx\n")[1].status == "won"
+    assert typed("the-pedlar", "c\nc\nx\nx\n")[1].status == "won"
     # Enter is a word; an empty line is too easily typed.
     out, match = typed("the-order", "a\n\nenter\n")
     assert "Instead of pressing enter, type: decide." in out
     assert match.status == "won"
     # Blanks are filled in one after the other.
-    _, match = typed("columns-of-truth", "=\nskip\na\n")
+    _, match = typed("columns-of-truth", "=\na\n")
     assert len(match.drafts) == 2
     # Steps in time, and the same stage again, which is asked first.
     assert typed("last-word", "x\nskip\nc\n[\n")[1].run.picks == ()
@@ -205,7 +205,7 @@ def test_the_screens_keys_can_be_typed_as_lines() -> None:
 def test_all_panels_agree_on_a_letter_at_the_gate() -> None:
     out = io.StringIO()
     with suppress(Ended):
-        PlainGame(io.StringIO("d\n"), out, Refused).play(opened_earlier("last-word"))
+        PlainGame(io.StringIO("board\nd\n"), out, Refused).play(opened_earlier("last-word"))
     assert out.getvalue().count("Belisarius to Narses: ATTACK, at the gate") == 4
     assert "ATTACK, not yet sent" not in out.getvalue()
 

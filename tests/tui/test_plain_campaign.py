@@ -10,7 +10,8 @@ from levels.format.campaign import shipped
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from tests.soak import soak_except
-from tui.plain import PlainGame, options
+from tui.plain import PlainGame
+from tui.plain._menu import Menu
 from tui.view.game_board import board_of
 
 pytestmark = pytest.mark.usefixtures("shared_plans")
@@ -26,7 +27,7 @@ class Typist(io.StringIO):
 
     def readline(self, size: int = -1, /) -> str:
         """The next line; "" if the play should have ended."""
-        if self._match.step.position.prediction:
+        if self._match.step.position.due_prediction:
             return "skip\n"
         return f"{self._line()}\n" if self._moves else ""
 
@@ -47,21 +48,21 @@ class Typist(io.StringIO):
 
     def _number(self, place: int, label: str) -> object:
         """The number of an answer. Where it is carried out at once, nothing more is typed for that."""
-        offered = options(board_of(self._match))
-        for number, option in enumerate(offered, 1):
+        offered = [(n, each) for n, found in Menu(board_of(self._match)).numbered.items() for each in found]
+        for number, option in offered:
             if option.place == place and label in option.among:
                 return f"{number} {label}"
-        found = [n for n, option in enumerate(offered) if (option.place, option.label) == (place, label)]
+        found = [(n, option) for n, option in offered if (option.place, option.label) == (place, label)]
         if not found:
             # What happens without an answer needs none.
             choice = self._match.batch[place]
             assert choice.options[choice.honest].label == label
             return self._line()
-        number = found[0]
+        number, option = found[0]
         letters = any(letter.completes for letter in board_of(self._match).letters)
-        if offered[number].immediate or (letters and set(self._match.undecided) <= {place}):
+        if option.immediate or (letters and set(self._match.undecided) <= {place}):
             assert self._moves.pop(0)["move"] == "dispatch"
-        return number + 1
+        return f"{number} {option.action}" if option.letter else number
 
 
 @pytest.mark.parametrize(

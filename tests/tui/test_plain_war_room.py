@@ -48,7 +48,7 @@ def test_letter_is_delivered_by_number_and_the_run_is_finished(file: Path, tmp_p
     assert "step 1: A1 receives letter 1 from P1: “prepare 1”." in out
     assert "\nP1 begins with ATTACK.\n" in out
     assert "\nYou have no goal here. These are the properties of the protocol.\n" in out
-    assert "P1 to A1, A2, A3: “prepare 1”\n" in out
+    assert "P1 to A1, A2 and A3: “prepare 1”.\n" in out
     assert "agreement: kept, " in out
     assert "Won" not in out
     assert "Lost" not in out

@@ -1,8 +1,9 @@
 """The words that plain mode prints in place of key names."""
 
+import re
 from typing import Final
 
-from levels.key_text import DEFAULT_KEYS
+from levels.key_text import DEFAULT_KEYS, KeyText, fill_keys, template
 
 _TYPED: Final = {
     "act": "go", "claim": "impossible", "forge": "forge", "finish": "finish", "undo": "undo", "redo": "redo",
@@ -16,3 +17,18 @@ KEY_WORDS: Final = {
     "cycle": "a number",
     "left-right": "numbers",
 }
+
+_PRESS: Final = re.compile(r"\b([Pp])ress(?= \{[a-z-]+\})")
+_POINTING: Final = re.compile(r"\b(arrows?|cursor|select(s|ed)?)\b|\{(cycle|left-right)\}", re.IGNORECASE)
+
+
+def with_words(text: str) -> str:
+    """Fill in a text's keys with what the player types instead."""
+    return fill_keys(_PRESS.sub(lambda press: "Type" if press[1] == "P" else "type", template(text)), KEY_WORDS)
+
+
+def without_pointing(text: str) -> str:
+    """One of the game's own instructions, without the sentences about moving around the screen."""
+    clauses = re.split(r"(?<=[.?!;]) ", template(text))
+    kept = " ".join(clause for clause in clauses if not _POINTING.search(clause))
+    return KeyText(re.sub(r";(?=$| [A-Z]| \{[A-Z])", ".", kept))

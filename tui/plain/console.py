@@ -3,15 +3,15 @@
 import os
 import sys
 import textwrap
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from importlib import import_module
 from typing import TextIO
 
-from levels.key_text import fill_keys
 from levels.player_data.home import Home
 from tui.input.terminal import FALLBACK_SIZE
-from tui.plain._words import KEY_WORDS
+from tui.plain._words import with_words
+from tui.view.panels.cells import cell_len
 from tui.view.panels.lines import wrap
 
 MIN_WRAP_WIDTH = 20
@@ -32,12 +32,14 @@ class Console:
     """Prints text and reads answers, line by line.
 
     On a terminal, all text is wrapped to fit, up to `width`. In a file or pipe, choices and panel lines are
-    never wrapped, so that programs can parse them.
+    never wrapped, so that programs can parse them. `rows` counts the rows that the output has filled.
     """
 
     def __init__(self, lines: TextIO, out: TextIO, width: int = 78, home: Home | None = None) -> None:
         self._lines, self._out, self._width = lines, out, width
         self._home, self._warned = home, ""
+        self.rows = 0
+        self._unread: str | None = None
 
     def warn(self) -> None:
         """Print the data folder's warning, if it is new."""
@@ -64,37 +66,64 @@ class Console:
         return self.terminal or self._width
 
     def say(self, text: str = "") -> None:
+        for line in self._wrapped(text):
+            self._print(line)
+
+    def _wrapped(self, text: str) -> Iterator[str]:
         width = self.terminal
-        for paragraph in fill_keys(text, KEY_WORDS).split("\n"):
-            lines = wrap(paragraph, width) if width else textwrap.wrap(paragraph, self._width)
-            for line in lines or [""]:
-                print(line, file=self._out)
+        for paragraph in with_words(text).split("\n"):
+            yield from (wrap(paragraph, width) if width else textwrap.wrap(paragraph, self._width)) or [""]
+
+    def _print(self, line: str) -> None:
+        print(line, file=self._out)
+        self.rows += self._height([line])
+
+    def _height(self, lines: Iterable[str]) -> int:
+        """The rows that lines fill, since a terminal wraps those that are too long."""
+        columns = self.terminal or FALLBACK_SIZE[0]
+        return sum(max(1, -(-cell_len(line) // columns)) for line in lines)
 
     def item(self, head: str, text: str) -> None:
         """Print `head` and then `text`, with a hanging indent on a terminal."""
         for line in self._folded(head, text):
-            print(line, file=self._out)
+            self._print(line)
 
     def _folded(self, head: str, text: str) -> list[str]:
-        text, width = fill_keys(text, KEY_WORDS), self.terminal
+        text, width = with_words(text), self.terminal
         first, *more = (wrap(text, width - len(head)) if width else []) or [text]
         return [head + first, *(" " * len(head) + line for line in more)]
 
     def line(self, text: str = "") -> None:
         """Print a line without wrapping."""
-        print(text, file=self._out, flush=True)
+        self._print(text)
+        self._out.flush()
 
     def ask(self, prompt: str = "> ") -> str:
         """Read a line from the player. Raises `Ended` at the end of the input."""
+        if (answer := self._unread) is not None:
+            self._unread = None
+            self.line(prompt + answer)
+            return answer
         asked = prompt.rstrip(" ")
         *above, last = self._folded("", asked)
         for text in above:
-            print(text, file=self._out)
+            self._print(text)
+        self.rows += 1
         try:
             return self._read_line(last + prompt[len(asked) :]).strip()
         except EOFError:
             print(file=self._out)
             raise Ended from None
+
+    def offer(self, prompt: str, word: str = "") -> bool:
+        """Pause, and return whether `word` was typed. An answer meant for the next question goes there."""
+        try:
+            answer = self.ask(prompt)
+        except Ended:
+            return False
+        if answer.lower() not in ("", "next", word):
+            self._unread = answer
+        return bool(word) and answer.lower() == word
 
     def _read_line(self, prompt: str) -> str:
         """Like `input`, on our streams. On a terminal it has line editing and history."""

@@ -1,7 +1,5 @@
 """Plays a game in plain mode: numbers select choices, and words are commands."""
 
-from collections.abc import Iterator
-from dataclasses import replace
 from typing import TextIO
 
 from engine.oracle.question import SearchLimits
@@ -13,10 +11,12 @@ from levels.session.fooled import friend_message
 from levels.session.position import Step
 from levels.session.session import Session
 from levels.stage.snapshot import MoveKind
+from tui.plain._menu import Menu, actions
+from tui.plain._words import without_pointing
 from tui.plain.console import Ended, parse_number
 from tui.plain.interlude import interlude
 from tui.plain.narrator import Narrator
-from tui.plain.options import options
+from tui.plain.options import Option
 from tui.view.board import Board, KeyAction, Panel
 from tui.view.board_queries import next_blank, only_place, step_from
 from tui.view.boards.letter_keys import letter_for
@@ -106,21 +106,21 @@ class PlainGame(Narrator):
                     return "over"
                 match.play(moves.Undo())
                 self.reset_panels()
+            case "lost" if match.level and not match.level.once:
+                if not self._tries_again(match):
+                    return "lost"
             case "won" | "lost" as ended:
                 self._play_move(match, moves.AskDebrief())
-                self.print_debrief(match)
+                self.print_result(match)
                 self._print_share_code(match)
-                if ended == "won" or match.debrief.fatal is None or not self._goes_back("back, or end? > "):
-                    return ended
-                match.play(moves.Goto(match.debrief.fatal))
-                self.reset_panels()
+                if match.debrief.answers or self.offer("next, or more (the details)? > ", "more"):
+                    self.print_details(match)
+                return ended
             case _:
                 if match.oracle == ():
                     self._play_move(match, moves.AskVerdict())
                 self.print_board(board_of(match))
-                if match.feedback:
-                    self.say(match.feedback)
-                if prediction := match.step.position.prediction:
+                if prediction := match.step.position.due_prediction:
                     self._predict(match, prediction)
                 else:
                     self._move(match)
@@ -128,8 +128,27 @@ class PlainGame(Narrator):
 
     def _predict(self, match: Session, prediction: Prediction) -> None:
         question = f"Predict: {prediction.question} Guessing is free. Type a number, or skip."
+        self.print_story(match, self._height(self._wrapped(question)) + len(prediction.options))
         option = self.number(question, list(prediction.options), lambda answer: answer.lower() in ("skip", ""))
         self._play_move(match, moves.SkipPrediction() if option < 0 else moves.Predict(option))
+
+    def _tries_again(self, match: Session) -> bool:
+        """Explain a failed try, and go back to the losing move unless the player ends the game."""
+        self._play_move(match, moves.AskDebrief())
+        self.print_board(board_of(match))
+        self.print_result(match)
+        while (answer := self.ask("again, more (the details), or end? > ").lower()) == "more":
+            self.print_details(match)
+        if answer in ("quit", "q", "leave"):
+            raise Ended
+        if answer == "end":
+            return False
+        fatal = None if answer == "restart" else match.debrief.fatal
+        match.play(moves.Restart() if fatal is None else moves.Goto(fatal))
+        self.reset_panels()
+        if _SHORTCUTS.get(answer, answer) in ("hint", "impossible"):
+            self._unread = answer
+        return True
 
     def _print_share_code(self, match: Session) -> None:
         """Print the code to send to a friend, if there is one."""
@@ -146,10 +165,13 @@ class PlainGame(Narrator):
         title, lines = interlude(match)
         for line in (f"{title}.", *lines):
             self.say(line)
+        if self.terminal:
+            self.offer("next? > ")
         self._play_move(match, moves.NextStage())
         self.reset()
         self.say()
         self.say(f"Stage {match.stage + 1}.")
+        self.print_opening(board_of(match))
 
     def _play_move(self, match: Session, move: moves.Move) -> Step:
         """Play a move or query, printing a one-time notice if the oracle is slow."""
@@ -167,29 +189,24 @@ class PlainGame(Narrator):
 
     # Reading the player's input.
 
-    def _choices(self, match: Session) -> Iterator[tuple[str, str]]:
-        """Yield (prefix, text) for each line of the menu."""
+    def _commands(self, match: Session) -> str:
         board = board_of(match)
-        for number, option in enumerate(options(board), start=1):
-            yield f"  {number:>2}  ", option.text
         words = [board.act] if board.act and "dispatch" in board.moves else []
         cost = dict.fromkeys(("hint", "oracle"), " (costs a star)") if match.asking_costs else {}
         cost |= {"impossible": " (nobody can do this)"} if board.terms else {}
         words += [word + cost.get(word, "") for word, move in _MOVES.items() if move in board.moves]
         words += ["worlds"] if match.step.position.viewers or _pair(board) else []
         words += ["watch"] if match.missed is not None else []
-        yield "  ", ", ".join([*words, "describe", "help", "quit"])
+        return ", ".join([*words, "describe", "help", "quit"])
 
     def _move(self, match: Session) -> None:
-        for head, text in self._choices(match):
-            self.item(head, text)
+        self.print_prompt(match, list(Menu(board_of(match)).lines()), self._commands(match))
         answer = self.ask()
         letter = letter_for(answer.lower(), board_of(match).letters) if answer else None
+        number, _, value = " ".join(answer.lower().split()).partition(" ")
         try:
-            if answer.removeprefix("-").isdecimal():
-                self._pick(match, parse_number(answer))
-            elif len(numbers := answer.split()) == 2 and min(map(parse_number, numbers)) >= 0:
-                self._pick(match, *map(parse_number, numbers))
+            if number.removeprefix("-").isdecimal():
+                self._pick(match, parse_number(number), value)
             elif letter is not None:
                 self._handle_letter(match, letter)
             else:
@@ -235,23 +252,33 @@ class PlainGame(Narrator):
             print_entry(self, match, self._home)
         elif word == "board":
             self.reset_panels()
+            self.print_panels([panel for panel in board.panels if not panel.body.LOG])
         else:
             self._help(board.panels if word == "help" else ())
 
-    def _pick(self, match: Session, number: int, wanted: int = -1) -> None:
-        """Pick the choice with this number. If it is a range of numbers, `wanted` is the value."""
-        listed = options(board_of(match))
-        if not 1 <= number <= len(listed):
-            self.say(f"There are {len(listed)} choices.")
-            return
-        option = listed[number - 1]
+    def _pick(self, match: Session, number: int, wanted: str) -> None:
+        """Pick the choice with this number. `wanted` is the value in a range, or what to do with a letter."""
+        menu = Menu(board_of(match))
+        if number not in menu.numbered:
+            raise self._refused(menu.invalid)
+        found = menu.numbered[number]
+        option = found[0] if len(found) == 1 else self._action(match, found, wanted)
         label = option.label
         if option.among:
-            label = str(parse_number(self.ask(f"{option.text} > ")) if wanted < 0 else wanted)
+            label = str(parse_number(wanted or self.ask(f"{option.text} > ")))
             if label not in option.among:
                 self.say(f"Type a number from {option.among[0]} to {option.among[-1]}.")
                 return
         self._set(match, option.place, label, option.immediate)
+
+    def _action(self, match: Session, found: list[Option], wanted: str) -> Option:
+        """One of the options for a letter, by its first words or its key."""
+        wanted = wanted or self.ask(f"Letter {found[0].letter}: {actions(found)}? > ").lower()
+        keys = {letter.label: letter.key for letter in board_of(match).letters if letter.label}
+        for option in found:
+            if f"{option.action.lower()} ".startswith(f"{wanted} ") or wanted == keys.get(option.label):
+                return option
+        raise self._refused(f"Type the number and then one of these: {actions(found)}.")
 
     def _handle_letter(self, match: Session, letter: KeyAction) -> None:
         """Handle a role-specific letter key, if it is clear which choice it applies to."""
@@ -319,7 +346,7 @@ class PlainGame(Narrator):
         self.say(f"{watching.title[:1].upper()}{watching.title[1:]}.")
         with self.other_game():
             while True:
-                self.print_board(replace(board_of(watching), status=""))
+                self.print_board(board_of(watching))
                 steps = ["on"] if watching.refusal("redo") is None else []
                 steps += ["back"] if watching.refusal("undo") is None else []
                 answer = self.ask(f"{', '.join([*steps, 'leave'])} > ").lower()
@@ -339,26 +366,35 @@ class PlainGame(Narrator):
         self.say("Type the number of a choice, or a command.")
         self.say(f"Commands: {WORDS}.")
         for panel in panels:
-            self.say(f"{panel.title}. {template(panel.help)}")
+            self.say(f"{panel.title}. {template(without_pointing(panel.help))}")
 
     def _argue(self, match: Session) -> None:
+        """Ask the claim's question until the answer decides it, or the player takes the claim back."""
         self.say(f"Your claim: {match.claims_that}.")
         self.say(match.question)
-        answer = self.ask("a number, or back > ")
-        if parse_number(answer) >= 0:
-            try:
-                self._play_move(match, moves.Argue(parse_number(answer)))
-            except self._refused as refused:
-                self.say(str(refused))
-            if match.missed is not None:
-                self.say(WATCH_PROMPT)
-        elif answer.lower() in ("back", "b", "withdraw"):
-            match.play(moves.Withdraw())
-        elif answer.lower() in ("quit", "q"):
-            match.play(moves.Withdraw())
-            raise Ended
-        else:
-            self.say("A whole number, please.")
+        while match.status == "arguing":
+            answer = self.ask("a number, or back > ").lower()
+            if parse_number(answer) >= 0:
+                self._answer_claim(match, parse_number(answer))
+            elif answer in ("back", "b", "withdraw", "quit", "q"):
+                match.play(moves.Withdraw())
+                if answer.startswith("q"):
+                    raise Ended
+            else:
+                self.say("A whole number, please.")
+
+    def _answer_claim(self, match: Session, number: int) -> None:
+        before = match.step.position.score.wrong_numbers
+        try:
+            self._play_move(match, moves.Argue(number))
+        except self._refused as refused:
+            self.say(str(refused))
+            return
+        if match.step.position.score.wrong_numbers > before:
+            self.say(match.feedback)
+            match.play(moves.Claim())
+        elif match.missed is not None:
+            self.say(WATCH_PROMPT)
 
 
 def _pair(board: Board) -> Panel | None:

@@ -1,12 +1,13 @@
 """Prints a game in plain mode: the briefing, the panels that changed, and the debrief."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from typing import TextIO
 
+from levels.phrases import format_sentence
 from levels.player_data.home import Home
 from levels.session.session import Session
-from tui.plain._words import KEY_WORDS
+from tui.plain._words import KEY_WORDS, without_pointing
 from tui.plain.console import Console
 from tui.view.board import Board, Panel
 from tui.view.boards.as_text import body_lines, panel_lines
@@ -18,6 +19,12 @@ from tui.view.panels.lines import tint
 from tui.view.panels.signs import find_symbols
 from tui.view.review import review_of
 
+SCREEN_ROWS = 24
+"""The goal and the rule are repeated when they would scroll off a screen of this height."""
+
+_OVERVIEWS = ("timeline", "messages", "outcome", "field")
+"""The panels that repeat what the others show. They are printed on request."""
+
 
 class Narrator(Console):
     """Prints a game's boards, omitting what has not changed."""
@@ -26,12 +33,14 @@ class Narrator(Console):
         super().__init__(lines, out, width, home)
         self._shown: dict[str, tuple[str, ...]] = {}
         """The lines of each panel when it was last printed."""
+        self._printed_at: dict[str, int] = {}
+        """The row at which each story, goal and rule was last printed."""
         self._events_printed = 0
         self._first_seen = FirstSeen(home.signs) if home is not None else None
 
     def reset(self) -> None:
         """Print the next board in full, including all its events."""
-        self._shown, self._events_printed = {}, 0
+        self._shown, self._printed_at, self._events_printed = {}, {}, 0
 
     def reset_panels(self, panel: str = "") -> None:
         """Print all panels of the next board, or just this one, even if unchanged. Events are not repeated."""
@@ -47,12 +56,12 @@ class Narrator(Console):
     @contextmanager
     def other_game(self) -> Iterator[None]:
         """Temporarily print a different game."""
-        before = self._shown, self._events_printed
+        before = self._shown, self._printed_at, self._events_printed
         self.reset()
         try:
             yield
         finally:
-            self._shown, self._events_printed = before
+            self._shown, self._printed_at, self._events_printed = before
 
     def print_briefing(self, match: Session) -> None:
         board = board_of(match)
@@ -61,74 +70,101 @@ class Narrator(Console):
         if board.header.subtitle:
             self.say(board.header.subtitle)
         self.say()
-        if match.before:
-            self.say(board.intro or match.before)
+        if match.before and not match.stage and not board.intro:
+            self.say(match.before)
             self.say()
-        if board.header.seat:
-            self.say(board.header.seat)
-        for panel in board.panels:
-            if isinstance(panel.body, Goal):
-                asked = f"Goal: {panel.body.sentence}"
-                self.say(f"{panel.body.sentence}." if panel.body.promises else asked)
-                break
-        self.say()
+        self.print_opening(board)
         if match.status == "betting" and (evidence := bet_panel(match)):
             self._print_if_changed(evidence)
 
+    def print_opening(self, board: Board) -> None:
+        """Introduce a stage: its story, the player's role, the goal and the rule."""
+        for text in (board.story, board.header.seat.replace("you:", "Your role:", 1), *_goal_and_rule(board)):
+            self._note(text)
+        self.say()
+
+    def _note(self, text: str) -> None:
+        if text:
+            self._printed_at[text] = self.rows
+            self.say(text)
+
     def print_board(self, board: Board) -> None:
-        """Print the changed panels and new events."""
-        events: list[str] = []
-        for panel in board.panels:
-            if panel.body.LOG:
-                events += body_lines(panel.body)
-                continue
-            self._print_if_changed(panel)
-        self._explain(board)
+        """Print the changed panels and new events, and what the header says if that has changed."""
+        panels = [panel for panel in board.panels if _is_news(panel)]
+        self.print_panels(panels)
+        # The list of a day's letters already has all its events.
+        logs = [] if any(panel.id == "day" for panel in panels) else [p for p in board.panels if p.body.LOG]
+        events = [line for panel in logs for line in body_lines(panel.body)]
         for event in events[self._events_printed :]:
             self.say(event)
         self._events_printed = len(events)
         header = board.header
-        facts = [fact for fact in (header.clock, header.spent, header.par) if fact]
-        if facts:
-            self.say(", ".join(facts))
-        if board.terms and board.fresh:
-            self.say(f"{board.terms}.")
-        if board.status:
-            self.say(board.status)
+        facts = ", ".join(filter(None, (header.clock, header.spent, header.par)))
+        lines = [format_sentence(text) for text in (facts, board.terms * board.fresh) if text]
+        if self._changed("#header", lines) and lines:
+            self.say(" ".join(lines))
 
-    def _print_if_changed(self, panel: Panel) -> None:
-        lines = tuple(panel_lines(panel))
-        if self._shown.get(panel.id) != lines:
-            self._shown[panel.id] = lines
-            for line in (*panel_lines(panel, self.terminal, KEY_WORDS), ""):
-                self.line(line)
+    def print_panels(self, panels: Sequence[Panel]) -> None:
+        """Print those of the panels that have changed."""
+        self._explain([panel for panel in panels if self._print_if_changed(panel)])
 
-    def _explain(self, board: Board) -> None:
+    def print_prompt(self, match: Session, menu: Sequence[tuple[str, str]], commands: str) -> None:
+        """Print the menu if it has changed, the story and the commands."""
+        if self._changed("#menu", [head + text for head, text in menu]):
+            for head, text in menu:
+                self.item(head, text)
+        self.print_story(match, self._height(self._folded("  ", commands)))
+        self.item("  ", commands)
+
+    def print_story(self, match: Session, below: int) -> None:
+        """Keep a new story, the goal and the rule in view of a prompt that comes `below` rows later."""
+        board, story = board_of(match), _story(match)
+        # The same feedback for another try is news too.
+        is_new = self._changed("#story", [story, str(match.feedback and board.turn)])
+        if is_new and match.feedback:
+            self._printed_at.pop(story, None)
+        texts = [story if is_new else "", *(_goal_and_rule(board) if match.level else ())]
+        due: set[str] = set()
+        # Each text that is printed may push another one off.
+        for _ in texts:
+            top = self.rows + sum(self._height(self._wrapped(text)) for text in due) + below + 1 - SCREEN_ROWS
+            due = {text for text in texts if text and self._printed_at.get(text, top - 1) < top}
+        for text in texts:
+            self._note(text if text in due else "")
+
+    def _changed(self, id: str, lines: Sequence[str]) -> bool:
+        before, self._shown[id] = self._shown.get(id), tuple(lines)
+        return before != self._shown[id]
+
+    def _print_if_changed(self, panel: Panel) -> bool:
+        changed = self._changed(panel.id, panel_lines(panel))
+        for line in (*panel_lines(panel, self.terminal, KEY_WORDS), "") if changed else ():
+            self.line(line)
+        return changed
+
+    def _explain(self, panels: Sequence[Panel]) -> None:
         """Explain one symbol or term that the player has not seen before."""
         if self._home is None or self._first_seen is None:
             return
-        panels = [(panel.body, [tint(line) for line in body_lines(panel.body)]) for panel in board.panels]
-        for symbol in self._first_seen.next(find_symbols(panels))[:1]:
+        drawn = [(panel.body, [tint(line) for line in body_lines(panel.body)]) for panel in panels]
+        for symbol in self._first_seen.next(find_symbols(drawn))[:1]:
             self._home.signs.add(symbol.id)
             self.say(f"{symbol.name}: {symbol.means}")
 
     def print_debrief(self, match: Session) -> None:
-        debrief = match.debrief
+        self.print_result(match)
+        self.print_details(match)
+
+    def print_result(self, match: Session) -> None:
+        """What the first page of the result shows: what happened, the level's text and the stars."""
+        debrief, end = match.debrief, ending(match.step)
         self.say()
-        ended = "" if debrief.answers else {True: "Won. ", False: "Lost. ", None: ""}[debrief.won]
-        headline = ending(match.step).headline or debrief.headline
-        self.say(f"{ended}{headline}")
+        headline = end.headline or debrief.headline
+        self.say({True: "Won. ", False: f"{end.title}. ", None: ""}[end.won] + headline)
         if debrief.won is None and debrief.headline != headline:
             self.say(debrief.headline)
-        if debrief.why not in ("", headline):
-            self.say(debrief.why)
-        if debrief.text:
-            self.say(debrief.text)
-        holds = {True: "kept", False: "broken", None: "open"}
-        for promise in debrief.promises:
-            self.say(f"{promise.name}: {holds[promise.holds]}, {promise.why}")
-        if debrief.counts:
-            self.say(", ".join(f"{name} {number}" for name, number in debrief.counts))
+        for text in end.paragraphs or filter(None, [debrief.text]):
+            self.say(text)
         for star in debrief.stars:
             self.say(
                 f"{'star' if star.earned else 'no star'}: {star.name}{f', {star.why}' if star.why else ''}"
@@ -137,6 +173,16 @@ class Narrator(Console):
             self.say(f"{small.name.capitalize()}: {small.why}")
         if debrief.bet:
             self.say(debrief.bet)
+
+    def print_details(self, match: Session) -> None:
+        debrief = match.debrief
+        if debrief.why not in ("", ending(match.step).headline or debrief.headline):
+            self.say(debrief.why)
+        holds = {True: "kept", False: "broken", None: "open"}
+        for promise in debrief.promises:
+            self.say(f"{promise.name}: {holds[promise.holds]}, {promise.why}")
+        if debrief.counts:
+            self.say(", ".join(f"{name} {number}" for name, number in debrief.counts))
         if debrief.won is not False and not debrief.answers:
             # Reveal the level's idea only once it has been completed.
             for text in filter(None, (debrief.idea, debrief.theorem)):
@@ -162,5 +208,29 @@ class Narrator(Console):
             if each.level and not each.right:
                 self.say(f"The level “{each.level}” covers this.")
         if debrief.par is not None:
-            self.say(f"Par {debrief.par}.")
+            self.say(f"Best possible: {debrief.par}.")
         self.say()
+
+
+def _goal_and_rule(board: Board) -> tuple[str, ...]:
+    goal = next((panel.body for panel in board.panels if isinstance(panel.body, Goal)), None)
+    rule = f"Rule: {board.rules}" if board.rules else ""
+    if goal is None:
+        return (rule,)
+    return f"{goal.sentence}." if goal.promises else f"Goal: {goal.sentence}", rule
+
+
+def _story(match: Session) -> str:
+    """What the screen shows in place of the story."""
+    board = board_of(match)
+    if match.feedback:
+        return board.scene.status(match.feedback) if board.scene else match.feedback
+    return (board.scene and board.scene.story) or board.story or without_pointing(board.status)
+
+
+def _is_news(panel: Panel) -> bool:
+    """Whether a panel is printed without being asked for. The Goal panel is, if it has a verdict."""
+    body = panel.body
+    if isinstance(body, Goal):
+        return bool(body.promises) or (body.foreseen and body.holds is not None) or "oracle" in dict(body.facts)
+    return not (body.LOG or (panel.slot == "more" and panel.id in _OVERVIEWS))

@@ -4,6 +4,8 @@ from dataclasses import dataclass
 
 from levels.phrases import shown
 from tui.view.board import Board
+from tui.view.panels.body import Body
+from tui.view.panels.rows import Rows
 
 MAX_LISTED_NUMBERS = 5
 """A numeric choice with more options than this is shown as a single range."""
@@ -13,7 +15,8 @@ MAX_LISTED_NUMBERS = 5
 class Option:
     """One menu line: the place and label that it sets, and whether it is dispatched immediately.
 
-    For a range of numbers, `among` holds the labels, and the player types one of them.
+    For a range of numbers, `among` holds the labels, and the player types one of them. If it is about a letter
+    that the board numbers, `letter` is that number, and `action` is what it does to the letter.
     """
 
     text: str
@@ -21,6 +24,13 @@ class Option:
     label: str
     immediate: bool
     among: tuple[str, ...] = ()
+    letter: int = 0
+    action: str = ""
+
+
+def numbers_letters(body: Body) -> bool:
+    """Whether this is a list of letters with their numbers in the first column."""
+    return isinstance(body, Rows) and body.columns[:1] == ("no",)
 
 
 def options(board: Board) -> list[Option]:
@@ -41,7 +51,9 @@ def options(board: Board) -> list[Option]:
         words = letter.words if letter is not None and letter.immediate else answer
         text = title or (f"{name}: {words}" if name and name != words else words)
         at_once = done or bool(letter and letter.immediate)
-        found.append(Option(f"{text} (current)" if current and not at_once else text, place, label, at_once))
+        text = f"{text} (current)" if current and not at_once else text
+        action = (title.rpartition(": ")[2] or words).removesuffix(f" {number}")
+        found.append(Option(text, place, label, at_once, letter=number, action=action))
 
     for panel in board.panels:
         for row in panel.body.choices().values():
@@ -50,6 +62,8 @@ def options(board: Board) -> list[Option]:
             # Cells after the value describe only the current value, such as the seals on a letter.
             cells = row.cells[: row.shows] if row.shows > 0 else row.cells
             name = " ".join(cell for at, cell in enumerate(cells) if at != row.shows and cell.strip())
+            first = name.partition(" ")[0]
+            number = int(first) if first.isdecimal() and (row.keys or numbers_letters(panel.body)) else 0
             if row.sets:
                 # Name an alternative after its row. If it takes effect immediately, add its label.
                 add(name, row.place, row.sets, row.chosen, row.at_once, "" if row.at_once else name)

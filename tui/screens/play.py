@@ -86,8 +86,7 @@ class PlayScreen(BoardScreen):
 
     def _update_prediction(self) -> None:
         """Ask a question only between turns, so that it never interrupts a draft or takes an enter."""
-        position = self.match.step.position
-        due = position.prediction if self.shows_results and (position.stage or position.tried) else None
+        due = self.match.step.position.due_prediction if self.shows_results else None
         if due is not (self._predicting and self._predicting.prediction):
             self._predicting = PredictionPrompt(self, due) if due else None
             self.view.show_detail_text(None)

@@ -68,7 +68,7 @@ def test_eof_saves_the_game_and_the_next_start_offers_it(tmp_path: Path) -> None
     offer = sum(len(chapter.cards) for chapter in campaign.shipped().chapters) + 2
     out = typed(tmp_path, "--plain", lines=f"{offer}\nx\n")
     assert f"  {offer}  resume The last word" in out
-    assert "Letter 2 is at your gate." in out
+    assert "Type a letter's number (2): let through or capture" in out
     assert out.count("\nstar: ") == 3
     assert "The last word  won, 3 of 3 stars" in out
     assert moves(tmp_path)[: len(kept)] == kept
@@ -90,8 +90,8 @@ async def test_long_numeric_range_is_printed_on_one_line(tmp_path: Path) -> None
 
 
 def test_a_loss_names_neither_the_idea_nor_the_theorem(tmp_path: Path) -> None:
-    lost, won = (typed(tmp_path / end, "the-order", lines=f"{end}\ndecide\n") for end in ("r", "a"))
-    assert "Lost." in lost
+    lost, won = (typed(tmp_path / end, "the-order", lines=f"{end}\ndecide\nmore\n") for end in ("r", "a"))
+    assert "Not yet." in lost
     assert "Won." in won
     for said in ("Loyal lieutenants must agree with each other", "IC1, agreement: all loyal"):
         assert said in won

@@ -188,7 +188,7 @@ def _report_row(sight: Visibility, filled: VoteSheet, speaker: int, voters: tupl
     if speaker == filled.table.of:
         note = "himself"
     elif speaker == filled.table.crosses:
-        note = KeyText("anything: press {letter-x}") if not filled.over else "anything"
+        note = KeyText("anything: {letter-x} rewrites it") if not filled.over else "anything"
     return GridRow(f"{sight.name(speaker)} says", cells, note)
 
 
