@@ -8,7 +8,7 @@ IDEA: Final = "One sentence: what the player learns."
 THEOREM: Final = "The theorem that the debrief names."
 _BEFORE_START: Final = "What the player needs to know before the first move, "
 """Templates have ended this sentence in different ways."""
-BEFORE: Final = f"{_BEFORE_START}ideally in 30 words or fewer."
+BEFORE: Final = f"{_BEFORE_START}in about 18 words."
 WON: Final = "What happened, and what it means."
 LOST: Final = "What to look at before trying again."
 

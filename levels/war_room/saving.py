@@ -27,6 +27,13 @@ from levels.war_room.setting import InvalidSetting, Setting
 Verb = Literal["break", "keep"]
 
 _ROLES: Final = {"traitor": "traitor", "general": "general", "network": "city", "scheduler": "scheduler"}
+_STORIES: Final = {
+    "traitor": "You are a traitor, so your letters can say anything.",
+    "general": "You are loyal. Read your letters, then decide.",
+    "city": "The letters pass through your hands, and you decide what happens to them.",
+    "scheduler": "You decide what goes wrong, and when.",
+}
+"""The story of a new level, by the player's role."""
 MAX_STATES: Final = 3_000
 """The oracle's state limit. It is lower than in `check`, since a player is waiting."""
 
@@ -142,8 +149,14 @@ def _head(setting: Setting, name: str, role: str, seats: list[int]) -> list[str]
         f'idea = "{IDEA}"',
         f'theorem = "{THEOREM}"',
         "",
+        "[score]",
+        # A decision has two options, so a free second try would always win.
+        f"free = {toml_value('except-decisions' if role == 'general' else True)}",
+        "",
         "[text]",
-        f"before = {toml_value(table.sentence)}",
+        f"before = {toml_value(_STORIES[role])}",
+        # How the implementation differs from its paper is not a rule.
+        f"rules = {toml_value(table.sentence.partition(' Unlike in ')[0])}",
         f'won = "{WON}"',
         "",
         "[scenario]",

@@ -69,7 +69,7 @@ def test_a_new_level_passes_check_unchanged(here: Path) -> None:
     assert said(check_paths, ["seven-tents.toml"]) == (
         0,
         "seven-tents.toml: seven-tents is correct: winnable, par 3 lies; "
-        "still to write: idea, theorem, before, won and lost\n",
+        "still to write: idea, theorem, before and won\n",
         "",
     )
     code, _, err = said(write_template, "seven-tents")
@@ -85,7 +85,7 @@ def test_check_finds_a_wrong_par_and_fix_writes_the_proved_one(here: Path) -> No
     file.write_text(right.replace("par = 3", "par = 44"), encoding="utf-8")
     code, out, err = said(check_paths, [str(file)])
     assert (code, out) == (1, "")
-    assert err.startswith(f"{file}:24:1: par is not 44: the oracle proves 3")
+    assert err.startswith(f"{file}:25:1: par is not 44: the oracle proves 3")
     assert said(check_paths, [str(file)], fix=True)[0] == 0
     assert file.read_text(encoding="utf-8") == right
     without = "\n".join(line for line in right.split("\n") if not line.startswith("par ="))
@@ -500,6 +500,6 @@ def test_check_still_notices_the_placeholder_of_an_older_template(here: Path) ->
     said(write_template, "seven-tents")
     file = here / "seven-tents.toml"
     text = file.read_text(encoding="utf-8")
-    assert "ideally in 30 words or fewer" in text
-    file.write_text(text.replace("ideally in 30 words or fewer", "in at most 100 words"), encoding="utf-8")
-    assert "still to write: idea, theorem, before," in said(check_paths, ["seven-tents.toml"])[1]
+    assert "in about 18 words" in text
+    file.write_text(text.replace("in about 18 words", "in at most 100 words"), encoding="utf-8")
+    assert "still to write: idea, theorem, before and" in said(check_paths, ["seven-tents.toml"])[1]

@@ -62,21 +62,21 @@ def play_of(app: WatchingApp) -> Session:
     return app.screen.match
 
 
-async def test_the_briefing_shows_the_new_text(watch: Callable[[str], WatchingApp]) -> None:
+async def test_the_board_shows_the_new_text(watch: Callable[[str], WatchingApp]) -> None:
     app = watch(LEVEL)
     async with app.run_test(size=SMALL) as pilot:
         await settled(app, pilot)
-        assert isinstance(app.screen, BriefingScreen)
+        assert isinstance(app.screen, PlayScreen)
         await saved(app, pilot, LEVEL.replace("What the player needs", "All that he needs"))
-        assert isinstance(app.screen, BriefingScreen)
-        assert app.screen.match.before.startswith("All that he needs")
+        assert isinstance(app.screen, PlayScreen)
+        assert app.screen.board.story.startswith("All that he needs")
 
 
 async def test_errors_cover_the_board_until_the_file_is_fixed(watch: Callable[[str], WatchingApp]) -> None:
     app = watch(LEVEL)
     async with app.run_test(size=SMALL) as pilot:
         await settled(app, pilot)
-        await pilot.press("enter", "r", "down", "r", "down")
+        await pilot.press("r", "down", "r", "down")
         play = app.screen
         await saved(app, pilot, LEVEL.replace("depth = 1", "depth = one").replace("[0, 6]", "[0, 9]"))
         assert isinstance(app.screen, FileErrors)
@@ -94,7 +94,7 @@ async def test_moves_that_are_no_longer_possible_are_counted(watch: Callable[[st
     app = watch(LEVEL)
     async with app.run_test(size=SMALL) as pilot:
         await settled(app, pilot)
-        await pilot.press("enter", "r", "down", "r", "enter")
+        await pilot.press("r", "down", "r", "enter")
         assert len(app._moves) == 3
         bet = '[bet]\nquestion = "How many?"\noptions = ["one", "two"]\nanswer = "two"\n\n[text]'
         await saved(app, pilot, LEVEL.replace("[text]", bet))
@@ -106,7 +106,7 @@ async def test_requested_hints_survive_a_reload(watch: Callable[[str], WatchingA
     app = watch(LEVEL)
     async with app.run_test(size=SMALL) as pilot:
         await settled(app, pilot)
-        await pilot.press("enter", "h", "enter")
+        await pilot.press("h", "enter")
         await settled(app, pilot)
         await pilot.press("enter", "r")
         made = [move["move"] for move in app._moves]
@@ -127,8 +127,8 @@ async def test_unchanged_file_is_not_reloaded(
             patch.setattr("tui.apps.watch.read_bytes", lambda *_: pytest.fail("it was read"))
             await looked(app, pilot, 3)
         await saved(app, pilot, LEVEL.replace("What the player needs", "All that he needs"))
-        assert isinstance(app.screen, BriefingScreen)
-        assert app.screen.match.before.startswith("All that he needs")
+        assert isinstance(app.screen, PlayScreen)
+        assert app.screen.board.story.startswith("All that he needs")
 
 
 async def test_briefly_missing_file_is_tolerated(watch: Callable[[str], WatchingApp]) -> None:
@@ -138,12 +138,12 @@ async def test_briefly_missing_file_is_tolerated(watch: Callable[[str], Watching
         folder = Path(app.file).parent
         away = folder.rename(folder.with_name("away"))
         await looked(app, pilot, MAX_MISSING_POLLS - 1)
-        assert isinstance(app.screen, BriefingScreen)
+        assert isinstance(app.screen, PlayScreen)
         await looked(app, pilot, 1)
         assert isinstance(app.screen, FileErrors)
         away.rename(folder)
         await looked(app, pilot, 2)
-        assert isinstance(app.screen, BriefingScreen)
+        assert isinstance(app.screen, PlayScreen)
 
 
 async def test_file_may_start_out_invalid_or_missing(
@@ -172,7 +172,7 @@ async def test_failed_checks_are_reported_during_the_game(
     app = WatchingApp(str(file), home=Home(tmp_path / "home"), pack=shipped())
     async with app.run_test(size=SMALL) as pilot:
         await settled(app, pilot)
-    assert said == ["line 24: par is not 5: the oracle proves 3"]
+    assert said == ["line 25: par is not 5: the oracle proves 3"]
 
 
 @pytest.mark.parametrize("arguments", [["last-word"], [], ["mine.toml"]])

@@ -73,7 +73,7 @@ def test_failed_level_checks_use_the_same_error_shape(capsys: pytest.CaptureFixt
         assert run(["check", "mine.toml", *form]) == 1
         (line,) = capsys.readouterr().out.splitlines()
         found = json.loads(line)
-        assert (found["file"], found["line"], found["level"]) == ("mine.toml", 24, "mine")
+        assert (found["file"], found["line"], found["level"]) == ("mine.toml", 25, "mine")
         assert found["message"] == found["error"]
 
 

@@ -10,7 +10,7 @@ import pytest
 from levels.classroom.homework import open_homework, select_homework
 from levels.player_data.home import Home
 from levels.player_data.transcript import read_transcripts
-from tests.tui.stories.player import BriefingScreen, CampaignScreen, PlayScreen, player
+from tests.tui.stories.player import CampaignScreen, PlayScreen, player
 from tui.cli.commands.new_level import write_template
 from tui.cli.entry import run
 
@@ -28,8 +28,8 @@ async def test_game_resumes_where_it_left_off(home: Path) -> None:
     mine = open_homework("mine.toml")
     async with player(home, pack=mine, level=mine.levels[0]) as author:
         # Nothing is unfinished, so it begins at once.
-        assert isinstance(author.screen, BriefingScreen)
-        await author.press("enter down r")
+        assert isinstance(author.screen, PlayScreen)
+        await author.press("down r")
         drafts = author.match.drafts
         assert drafts
     async with player(home, pack=mine, level=mine.levels[0]) as author:

@@ -8,7 +8,7 @@ from typing import Final, TextIO
 from levels.format.campaign import shipped
 from levels.format.load import is_scenario, level_in
 from levels.format.new_id import id_and_title
-from levels.format.placeholders import BEFORE, IDEA, LOST, THEOREM, WON
+from levels.format.placeholders import BEFORE, IDEA, THEOREM, WON
 from levels.io.errors import LevelErrors
 from levels.io.file_errors import file_error
 from levels.io.files import reason
@@ -39,14 +39,18 @@ seats = [0, 6]
 
 [goal]
 break = "agreement"
+do = "Split the loyal lieutenants"
 measure = "lies"
 expect = "winnable"
 par = 3                # `strategikon check --fix` fills in the right number
 
 [text]
 before = "{BEFORE}"
+rules = "Each lieutenant follows the majority of his own order and the others' notes. A tie means RETREAT."
 won = "{WON}"
-lost = "{LOST}"
+
+[score]
+free = true            # the level opens on its board, and a failed try costs nothing
 
 [reference]
 says = [
