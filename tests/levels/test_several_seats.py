@@ -66,9 +66,8 @@ def test_the_seats_are_taken_one_after_the_other() -> None:
     with pytest.raises(Refused, match="choose C, L1, L2, L3, L4 or L5"):
         match.set(0, "L6")
     match.set(0, "C")
-    # Only now is it known what comes of it.
-    assert board_of(match).header.seat == "you: C and L6, traitors"
     match.dispatch()
+    assert board_of(match).header.seat == "you: C and L6, traitors"
     assert match.run.now.traitors == (0, 6)
     assert panel(board_of(match), "dispatches").title == "Outbox of C, order"
 

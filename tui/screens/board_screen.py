@@ -23,6 +23,7 @@ from tui.screens import _board_keys
 from tui.screens._films import MoveAnimations
 from tui.screens._history import History
 from tui.screens._navigation import Navigation
+from tui.screens._numbers import numbers
 from tui.screens._oracle_queries import OracleQueries
 from tui.screens.animator import Animator
 from tui.screens.base import GameScreen
@@ -255,7 +256,14 @@ class BoardScreen(GameScreen):
 
     def unsupported_commands(self) -> set[str]:
         never = self.match.never
-        return {command.id for command in BY_ID.values() if command.needs in never} | REPLAYS
+        ids = {command.id for command in BY_ID.values() if command.needs in never} | REPLAYS
+        scene, rows = (
+            self.view.stage.scene,
+            (*self.view.stage.choices.values(), *self.view.hand.choices.values()),
+        )
+        if not (any(numbers(row.options) for row in rows) or (scene and any(map(scene.jump, range(1, 10))))):
+            ids |= {f"panel-{digit}" for digit in range(1, 10)}
+        return ids
 
     def inactive_commands(self) -> set[str]:
         return _board_keys.inactive_commands(self)

@@ -27,7 +27,7 @@ def test_identical_messages_to_several_receivers_share_a_row() -> None:
     assert [(row.label, *(cell.text for cell in row.cells), row.note) for row in body.rows] == [
         ("Anna to", "", "late", "2", "go"),
         ("Anna to", "", "3", "", "go"),
-        ("Anna to", "", "", "4", "stay † lie"),
+        ("Anna to", "", "", "4", "stay (a lie)"),
         ("Bruno", "", "", "", "waits no longer"),
         ("Dora", "", "", "5", "rests"),
     ]

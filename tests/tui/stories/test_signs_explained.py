@@ -44,10 +44,10 @@ async def test_each_symbol_is_explained_only_on_first_sight(tmp_path: Path) -> N
 
 async def test_new_symbol_is_explained_immediately(tmp_path: Path) -> None:
     async with player(tmp_path, WIDE, start="three-all") as traitor:
-        await traitor.press("tab 2 r r")
+        await traitor.press("tab")
         before = explained(traitor)
-        await traitor.press("a")
-        assert explained(traitor) == [("†", "a traitor, a lie, or a wrong result")] != before
+        await traitor.press("escape t")
+        assert explained(traitor) == [("A", "ATTACK")] != before
 
 
 @pytest.mark.parametrize("size", [soak(WIDE), (60, 20)])
@@ -66,7 +66,5 @@ async def test_explanation_fits_in_the_drawer(id: str, size: tuple[int, int], tm
 def test_plain_mode_explains_each_symbol_once(tmp_path: Path) -> None:
     first = typed(tmp_path, "three-tents", lines="1\na\ndispatch\n")
     assert first.count("world: one possible version of events\n") == 1
-    assert first.count("rule: follow the majority\n") == 1
     again = typed(tmp_path, "the-order", lines="a\n")
     assert "world: " not in again
-    assert "rule: " not in again

@@ -151,7 +151,6 @@ WORDS: Final[tuple[Word, ...]] = (
     Word("validity", "they obey a loyal commander"),
     Word("agreement", "loyal generals act alike"),
     Word("majority", "more than half"),
-    Word("rule", "follow the majority", r"\bThe rule would\b"),
     Word("tie", "as many ATTACKs as RETREATs"),
     Word("default", "what a tie counts as"),
     Word("notes", "reports of what each was told", r"(?m)^. notes\b|^notes\b|\bpassing notes\b"),

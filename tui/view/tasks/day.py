@@ -23,8 +23,7 @@ from tui.view.scenes.schedule import notes, services
 from tui.view.scenes.schedule.day import VisibleDay, chart
 
 _KEYS_HELP = (
-    "{letter-x} captures the selected letter, {letter-z} delays it and {letter-k} crashes its reader, if the "
-    "level allows that. {Cycle} causes the usual fault, or takes back your latest one. "
+    "{Cycle} causes the usual fault at the selected letter, or takes back your latest one. "
     "{Act} ends the day, and shows how it turns out."
 )
 HELP = KeyText(f"The letters of the day, in the order sent. {_KEYS_HELP}")
@@ -68,7 +67,7 @@ def board(scene: Snapshot, task: FaultInjectionTask) -> Board:
     letters, held = _letters(seen), _preferences_panel(sight, day, seen.revealed)
     facts = held or _reading_order_panel(sight) or process_state.panel(sight, brief=True)
     if facts and not (held or seen.revealed):
-        facts = replace(facts, title="At the start")
+        facts = replace(facts, title=f"{facts.title}, at the start")
     panels = [
         letters,
         facts,
