@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING
 
 from levels.format.level import Level
 from levels.session.move_rules import Refused
-from levels.session.stars import Star
+from levels.session.stars import SKIPPED_PREDICTION, Star
 
 if TYPE_CHECKING:
     from levels.session.position import Position
@@ -42,8 +42,8 @@ def small_star(level: Level, position: "Position") -> Star | None:
     asked = [(level.predictions[at], chosen) for at, chosen in position.predicted.items()]
     lines = (f"{each.question} {_verdict(chosen, each.answer)}" for each, chosen in asked)
     right = all(chosen == each.answer for each, chosen in asked)
-    verdict = "right" if right else "wrong" if any(chosen for _, chosen in asked) else "skipped"
-    return Star(f"prediction {verdict}", right, "\n".join(lines)) if asked else None
+    name = f"prediction {'right' if right else 'wrong'}" if any(c for _, c in asked) else SKIPPED_PREDICTION
+    return Star(name, right, "\n".join(lines)) if asked else None
 
 
 def _verdict(chosen: str, right: str) -> str:

@@ -11,6 +11,7 @@ ORACLE_WARNING: Final = "It costs a star. You pay once: after that, all help in 
 """The warning shown before the first question to the oracle."""
 
 MIN_QUESTIONS: Final = 5
+SKIPPED_PREDICTION: Final = "prediction skipped"
 
 
 @dataclass(frozen=True, slots=True)

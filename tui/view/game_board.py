@@ -42,10 +42,12 @@ def bet_panel(source: Position | Session) -> Panel | None:
 def build_board(position: Position, snapshot: Snapshot) -> Board:
     """The board for a snapshot, with the level's texts and without the panels that the level hides."""
     plain, level, viewing = boards.board(snapshot), position.level, position.viewing
+    # After a claim the picture shows an example, not the try that the player gave up.
+    stale = ("messages", "votes", "facts") if snapshot.claimed else ()
     board = replace(
         plain,
         header=replace(plain.header, subtitle=level.subtitle if level else ""),
-        panels=tuple(panel for panel in plain.panels if _is_shown(position, panel)),
+        panels=tuple(p for p in plain.panels if p.id not in stale and _is_shown(position, p)),
         describe=() if isinstance(plain, LazyBoard) else plain.describe,
         rules=snapshot.rules,
         intro=level.intro if level and not position.stage and not viewing else "",

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from levels.session.debrief import Debrief
-from levels.session.stars import Star
+from levels.session.stars import SKIPPED_PREDICTION, Star
 from levels.stage.snapshot import PropertyStatus
 from levels.stage.task import Answered
 from tui.view.board import Panel
@@ -60,7 +60,7 @@ class Page(Body):
         # As in the campaign, which only knows their number, the earned stars come first.
         earned = sum(star.earned for star in end.stars)
         middle += [_star(at <= earned and self.tick >= 2 * at, glyphs) for at in range(1, len(end.stars) + 1)]
-        if small := end.small_star:
+        if (small := end.small_star) and small.name != SKIPPED_PREDICTION:
             mark = f"{glyphs.small_star} " * small.earned
             middle.append((f" {mark}{small.name} ", "gold" if small.earned else "muted"))
         middle.append((" " * bool(end.stars), "plain"))

@@ -43,11 +43,11 @@ async def test_each_symbol_is_explained_only_on_first_sight(tmp_path: Path) -> N
 
 
 async def test_new_symbol_is_explained_immediately(tmp_path: Path) -> None:
-    async with player(tmp_path, WIDE, start="three-all") as traitor:
-        await traitor.press("tab")
+    async with player(tmp_path, WIDE, start="seven-tents") as traitor:
+        await traitor.press("tab tab")
         before = explained(traitor)
-        await traitor.press("escape t")
-        assert explained(traitor) == [("A", "ATTACK")] != before
+        await traitor.press("r")
+        assert explained(traitor) == [("R", "RETREAT")] != before
 
 
 @pytest.mark.parametrize("size", [soak(WIDE), (60, 20)])

@@ -61,7 +61,7 @@ class TestPausedClient:
         run = told(model, *SLEEPER)
         assert run.now.states[STORE].writes == (34,)
         assert run.now.states[STORE].refused == (33,)
-        assert judged(model, run.now, "no-overwrite").why == "the store refused the late write with token 33"
+        assert judged(model, run.now, "no-overwrite").why == "the late write with token 33 was refused"
         assert run.now.states[C1].stage == "refused"
 
     @pytest.mark.parametrize("fencing", [False, True])

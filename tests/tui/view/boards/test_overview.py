@@ -126,6 +126,7 @@ def test_outcome_agrees_with_a_claim_until_the_next_stage():
     match.claim()
     match.argue(4)
     assert panel(board_of(match), "outcome").body.text() == ["No moves can reach this goal."]
+    assert not {"messages", "votes"} & {each.id for each in board_of(match).panels}
     match.next_stage()
     assert panel(board_of(match), "outcome").body.text()[-1] == "No result yet."
 
