@@ -140,7 +140,9 @@ class BoardView(Widget):
             self._focused = self._home
         self.stage.set_class(scene is not None, "-picture")
         self.stage.show(main, 0)
-        if drawer.unread and self._fits_beside and self._focused not in drawer.pages:
+        # The closing page is among the result's details, where it has room.
+        news = drawer.unread not in ("", board.closing)
+        if news and self._fits_beside and self._focused not in drawer.pages:
             self._auto_opened = drawer.unread
             drawer.open(drawer.unread)
         self._update()

@@ -65,6 +65,6 @@ async def test_explanation_fits_in_the_drawer(id: str, size: tuple[int, int], tm
 
 def test_plain_mode_explains_each_symbol_once(tmp_path: Path) -> None:
     first = typed(tmp_path, "three-tents", lines="1\na\ndispatch\n")
-    assert first.count("world: one possible version of events\n") == 1
+    assert first.count("notes: reports of what each was told\n") == 1
     again = typed(tmp_path, "the-order", lines="a\n")
-    assert "world: " not in again
+    assert "notes: reports" not in again
