@@ -80,7 +80,9 @@ class PlanTask(TaskTables):
     )
     unit: Label = Field("gold", description="The currency on screen.")
     live: bool = Field(
-        True, description="Whether the board shows the result after each change, before the plan is handed in."
+        True,
+        description="Whether the board shows the result before the plan is submitted. If omitted, it does so "
+        "only when the forecast is on.",
     )
     strict: bool = Field(False, description="Whether a refused plan costs the second star.")
     worlds: tuple[dict[str, Any], ...] = Field(

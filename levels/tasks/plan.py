@@ -183,6 +183,10 @@ class Plan(Task[PlanState]):
                 self._outcomes[picks] = known
         return known
 
+    def previews(self, forecast: bool) -> bool:
+        """Whether a draft's verdict is shown: as `live` says, or with the forecast if that is omitted."""
+        return self.terms.live if "live" in self.terms.model_fields_set else forecast
+
     def pending_judgement(
         self, now: PlanState, drafts: Mapping[int, str], sent: bool
     ) -> PendingJudgement | None:
@@ -307,9 +311,7 @@ class Plan(Task[PlanState]):
         return Repaired(repair.says, plan, why, heads=("Your plan", "Now"))
 
     def spent(self, now: PlanState, drafts: Mapping[int, str]) -> Mapping[str, int] | None:
-        # If every checkbox shows its price, there is no point in hiding the total.
-        join_words = all(knob.tick and knob.bought for knob in self.knobs)
-        if not self.terms.price or not (self.terms.live or now.holds or join_words):
+        if not self.terms.price:
             return {}
         try:
             return {self.terms.unit: self.cost(self.picks_of(drafts, now))}

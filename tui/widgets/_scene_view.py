@@ -65,7 +65,7 @@ class SceneView(PanelView):
     def neighbour(self, dx: int, dy: int) -> Place | None:
         if self.scene is None or self.cursor is None:
             return super().neighbour(dx, dy)
-        if type(self.scene).step is Scene.step and all(self._room):
+        if self.scene.spatial and all(self._room):
             room = RenderContext(*self._room, self.glyphs, self.cursor, self.lit, self.search)
             return nearest(drawn(self.scene, room), self.choices, self.cursor, dx, dy)
         target = self.scene.step(self.cursor, dx, dy)

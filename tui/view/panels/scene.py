@@ -44,6 +44,11 @@ class Scene(Body):
         chosen = [at for at, row in choices.items() if row.sets and row.chosen]
         return next(iter(chosen or [at for at, row in choices.items() if row.state == "open"] or choices), None)
 
+    @property
+    def spatial(self) -> bool:
+        """Whether the arrow keys follow the drawing, because `step` is not overridden."""
+        return type(self).step is Scene.step
+
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
         """The position that an arrow key moves to. Override it only if some choices are not drawn."""
         return nearest(self.draw(RenderContext(80, 15, cursor=cursor)), self.choices(), cursor, dx, dy)

@@ -61,7 +61,8 @@ class Draft:
         task, now = snapshot.model, snapshot.run.now
         picks = task.picks_of(snapshot.drafts if snapshot.batch else {}, now)
         self.snapshot, self.task, self.setting = snapshot, task, task.setting(picks)
-        self.outcome = task.outcome(picks) if task.terms.live or picks in now.handed[-1:] else None
+        self.submitted = picks in now.handed[-1:]
+        self.outcome = task.outcome(picks) if self.submitted or task.previews(snapshot.forecast) else None
         self.dials = tuple(map(self._dial, range(len(picks))))
 
     def _dial(self, place: int) -> Dial:
@@ -99,13 +100,17 @@ class Draft:
             "why": outcome.why if outcome else "",
             "cost": f"Total: {amount(total, terms.unit)}{budget}" if spent else "",
             "headline": outcome.why if outcome and self.snapshot.run.now.holds else "",
+            "cause": outcome.why if outcome and self.submitted and not outcome.holds else "",
             "covers": ("plan", *covers),
         }
 
 
 @dataclass(frozen=True, kw_only=True)
 class PlanView(ABC):
-    """The view of one kind of plan. `progress` runs from 0 to 1 during its animation."""
+    """The view of one kind of plan. `progress` runs from 0 to 1 during its animation.
+
+    `why` is the judge's reason, if the player may know it. `headline`, `cause` and `story` go to the `Scene`.
+    """
 
     dials: tuple[Dial, ...]
     holds: bool | None
@@ -114,10 +119,16 @@ class PlanView(ABC):
     headline: str
     covers: tuple[str, ...]
     progress: float = 1.0
+    cause: str = ""
+    story: str = ""
 
     @abstractmethod
     def paint(self, sheet: Sketch) -> None:
         """Draw the picture with all its knobs."""
+
+    def paint_cost(self, sheet: Sketch) -> None:
+        """Draw the running total in the top right corner. Override it to put the total elsewhere."""
+        sheet.write(sheet.width - len(self.cost) - 1, 0, self.cost, "gold")
 
     def min_height(self, width: int) -> int:
         return 12
@@ -126,25 +137,24 @@ class PlanView(ABC):
         return {(dial.place, 0): dial.row for dial in self.dials}
 
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        """Up and down move between knobs. Left and right change the value, unless all knobs are checkboxes."""
-        if dx and any(dial.options != TICK for dial in self.dials):
-            return None
-        return ((cursor[0] + dx + dy) % len(self.dials), 0)
+        """The knob that an arrow key moves to. Override it only if some knobs are not drawn."""
+        return Scene.step(KnobScene(self), cursor, dx, dy)
 
     def start(self) -> Place | None:
         """The knob that needs attention, if any."""
         return None
 
     def caption(self, dial: Dial) -> str:
-        """The knob's name in the detail pane."""
+        """What the picture cannot say about a knob. Its bare title is not repeated below the picture."""
         return upper(dial.title)
 
     def detail_pane(self, cursor: Place | None) -> Body:
+        """The caption of the selected knob, and the verdict of a draft if the player may know it."""
         dial = self.dials[cursor[0] if cursor else 0]
-        caption = self.caption(dial) + (f" (costs {dial.price})" if dial.price else "")
-        colon = "" if caption.endswith("?") else ":"
-        value = Line(f"{caption}{colon} ‹{shown(dial.value)}›     {self.cost}".rstrip())
-        return Prose((value, Line(self.why, "loyal" if self.holds else "lie")) if self.why else (value,))
+        lines = [Line(caption)] if (caption := self.caption(dial)) not in ("", upper(dial.title)) else []
+        if self.why and not (self.cause or self.headline):
+            lines.append(Line(self.why, "loyal" if self.holds else "lie"))
+        return Prose(tuple(lines))
 
 
 @dataclass(frozen=True)
@@ -155,15 +165,20 @@ class KnobScene(Scene):
 
     @classmethod
     def of(cls, view: PlanView) -> "KnobScene":
-        return cls(view, headline=view.headline, covers=view.covers)
+        return cls(view, headline=view.headline, cause=view.cause, story=view.story, covers=view.covers)
 
     def draw(self, room: RenderContext) -> Drawing:
         sheet = Sketch(room, max(room.height, self.view.min_height(room.width)))
         self.view.paint(sheet)
+        self.view.paint_cost(sheet)
         return sheet.drawing()
 
     def choices(self) -> Mapping[Place, Row]:
         return self.view.choices()
+
+    @property
+    def spatial(self) -> bool:
+        return type(self.view).step is PlanView.step
 
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
         return self.view.step(cursor, dx, dy)
@@ -173,12 +188,6 @@ class KnobScene(Scene):
 
     def start(self) -> Place | None:
         return self.view.start() or super().start()
-
-    def status(self, feedback: str) -> str:
-        if self.view.why and self.view.holds is not True and feedback.endswith(f" {self.view.why}"):
-            advice = "Change something and try again." if self.view.dials[1:] else "Try another answer."
-            return feedback.removesuffix(self.view.why) + advice
-        return feedback
 
     def ticks(self, before: Scene) -> int:
         return TICKS

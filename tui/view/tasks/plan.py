@@ -53,12 +53,13 @@ def board(scene: Snapshot, task: Plan) -> Board:
     now: PlanState = scene.run.now
     current = task.picks_of(scene.drafts if scene.batch else {}, now)
     submitted = bool(now.handed) and current == now.handed[-1]
-    outcome = task.outcome(current) if task.terms.live or submitted else None
+    live = task.previews(scene.forecast)
+    outcome = task.outcome(current) if live or submitted else None
     result, roads = _outcome_panel(task, outcome), _roads(task, current)
     knobs = _knobs(scene, task, current)
     if outcome is not None and outcome.holds and not scene.over:
         scene = replace(scene, why=f"{task.judge_.verdicts[True]}, so submit it")
-    hidden = task.terms.strict and outcome is None
+    hidden = outcome is None
     # A sample run of the draft would reveal its result before it is submitted.
     shown_plan = (now.handed[-1] if now.handed else task.start) if hidden else current
     sample = {panel.id: panel for panel in _sample_run_panels(scene, task, shown_plan, outcome)}
@@ -90,7 +91,7 @@ def board(scene: Snapshot, task: Plan) -> Board:
         replace(scene, spent={}),
         None,
         panels,
-        _status(task, outcome, scene.over, scene.terms),
+        _status(task, outcome, scene.over, scene.terms, live),
         told=cost and f"uses {cost}",
     )
 
@@ -232,7 +233,7 @@ def _run_panels(scene: Snapshot, run: Run[Any]) -> list[Panel]:
     return [*(replace(p, slot="more", plans=EVENING_SPACE.get(p.id)) for p in panels if p), messages]
 
 
-def _status(task: Plan, outcome: Outcome | None, over: bool, terms: str) -> str:
+def _status(task: Plan, outcome: Outcome | None, over: bool, terms: str, live: bool) -> str:
     """The instructions for the status line. The Outcome panel explains the result."""
     if outcome is not None and over:
         return outcome.why
@@ -243,7 +244,7 @@ def _status(task: Plan, outcome: Outcome | None, over: bool, terms: str) -> str:
         lost = "" if len(task.knobs) == 1 and task.knobs[0].choices else "{Act} submits it."
     if len(task.knobs) == 1 and task.knobs[0].choices:
         choose = "Choose an answer; {act} submits it."
-        return KeyText(choose if task.terms.live else f"{choose} {lost}".strip())
+        return KeyText(choose if live else f"{choose} {lost}".strip())
     numbers = any(labels[0].isdecimal() for labels in task.labels)
     change = "{Left-right} change the value" if numbers else "{Cycle} changes your choice"
-    return KeyText(f"{change}; you see the result at once." if task.terms.live else f"{change}. {lost}")
+    return KeyText(f"{change}; you see the result at once." if live else f"{change}. {lost}")

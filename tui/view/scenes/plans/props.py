@@ -90,11 +90,6 @@ class QuestionView(PlanView):
             for index, option in enumerate(dial.options)
         }
 
-    def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        if not is_question(self.dials):
-            return super().step(cursor, dx, dy)
-        return (0, (cursor[1] + dx + dy) % len(self.dials[0].options))
-
     def detail_pane(self, cursor: Place | None) -> Body:
         dial = self.dials[0]
         if cursor and is_question(self.dials) and dial.options[cursor[1]] != dial.value:
