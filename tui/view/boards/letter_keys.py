@@ -57,13 +57,17 @@ def _schedule(choice: Choice) -> list[KeyAction]:
 def _gate(fates: Sequence[Choice]) -> list[KeyAction]:
     """The keys for messages at the gate. Deciding the last one also dispatches the batch."""
     at_once = len(fates) == 1 and len(fates[0].options) <= 2
-    takes = [choice.offers(Capture)[-1:] or choice.offers(Delay)[:1] for choice in fates]
     keys = []
-    if takes[0] and all(take == takes[0] for take in takes):
-        late = isinstance(takes[0][0].action, Delay)
-        words = "delay" if late else "capture" if len(fates[0].subject.path) == 1 else "capture all"
-        key = FAULT_KEYS["delay" if late else "capture"]
-        keys.append(KeyAction(key, takes[0][0].label, words, immediate=at_once, completes=True, formerly="x"))
+    for kind, takes in (
+        ("capture", [choice.offers(Capture)[-1:] for choice in fates]),
+        ("delay", [choice.offers(Delay)[:1] for choice in fates]),
+    ):
+        if takes[0] and all(take == takes[0] for take in takes):
+            words = kind + " all" * (kind == "capture" and len(fates[0].subject.path) > 1)
+            label = takes[0][0].label
+            keys.append(
+                KeyAction(FAULT_KEYS[kind], label, words, immediate=at_once, completes=True, formerly="x")
+            )
     through = fates[0].options[0].label
     keys.append(KeyAction("c", through, "let through", immediate=at_once, completes=True))
     return keys

@@ -207,4 +207,4 @@ def _use_table(task: FaultInjectionTask) -> bool:
 def build_scene(snapshot: Snapshot, task: FaultInjectionTask) -> Scene | None:
     seen = VisibleDay(snapshot, task)
     drawn = chart(seen)
-    return notes.round_scene(task, seen.day, drawn) or drawn
+    return notes.round_scene(task, seen.day, drawn, seen.revealed) or drawn

@@ -47,6 +47,10 @@ class Sheet(Sketch):
     def in_lane(self, x: int, y: int, text: str, style: str, width: int) -> None:
         self.clip(x - min(cell_len(text), width) // 2, y, text, style, width)
 
+    def heading(self, y: int, text: str, style: str) -> None:
+        self.put(0, y, self.glyphs.lane_ahead * self.width, "line")
+        self.clip(1, y, f" {text} ", style, self.width - 1)
+
     def button(self, x: int, y: int, text: str, style: str, at: Place | None) -> None:
         """Write selectable text starting at `x`. The cursor replaces its first and last characters."""
         if at is not None:
@@ -73,7 +77,7 @@ class Sheet(Sketch):
                 self.in_lane(x, y, line, tone, width)
             name = full_name(person.name) + " traitor" * person.traitor
             if cell_len(name) >= width:
-                name = person.name.removeprefix("the ") + "†" * person.traitor
+                name = person.name.removeprefix("the ")
             self.in_lane(x, len(figure), name, f"{tone} bold", max(3, width - 1))
         return len(figure) + 1
 

@@ -49,7 +49,7 @@ class Event:
 
     @property
     def is_fault(self) -> bool:
-        return self.kind == "crash" or any(end.fate in ("late", "lost") for end in self.targets)
+        return self.kind in ("crash", "arrival") or any(end.fate in ("late", "lost") for end in self.targets)
 
     @property
     def ends(self) -> list[End]:
@@ -167,6 +167,8 @@ class Chart(Scene):
             for index in indices:
                 event, lines = self.events[index], texts[index]
                 done = 1.0 if self.playhead is None else self.playhead - index
+                if event.kind == "arrival" and done >= 1:
+                    lifelines.follow(event)
                 lifelines.draw(range(y, y + shown))
                 if done >= 1:
                     lifelines.follow(event)
@@ -177,7 +179,7 @@ class Chart(Scene):
                     y += len(lines) + gap
             if folding and not shown:
                 where = "earlier" if not indices[0] else "later" if index == len(texts) - 1 else "more"
-                _heading(sheet, y, _steps(len(indices), where), "muted")
+                sheet.heading(y, _steps(len(indices), where), "muted")
                 y += 1
         lifelines.draw(range(y, ground))
         if ground < sheet.height:
@@ -196,7 +198,9 @@ class Chart(Scene):
         events = [event for event in self.events if event.kind not in ("heading", "option")]
         if width < 50 or all(_text_gap(event, lanes, width)[1] >= cell_len(event.text) for event in events):
             return width
-        words = [word for p in self.people for word in (p.name, *" ".join(p.notes).split())]
+        words = [
+            word for p in self.people for word in (p.name + " traitor" * p.traitor, *" ".join(p.notes).split())
+        ]
         named = len(lanes) * max(8, *(cell_len(word) + 1 for word in words))
         least = max(min(width - 24, named), min(width, 5 * len(lanes)))
         return max(least, width - max(cell_len(e.text) for e in events) - 1)
@@ -215,9 +219,11 @@ class Chart(Scene):
             focus = [min(everything[-1], int(present if self.playhead is None else self.playhead))]
         kept: set[int] = set()
         used = int(folding)
-        for index in (*focus, *faults, *sorted(everything, key=lambda at: min(abs(at - f) for f in focus))):
+        first, last = min(focus + faults), max(focus + faults)
+        rest = sorted(everything, key=lambda at: (not first < at < last, min(abs(at - f) for f in focus)))
+        for index in (*focus, *faults, *rest):
             folds = folding * (sum(at in everything and at not in kept for at in (index - 1, index + 1)) - 1)
-            wanted = index in focus or index in faults or kept & {index - 1, index + 1}
+            wanted = index in focus or index in faults or not folding or kept & {index - 1, index + 1}
             if wanted and index not in kept and (used + heights[index] + folds <= size or not kept):
                 kept.add(index)
                 used += heights[index] + folds
@@ -289,16 +295,11 @@ def _text_gap(event: Event, lanes: Sequence[int], width: int) -> tuple[int, int]
     return next((gap for gap in gaps if gap[1] >= size), max(gaps, key=lambda gap: gap[1]))
 
 
-def _heading(sheet: Sheet, y: int, text: str, tone: str) -> None:
-    sheet.put(0, y, sheet.glyphs.lane_ahead * sheet.width, "line")
-    sheet.clip(1, y, f" {text} ", tone, sheet.width - 1)
-
-
 def _event(
     sheet: Sheet, event: Event, lines: Sequence[str], lanes: Sequence[int], y: int, width: int, done: float
 ) -> None:
     if event.kind == "heading":
-        _heading(sheet, y, event.text, event.tone)
+        sheet.heading(y, event.text, event.tone)
         return
     if event.kind == "option":
         sheet.button(1, y, f"  {event.text}  ", event.tone, event.sources[0].at)

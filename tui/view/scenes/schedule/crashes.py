@@ -14,7 +14,10 @@ from tui.view.panels.drawing import Line
 from tui.view.panels.lines import Place
 from tui.view.scenes.people import given_name
 from tui.view.scenes.schedule.cast import Person
-from tui.view.scenes.schedule.chart import Chart, End, Event
+from tui.view.scenes.schedule.chart import Chart, End, Event, merged
+
+_MAX_LABELLED = 4
+"""The maximum number of generals whose letters have room for their text."""
 
 
 def chart(sight: Visibility) -> Chart | None:
@@ -23,9 +26,15 @@ def chart(sight: Visibility) -> Chart | None:
         return None
     if any(choice.subject.kind != "crash" for choice in batch):
         return None
-    events: list[Event] = []
+    over, events = sight.run.over, list[Event]()
+    lost = over and sight.scene.goal is not None and not sight.scene.holds
+    cause, letter = _cause(sight) if lost else ("", None)
     for number in range(1, sight.rounds_over + 1):
-        events += [Event("heading", f"round {number} of {machine.rounds}", tone="muted"), *_past(sight, number)]
+        events.append(Event("heading", f"round {number} of {machine.rounds}", tone="muted"))
+        for event in _past(sight, number):
+            # Without a letter to blame, what matters is who crashed.
+            marked = (number, event.sources[0].lane) == letter and bool(event.targets)
+            events.append(replace(event, marked=marked if letter else over and event.kind == "crash"))
     last = max((y for y, event in enumerate(events) if event.kind == "heading"), default=0)
     news, rows = range(last, len(events)), {}
     if batch:
@@ -37,35 +46,69 @@ def chart(sight: Visibility) -> Chart | None:
         tuple(_person(sight, p, p in down) for p in sight.processes),
         tuple(events),
         tuple(rows.items()),
-        "at dawn" if sight.run.over else "if nobody else crashes" if sight.ahead.over else "so far",
-        (Line(outcome, "loyal" if sight.scene.holds else "muted"),) if any(sight.leaning) else (),
+        "at dawn" if over else "if nobody else crashes" if sight.ahead.over else "so far",
+        (Line(outcome, "loyal" if sight.scene.holds else "muted"),) if sight.ahead.over and not over else (),
         news=news,
-        headline=outcome if sight.run.over else "",
+        headline=outcome if over else "",
+        cause=cause,
         covers=("dispatches",),
     )
 
 
 def _rows(sight: Visibility) -> dict[Place, Row]:
     """The cells of the crash table: column 1 is the general, followed by the outgoing messages."""
-    rows = dict(falls.panel(sight).body.choices())
+    rows, down = dict(falls.panel(sight).body.choices()), _crashing(sight)
     for place, choice in enumerate(sight.scene.batch):
-        at, options = (choice.subject.process, 1), choice.options
-        if len(options) > 1:
-            # Space toggles the crash, instead of going through every subset of the letters.
-            rows[at] = replace(rows[at], turns=options[sight.drafted(place) == options[0].label].label)
+        p, options = choice.subject.process, choice.options
+        # Space toggles the crash, instead of going through every subset of the letters.
+        turns = options[sight.drafted(place) == options[0].label].label if options[1:] else ""
+        rows[p, 1] = replace(rows[p, 1], why="", turns=turns)
+        for q in choice.subject.path:
+            why = f"Crash {sight.name(p)} before he sends this letter?" * (p not in down and bool(options[1:]))
+            if q in down:
+                why = f"{sight.name(q)} crashes in this round, so he reads nothing."
+            rows[p, q + 2] = replace(rows[p, q + 2], why=why)
     return rows
+
+
+def _crashing(sight: Visibility) -> dict[int, tuple[int, ...]]:
+    """The generals who are set to crash in this round, and whom their letters still reach."""
+    drafts = ((c.subject.process, c.option(sight.drafted(at)).action) for at, c in enumerate(sight.scene.batch))
+    return {p: action.reached for p, action in drafts if isinstance(action, CrashSending)}
+
+
+def _cause(sight: Visibility) -> tuple[str, tuple[int, int] | None]:
+    """Why the survivors agree, and the round and sender of the letter that made them."""
+    now, goal = sight.run.now, sight.scene.goal
+    survivors = [p for p in sight.processes if p not in now.crashed]
+    orders, plans = {now.decisions[p] for p in survivors}, set(sight.model.inputs)
+    if goal is None or goal.name not in ("agreement", "uniform-agreement") or len(orders) != 1:
+        return "", None
+    order = str(orders.pop())
+    rest = ""
+    if goal.name == "uniform-agreement" and now.crashed and not any(now.decisions[p] for p in now.crashed):
+        rest = ", and nobody acted before crashing"
+    news: dict[int, tuple[int, int]] = {}
+    for m in sorted(sight.visible_messages, key=lambda m: m.round):
+        unaware = m.receiver in survivors and sight.model.inputs[m.receiver] != order
+        if unaware and m.payload and m.state != "captured" and order in m.payload.orders:
+            news.setdefault(m.receiver, (m.round, m.sender))
+    if not news:
+        other = join_names([shown(str(plan)) for plan in plans - {order}]) or "another plan"
+        return f"No survivor heard of {other} before deciding, so they all {order}{rest}.", None
+    number, sender = letter = max(news.values())
+    told = join_names([sight.name(p) for p in sorted(news) if news[p] == letter])
+    return (
+        f"In round {number}, {sight.name(sender)} told {told} of {shown(order)}, so every survivor knew{rest}.",
+        letter,
+    )
 
 
 def _letter(payload: Any, source: End, targets: tuple[End, ...], crashes: bool) -> Event:
     orders = payload.orders
-    text, tone = (shown(orders[0]), orders[0]) if len(orders) == 1 else ("both orders", "network")
-    return Event(
-        "crash" if crashes else "message",
-        text + ", decided" * payload.decided,
-        (source,),
-        targets,
-        tone,
-    )
+    text, tone = (shown(orders[0]), orders[0]) if len(orders) == 1 else ("both plans", "network")
+    text = f"{text.removesuffix(' plans')}; acted" if payload.decided else text
+    return Event("crash" if crashes else "message", text, (source,), targets, tone)
 
 
 def _past(sight: Visibility, number: int) -> Iterator[Event]:
@@ -80,32 +123,40 @@ def _past(sight: Visibility, number: int) -> Iterator[Event]:
         # A general who crashes in this round receives nothing in it.
         reached = {message.receiver for message in sent if message.state != "captured"} - crashed.keys()
         targets = tuple(End(q, fate="arrives" if q in reached else "lost") for q in alive if q != p)
-        if any(message.receiver in alive for message in sent):
+        if not any(message.receiver in alive for message in sent):
+            yield from [Event("crash", "crashes", (End(p),), tone="lie")] * (p in crashed)
+        elif p in crashed and (arrived := tuple(end for end in targets if end.fate == "arrives")):
+            # In one row, a letter would seem to pass through the general who misses it.
+            missed = tuple(end for end in targets if end.fate == "lost")
+            yield from [_letter(sent[0].payload, End(p), arrived, False)] * bool(missed)
+            yield _letter(sent[0].payload, End(p), missed or arrived, True)
+        else:
             yield _letter(sent[0].payload, End(p), targets, p in crashed)
-        elif p in crashed:
-            yield Event("crash", "crashes", (End(p),), tone="lie")
+    early = number < sight.model.machine.rounds
+    decided = (e for e in sight.run.journal if early and (e.kind, e.round) == ("decided", number))
+    yield from merged(Event("action", f"{e.payload}s", (End(e.process),), tone=e.payload) for e in decided)
 
 
 def _pending(sight: Visibility) -> Iterator[Event]:
     payloads = {sender: payload for sender, _, payload in sight.run.now.outbox}
-    for place, choice in enumerate(sight.scene.batch):
+    down, labelled = _crashing(sight), len(sight.processes) <= _MAX_LABELLED
+    for choice in sight.scene.batch:
         p, receivers = choice.subject.process, choice.subject.path
-        action = choice.option(sight.drafted(place)).action
-        reached = action.reached if isinstance(action, CrashSending) else receivers
-        orders = payloads[p].orders
-        label = shown(orders[0])[0] if len(orders) == 1 else "AR"
+        reached, orders = set(down.get(p, receivers)) - down.keys(), payloads[p].orders
+        # Each letter names its sender, so that it does not look as if a neighbour passed it on.
+        label = f"{sight.name(p)}: {'both' if orders[1:] else shown(orders[0])}" * labelled
         targets = tuple(End(q, label, "arrives" if q in reached else "lost", (p, q + 2)) for q in receivers)
-        yield _letter(payloads[p], End(p, at=(p, 1)), targets, isinstance(action, CrashSending))
+        event = _letter(payloads[p], End(p, at=(p, 1)), targets, p in down)
+        yield replace(event, text="") if labelled else event
 
 
 def _person(sight: Visibility, process: int, crashed: bool) -> Person:
-    state = sight.ahead.now.states[process]
-    heard = "both" if len(state.orders) > 1 else shown("".join(state.orders))
-    order = sight.leaning[process]
-    notes: tuple[str, ...] = (shown(order) if order else "undecided", f"knows {heard}")
+    state, order = sight.ahead.now.states[process], sight.leaning[process]
+    heard = "both plans" if len(state.orders) > 1 else f"only {shown(''.join(state.orders))}"
+    notes: tuple[str, ...] = (*[f"{order}s"] * bool(order), f"knows {heard}")
     if crashed:
         decision = sight.ahead.now.decisions[process]
-        notes = (shown(str(decision)), "then crashed") if decision else ("crashed",)
+        notes = (f"{decision}ed", "then crashed") if decision else ("crashed",)
     return Person(sight.name(process), str(sight.model.inputs[process]), notes, crashed, tent=True)
 
 

@@ -77,10 +77,11 @@ def chart(seen: VisibleDay) -> Chart:
         _people(seen),
         events,
         tuple(rows.items()),
-        "at the end of the day" if now.ended else "how the day will end",
+        seen.narrator.caption if now.ended else "how the day will end",
         (Line(f"As it stands, {why.rstrip('.')}.", "loyal" if won else "plain"),) if why else (),
         _place(now.mishaps[-1]) if now.mishaps else None,
         range(len(events) if now.ended else 0),
+        present=None if now.ended else 0,
         planned=0 if now.ended else len(usual.deeds) + len({line.sent for line in usual.lines}) + 3,
         headline=format_sentence(why) if now.ended else "",
         cause=cause and format_sentence(cause),
@@ -120,6 +121,7 @@ def _rows(seen: VisibleDay) -> Iterator[tuple[Place, Row]]:
         return
     day, made = seen.day, [_place(fault) for fault in seen.now.mishaps]
     places = [(line.sent, (line.number, 0), line.message.receiver) for line in day.lines]
+    letters = {line.number for line in day.lines if line.message.sender != line.message.receiver}
     places += [(deed.step, (0, deed.number), deed.process) for deed in day.deeds]
     places += [(e.round, (-1, e.process), e.process) for e in day.run.journal if e.kind == "crashed"]
     # Undo can leave a fault as a draft, which enter must not send.
@@ -129,7 +131,7 @@ def _rows(seen: VisibleDay) -> Iterator[tuple[Place, Row]]:
         if at in made[:-1]:
             why = "Only your latest fault can be taken back."
         elif FAULT_KEYS["crash"] in dict(keys):
-            why = f"Crash {seen.task.protocol.name(process)} just before this{' arrives' * bool(at[0])}?"
+            why = f"Crash {seen.task.protocol.name(process)} just before this{' arrives' * (at[0] in letters)}?"
         if keys or at in made:
             row = Row((), 0, state="open", why=why, keys=keys, undoes=at in made[-1:])
             yield at, replace(row, value=END, at_once=True) if drafted else row

@@ -1,4 +1,4 @@
-"""One round of Ben-Or: the votes that the selected general counts, and the coin tosses."""
+"""One round of Ben-Or: the votes that each general counts, and the coin tosses."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
@@ -9,15 +9,21 @@ from engine.events import Receive, Start
 from engine.protocols.asynchronous.ben_or import TOSSING, UNSURE, BenOr, Vote
 from levels.tasks.day import FaultInjectionTask
 from tui.view.panels.body import Body, RenderContext, Row
-from tui.view.panels.drawing import Drawing, Spot
+from tui.view.panels.drawing import Drawing
 from tui.view.panels.lines import Place, tone_of
 from tui.view.panels.scene import Scene
-from tui.view.scenes.schedule.cast import MIN_SPRITE_HEIGHT, Person, Sheet
+from tui.view.scenes.schedule.cast import Person, Sheet
 from tui.view.scenes.schedule.chart import Chart
 from tui.view.scenes.sketch import columns
 
 COIN_FRAMES = ("( A )", " (|) ", "( R )", " (|) ")
 TICKS = 12
+_TITLES = (
+    "First notes: each general sends his plan",
+    "Second notes: he sends the plan that both counted notes name, or “unsure”",
+)
+_LINES, _WIDTH = 11, 22
+"""The size of an inbox."""
 
 
 @dataclass(frozen=True)
@@ -33,7 +39,7 @@ class Note:
 
 @dataclass(frozen=True)
 class ReceivedVotes:
-    """A general's votes in both phases, in order of arrival. `after` is "" if a coin is tossed."""
+    """A general's votes in both phases, by sender. `after` is "" if a coin is tossed."""
 
     before: str
     phases: tuple[tuple[Note, ...], ...]
@@ -47,11 +53,16 @@ class ReceivedVotes:
 
 @dataclass(frozen=True)
 class Notes(Scene):
-    """An alternative view of `chart`'s choices: one general's inbox in full, and everyone's result."""
+    """An alternative view of `chart`'s choices: every general's inbox and, once it is revealed, his result.
+
+    `marked` is the general and the note that decided a failed try.
+    """
 
     chart: Chart
     desks: tuple[ReceivedVotes, ...]
     tick: int | None = None
+    revealed: bool = True
+    marked: tuple[int, Note | None] | None = None
 
     def choices(self) -> Mapping[Place, Row]:
         return self.chart.choices()
@@ -60,81 +71,64 @@ class Notes(Scene):
         return self.chart.detail_pane(cursor)
 
     def start(self) -> Place | None:
-        return self.chart.first or self.desks[0].places[0]
-
-    def _reader(self, cursor: Place | None) -> int:
-        return next((p for p, desk in enumerate(self.desks) if (cursor or self.start()) in desk.places), 0)
-
-    def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        reader = self._reader(cursor)
-        places = self.desks[(reader + dx) % len(self.desks)].places
-        return places[(self.desks[reader].places.index(cursor) + dy) % len(places)]
+        return self.chart.first or next(
+            (at for desk in self.desks for at in desk.places if at in self.choices()), None
+        )
 
     def ticks(self, before: Scene) -> int:
-        return TICKS if self.headline else TICKS // 2
+        return TICKS if self.headline else 0
 
     def frame(self, before: Scene, tick: int) -> Scene:
         return replace(self, tick=tick) if tick < self.ticks(before) - 1 else self
 
     def draw(self, room: RenderContext) -> Drawing:
-        sheet, count = Sheet(replace(room, height=max(12, room.height))), len(self.desks)
+        sheet, count = Sheet(replace(room, height=max(_LINES + 1, room.height))), len(self.desks)
         lanes, column = columns(room.width, count), room.width // count
-        pairs = zip(self.chart.people, self.desks, strict=True)
-        top = sheet.people([Person(p.name, tone_of(d.before), tent=True) for p, d in pairs], lanes, column)
-        reader = self._reader(room.cursor)
+        cast = [
+            Person(p.name, tone_of(d.before), tent=True)
+            for p, d in zip(self.chart.people, self.desks, strict=True)
+        ]
+        y = sheet.people(cast, lanes, column, sheet.height - _LINES)
+        gap = int(sheet.height - y >= _LINES + 3)
+        for phase, title in enumerate(_TITLES):
+            y += gap
+            sheet.heading(y, title if len(title) < room.width - 2 else title.partition(":")[0], "muted")
+            for p, (desk, x) in enumerate(zip(self.desks, lanes, strict=True)):
+                for index, note in enumerate(desk.phases[phase], 1):
+                    self._note(sheet, p, note, x - min(column, _WIDTH) // 2, y + index, column >= _WIDTH)
+            y += 1 + count
+        y += gap
+        sheet.heading(y, "Tonight", "muted")
         for p, (desk, x) in enumerate(zip(self.desks, lanes, strict=True)):
-            coin = "( ? )" if self.tick is None else COIN_FRAMES[(self.tick + p) % len(COIN_FRAMES)]
-            after = "decides " * desk.decides + desk.after or f"coin {coin}"
-            short = f"{desk.before[0]} → " + ("decides " * desk.decides + desk.after[:1] or coin)
-            text = f"{desk.before} → {after}" if column > 24 else short
-            sheet.in_lane(x, top, text, "plain" if desk.after else "gold bold", column)
-            if p != reader:
-                sheet.spots += [Spot(desk.places[0], y, x - column // 2, column) for y in range(top + 1)]
-        sheet.put(0, top + 1, room.glyphs.rule * room.width, "line")
-        up, left, right = room.glyphs.up, room.glyphs.left, room.glyphs.right
-        sheet.in_lane(
-            lanes[reader], top + 1, f" {left} his inbox {right} " if column > 14 else up, "gold", column
-        )
-        bottom = self._desk(sheet, self.desks[reader], top + 2)
-        self._draw_coin_outcomes(sheet, bottom)
+            text = f"{'decides' if desk.decides else 'plans'} {desk.after}" if desk.after else "tosses a coin"
+            if self.tick is not None:
+                text = COIN_FRAMES[(self.tick + p) % len(COIN_FRAMES)] if not desk.after else "?"
+            marked = self.tick is None and self.marked is not None and self.marked[0] == p
+            sheet.in_lane(x, y + 1, text if self.revealed else "?", "gold bold" if marked else "plain", column)
+        if self.revealed and self.tick is None:
+            self._draw_coin_outcomes(sheet, y + 2)
         return sheet.drawing()
 
-    def _desk(self, sheet: Sheet, desk: ReceivedVotes, y: int) -> int:
-        """Draw the notes from line `y` on, and return the line below them."""
-        wide = sheet.width >= 70
-        x = sheet.width // 2 - 18 if wide else 0
-        verb = "decides" if desk.decides else "holds"
-        results = f"sends {desk.phases[1][0].value}", f"{verb} {desk.after}" if desk.after else "tosses a coin"
-        gap = 2 if sheet.height >= MIN_SPRITE_HEIGHT else int(sheet.height >= 15)
-        for title, notes, result in zip(("First notes", "Second notes"), desk.phases, results, strict=True):
-            y += gap
-            if wide:
-                sheet.clip(1, y, title, "plain bold", x)
-                sheet.clip(x + 37, y + 1, f"→ {result}", "plain bold", sheet.width - x - 37)
-            for index, note in enumerate(notes):
-                tone = "plain" if note.counted else "muted"
-                if note.at is None:
-                    sheet.clip(x, y, f"own        {note.value}", tone, 24)
-                else:
-                    away = 0 if self.tick is None else 3 * max(0, index + 2 - self.tick)
-                    sheet.clip(x, y, note.sender, tone, 6)
-                    sheet.button(x + 7 + away, y, f"[{note.at[0]:<2} {note.value:<11}]", tone, note.at)
-                if self.tick is None or self.tick >= index + 2:
-                    fate = "✓ counted" if note.counted else "× delayed" if note.delayed else "  not read"
-                    sheet.clip(
-                        x + 25, y, fate, "gold" if note.delayed else "loyal" if note.counted else tone, 11
-                    )
-                y += 1
-            y += not gap and title == "First notes"
-        return y + gap
+    def _note(self, sheet: Sheet, reader: int, note: Note, x: int, y: int, wide: bool) -> None:
+        tone = "plain" if note.counted else "muted"
+        if self.tick is None and self.marked == (reader, note):
+            tone = "gold bold"
+            sheet.put(x, y, sheet.glyphs.cursor * 2, tone)
+        x += 2 * wide
+        at = note.at if note.at in self.choices() else None
+        sheet.clip(x, y, note.sender or "own", tone, 4)
+        sheet.button(x + 4, y, f"[{note.value:<7}]" if at else f" {note.value}", tone, at)
+        fate = "late" if note.delayed else "counts" if note.counted else "unread"
+        if (wide or note.delayed) and (self.tick is None or self.tick > y):
+            sheet.put(x + 14, y, fate, "gold" if note.delayed else "loyal" if note.counted else "muted")
 
     def _draw_coin_outcomes(self, sheet: Sheet, y: int) -> None:
         """Show the generals' values after each possible outcome of the coin tosses."""
         throws = list(product(*(desk.after[:1] or "AR" for desk in self.desks)))
         if len(throws) == 1:
             return
-        title = "After the coins, one of:  " if sheet.width >= 70 else ""
-        sheet.put(1, y, title, "muted")
+        title = "Equally likely (✓ all agree): " if sheet.width >= 70 else ""
+        sheet.stamp(1, y, title, "muted")
         for index, throw in enumerate(throws):
             x = len(title) + 1 + index * (6 if title else 5)
             for offset, order in enumerate(throw):
@@ -142,7 +136,9 @@ class Notes(Scene):
             sheet.put(x + len(throw), y, sheet.glyphs.check * (len(set(throw)) == 1), "loyal")
 
 
-def round_scene(task: FaultInjectionTask, day: FaultSchedule, chart: Chart) -> Notes | None:
+def round_scene(
+    task: FaultInjectionTask, day: FaultSchedule, chart: Chart, revealed: bool = True
+) -> Notes | None:
     """The scene for one round among three loyal generals with delays only; None for any other schedule."""
     machine = task.protocol.machine
     if not isinstance(machine, BenOr) or (machine.last, machine.processes) != (1, 3):
@@ -150,7 +146,31 @@ def round_scene(task: FaultInjectionTask, day: FaultSchedule, chart: Chart) -> N
     if set(task.allowed) != {"delay"} or task.terms.couriers or day.run.now.traitors:
         return None
     desks = tuple(_desk(task, machine, day, p) for p in range(machine.processes))
-    return Notes(chart, desks, headline=chart.headline, covers=("day",))
+    scene = Notes(chart, desks, revealed=revealed, headline=chart.headline, covers=("day",))
+    return _with_cause(scene, task) if chart.cause else scene
+
+
+def _with_cause(scene: Notes, task: FaultInjectionTask) -> Notes:
+    """Point at the first general whose result spoils the goal."""
+    goal = task.stage.goal.name
+    for p, desk in sorted(enumerate(scene.desks), key=lambda each: not each[1].decides):
+        if goal == "doubt" and desk.after:
+            result = "needed no coin"
+        elif goal == "cycle" and desk.after != desk.before:
+            result = f"changed his plan to {desk.after}" if desk.after else "tossed a coin"
+        elif not (goal == "cycle" and desk.decides):
+            continue
+        notes = [note for note in desk.phases[1] if note.counted and note.value in ("ATTACK", "RETREAT")]
+        if desk.decides:
+            seen, result = f"two second notes that say {desk.after}", "decided"
+        elif notes:
+            seen = f"{notes[0].sender}'s" if notes[0].sender else "his own"
+            seen += f" second note, {notes[0].value}"
+        else:
+            seen = "only “unsure” in the second notes"
+        cause = f"{task.protocol.name(p)} counted {seen}, so he {result}."
+        return replace(scene, cause=cause, marked=(p, notes[-1] if notes else None))
+    return replace(scene, cause=scene.chart.cause)
 
 
 def _desk(task: FaultInjectionTask, machine: BenOr, day: FaultSchedule, process: int) -> ReceivedVotes:
@@ -166,8 +186,13 @@ def _desk(task: FaultInjectionTask, machine: BenOr, day: FaultSchedule, process:
             phases[vote.phase - 1].append(note)
             state = after
     held = "" if state.phase == TOSSING else state.x.upper()
-    return ReceivedVotes(_value(own[0]), tuple(map(tuple, phases)), held, bool(state.decided))
+    return ReceivedVotes(
+        _value(own[0]),
+        tuple(tuple(sorted(notes, key=lambda note: note.sender)) for notes in phases),
+        held,
+        bool(state.decided),
+    )
 
 
 def _value(vote: Vote) -> str:
-    return "no majority" if vote.value == UNSURE else vote.value.upper()
+    return "unsure" if vote.value == UNSURE else vote.value.upper()

@@ -14,6 +14,8 @@ from engine.protocols.middleware.lock_service import LockService
 from engine.protocols.middleware.mutex.ricart_agrawala import RicartAgrawala
 from engine.protocols.middleware.pubsub.machine import PublishSubscribe
 from engine.protocols.middleware.remote_call import DEBIT, SERVER, RemoteCall
+from engine.protocols.raft.machine import Raft
+from engine.protocols.raft.state import log_text
 from tui.view.scenes.schedule.cast import Person, colour
 from tui.view.scenes.schedule.chart import End, Event
 from tui.view.scenes.schedule.trace import trace
@@ -55,10 +57,15 @@ def _summary(machine: Machine, process: int, states: tuple[Any, ...]) -> tuple[s
             return "still waiting", f"{len(state.replies)} of {machine.processes - 1} replies"
         case RicartAgrawala(entries=1) if state.stage == "away" and state.entered:
             return ("has crossed",)
+        case RicartAgrawala(entries=1):
+            return ("has not asked yet" if state.stage == "away" else "is on the bridge",)
+        case Raft():
+            log, committed = log_text(state.log), log_text(state.log[: state.commit_index])
+            return f"{state.role} in term {state.term}", f"logged {log}", f"committed {committed}"
         case GroupDisplay() if sum(machine.programme) == 1 and state.log:
             view = state.views[state.log[-1][0] - 1]
             share = ("#" * (RESOURCE_BAR_WIDTH // len(view))).ljust(RESOURCE_BAR_WIDTH, ".")
-            return f"share: 1/{len(view)} ({share})", "among " + ", ".join(machine.names[p] for p in view)
+            return f"cut 1/{len(view)} ({share})", "among " + ", ".join(machine.names[p] for p in view)
     if isinstance(machine, GossipMembership):
         beliefs = zip(machine.names, state.members, strict=True)
         doubts = tuple(BELIEFS[STATUSES[status]].format(name) for name, (_, status) in beliefs if status)
@@ -75,7 +82,7 @@ def _lock(machine: LockService, process: int, states: tuple[Any, ...]) -> tuple[
     if process == machine.store:
         writers = [machine.names[p] for p in range(machine.clients) if states[p].token in state.writes[-1:]]
         last = writers or state.writes[-1:]
-        return (f"last entry: {last[0]}" if last else "empty",)
+        return (f"has {last[0]}'s entry" if writers else f"has entry {last[0]}" if last else "is empty",)
     return (CLIENT_STAGES[state.stage],)
 
 

@@ -48,10 +48,9 @@ def _notes(model: Model, process: int, now: Configuration, usual: Configuration)
 
 
 def _paxos_notes(state: Acceptor | Proposer) -> tuple[str, ...]:
-    """Short enough for five columns on the smallest screen."""
     if isinstance(state, Acceptor):
         ballot, value = state.accepted
-        vote = f"{shown(value)} at {ballot}" if ballot else "no vote"
+        vote = f"accepted {shown(value)} at {ballot}" if ballot else "no vote"
         return vote, f"promised {state.promised}" if state.promised else "no promise"
     ballot_note = f"ballot {state.ballot}" if state.ballot else "no ballot"
     if state.phase == "prepare":

@@ -12,10 +12,10 @@ from tui.view.board import Board
 from tui.view.boards.moves import pending
 from tui.view.boards.visibility import Visibility, VisibleMessage, run_visibility
 from tui.view.panels.body import Row
-from tui.view.panels.drawing import Line
 from tui.view.panels.lines import Place
 from tui.view.panels.rows import Rows
 from tui.view.panels.scene import Scene
+from tui.view.scenes.schedule import gossip
 from tui.view.scenes.schedule.cast import colour
 from tui.view.scenes.schedule.chart import Chart, End, Event, merged
 from tui.view.scenes.schedule.services import summarised
@@ -23,7 +23,7 @@ from tui.view.scenes.schedule.state import people
 
 MAX_PEOPLE = 16
 HISTORY = 30
-"""The number of past messages in the chart. The log has them all."""
+"""The number of past messages in the chart until the run is over. The log has them all."""
 
 
 def build(snapshot: Snapshot, board: Board) -> Scene | None:
@@ -42,7 +42,7 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
         return None
     now = sight.clock if sight.stepwise else sight.rounds_over
     timed = sorted(_past(sight), key=lambda pair: pair[0])
-    past, rows = tuple(event for _, event in timed), body.choices()
+    rows = body.choices()
     if kinds == {"delivery"}:
         options = zip(snapshot.batch[0].options, rows.items(), strict=True)
         title, ahead = "what happens next?", [_option(sight, option.action, *row) for option, row in options]
@@ -66,19 +66,30 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
             [_message(sight, told) for told in sight.visible_messages if told.serial in waiting],
         )
     cast, outlook = people(model, sight.run.now, sight.viewers), body.below
-    if sight.viewers is None and not sight.stepwise:
+    caption = f"after step {now}" if sight.stepwise else f"round {sight.round}"
+    if sight.viewers is None:
         cast = summarised(cast, model.machine, sight.run.now)
-    if kinds == {"fate"} and model.faults.captures:
-        chosen = sum(end.fate == "lost" for event in ahead for end in event.targets)
-        outlook += (Line(f"Captures left: {model.faults.captures - sight.run.now.taken - chosen}", "muted"),)
+    if kinds == {"fate"}:
+        # The chart shows all that these rows would say.
+        rows = {at: replace(row, why="") for at, row in rows.items()}
+        if model.faults.captures:
+            chosen = sum(end.fate == "lost" for event in ahead for end in event.targets)
+            caption += f", captures left: {model.faults.captures - sight.run.now.taken - chosen}"
+    lost = snapshot.over and snapshot.goal is not None and not snapshot.holds
+    cause, step, reader = gossip.cause(sight) if lost else ("", -1, -1)
+    past = tuple(
+        replace(event, marked=at == step and any(end.lane == reader for end in event.targets))
+        for at, event in timed
+    )
     return Chart(
         cast,
         (*past, Event("heading", title, tone="gold"), *merged(ahead)) if ahead else past,
         tuple(rows.items()),
-        f"after step {now}" if sight.stepwise else f"round {sight.round}",
+        caption,
         outlook,
         news=range(sum(step < now for step, _ in timed), len(past)),
         present=len(past),
+        cause=cause,
         covers=("dispatches",),
     )
 
@@ -101,8 +112,9 @@ def _past(sight: Visibility) -> Iterator[tuple[int, Event]]:
         and told.serial not in sight.gate
         and (_arrived(sight, told) or told.state == "captured" or not told.serial)
     ]
-    recent = sorted(messages, key=lambda pair: pair[0])[-HISTORY:]
+    recent = sorted(messages, key=lambda pair: pair[0])[0 if sight.scene.over else -HISTORY :]
     yield from ((step, _message(sight, told)) for step, told in recent)
+    decided = set()
     for entry in sight.run.journal:
         if entry.peer >= 0 or sight.kind(entry.process) == "unknown":
             continue
@@ -112,20 +124,22 @@ def _past(sight: Visibility) -> Iterator[tuple[int, Event]]:
                 yield entry.round, Event("crash", "crashes", who, tone="lie")
             case "restarted":
                 yield entry.round, Event("restart", "restarts", who, tone="loyal")
-            case "timeout":
+            case "decided" if isinstance(entry.payload, str):
+                decided.add(entry.process)
+                yield entry.round, Event("action", f"decides {shown(entry.payload)}", who, tone="loyal")
+            # A proposer's timer still fires after it has decided, but has no effect.
+            case "timeout" if not (sight.model.machine.id == "paxos" and entry.process in decided):
                 yield (
                     entry.round,
                     Event("action", sight.model.machine.timeout_text(entry.process, entry.payload), who),
                 )
             case "answered" if id(entry) in sight.answers:
                 yield entry.round, Event("action", ": ".join(sight.answers[id(entry)]), who, tone="gold")
-            case "decided" if isinstance(entry.payload, str):
-                yield entry.round, Event("action", f"decides {shown(entry.payload)}", who, tone="loyal")
 
 
 def _at_gate(choice: Choice, at: Place, row: Row) -> Event:
     subject, action = choice.subject, choice.option(row.value).action
-    target = End(subject.receiver, str(subject.path[0]), "waiting", at)
+    target = End(subject.receiver, "", "waiting", at)
     if isinstance(action, Capture | Delay):
         target = replace(target, fate="lost" if isinstance(action, Capture) else "late")
     return Event("message", row.cells[3], (End(subject.process),), (target,), colour(subject.process))
@@ -141,7 +155,7 @@ def _option(sight: Visibility, action: Action, at: Place, row: Row) -> Event:
     text = row.cells[3]
     if isinstance(action, Delivery):
         message = action.messages[0]
-        target = End(message.receiver, str(message.serial), "waiting", at)
+        target = End(message.receiver, f"#{message.serial}", "waiting", at)
         event = Event("message", text, (End(message.sender),), (target,), colour(message.sender))
         return replace(event, tone="muted") if message.serial in sight.scene.old else event
     assert isinstance(action, Crash | Expiry | Recovery)

@@ -5,6 +5,10 @@ from typing import Any
 from engine.day import FaultSchedule
 from levels.tasks.day import FaultInjectionTask
 from tui.view.scenes.schedule.narrators.base import Narrator
+from tui.view.scenes.schedule.narrators.broadcasts import GroupNarrator, PubSubNarrator, SlotNarrator
+from tui.view.scenes.schedule.narrators.locks import LockNarrator, MutexNarrator
+from tui.view.scenes.schedule.narrators.paxos import PaxosNarrator
+from tui.view.scenes.schedule.narrators.pbft import PbftNarrator
 from tui.view.scenes.schedule.narrators.raft import RaftNarrator
 from tui.view.scenes.schedule.narrators.rpc import RemoteCallNarrator
 
@@ -23,4 +27,18 @@ def _kind(task: FaultInjectionTask) -> type[Narrator]:
             return RemoteCallNarrator
         case "raft" if machine.terms <= 2 and machine.commands == 1 and not machine.heartbeats:
             return RaftNarrator
+        case "ricart-agrawala" if machine.entries == 1:
+            return MutexNarrator
+        case "group-communication" if sum(machine.programme) == 1:
+            return GroupNarrator
+        case "landing-slots" if machine.rule == "tell":
+            return SlotNarrator
+        case "lock-service":
+            return LockNarrator
+        case "publish-subscribe":
+            return PubSubNarrator
+        case "paxos":
+            return PaxosNarrator
+        case "pbft":
+            return PbftNarrator
     return Narrator

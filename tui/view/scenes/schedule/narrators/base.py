@@ -22,6 +22,9 @@ class Cause(NamedTuple):
 class Narrator:
     """Describes one day. `goal` is the property that the player tries to break."""
 
+    caption = "at the end of the day"
+    """The heading of the notes."""
+
     def __init__(self, model: Model, day: FaultSchedule, goal: str) -> None:
         self.machine: Any = model.machine
         self.name, self.day, self.goal = model.name, day, goal
@@ -39,6 +42,10 @@ class Narrator:
 
     def names(self, processes: Iterable[int]) -> str:
         return join_names([self.name(p) for p in dict.fromkeys(processes)])
+
+    def timeouts(self) -> list[Step]:
+        """The steps in which a timer makes a process act."""
+        return [step for step in self.steps if any(deed.step == step.number for deed in self.day.deeds)]
 
     def letter(self, line: Line) -> str:
         """The text of a message; "" for the protocol's own."""

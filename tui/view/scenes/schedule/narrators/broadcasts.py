@@ -1,0 +1,134 @@
+"""A day of news for several readers: through a broker, within a group, or between two towers."""
+
+from engine.day import Line, TimeoutAction
+from engine.protocols.middleware.pubsub.qos import MessageId
+from levels.phrases import join_names
+from tui.view.scenes.schedule.narrators.base import Cause, Evidence, Narrator
+from tui.view.scenes.schedule.trace import Step
+
+_BROKER = 0
+
+
+class PubSubNarrator(Narrator):
+    """The last process is the reader who matters."""
+
+    caption = "what they have read, in order"
+
+    @property
+    def _reader(self) -> int:
+        return int(self.machine.processes - 1)
+
+    @property
+    def _pair(self) -> tuple[MessageId, MessageId]:
+        """The two messages that the player tries to swap."""
+        return (1, 1), (self.machine.answerer, 1) if self.goal == "causal-order" else (1, 2)
+
+    def letter(self, line: Line) -> str:
+        what = line.message.payload.what
+        return what if what not in ("news", "subscribe") and len(self.machine.titled()) == 1 else ""
+
+    def action(self, deed: TimeoutAction) -> str:
+        return deed.text.replace("has waited long enough for", "hears nothing from")
+
+    def _read(self, step: Step) -> tuple[MessageId, ...]:
+        return step.after.read[len(step.before.read) :] if step.process == self._reader else ()
+
+    def result(self, step: Step) -> str:
+        titles = ", then ".join(map(self.machine.title, self._read(step)))
+        return titles and f"reads {titles}" + " again" * (self._read(step)[0] in step.before.read)
+
+    def _arrivals(self, process: int) -> list[Step]:
+        return [s for s in self.steps if s.process == process and s.line and s.payload.what == "news"]
+
+    def failure(self) -> Cause | None:
+        if self.goal == "at-most-once":
+            return self._no_duplicate()
+        if self.goal not in ("causal-order", "fifo-order"):
+            return None
+        judge = _BROKER if self.machine.ordering == "total" else self._reader
+        both = [step for step in self._arrivals(judge) if step.payload.ident in self._pair]
+        if len(both) != 2 or both[0].payload.ident != self._pair[0]:
+            return None
+        first, second = map(self.machine.title, self._pair)
+        so = "numbered" if judge == _BROKER else "read"
+        text = f"{first} reached {self.name(judge)} before {second}, so they were {so} in the right order"
+        return Cause(text, [step.line for step in both])
+
+    def _no_duplicate(self) -> Cause | None:
+        handshake = any(line.message.payload.what == "release" for line in self.day.lines)
+        for process in (self._reader, _BROKER):
+            arrivals = self._arrivals(process)
+            if len(arrivals) > len({step.payload.ident for step in arrivals}) and handshake:
+                text = f"the second copy reached {self.name(process)} before “release”, so it was ignored"
+                return Cause(text, [arrivals[-1].line])
+        receipts = [line for line in self.day.lines if line.message.payload.what in ("received", "receipt")]
+        if receipts and all(line.fate == "arrives" for line in receipts):
+            return Cause("each copy was confirmed in time, so nobody sent it again", receipts)
+        return None
+
+    def success(self) -> Evidence:
+        readings = [step for step in self.steps if self._read(step)]
+        if self.goal == "at-most-once":
+            releases = (s.line for s in self.steps if s.line and s.payload.what == "release")
+            return [
+                *readings,
+                *[line for line in releases if line and line.message.receiver == self._reader][:1],
+            ]
+        return [step for step in readings if {*self._read(step)} & {*self._pair}]
+
+
+class GroupNarrator(Narrator):
+    """A group in which one member sends one message."""
+
+    def action(self, deed: TimeoutAction) -> str:
+        return f"gives up on {deed.key}"
+
+    @property
+    def _cuts(self) -> list[Step]:
+        return [step for step in self.steps if self.result(step)]
+
+    def result(self, step: Step) -> str:
+        if step.before.log or not step.after.log:
+            return ""
+        return f"cuts 1/{len(step.after.views[step.after.log[0][0] - 1])}"
+
+    def failure(self) -> Cause | None:
+        if self.goal != "view-synchrony":
+            return None
+        cuts = [step for step in self._cuts if step.process not in self.day.run.now.crashed]
+        if not cuts:
+            return Cause("no survivor ever got the message, so nobody cut a share", ())
+        if len({self.result(step) for step in cuts}) > 1:
+            return Cause("the group split up, and only those who stay on each other's lists count", cuts)
+        when = "before" if cuts[0].after.log[0][0] == 1 else "after"
+        readers = self.names(sorted(step.process for step in cuts))
+        return Cause(f"{readers} got the message {when} the list changed, so the shares match", cuts)
+
+    def success(self) -> Evidence:
+        return [*self._cuts, *self.timeouts()]
+
+
+class SlotNarrator(Narrator):
+    """Two towers that tell each other which slots are taken."""
+
+    def action(self, deed: TimeoutAction) -> str:
+        return "a plane calls"
+
+    def notes(self, process: int) -> tuple[str, ...] | None:
+        slots = [str(slot) for slot in self.states[process].given]
+        return (f"gave out slot{'s' * (len(slots) > 1)} {join_names(slots)}" if slots else "gave out no slot",)
+
+    def failure(self) -> Cause | None:
+        if self.goal != "one-a-slot" or not self.day.lines:
+            return None
+        line = next((line for line in self.day.lines if line.fate != "arrives"), self.day.lines[0])
+        text, reader = f"“{self.texts[line.number]}”", self.name(line.message.receiver)
+        if line.fate == "arrives":
+            return Cause(
+                f"{text} reached {reader} before its next plane called, so it skipped that slot", [line]
+            )
+        return Cause(f"{reader} had no more planes to place, so it did not need {text}", [line])
+
+    def success(self) -> Evidence:
+        slots = [line.message.payload.slot for line in self.day.lines]
+        return [line for line in self.day.lines if slots.count(line.message.payload.slot) > 1]

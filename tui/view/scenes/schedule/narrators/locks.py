@@ -1,0 +1,79 @@
+"""A day with a lock: one that a service lends, or one that everybody has to grant."""
+
+from engine.day import Line, TimeoutAction
+from engine.protocols.middleware.lock_service import Lease
+from tui.view.scenes.schedule.narrators.base import Cause, Evidence, Narrator
+from tui.view.scenes.schedule.trace import Step
+
+
+class LockNarrator(Narrator):
+    def action(self, deed: TimeoutAction) -> str:
+        return f"token {deed.key.token} expires" if isinstance(deed.key, Lease) else deed.text
+
+    def _sent(self, what: str) -> list[Line]:
+        return [line for line in self.day.lines if line.message.payload.what == what]
+
+    def result(self, step: Step) -> str:
+        writes = step.after.writes if step.process == self.machine.store else ()
+        stale = writes[1:] and writes != step.before.writes and writes[-1] < writes[-2]
+        return f"entry {writes[-1]} overwrites {writes[-2]}" if stale else ""
+
+    def failure(self) -> Cause | None:
+        grants, writes, crashed = self._sent("grant"), self._sent("write"), self.day.run.now.crashed
+        if self.goal == "no-overwrite" and len(writes) == 2 and not self.machine.fencing:
+            old, new = (self.name(w.message.sender) for w in sorted(writes, key=lambda w: w.message.payload))
+            if all(line.step for line in writes):
+                return Cause(
+                    f"{old} had the older token and wrote first, so {new}'s newer entry stayed", writes
+                )
+        if self.goal != "progress" or self.machine.lease or not grants:
+            return None
+        holder, returns = grants[0].message.receiver, self._sent("release")
+        if crashed and holder not in crashed:
+            text = f"{self.name(holder)}'s request arrived first, so {self.name(holder)} did not have to wait"
+            return Cause(text, grants[:1])
+        if len(grants) == 1:
+            return None
+        text = f"{self.name(holder)} had the lock first and returned it, so nobody was left waiting"
+        return Cause(text, returns[:1])
+
+    def success(self) -> Evidence:
+        if self.goal == "progress":
+            return self._sent("grant")[-1:]
+        expiries = [step for step in self.timeouts() if step.process == self.machine.lock]
+        return [*expiries, *self._sent("write"), *filter(self.result, self.steps)]
+
+
+class MutexNarrator(Narrator):
+    """Ricart-Agrawala, when everybody crosses once."""
+
+    def letter(self, line: Line) -> str:
+        return "may I cross?" if line.message.payload.what == "request" else "go ahead"
+
+    def notes(self, process: int) -> tuple[str, ...] | None:
+        state = self.states[process]
+        if state.stage != "waiting":
+            return None
+        missing = [p for p in range(self.machine.processes) if p != process and p not in state.replies]
+        return (f"waits for {self.names([p for p in missing if p in self.day.run.now.crashed] or missing)}",)
+
+    def failure(self) -> Cause | None:
+        if self.goal != "progress":
+            return None
+        crashed = self.day.run.now.crashed
+        replies = [line for line in self.day.lines if line.message.payload.what == "reply"]
+        if not crashed:
+            return Cause("nobody crashed, so even the last in line got every reply", replies[-1:])
+        text = f"{self.names(crashed)} had replied to everybody before the crash, so nobody was left waiting"
+        return Cause(text, [line for line in replies if line.message.sender in crashed])
+
+    def success(self) -> Evidence:
+        down = self.day.run.now.crashed
+        requests = (line for line in self.day.lines if line.message.payload.what == "request")
+        return [
+            line
+            for line in requests
+            if line.message.receiver in down
+            and self.states[line.message.sender].stage == "waiting"
+            and line.message.receiver not in self.states[line.message.sender].replies
+        ][:1]
