@@ -55,14 +55,18 @@ def _register_overrides(cls: type, **overrides: dict[str, Callable[..., Any]]) -
     EXTERNAL_VIEWS[cls] = SimpleNamespace(**{name: f for each in overridden for name, f in each.items()})
 
 
+def _swap_keys(keys: Sequence[KeyAction]) -> tuple[KeyAction, ...]:
+    """Exchange the current keys of faults for the released ones, or back."""
+    return tuple(replace(key, key=key.formerly, formerly=key.key) if key.formerly else key for key in keys)
+
+
 class Task:
     def board(self, scene: Snapshot) -> Board:
         board: Board = _inherited(self, TaskView).board(scene, self)
         return board
 
     def letters(self, now: Any) -> tuple[KeyAction, ...]:
-        keys: tuple[KeyAction, ...] = _inherited(self, TaskView).letter_keys(now, self)
-        return keys
+        return _swap_keys(_inherited(self, TaskView).letter_keys(now, self))
 
     @staticmethod
     def _adapt_subclass(subclass: type) -> None:
@@ -71,7 +75,8 @@ class Task:
             "board": lambda snapshot, task: task.board(snapshot),
             "build_scene": lambda snapshot, task: None,
         }
-        _register_overrides(subclass, board=board, letters={"letter_keys": lambda now, task: task.letters(now)})
+        letters = {"letter_keys": lambda now, task: _swap_keys(task.letters(now))}
+        _register_overrides(subclass, board=board, letters=letters)
 
 
 class Judge:

@@ -111,3 +111,8 @@ def test_keys_are_shown_as_they_are_typed() -> None:
 )
 def test_custom_bindings_are_validated(changed: dict[str, str], used: dict[str, str], why: str) -> None:
     assert validate_bindings(changed) == (used, why)
+
+
+def test_a_newer_command_gives_way_to_a_key_from_the_settings() -> None:
+    keyring = KeyBindings(validate_bindings({"undo": "z"})[0])
+    assert [keyring.key(id) for id in ("undo", "letter-z", "letter-k")] == ["z", "Z", "k"]

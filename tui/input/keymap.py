@@ -299,6 +299,9 @@ COMMANDS: tuple[Command, ...] = (
 
 BY_ID: dict[str, Command] = {command.id: command for command in COMMANDS}
 
+NEWER_COMMANDS = ("letter-k", "letter-z")
+"""Settings from earlier releases may use these commands' keys. The commands then move to the capital letter."""
+
 _REMOTE = (
     ("start", ("f5",), "Starts the presentation."),
     ("blank", ("b", "full_stop"), "Blanks the screen until the next key."),
@@ -367,6 +370,10 @@ class KeyBindings:
 
     def __init__(self, changed: Mapping[str, str] | None = None) -> None:
         self.changed = {id: keys for id, keys in (changed or {}).items() if id in BY_ID and keys.strip()}
+        taken = {key for id in self.changed for key in self.keys(BY_ID[id])}
+        for id in NEWER_COMMANDS:
+            if LETTERS[id] in taken:
+                self.changed.setdefault(id, LETTERS[id].upper())
         self.names = {id: shown(self.keys(BY_ID[id])[0]) for id in DEFAULT_KEYS if id in BY_ID}
         """Placeholder name -> key, for texts that mention keys."""
         self.names["left-right"] = " and ".join(shown(self.keys(BY_ID[id])[0]) for id in ("left", "right"))

@@ -8,11 +8,9 @@ from typing import get_args
 from textual.keys import Keys, _character_to_key
 
 from levels.io.sanitize import clean
-from tui.input.keymap import BY_ID, Scope, scope_commands, shown
+from tui.input.keymap import BY_ID, NEWER_COMMANDS, Scope, scope_commands, shown
 
 _NAMES = {key.value for key in Keys} | {f"f{number}" for number in range(1, 25)}
-_LATER_COMMANDS = ("letter-k", "letter-z")
-"""Settings from earlier releases may use these commands' keys. The commands then move to the capital letter."""
 _MODIFIERS = {"shift", "ctrl", "alt", "super", "hyper", "meta"}
 
 
@@ -34,10 +32,6 @@ def validate_bindings(changed: Mapping[str, str]) -> tuple[dict[str, str], str]:
             )
         else:
             found[id] = names
-    taken = {key for names in found.values() for key in names}
-    for id in _LATER_COMMANDS:
-        if id not in found and (key := BY_ID[id].keys[0]) in taken:
-            found[id] = (key.upper(),)
     while clash := _find_conflict(found):
         refused, other, key = clash
         del found[refused]
@@ -75,7 +69,7 @@ def _find_conflict(found: Mapping[str, tuple[str, ...]]) -> tuple[str, str, str]
     for scope in get_args(Scope):
         users = defaultdict(list)
         for command in scope_commands(scope):
-            for key in found.get(command.id, command.keys):
+            for key in found.get(command.id, () if command.id in NEWER_COMMANDS else command.keys):
                 users[key].append(command.id)
         for key, ids in users.items():
             rebound = [id for id in ids if id in found]

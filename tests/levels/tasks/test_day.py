@@ -102,6 +102,8 @@ def test_invalid_tables_are_reported(right: str, wrong: str, why: str) -> None:
 def test_messages_can_have_titles_of_their_own() -> None:
     titled = STAGE.replace('you = "the road"', 'you = "the road", question = "“Shall we?”"')
     match = LevelSession(loads(HEAD + titled))
+    match.set(0, "end the day")
+    match.dispatch()
     assert board_of(match).panels[1].body.text() == [
         Table([["Bruno", "“Shall we?”"], ["the guard", "“Shall we?”, answer"]], ("", "in this order"))
     ]
@@ -132,9 +134,14 @@ def test_an_endless_duel_shows_no_chosen_order(second: int, like: int) -> None:
     match.set(0, "end the day")
     match.dispatch()
     assert match.status == "won"
+    assert cells(board_of(match), "day")[-1][1:4] == (
+        "all",
+        "",
+        "are back where they were, with higher numbers",
+    )
+    assert not any("back where they were" in line for line in before.describe)
     for board in (before, board_of(match)):
-        assert cells(board, "day")[-1][1:4] == ("all", "", "are back where they were, with higher numbers")
-        assert not any("accepted RETREAT" in row[3] for row in cells(board, "day"))
+        assert not any("voted RETREAT" in row[3] for row in cells(board, "day"))
         held = [row.cells for row in grid(board, "facts").rows]
         assert {cell.text for row in held for cell in row}.isdisjoint({"learned", "RETREAT"})
     assert match.debrief.why == f"Everyone is back where they were after step {like}."

@@ -48,7 +48,7 @@ def test_many_letters_are_shown_as_a_table() -> None:
     (key, label), *_ = grid(board_of(match), "day").choices()[0, 2].keys
     match.set(0, label)
     match.dispatch()
-    assert key == "x"
+    assert key == "z"
     assert [cell.text for cell in grid(board_of(match), "day").rows[0].cells] == ["", "1", "late", "3"]
 
 

@@ -5,9 +5,12 @@ from random import Random
 import pytest
 
 from levels.session.moves import Dispatch, Draft
+from levels.tasks.day import END
 from levels.war_room import Sandbox, example
 from tests.soak import soak
+from tests.tui.view.boards.reading import opened
 from tests.tui.view.scenes.look import boards, picture
+from tui.view.boards.letter_keys import letter_for
 from tui.view.game_board import board_of
 from tui.view.panels.body import RenderContext
 from tui.view.panels.glyphs import ASCII
@@ -21,6 +24,19 @@ def scenes(level):
 
 def ending(level):
     return next(scene for scene in scenes(level) if scene.headline)
+
+
+def played(level, *labels):
+    session = opened(level)
+    for label in labels:
+        session.play(Draft(0, label))
+        session.play(Dispatch())
+    return board_of(session)
+
+
+def marked(scene, height=12):
+    """The marked lines of the picture at the height that a win leaves it."""
+    return [line for line in picture(scene, 80, height).splitlines() if line.startswith("››")]
 
 
 def check(scene):
@@ -73,26 +89,34 @@ def test_the_war_room_offers_every_choice(protocol):
 
 def test_a_late_letter_arrives_below_those_that_overtook_it():
     scene = ending("two-towers")
-    assert picture(scene).index("[4]") < picture(scene).index("[1] arrives late")
+    assert picture(scene).index("slot 3 is taken") < picture(scene).index("at last: slot 1 is taken")
     assert scene.headline == "North and South both gave slot 1 to a plane."
 
 
 def test_a_crash_splits_the_survivors():
     scene = ending("one-may-fall")
-    assert [(end.lane, end.fate) for end in scene.events[-1].targets] == [(0, "lost"), (1, "arrives")]
+    assert [[(end.lane, end.fate) for end in event.targets] for event in scene.events[-2:]] == [
+        [(1, "arrives")],
+        [(0, "lost")],
+    ]
     assert scene.headline == "Primus attacks, but Secundus retreats."
     assert picture(scene).count("(x_x)") == 1
 
 
 def test_coins_show_all_possible_flips_but_no_result():
     text = picture(ending("toss-a-coin"))
-    assert text.count("coin ( ? )") == 3
+    assert text.count("tosses a coin") == 3
     assert "AAA✓  AAR   ARA   ARR   RAA   RAR   RRA   RRR✓" in text
 
 
-def test_scribes_show_their_votes_in_full():
-    notes = picture(scenes("duelling-proposers")[0]).split("how the day will end")[1]
-    assert notes.count("RETREAT at 3") == 3
+def test_notes_are_whole_and_below_their_lifelines():
+    scene = ending("the-scribe-who-slept")
+    for size in ((80, 12), (80, 28)):
+        lines = picture(scene, *size).splitlines()
+        names = next(line for line in lines if "scribe 3" in line)
+        assert lines[-2].split() == ["decides"] * 2 + ["voted"] * 3
+        assert lines[-1].split() == ["ATTACK", "RETREAT", "ATTACK", "ATTACK", "RETREAT"]
+        assert abs(lines[-1].rindex("RETREAT") - names.index("scribe 3")) <= 1
 
 
 def test_the_state_of_others_stays_hidden():
@@ -103,37 +127,37 @@ def test_the_state_of_others_stays_hidden():
 
 
 def test_long_notes_are_wrapped():
-    notes = picture(scenes("the-crier")[0]).split("how the day will end")[1]
+    notes = picture(ending("the-crier")).split("what they have read")[1]
     assert notes.count("Open the gate?") == 2
     assert "…" not in notes
 
 
 def test_clerk_pays_twice_and_then_not_at_all():
     twice, never = ([event.text for event in scene.events] for scene in scenes("the-receipt") if scene.headline)
-    assert twice[1:3] == ["pays 10", "crashes"]
+    assert twice[1:3] == ["pays 10", "crashes and restarts"]
     assert twice.count("pays 10") == 2
-    assert never[1:3] == ["writes it down", "crashes"]
-    assert never[-2:] == ["has seen it before", "receipt"]
+    assert never[1:3] == ["writes it down", "crashes and restarts"]
+    assert never[-2:] == ["finds it on his list", "receipt"]
 
 
 def test_the_loaf_shows_each_share():
     _, bruno, dora = ending("the-choir").people
-    assert bruno.notes == ("share: 1/3 (####........)", "among Anna, Bruno, Dora")
-    assert dora.notes == ("share: 1/2 (######......)", "among Bruno, Dora")
+    assert bruno.notes == ("cut 1/3 (####........)", "among Anna, Bruno, Dora")
+    assert dora.notes == ("cut 1/2 (######......)", "among Bruno, Dora")
 
 
 def test_tokens_appear_only_with_leases():
     first, *_, last = scenes("the-bridge")
     assert "token" not in picture(first)
     assert "token 33" in picture(last)
-    assert (first.people[-1].notes, last.people[-1].notes) == (("last entry: Bruno",), ("last entry: Anna",))
+    assert (first.people[-1].notes, last.people[-1].notes) == ((), ("has Anna's entry",))
 
 
 @pytest.mark.soak
 def test_gossip_shows_beliefs_and_the_captures_left():
     first, *_, last = scenes("buried-alive")
     assert {person.notes for person in first.people} == {("suspects nobody",)}
-    assert first.outlook[-1].text == "Captures left: 3"
+    assert first.caption == "round 1, captures left: 3"
     assert picture(last).count("is dead") == 1
 
 
@@ -142,3 +166,79 @@ def test_endings_confirm_the_predictions():
     assert (treasury.notes[0], clerk.notes[0]) == ("has a receipt", "has paid nothing")
     *_, bruno, guard = scenes("the-crier")[-1].people
     assert bruno.notes == guard.notes[:2] == ("“Close it!”", "“Open the gate?”")
+
+
+@pytest.mark.parametrize(
+    ("level", "faults", "secrets"),
+    [
+        ("the-receipt", ["crash 1 before deed 1"], ["has paid 20", "-20", "twice:"]),
+        ("written-in-pencil", ["capture 5", "capture 6"], ["erases A1", "had to erase"]),
+        ("keep-them-guessing", [], ["decides ATTACK"]),
+        ("duelling-proposers", ["delay 6", "delay 9"], ["forever", "back where they were"]),
+    ],
+)
+def test_the_ending_waits_for_enter(level, faults, secrets):
+    before, after = (
+        "\n".join((picture(board.scene), *board.describe, board.scene.headline))
+        for board in (played(level, *faults), played(level, *faults, END))
+    )
+    assert [secret for secret in secrets if secret in before] == []
+    assert any(secret in after for secret in secrets)
+
+
+@pytest.mark.parametrize(
+    ("level", "faults", "cause", "evidence"),
+    [
+        ("the-receipt", [], "his receipt came in time", ["pays 10", "receipt"]),
+        ("the-receipt", ["crash 1 before 1"], "the second was new", ["pays 10"]),
+        ("written-in-pencil", [], "The copy of A1 reached Bruno in time", ["copy A1"]),
+        ("written-in-pencil", ["capture 5"], "Anna and Clara refused to elect Bruno", ["you lack A1"] * 2),
+        ("the-bridge", ["delay 1"], "Bruno had the lock first and returned it", ["returns it"]),
+        ("two-towers", ["delay 4"], "North had no more planes", ["slot 4 is taken"]),
+        ("the-scribe-who-slept", [], "Scribe 2 remembered voting for RETREAT", ["chosen", "old vote RETREAT"]),
+        ("change-of-view", ["delay 1"], "Only Bruno asked for a new leader", ["asks for Bruno"]),
+    ],
+)
+def test_a_failure_names_its_cause_and_marks_it(level, faults, cause, evidence):
+    scene = played(level, *faults, END).scene
+    assert cause in scene.cause
+    assert all(text in line for text, line in zip(evidence, marked(scene), strict=True))
+
+
+def test_a_quiet_round_is_the_cause_of_agreement():
+    scene = played("one-may-fall", "stays up").scene
+    assert scene.cause == "In round 1, G3 told G1 and G2 of RETREAT, so every survivor knew."
+    assert ["RETREAT" in line for line in marked(scene)] == [True]
+
+
+@pytest.mark.parametrize(
+    ("level", "stage", "evidence"),
+    [
+        ("the-receipt", 0, ["pays 10", "pays 10"]),
+        ("the-bridge", 1, ["token 33 expires", "with token 34", "with token 33", "entry 33 overwrites 34"]),
+        ("written-in-pencil", 1, ["commits A1", "votes yes", "erases A1", "commits B2"]),
+    ],
+)
+def test_the_deciding_events_of_a_win_are_in_view(level, stage, evidence):
+    scene = [scene for scene in scenes(level) if scene.headline][stage]
+    assert all(text in line for text, line in zip(evidence, marked(scene), strict=True))
+
+
+def test_a_chart_hides_events_only_if_they_do_not_fit():
+    scene = scenes("the-scribe-who-slept")[0]
+    exactly = len(scene.events) + 1
+    assert "later steps" not in picture(scene, 80, exactly, scene.start())
+    assert "2 later steps" in picture(scene, 80, exactly - 1, scene.start())
+
+
+def test_each_fault_has_its_own_key_and_the_old_keys_still_work():
+    letters = played("the-bridge").letters
+    assert [letter_for(key, letters).words for key in "zkxo"] == ["delay it", "crash here"] * 2
+    assert [letter_for(key, played("dominoes").letters).words for key in "kx"] == ["crash"] * 2
+    assert [letter.key for letter in played("written-in-pencil").letters] == ["x"]
+
+
+def test_the_cursor_stays_on_a_fault_which_space_takes_back():
+    scene = played("written-in-pencil", "capture 5", "capture 6").scene
+    assert scene.start() == (6, 0)
+    assert [at for at, row in scene.choices().items() if row.undoes] == [(6, 0)]
