@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from engine.actions import Say
 from levels.key_text import template
 from levels.session import moves
+from levels.session.position import Position
 from levels.stage.tree import Entry
 from tui.input.keymap import LETTERS
 from tui.screens._numbers import allowed, append_digit, numbers
@@ -17,6 +18,17 @@ from tui.view.panels.body import Row
 
 if TYPE_CHECKING:
     from tui.screens.board_screen import BoardScreen
+
+
+def _spare_another(place: int, position: Position) -> moves.Move | None:
+    """If a crash is one too many, the move that takes back an earlier one."""
+    batch = position.batch
+    if place >= len(batch) or batch[place].subject.kind != "crash" or not position.snapshot.obstacle:
+        return None
+    others = (
+        at for at, label in position.drafts.items() if at != place and label != batch[at].option(None).label
+    )
+    return next((moves.Draft(at, batch[at].option(None).label) for at in others), None)
 
 
 class DraftEditor:
@@ -72,7 +84,15 @@ class DraftEditor:
                 self._view.show_pending(text(place, label) if text else label)
 
         self._slow = None
-        screen._send(moves.Draft(place, label), then, slow=show)
+        before = screen.match.step.position.node
+
+        def done() -> None:
+            after = screen.match.step.position.node
+            if after.parent is not None and after.parent.parent is before:
+                self._blocks.append((before, after))
+            then()
+
+        screen._send(moves.Draft(place, label), done, slow=show, follow_up=partial(_spare_another, place))
         if replaces:
             show()
 

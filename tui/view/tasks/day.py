@@ -20,7 +20,7 @@ from tui.view.panels.grid import Cell, Grid, GridRow
 from tui.view.panels.rows import Rows
 from tui.view.panels.scene import Scene
 from tui.view.scenes.schedule import notes, services
-from tui.view.scenes.schedule.day import VisibleDay, chart, former_keys
+from tui.view.scenes.schedule.day import VisibleDay, chart
 
 _KEYS_HELP = (
     "{Cycle} causes the usual fault at the selected letter, or takes back your latest one. "
@@ -38,6 +38,8 @@ TOO_MANY = 20
 """The number of messages at which the list becomes a table with a column for each receiver."""
 MAX_COLUMNS = 5
 """The maximum number of columns that leaves room for the message texts on a small screen."""
+KEYS = ("x", "o", "c")
+"""The keys that earlier releases gave to the kinds of fault that a stage allows, in order."""
 AGAIN = "The same can follow again and again."
 ENDLESS = KeyText("Everyone is back where they were, so this can repeat. {Act} ends the day.")
 STATUS = KeyText("Choose where things go wrong. {Act} plays out the day.")
@@ -96,7 +98,7 @@ def _sight(scene: Snapshot, task: FaultInjectionTask, day: FaultSchedule) -> Vis
 
 
 def letter_keys(now: DayState, task: FaultInjectionTask) -> tuple[KeyAction, ...]:
-    old_keys, left = former_keys(task), task.left(now)
+    old_keys, left = dict(zip(task.allowed, KEYS, strict=False)), task.left(now)
     return tuple(
         KeyAction(FAULT_KEYS[kind], "", WORDS[kind], immediate=True, by_row=True, formerly=old_keys[kind])
         for kind in task.allowed

@@ -196,7 +196,12 @@ def test_the_ending_waits_for_enter(level, faults, secrets):
         ("the-bridge", ["delay 1"], "Bruno had the lock first and returned it", ["returns it"]),
         ("two-towers", ["delay 4"], "North had no more planes", ["slot 4 is taken"]),
         ("the-scribe-who-slept", [], "Scribe 2 remembered voting for RETREAT", ["chosen", "old vote RETREAT"]),
-        ("change-of-view", ["delay 1"], "Only Bruno asked for a new leader", ["asks for Bruno"]),
+        (
+            "change-of-view",
+            ["delay 1"],
+            "Only Bruno asked for a new leader",
+            ["asks for Bruno", "asks for Dora"],
+        ),
     ],
 )
 def test_a_failure_names_its_cause_and_marks_it(level, faults, cause, evidence):

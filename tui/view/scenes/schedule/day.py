@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 
-from engine.day import Fault, FaultSchedule, Kind, run_prefix
+from engine.day import Fault, FaultSchedule, run_prefix
 from engine.day import Line as Letter
 from engine.owner import SCHEDULER
 from levels.phrases import format_sentence
@@ -22,11 +22,6 @@ from tui.view.scenes.schedule.state import people
 from tui.view.scenes.schedule.trace import Step
 
 _FATES: dict[str, Fate] = {"late": "late", "captured": "lost", "lost": "lost", "on its way": "waiting"}
-
-
-def former_keys(task: FaultInjectionTask) -> dict[Kind, str]:
-    """The keys that earlier releases gave to the kinds of fault that a stage allows."""
-    return dict(zip(task.allowed, "xoc", strict=False))
 
 
 class VisibleDay:

@@ -82,7 +82,7 @@ class Notes(Scene):
         return replace(self, tick=tick) if tick < self.ticks(before) - 1 else self
 
     def draw(self, room: RenderContext) -> Drawing:
-        sheet, count = Sheet(replace(room, height=max(_LINES + 1, room.height))), len(self.desks)
+        sheet, count = Sheet(replace(room, height=max(_LINES + self.revealed, room.height))), len(self.desks)
         lanes, column = columns(room.width, count), room.width // count
         cast = [
             Person(p.name, tone_of(d.before), tent=True)
@@ -119,7 +119,9 @@ class Notes(Scene):
         sheet.clip(x, y, note.sender or "own", tone, 4)
         sheet.button(x + 4, y, f"[{note.value:<7}]" if at else f" {note.value}", tone, at)
         fate = "late" if note.delayed else "counts" if note.counted else "unread"
-        if (wide or note.delayed) and (self.tick is None or self.tick > y):
+        if not (wide or note.delayed):
+            fate = sheet.glyphs.check * note.counted
+        if self.tick is None or self.tick > y:
             sheet.put(x + 14, y, fate, "gold" if note.delayed else "loyal" if note.counted else "muted")
 
     def _draw_coin_outcomes(self, sheet: Sheet, y: int) -> None:

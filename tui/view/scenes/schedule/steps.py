@@ -69,12 +69,15 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
     caption = f"after step {now}" if sight.stepwise else f"round {sight.round}"
     if sight.viewers is None:
         cast = summarised(cast, model.machine, sight.run.now)
-    if kinds == {"fate"}:
-        # The chart shows all that these rows would say.
-        rows = {at: replace(row, why="") for at, row in rows.items()}
-        if model.faults.captures:
-            chosen = sum(end.fate == "lost" for event in ahead for end in event.targets)
-            caption += f", captures left: {model.faults.captures - sight.run.now.taken - chosen}"
+    if kinds in ({"fate"}, {"delivery"}):
+        # The chart shows all that these rows would say, except that a letter is stale.
+        stale = {end.at for event in ahead for end in event.targets if event.tone == "muted"}
+        rows = {
+            at: replace(row, why="It no longer changes anything." * (at in stale)) for at, row in rows.items()
+        }
+    if kinds == {"fate"} and model.faults.captures:
+        chosen = sum(end.fate == "lost" for event in ahead for end in event.targets)
+        caption += f", captures left: {model.faults.captures - sight.run.now.taken - chosen}"
     lost = snapshot.over and snapshot.goal is not None and not snapshot.holds
     cause, step, reader = gossip.cause(sight) if lost else ("", -1, -1)
     past = tuple(

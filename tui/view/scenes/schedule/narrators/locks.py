@@ -14,7 +14,7 @@ class LockNarrator(Narrator):
         return [line for line in self.day.lines if line.message.payload.what == what]
 
     def result(self, step: Step) -> str:
-        writes = step.after.writes if step.process == self.machine.store else ()
+        writes: tuple[int, ...] = step.after.writes if step.process == self.machine.store else ()
         stale = writes[1:] and writes != step.before.writes and writes[-1] < writes[-2]
         return f"entry {writes[-1]} overwrites {writes[-2]}" if stale else ""
 
