@@ -24,17 +24,22 @@ def draw(header: Header, width: int, glyphs: Glyphs, goal: Goal | None = None) -
     left = _goal(goal, width, glyphs) if goal else part(header.title, "plain bold")
     seat = header.seat and f"You are {header.seat.removeprefix('you: ')}. "
     you = part(seat, "lie bold" if "traitor" in seat else "gold bold")
-    if width_of(you + left) <= width:
+    gap, par = f" {glyphs.dot} ", header.par
+    spent = part(header.spent and gap + header.spent, "plain")
+    if width_of((*you, *left, *spent, *part(gap + par, ""))) > width:
+        par = par.replace("best possible", "best")
+    target = part(par and gap + par, "muted")
+    # A target to match matters more than the role, which the picture also shows.
+    if width_of(you + left + (spent + target if par else ())) <= width:
         left = you + left
     clock, _, moment = header.clock.partition(": ")
-    gap = f" {glyphs.dot} "
     # By importance, each with its position in the line.
     optional = {
-        4: part(header.spent and gap + header.spent, "plain"),
+        4: spent,
+        5: target,
         2: part(clock and gap + clock, "muted"),
         1: part(gap + header.title, "muted") if goal else (),
         3: part(moment and f": {moment}", "muted"),
-        5: part(header.par and gap + header.par, "muted"),
     }
     kept: list[int] = []
     free = width - width_of(left)

@@ -142,8 +142,9 @@ def test_an_endless_duel_shows_no_chosen_order(second: int, like: int) -> None:
     assert not any("back where they were" in line for line in before.describe)
     for board in (before, board_of(match)):
         assert not any("voted RETREAT" in row[3] for row in cells(board, "day"))
-        held = [row.cells for row in grid(board, "facts").rows]
-        assert {cell.text for row in held for cell in row}.isdisjoint({"learned", "RETREAT"})
+    assert "You see this when the day is over." in before.describe
+    held = [row.cells for row in grid(board_of(match), "facts").rows]
+    assert {cell.text for row in held for cell in row}.isdisjoint({"learned", "RETREAT"})
     assert match.debrief.why == f"Everyone is back where they were after step {like}."
     assert (
         review_of(match.debrief)

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from engine.actions import CrashSending
 from engine.journal import Entry
-from levels.phrases import quoted, received_text
+from levels.phrases import plural, quoted, received_text
 from tui.view.board import Panel
 from tui.view.boards.knowledge.side_by_side import liars
 from tui.view.boards.visibility import Visibility
@@ -61,21 +61,30 @@ def _body(sight: Visibility) -> Body:
 def _sections(sight: Visibility, found: list[tuple[Entry, str]], everyone: set[int]) -> Iterator[Section]:
     """Copies of a message from one sender share an item."""
     lies = {lie.serial for told in sight.lies_to.values() for lie in told} - {0}
+    # The picture of a task already words each message, so the panel only counts them.
+    counted = sight.stepwise and sight.scene.task
     groups: dict[str, dict[object, list[Entry]]] = {kind: {} for kind in _SECTIONS}
     for entry, state in found:
         kind = "lie" if state != "lost" and entry.serial in lies else state
-        key = entry.serial if sight.stepwise else (entry.round, entry.process, entry.kind, entry.payload)
+        alike = (entry.round, entry.process, entry.kind, entry.payload)
+        key = (entry.process, entry.peer) if counted else entry.serial if sight.stepwise else alike
         groups[kind].setdefault(key, []).append(entry)
     for kind, (heading, tone) in _SECTIONS.items():
         if copies := [*groups[kind].values()]:
-            latest = sight.stepwise and kind == "delivered"
+            latest = sight.stepwise and not counted and kind == "delivered"
             listed = copies[-_MAX_LATEST:] if latest else copies[:_MAX_LISTED]
-            items = tuple((_item(sight, each, everyone), len(each)) for each in listed)
+            items = tuple((_count(sight, c) if counted else _item(sight, c, everyone), len(c)) for c in listed)
             if kind == "delivered" and sight.viewers is not None:
                 heading = "Received"
             elif kind == "delivered" and groups["lie"]:
                 heading = "Others delivered"
             yield Section(heading, tone, sum(map(len, copies)), items, latest)
+
+
+def _count(sight: Visibility, entries: list[Entry]) -> str:
+    return (
+        f"{sight.name(entries[0].process)} to {sight.name(entries[0].peer)}: {plural(len(entries), 'letter')}"
+    )
 
 
 def _item(sight: Visibility, copies: list[Entry], everyone: set[int]) -> str:

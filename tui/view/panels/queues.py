@@ -1,7 +1,7 @@
 """The Messages panel: the messages in words, the faulty ones first."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from tui.view.panels.body import Body, RenderContext, Table
@@ -11,6 +11,7 @@ from tui.view.panels.lines import InkLine, tint, wrap
 
 STATES = {"waiting": "gold", "delivered": "loyal", "lost": "lie"}
 """The states of a message, with their tones."""
+_MAX_ORDINARY = 4
 
 
 class Queue(NamedTuple):
@@ -42,12 +43,13 @@ class Queues(Body):
     sections: tuple[Section, ...] = ()
 
     def draw(self, room: RenderContext) -> Drawing:
-        """Without the focus, it lists only what fits. With it, the whole list scrolls."""
+        """Without the focus, it lists what fits, and few of the ordinary messages. With it, all scroll."""
         spare = room.height - len(self.sections) if room.height and not room.lit else None
         lines: list[InkLine] = []
         for heading, tone, size, items, latest in self.sections:
             listed, blocks = 0, []
-            for text, number in reversed(items) if latest else items:
+            ordered = items[::-1] if latest else items
+            for text, number in ordered if room.lit or tone == "lie" else ordered[:_MAX_ORDINARY]:
                 parts = wrap(spell(text, room.glyphs), max(8, room.width - 2))
                 if spare is not None and (spare := spare - len(parts)) < 0:
                     break
@@ -57,6 +59,9 @@ class Queues(Body):
             lines.append(((f"{heading}: {size:,}", f"{tone} bold"), (note, "muted")))
             lines += (line for block in (reversed(blocks) if latest else blocks) for line in block)
         return Drawing(lines)
+
+    def natural_height(self, room: RenderContext) -> int:
+        return len(self.draw(replace(room, lit=False)).lines)
 
     def text(self) -> Sequence[Table]:
         """Only the counts: plain mode prints the messages in the log."""

@@ -115,7 +115,6 @@ SYMBOLS: Final[tuple[Symbol, ...]] = (
     Symbol("▲", "the tents of a camp", _MAP),
     Symbol("█▄▀▛▜▪", "the city", _MAP, shown="█"),
     Symbol("╭─╮╯╰╱╲_", "a hill", (Field,), shown="╭─╮", pattern="[╭╱]"),
-    Symbol("─", "a divider in the table", (Grid, Pair), pattern="──"),
     Symbol("^", "when this happens", (Prose,), pattern=r"(?m) \^ *$"),
     Symbol("‹›", "the selection", (Scene,), shown="‹ ›", pattern="‹"),
     Symbol("i", "soldiers or messengers", (Scene,), shown="iii", pattern=r"\bii+\b"),

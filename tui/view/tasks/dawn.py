@@ -67,6 +67,7 @@ def board(scene: Snapshot, task: Dawn) -> Board:
             _status(task, now),
             told=met,
             clock=f"night {night}",
+            closing="worlds",
         )
     panels = [
         received_letters.panel(sight, task.general),

@@ -16,7 +16,9 @@ from tui.view.boards.letter_keys import FAULT_KEYS
 from tui.view.boards.visibility import Visibility
 from tui.view.panels import chronicle
 from tui.view.panels.body import Row
+from tui.view.panels.drawing import Line
 from tui.view.panels.grid import Cell, Grid, GridRow
+from tui.view.panels.prose import Prose
 from tui.view.panels.rows import Rows
 from tui.view.panels.scene import Scene
 from tui.view.scenes.schedule import notes, services
@@ -67,7 +69,7 @@ def board(scene: Snapshot, task: FaultInjectionTask) -> Board:
     letters, held = _letters(seen), _preferences_panel(sight, day, seen.revealed)
     facts = held or _reading_order_panel(sight) or process_state.panel(sight, brief=True)
     if facts and not (held or seen.revealed):
-        facts = replace(facts, title=f"{facts.title}, at the start")
+        facts = replace(facts, body=Prose((Line("You see this when the day is over.", "muted"),)))
     panels = [
         letters,
         facts,

@@ -18,7 +18,7 @@ BALLOTS = FOLDER / "count-the-notes.b5644b649431f628.toml"
 """The level in which every vote was."""
 
 DEALT = [
-    "L1 says . x† x† x† x† x† x† anything: press x",
+    "L1 says . x† x† x† x† x† x† anything: x rewrites it",
     "L2 says A . A A R R R",
     "L3 says A A . A R R R",
     "L4 says A A A . R R R",
@@ -111,10 +111,10 @@ def test_x_cycles_the_row_of_crosses_without_changing_a_majority() -> None:
         seen.append(table(board_of(match), "table")[0])
         match.set(0, "")
     assert seen == [
-        "L1 says . x† x† x† x† x† x† anything: press x",
-        "L1 says . A† A† A† A† A† A† anything: press x",
-        "L1 says . R† R† R† R† R† R† anything: press x",
-        "L1 says . –† –† –† –† –† –† anything: press x",
+        "L1 says . x† x† x† x† x† x† anything: x rewrites it",
+        "L1 says . A† A† A† A† A† A† anything: x rewrites it",
+        "L1 says . R† R† R† R† R† R† anything: x rewrites it",
+        "L1 says . –† –† –† –† –† –† anything: x rewrites it",
     ]
     row = rows(board_of(match), "crosses").rows[0]
     assert isinstance(row, Row)

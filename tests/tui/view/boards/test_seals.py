@@ -1,5 +1,7 @@
 """Boards of the levels about seals: what must be visible, and what must not be revealed early."""
 
+import pytest
+
 from levels.session.level_session import LevelSession
 from tests.tui.view.boards.reading import cells, ids, opened, opened_earlier, panel
 from tui.view.game_board import board_of
@@ -36,6 +38,7 @@ def test_title_names_the_round_for_every_sender() -> None:
     assert cells(board_of(match), "dispatches")[:2] == [("L1 writes",), ("to L2", "ATTACK", "C L1")]
 
 
+@pytest.mark.usefixtures("forecast")
 def test_successful_plan_says_how_to_continue() -> None:
     match = opened_earlier("the-long-road")
     assert title(match, "comes") == "Outcome: it breaks"

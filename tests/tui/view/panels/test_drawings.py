@@ -153,7 +153,7 @@ def test_notes_are_abbreviated_before_they_wrap():
 
 def test_the_scribes_table_and_its_cursor():
     lines = text(body("columns-of-truth", "table"), 74, 12, (7, 0))
-    assert lines[1] == "L1 says   .    x    x    x    x    x     anything: press x"
+    assert lines[1] == "L1 says   .    x    x    x    x    x     anything: x rewrites it"
     assert lines[-2:] == [
         "majority  _    A    _    A   (R)   A     (R) his own order",
         "he does  [_]",

@@ -27,7 +27,8 @@ def test_every_symbol_on_every_first_board_is_in_the_table() -> None:
             known = {drawn for sign in SYMBOLS if isinstance(body, sign.kinds) for drawn in sign.drawn}
             signs = {sign for line in lines for sign in plain(line) if not sign.isalnum()}
             unknown |= {(id, type(body).__name__, sign) for sign in signs - PUNCTUATION - known}
-    assert unknown == set()
+    # A table's own lines are not symbols.
+    assert {each for each in unknown if each[1:] not in (("Grid", "─"), ("Pair", "─"))} == set()
 
 
 def test_only_the_symbols_on_the_board_are_explained() -> None:
