@@ -1,6 +1,7 @@
 """Saves a setting of the war room as a level file that passes `strategikon check`."""
 
 import os
+import re
 from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Final, Literal
@@ -28,9 +29,9 @@ Verb = Literal["break", "keep"]
 
 _ROLES: Final = {"traitor": "traitor", "general": "general", "network": "city", "scheduler": "scheduler"}
 _STORIES: Final = {
-    "traitor": "You are a traitor, so your letters can say anything.",
-    "general": "You are loyal. Read your letters, then decide.",
-    "city": "The letters pass through your hands, and you decide what happens to them.",
+    "traitor": "Your letters can say anything.",
+    "general": "Read your letters, then decide.",
+    "city": "Every letter passes through your hands.",
     "scheduler": "You decide what goes wrong, and when.",
 }
 """The story of a new level, by the player's role."""
@@ -155,8 +156,7 @@ def _head(setting: Setting, name: str, role: str, seats: list[int]) -> list[str]
         "",
         "[text]",
         f"before = {toml_value(_STORIES[role])}",
-        # How the implementation differs from its paper is not a rule.
-        f"rules = {toml_value(table.sentence.partition(' Unlike in ')[0])}",
+        f"rules = {toml_value(_rule(table.sentence))}",
         f'won = "{WON}"',
         "",
         "[scenario]",
@@ -178,6 +178,11 @@ def _head(setting: Setting, name: str, role: str, seats: list[int]) -> list[str]
         script = {"agent": "script", **setting.scripts[owner]} if who == "script" else {"agent": who}
         lines += [f"{key} = {toml_value(value)}" for key, value in script.items()]
     return lines
+
+
+def _rule(description: str) -> str:
+    """A protocol's description, without its formal name, such as OM(m), or how it differs from its paper."""
+    return format_sentence(re.sub(r"^\w+\([\w,]+\): | Unlike in .*", "", description))
 
 
 def _goal(goal: tuple[Verb, str], measure: str, expect: str, par: int | None) -> list[str]:
