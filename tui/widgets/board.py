@@ -41,7 +41,7 @@ from tui.widgets.regions import (
 )
 
 _BLANK = Prose(())
-_LONG_RULES = 170
+_LONG_RULES, _LONG_STORY = 170, 250
 """The length in characters from which the rules may not fit below the scene on the smallest screen."""
 _MEASURED_CHOICES = 24
 """The number of choices whose details are measured in advance. Longer lists repeat themselves."""
@@ -132,7 +132,9 @@ class BoardView(Widget):
             self._below = min(rest, key=lambda panel: (not panel.first, panel.id in PINNED), default=None)
             covers = {main.id, (self._below or main).id}
         self._home = "#hand" if self._below and self._below.first else "#scene"
-        # The rules are below the scene. They also get a page if they might not fit there.
+        # The story and the rules are below the scene. They also get a page if they might not fit there.
+        if len(board.story) > _LONG_STORY:
+            panels += (Panel("story", "Story", Prose((Line(board.story),)), "more", "The whole story."),)
         if len(board.rules) > _LONG_RULES or board.rules.count("\n") > 2:
             panels += (Panel("rules", "Rules", self._rules, "more", "The rules of this level."),)
         drawer.fill(panels, covers)
@@ -269,7 +271,7 @@ class BoardView(Widget):
         else:
             story, hand = self._reserve(width, story)
             needs = replace(self._needs, story=story, hand=max(hand, height), terms=True, result=False)
-        self._needs = replace(needs, full=full)
+        self._needs = replace(needs, full=full, question=0 if needs.result else height)
         if self.arranged(self.content_size) != self.laid:
             self._clear_arrangement_cache()
             self.refresh(layout=True)

@@ -45,6 +45,7 @@ class SpaceRequest:
         full: whether the hand also takes the place of the scene.
         terms: whether there is a divider above the story.
         result: whether the hand shows a result, which comes before the story.
+        question: the height of a question in the hand, which gets its lines before the story and the rules.
     """
 
     hand: int = 0
@@ -56,6 +57,7 @@ class SpaceRequest:
     terms: bool = False
     story: int = 0
     result: bool = False
+    question: int = 0
 
 
 def is_large(size: Size) -> bool:
@@ -103,7 +105,10 @@ def _text_heights(needs: SpaceRequest, room: int) -> dict[str, int]:
     """The heights of the texts, from the top. If they do not all fit, the longest is shortened."""
     story, hand = {"#story": needs.story}, {"#hand": needs.hand}
     heights = (hand | story if needs.result else story | hand) | {"#rules": needs.rules}
-    return _share(heights, room)
+    shared = _share(heights, room)
+    if shared["#hand"] >= (least := min(needs.question, room - 2)):
+        return shared
+    return shared | _share(story | {"#rules": needs.rules}, room - least) | {"#hand": least}
 
 
 def _page_heights(wanted: Mapping[str, int], room: int) -> dict[str, int]:

@@ -4,6 +4,7 @@ from itertools import combinations, product
 
 from textual.geometry import Size
 
+from tui.view.panels import prompts
 from tui.widgets.regions import SpaceRequest, arrange
 
 
@@ -15,3 +16,10 @@ def test_parts_stay_on_the_screen_and_never_overlap():
         assert {"#hand", *pages} <= regions.keys()
         assert all((size - Size(0, lost)).region.contains_region(each) for each in regions.values())
         assert not any(a.overlaps(b) for a, b in combinations(regions.values(), 2))
+
+
+def test_the_longest_prediction_that_check_allows_is_whole_beside_long_texts() -> None:
+    needs = SpaceRequest(story=8, rules=8, hand=prompts.LINES, question=prompts.LINES, terms=True)
+    regions = arrange(needs, Size(80, 22)).regions
+    assert regions["#hand"].height == prompts.LINES
+    assert regions["#story"].bottom == regions["#hand"].y < regions["#rules"].y

@@ -9,7 +9,7 @@ from tui.view.panels.glyphs import spell
 from tui.view.panels.lines import InkLine, width_of, wrap
 
 WIDTH, LINES = 78, 8
-"""The space for a prediction at 80x24."""
+"""The space for a prediction at 80x24. The story and the rule give way to it."""
 
 
 @dataclass(frozen=True, slots=True)
