@@ -42,7 +42,7 @@ from tui.widgets.regions import (
 
 _BLANK = Prose(())
 _LONG_RULES, _LONG_STORY = 170, 250
-"""The length in characters from which the rules, or the story, may not fit below the scene on the smallest screen."""
+"""The lengths in characters from which these texts may not fit below the scene on the smallest screen."""
 _MEASURED_CHOICES = 24
 """The number of choices whose details are measured in advance. Longer lists repeat themselves."""
 
