@@ -68,8 +68,14 @@ def footer(screen: "BoardScreen") -> list[tuple[str, str]]:
         words["act"] = words["act"] or "submit"
         asks = "consult" if "hint" in screen.unsupported_commands() else "hint"
         editing = _editing_keys(letters, view.selection.row, "cycle" not in idle)
-        if view.selection.row and view.selection.row.undoes:
+        row = view.selection.row
+        if row and row.undoes:
             editing, words["cycle"] = ["cycle"], "take it back"
+        elif row and row.keys and not (row.options or row.sets) and (usual := ids[row.keys[0][0]]) in letters:
+            # Space stands for the usual fault.
+            editing, words["cycle"] = ["cycle", *(id for id in editing if id != usual)], words[usual]
+        elif "letter-k" in letters and not letters["letter-k"].by_row:
+            editing = ["cycle", "letter-k"]
         wanted = ["act", *editing, *["leave"] * view.in_drawer, asks, "claim", "next-panel", "leave"]
         wanted += ["forge", "finish", "undo", "up"]
         # These come and go during a turn. Their room is kept, so that they never push another key out.

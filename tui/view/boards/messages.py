@@ -141,4 +141,4 @@ def _text(sight: Visibility, entry: Entry) -> str:
         return "crashed before sending"
     if sight.relays_orders:
         return received_text(sight.model, entry.payload)
-    return quoted(sight.model.machine.message_text(entry.payload))
+    return quoted(sight.message_text(entry.payload))

@@ -78,6 +78,11 @@ class Visibility:
     decided: tuple[str, ...]
     leaning: tuple[str, ...]
     silenced: int | None = None
+    wording: Mapping[Any, str] | None = None
+    """Payload -> its text in the scene, if that is not the protocol's own."""
+
+    def message_text(self, payload: Any) -> str:
+        return (self.wording and self.wording.get(payload)) or self.model.machine.message_text(payload)
 
     def name(self, process: int) -> str:
         return self.model.name(process)

@@ -62,8 +62,8 @@ def board(scene: Snapshot, task: FaultInjectionTask) -> Board:
     if not seen.revealed:
         scene = replace(scene, why="the day is not over")
     # Until the ending is revealed, only the Messages panel goes beyond the start of the day.
-    day = seen.day if seen.revealed else seen.until(0)
-    sight = _sight(scene, task, day)
+    day = seen.day if seen.revealed else seen.morning
+    sight = _sight(scene, seen, day)
     left = task.left(now)
     spent = {SPENT[kind]: f"{most - left[kind]} of {most}" for kind, most in task.allowed.items()}
     letters, held = _letters(seen), _preferences_panel(sight, day, seen.revealed)
@@ -90,13 +90,14 @@ def board(scene: Snapshot, task: FaultInjectionTask) -> Board:
     )
     if seen.revealed:
         return built
-    sent = messages.panel(_sight(scene, task, seen.day if seen.horizon is None else seen.until(seen.horizon)))
+    sent = messages.panel(_sight(scene, seen, seen.letters))
     return replace(built, panels=tuple(sent if p.id == sent.id else p for p in built.panels), describe=())
 
 
-def _sight(scene: Snapshot, task: FaultInjectionTask, day: FaultSchedule) -> Visibility:
+def _sight(scene: Snapshot, seen: VisibleDay, day: FaultSchedule) -> Visibility:
     decided = tuple(str(order or "") for order in day.run.now.decisions)
-    return Visibility(scene, task.protocol, day.run, day.run, (), None, decided, decided)
+    wording = {line.message.payload: seen.narrator.texts[line.number] for line in seen.day.lines}
+    return Visibility(scene, seen.task.protocol, day.run, day.run, (), None, decided, decided, wording=wording)
 
 
 def letter_keys(now: DayState, task: FaultInjectionTask) -> tuple[KeyAction, ...]:

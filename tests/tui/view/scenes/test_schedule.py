@@ -247,3 +247,9 @@ def test_the_cursor_stays_on_a_fault_which_space_takes_back():
     scene = played("written-in-pencil", "capture 5", "capture 6").scene
     assert scene.start() == (6, 0)
     assert [at for at, row in scene.choices().items() if row.undoes] == [(6, 0)]
+
+
+def test_after_a_fault_later_letters_appear_only_down_to_the_cursor():
+    scene = played("written-in-pencil", "capture 5", "capture 6").scene
+    assert "copy B2" not in picture(scene, cursor=scene.start())
+    assert "copy B2" in picture(scene, cursor=(11, 0))

@@ -209,4 +209,4 @@ def _describe_entry(sight: Visibility, entry: Entry) -> tuple[str, bool] | None:
 
 
 def _payload_text(sight: Visibility, payload: Any) -> str:
-    return "nothing" if payload is None else quoted(sight.model.machine.message_text(payload))
+    return "nothing" if payload is None else quoted(sight.message_text(payload))

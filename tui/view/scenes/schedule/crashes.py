@@ -62,7 +62,9 @@ def _rows(sight: Visibility) -> dict[Place, Row]:
         p, options = choice.subject.process, choice.options
         # Space toggles the crash, instead of going through every subset of the letters.
         turns = options[sight.drafted(place) == options[0].label].label if options[1:] else ""
-        rows[p, 1] = replace(rows[p, 1], why="", turns=turns)
+        rows[p, 1] = replace(
+            rows[p, 1], why=f"Crash {sight.name(p)}?" * (p not in down and bool(turns)), turns=turns
+        )
         for q in choice.subject.path:
             why = f"Crash {sight.name(p)} before he sends this letter?" * (p not in down and bool(options[1:]))
             if q in down:

@@ -29,6 +29,7 @@ class VisibleDay:
 
     Attributes:
         revealed: whether the ending is shown.
+        last_fault: the step of the last fault in the run, if any.
         horizon: the last step shown; None for all. Once no fault is left, nothing after the last one is shown.
         keys: the key and label of each possible fault, at (message number, 0) or (0, action number).
     """
@@ -48,13 +49,23 @@ class VisibleDay:
         steps = [line.sent for line in self.day.lines if line.fate in ("late", "captured")]
         steps += [entry.round for entry in self.day.run.journal if entry.kind == "crashed"]
         steps += [e.round for e in self.day.run.journal if e.kind == "restarted" and e.round - 1 in steps]
-        self.horizon = None if self.revealed or self.keys else max(steps, default=None)
+        self.last_fault = max(steps, default=None)
+        self.horizon = None if self.revealed or self.keys else self.last_fault
 
-    def until(self, step: int) -> FaultSchedule:
-        """The day up to and including a step."""
-        choices = self.day.run.choices
-        starts = [at for at, choice in enumerate(choices) if choice.owner == SCHEDULER]
-        return run_prefix(self.day, (starts[step:] or [len(choices)])[0])
+    @property
+    def morning(self) -> FaultSchedule:
+        """The day before its first step."""
+        steps = (at for at, choice in enumerate(self.day.run.choices) if choice.owner == SCHEDULER)
+        return run_prefix(self.day, next(steps, len(self.day.run.choices)))
+
+    @property
+    def letters(self) -> FaultSchedule:
+        """The day without the messages that are sent after the last fault."""
+        run = self.day.run.then()
+        if self.last_fault is not None:
+            later = {e.serial for e in run.journal if e.kind == "sent" and e.round > self.last_fault}
+            run.journal = [entry for entry in run.journal if entry.serial not in later]
+        return replace(self.day, run=run)
 
     def shows(self, step: int) -> bool:
         return self.horizon is None or step <= self.horizon
@@ -72,6 +83,7 @@ def chart(seen: VisibleDay) -> Chart:
         events += (Event("heading", "and so on forever, with higher ballots", tone="gold", marked=now.ended),)
     if seen.horizon is not None:
         events += (Event("heading", "the rest of the day is still to come", tone="muted"),)
+    faults = [count for count, event in enumerate(events, 1) if event.is_fault and event.kind != "arrival"]
     usual = seen.task.day(frozenset())
     return Chart(
         _people(seen),
@@ -83,6 +95,7 @@ def chart(seen: VisibleDay) -> Chart:
         range(len(events) if now.ended else 0),
         present=None if now.ended else 0,
         planned=0 if now.ended else len(usual.deeds) + len({line.sent for line in usual.lines}) + 3,
+        settled=max(faults, default=None) if seen.keys and not seen.revealed else None,
         headline=format_sentence(why) if now.ended else "",
         cause=cause and format_sentence(cause),
         covers=("day",),
@@ -120,21 +133,36 @@ def _rows(seen: VisibleDay) -> Iterator[tuple[Place, Row]]:
     if not seen.snapshot.batch:
         return
     day, made = seen.day, [_place(fault) for fault in seen.now.mishaps]
-    places = [(line.sent, (line.number, 0), line.message.receiver) for line in day.lines]
-    letters = {line.number for line in day.lines if line.message.sender != line.message.receiver}
-    places += [(deed.step, (0, deed.number), deed.process) for deed in day.deeds]
-    places += [(e.round, (-1, e.process), e.process) for e in day.run.journal if e.kind == "crashed"]
+    places = [(line.sent, (line.number, 0)) for line in day.lines]
+    places += [(deed.step, (0, deed.number)) for deed in day.deeds]
+    places += [(e.round, (-1, e.process)) for e in day.run.journal if e.kind == "crashed"]
     # Undo can leave a fault as a draft, which enter must not send.
     drafted = bool(seen.snapshot.drafts)
-    for _, at, process in sorted(places):
+    for _, at in sorted(places):
         keys, why = seen.keys.get(at, ()), ""
         if at in made[:-1]:
             why = "Only your latest fault can be taken back."
-        elif FAULT_KEYS["crash"] in dict(keys):
-            why = f"Crash {seen.task.protocol.name(process)} just before this{' arrives' * (at[0] in letters)}?"
+        elif keys and at not in made:
+            why = _question(seen, at)
         if keys or at in made:
             row = Row((), 0, state="open", why=why, keys=keys, undoes=at in made[-1:])
             yield at, replace(row, value=END, at_once=True) if drafted else row
+
+
+def _question(seen: VisibleDay, at: Place) -> str:
+    """Names the selection, and what space would do to it."""
+    name, (number, action) = seen.narrator.name, at
+    if action:
+        deed = seen.day.deeds[action - 1]
+        return f"Crash {name(deed.process)} before “{seen.narrator.action(deed)}”?"
+    line = seen.day.lines[number - 1]
+    text, reader = seen.narrator.texts[number], name(line.message.receiver)
+    text = text if text.startswith("“") else f"“{text}”"
+    kind = next(kind for kind, key in FAULT_KEYS.items() if key == seen.keys[at][0][0])
+    alone = line.message.sender != line.message.receiver and not line.more
+    if kind == "crash":
+        return f"Crash {reader} before {text}{' arrives' * alone}?"
+    return f"{kind.capitalize()} {text}{f' to {reader}' * alone}?"
 
 
 def _merged_events(seen: VisibleDay, rows: dict[Place, Row], evidence: Evidence) -> tuple[Event, ...]:

@@ -68,7 +68,8 @@ class Notes(Scene):
         return self.chart.choices()
 
     def detail_pane(self, cursor: Place | None) -> Body:
-        return self.chart.detail_pane(cursor)
+        """Only the forecast: the inboxes name each note."""
+        return self.chart.detail_pane(None)
 
     def start(self) -> Place | None:
         return self.chart.first or next(
