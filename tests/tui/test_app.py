@@ -172,7 +172,7 @@ async def test_a_key_that_does_nothing_says_why(small_app: Make) -> None:
         await pilot.press("x")
         assert status(app) == "x does nothing now. Space changes the selection."
         await pilot.press("9")
-        assert status(app) == "There is no page 9. Tab goes through the pages."
+        assert status(app) == "9 does nothing here. Press ? for a list of keys."
         await pilot.press("f")
         assert status(app) == match_of(app).refusal("forge")
 
@@ -219,22 +219,6 @@ async def test_enter_confirms_the_selected_option(small_app: Make) -> None:
         assert match_of(app).status == "lost"
 
 
-async def test_claim_is_argued_or_withdrawn(small_app: Make) -> None:
-    app = small_app(level=shipped().level("the-fourth-general"))
-    async with app.run_test(size=SMALL) as pilot:
-        await pilot.press("enter", "i")
-        assert isinstance(app.screen, Argue)
-        await pilot.press("escape")
-        assert match_of(app).status == "playing"
-        await pilot.press("i", "7", "enter")
-        await settled(app, pilot)
-        assert (match_of(app).wrong_numbers, status(app)) == (1, match_of(app).feedback)
-        await pilot.press("i", "enter", "2", "enter")
-        await settled(app, pilot)
-        assert app.screen.result.debrief
-        assert app.screen.result.debrief.won
-
-
 async def test_stepping_back_and_forward_through_history(small_app: Make) -> None:
     app = small_app(start="last-word")
     async with app.run_test(size=SMALL) as pilot:
@@ -261,10 +245,10 @@ async def test_hints_and_the_description_open_and_close(small_app: Make) -> None
         assert match_of(app).hints_used == 1
 
 
-async def test_digits_and_tab_switch_panels_and_f1_explains_the_focused_one(small_app: Make) -> None:
+async def test_tab_but_no_digit_switches_panels_and_f1_explains_the_focused_one(small_app: Make) -> None:
     app = small_app(start="lies")
     async with app.run_test(size=SMALL) as pilot:
-        await pilot.press("enter", "tab", "2")
+        await pilot.press("enter", "tab", "tab", "1")
         view = app.screen.query_one(BoardView).focused_panel
         assert view is not None
         assert view.panel is not None
@@ -313,7 +297,6 @@ async def test_one_key_returns_to_the_losing_move(small_app: Make) -> None:
         await pilot.press("enter", "enter")
         await settled(app, pilot)
         assert app.screen.result.debrief
-        assert footer(app)["u"] == "undo"
         await pilot.press("u")
         assert isinstance(app.screen, PlayScreen)
         assert match_of(app).status == "playing"
@@ -352,8 +335,10 @@ async def test_enter_goes_to_the_next_level_and_t_to_the_twin(small_app: Make) -
     async with app.run_test(size=LARGE) as pilot:
         await pilot.press("enter", "r", "enter")
         await settled(app, pilot)
-        assert "The order" in status(app)
-        assert footer(app)["t"] == "related level"
+        await pilot.press("t")
+        assert app.screen.match.level.id == "the-order"
+        app.start_level("lies")
+        await pilot.press("enter", "r", "enter")
         assert footer(app)["enter"] == "next level"
         await pilot.press("enter")
         assert app.screen.match.level.id == "the-order"

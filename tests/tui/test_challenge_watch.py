@@ -108,7 +108,7 @@ async def test_from_a_mistake_through_a_failing_run_to_a_win(app):
         assert screen.animator.running
         await pilot.press("enter")
         assert (screen.index, screen.animator.running) == (1, False)
-        await pilot.press("right", "space", "tab", "9", "3")
+        await pilot.press("right", "space", "tab", "9", "tab", "tab")
         app.poll()
         assert "(a lie)" in text_of(screen.slides[1])
         assert screen.query_one(StatusLine).text == "G3 attacks, G1 retreats."

@@ -37,7 +37,7 @@ async def test_summary_appears_once_after_the_last_debrief(key, leads_to, monkey
         for comes in (True, False):
             app.show_board(won())
             await pilot.pause()
-            assert (app.screen.result.status[0] == "Next up: a summary of the lesson.") == comes
+            assert (dict(app.screen.footer_keys())["enter"] == "summary") == comes
             await pilot.press(key)
             await pilot.pause()
             assert isinstance(app.screen, LessonEnd) == comes

@@ -24,12 +24,12 @@ async def check(you: Player, level) -> tuple[str, list[str]]:
     assert not names or next(iter(names.values())) in label
     await you.resize(120, 36)
     scene, shown = you.board.stage.region, you.shown()
-    assert scene.width == 78
-    for digit, (id, name) in enumerate(names.items(), 1):
+    assert scene.width == 80
+    for id, name in names.items():
         page = you.board.panel_view(id)
         assert page.region.x == scene.right
         assert page.content_size.height >= min(3, len(page.lines)) > 0
-        assert f"─ {digit} {name}" in shown
+        assert f"─ {name}" in shown
     return label, list(names.values())
 
 
@@ -37,7 +37,8 @@ async def check(you: Player, level) -> tuple[str, list[str]]:
 async def test_all_three_are_named_in_the_footer_and_shown_together(tmp_path, id):
     async with player(tmp_path) as you:
         label, names = await check(you, shipped().level(id))
-        assert label.split("/") == names == ["Messages", "Votes", "Outcome"]
+        assert label.split("/") in (names, names[:1])
+        assert names == ["Messages", "Votes", "Outcome"]
 
 
 @pytest.mark.soak

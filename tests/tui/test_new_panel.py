@@ -25,10 +25,8 @@ def added(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
 
 
 async def test_new_panel_is_drawn_and_responds_to_keys_and_mouse(unpainted: None, tmp_path: Path) -> None:
-    async with player(tmp_path) as city:
-        await city.play("last-word")
-        number = list(city.board.drawer.pages).index("dial") + 1
-        await city.press(str(number))
+    async with player(tmp_path, start="last-word") as city:
+        await city.open("dial")
         assert "● let through" in city.shown()
         assert city.sentence == "Space turns the needle."
         await city.press("space")

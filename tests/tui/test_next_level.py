@@ -1,10 +1,8 @@
-"""How the debrief and the campaign recommend the next level."""
+"""How the campaign recommends the next level."""
 
 import pytest
 
-from levels.certification.reference_play import follow
 from levels.format.campaign import FIRST_LESSON, shipped
-from levels.session.level_session import LevelSession
 from tui.capture.screenshots import MemoryHome, studio
 from tui.screens.campaign_list import recommended
 from tui.view.campaign.cards import optional_ids
@@ -19,13 +17,10 @@ ROAD = [id for chapter in shipped().chapters for id in chapter.names if id not i
 )
 @pytest.mark.usefixtures("unpainted")
 async def test_only_main_path_levels_are_announced_as_next_on_the_path(left: str, words: str) -> None:
-    match = LevelSession(shipped().level("reliable"))
-    follow(match)
     async with studio((80, 24), home=MemoryHome({id: 3 for id in ROAD if id != left})) as there:
-        for show in (lambda: there.app.show_board(match), lambda: there.app.show_campaign("reliable")):
-            show()
-            await there.pilot.pause()
-            assert there.app.screen.query_one(StatusLine).text.startswith(words)
+        there.app.show_campaign("reliable")
+        await there.pilot.pause()
+        assert there.app.screen.query_one(StatusLine).text.startswith(words)
 
 
 @pytest.mark.parametrize(

@@ -13,6 +13,7 @@ from levels.session import run_moves
 from levels.session.level_session import LevelSession
 from tests.earlier_levels import earlier_level
 from tests.tui.stories.player import PlayScreen, player
+from tui.screens._board_keys import tab_labels
 from tui.screens._numbers import allowed, numbers
 from tui.view.game_board import board_of
 from tui.view.panels.body import Row
@@ -76,7 +77,7 @@ def play(tmp_path, monkeypatch, unpainted):
 async def test_the_hand_and_the_terminal_cursor_follow_keys_and_mouse(play):
     async with play() as you:
         assert you.shown().startswith("You are L1, traitor. Goal: ")
-        assert you.board.stage.size == (80, 15)
+        assert you.board.stage.size.width == 80
         await you.press("up")
         assert you.sentence == "There is nothing to select above."
         await you.press("3")
@@ -93,20 +94,21 @@ async def test_the_hand_and_the_terminal_cursor_follow_keys_and_mouse(play):
 
 async def test_the_drawer_is_one_key_away_and_always_open_on_a_large_screen(play):
     async with play() as you:
-        assert len(you.footer) <= 6
+        assert len(you.footer) <= 7
         assert you.footer["tab"].startswith("Messages")
         assert "╭" not in you.shown()
-        for key, page in (("tab", "messages"), ("tab", "votes"), ("3", "outcome")):
+        height = you.board.stage.size.height
+        for key, page in (("tab", "messages"), ("tab", "votes"), ("tab", "outcome")):
             await you.press(key)
             assert you.chosen[0] == page
-        assert you.board.stage.size == (40, 15)
+        assert you.board.stage.size == (40, height)
         await you.press("r escape")
         assert (you.chosen[0], you.match.drafts) == ("scene", {0: "retreat"})
         assert "╭" not in you.shown()
         await you.resize(120, 36)
         await you.press("tab escape")
-        assert you.board.stage.size == (78, 26)
-        assert all(f"─ {title}" in you.shown() for title in ("1 Messages", "2 Votes", "3 Outcome"))
+        assert you.board.stage.size.width == 80
+        assert all(f"─ {title}" in you.shown() for title in ("Messages", "Votes", "Outcome"))
 
 
 @pytest.mark.parametrize("least", [24, 60])
@@ -119,7 +121,7 @@ async def test_news_opens_its_page_once_unless_that_would_cover_the_scene(play, 
         await you.press("down")
         assert you.chosen[0] == "scene"
         assert bool(you.board.panel_view("goal")) == (least == 24)
-        assert you.footer["tab"].endswith("(new)") == (least == 60)
+        assert tab_labels(you.board)[0].endswith("(new)") == (least == 60)
         await you.press("tab")
         assert you.chosen[0] == "goal"
         await you.press("escape")
@@ -138,22 +140,25 @@ async def test_unread_news_is_dropped_when_the_next_board_has_none(play, monkeyp
         assert you.board.drawer.unread == ""
 
 
-async def test_the_first_move_hides_the_introduction_but_not_the_rules(play):
-    async with play("twenty-five-notes") as you:
-        intro, rule = board_of(you.match).intro[-20:], board_of(you.match).rules[:20]
-        assert (intro in you.shown(), rule in you.shown()) == (True, True)
-        await you.press("space")
-        assert (intro in you.shown(), rule in you.shown()) == (False, True)
+@pytest.mark.parametrize("earlier", [False, True], ids=["story", "briefing"])
+async def test_the_rule_stays_and_the_picture_and_the_footer_keep_their_places(play, earlier):
+    async with play("twenty-five-notes", earlier=earlier) as you:
+        rules, picture = board_of(you.match).rules, you.board.stage.region
+        keys = you.shown().splitlines()[-1].removesuffix("? help")
+        assert "h hint" in keys
+        for key in ("down", "space", "z", "u", "enter"):
+            await you.press(key)
+            assert you.says(rules)
+            assert you.board.stage.region == picture
+            assert key == "enter" or you.shown().splitlines()[-1].startswith(keys)
 
 
-async def test_after_a_briefing_the_rules_are_below_the_hand_until_the_first_move(play):
-    async with play("twenty-five-notes", earlier=True) as you:
-        rule = board_of(you.match).rules[:20]
-        assert all(text in you.shown() for text in (rule, "Holding 0", "‹"))
-        await you.press("space")
-        assert rule not in you.shown()
-        await you.press(f"tab {list(you.board.drawer.pages).index('rules') + 1}")
-        assert rule in you.shown()
+async def test_the_tallest_selection_has_its_room_from_the_start(play, monkeypatch):
+    monkeypatch.setattr(Column, "detail_pane", lambda _, at: Prose((Line("More"),) * min(at[0], 4)))
+    async with play() as you:
+        picture = you.board.stage.region
+        await you.press("end")
+        assert (you.shown().count("More"), you.board.stage.region) == (4, picture)
 
 
 @pytest.mark.parametrize("keys", ["end r", "end space"])
@@ -187,12 +192,13 @@ async def test_a_scene_is_built_in_the_worker_also_on_the_timeline(play, monkeyp
         assert current_thread() not in threads
 
 
-async def test_word_options_wrap_around(play):
+async def test_space_wraps_around_the_words_and_arrows_leave_them(play):
     async with play() as you:
-        first, *_, last = you.panel.options
-        for key, value in (("left", last), ("right", first), ("left space", first)):
-            await you.press(key)
-            assert you.panel.value == value
+        first = you.panel.value
+        await you.press("left right")
+        assert you.match.drafts == {}
+        await you.press(f"space*{len(you.panel.options)}")
+        assert you.match.drafts == {0: first}
 
 
 async def test_numbers_can_be_typed_and_are_clamped_to_their_range(play):

@@ -27,8 +27,6 @@ from tui.view.result_pages import pages
 from tui.view.review import review_of
 from tui.view.scenes.film import Animation
 
-ALONE = "Belisarius marches alone and is beaten."
-
 
 def won(id):
     session = LevelSession(campaign.shipped().level(id))
@@ -60,14 +58,15 @@ async def test_a_film_shows_each_frame_and_only_then_the_result(play):
         assert film.at(0) != film.at(film.ticks - 1) == film.after
         assert you.footer == {"any key": "skip"}
         assert "Reached" not in you.shown()
+        size = stage.size
         for tick in range(film.ticks):
             assert screen.result is None
-            assert "\n".join(map(plain, stage.lines)) == picture(film.at(tick), 80, 12)
+            assert "\n".join(map(plain, stage.lines)) == picture(film.at(tick), *size)
             screen.animator.advance()
         await you.settled()
         assert you.screen is screen
-        assert ALONE in you.shown()
-        assert "\n".join(map(plain, stage.lines)) == picture(film.after, 80, 12)
+        assert you.says(screen.result.ending.headline)
+        assert "\n".join(map(plain, stage.lines)) == picture(film.after, *size)
 
 
 @pytest.mark.parametrize(
@@ -113,8 +112,9 @@ async def test_the_timer_needs_motion_and_a_local_terminal_and_stops_when_late(p
 async def test_win_shows_stars_pages_through_the_text_and_is_animated_in_the_replay(play):
     async with play("x", stage=1) as you:
         screen = you.screen
-        assert " ".join(you.match.level.stages[1].text.before.split()) in you.result
-        await you.onwards()
+        assert len(screen.result.pages) == 1
+        await you.press("enter")
+        assert you.sentence == " ".join(you.match.level.stages[1].text.before.split())
         await you.press("c")
         screen.animator.manual = True
         await you.press("x")
@@ -124,6 +124,11 @@ async def test_win_shows_stars_pages_through_the_text_and_is_animated_in_the_rep
             stars.append("".join(map(plain, you.board.hand.lines[:1])).count("◆"))
         assert list(dict.fromkeys(stars)) == [0, 1, 2, 3]
         await you.settled()
+        end, picture = screen.result.ending, you.board.stage.region
+        assert all(you.says(text) for text in (end.headline, *end.paragraphs)), "the win is one page"
+        await you.press("left")
+        assert you.sentence == "This is the first page."
+        assert you.board.stage.region == picture or picture.height <= 12
         for page in screen.result.pages:
             assert all(plain(line).strip() in you.shown() for line in page.lines)
             await you.press("space")
@@ -148,7 +153,7 @@ async def test_win_shows_stars_pages_through_the_text_and_is_animated_in_the_rep
 async def test_a_loss_can_be_retried_on_the_same_board(play, key, turns):
     async with play("cc", keys={"back-to-fatal": "u,f7"}) as you:
         screen = you.screen
-        assert "Belisarius and Narses march together" in you.shown()
+        assert you.says(screen.result.ending.headline)
         assert "The idea" not in you.result
         await you.press(key)
         assert (you.screen, screen.result, len(you.match.run.picks)) == (screen, None, turns)
@@ -176,9 +181,11 @@ async def test_the_headline_does_not_wait_for_the_oracle(play, monkeypatch):
 
     monkeypatch.setattr(Session, "compute_step", slowly)
     async with play() as you:
-        await you.pilot.press("x", "u")
-        assert "both stay in camp" in you.shown()
+        await you.pilot.press("x")
+        explained = you.says(you.screen.result.ending.headline)
+        await you.pilot.press("u")
         release.set()
+        assert explained
         await you.settled()
         assert you.match.status == "playing"
 

@@ -151,7 +151,7 @@ class PlayScreen(BoardScreen):
             elif step.position.score.false_claims > before.false_claims:
                 self.app.push_screen(Missed(_refutation(step.position)), self._watch)
 
-        wait = Wait("Checking your claim", "input")
+        wait = Wait("Checking your claim")
         self._worker.play(self.match, moves.Argue(number), show, wait, self._ask_again, follow_up=claim_again)
 
     def _ask_again(self, error: Exception) -> None:

@@ -139,12 +139,13 @@ class Player:
             await self.press(f"{asked.options.index(asked.answer) + 1} enter")
             assert self.screen._predicting is not shown, self.shown()
 
-    async def submit(self) -> None:
-        """Press enter, which first brings up the level's prediction; answer it and press enter again."""
-        await self.press("enter")
-        assert self.screen._predicting, self.shown()
-        await self.predict()
-        await self.press("enter")
+    async def open(self, page: str) -> None:
+        """Press tab until a page of the drawer has the focus."""
+        for _ in range(len(self.board.drawer.pages) + 2):
+            if self.chosen[0] == page:
+                return await self.settled()
+            await self.strike("tab")
+        raise AssertionError(f"Tab does not lead to {page}:\n{self.shown()}")
 
     async def onwards(self) -> None:
         """From a stage that is won to the next one."""
@@ -211,6 +212,11 @@ class Player:
         """What the status line says."""
         return str(self.screen.query_one(StatusLine).text)
 
+    def says(self, text: str) -> bool:
+        """Whether a text is on the screen, however it is wrapped."""
+        assert text
+        return " ".join(text.split()) in " ".join(self.shown().split())
+
     @property
     def footer(self) -> dict[str, str]:
         """The keys in the footer and what they do."""
@@ -275,7 +281,7 @@ async def player(home: Path, size: tuple[int, int] = SMALL, **given: Any) -> Asy
     app.animation_level = "none"
     async with app.run_test(size=size) as pilot:
         somebody = Player(app, pilot)
-        await (somebody.settled() if given.get("start") else pilot.pause())
+        await (somebody.settled() if given.get("start") or given.get("level") else pilot.pause())
         yield somebody
     # Here the process would end, and the system let go of its files.
     for recorder in list(app.home._recorders):

@@ -33,10 +33,6 @@ async def win_stage(player: Player) -> None:
             await choose(player, place, label)
         if board_of(match).turn == turn:
             await player.strike("enter")
-        if board_of(match).turn == turn and player.screen._predicting:
-            # A prediction waits for the enter that submits.
-            await player.predict()
-            await player.strike("enter")
         assert board_of(match).turn != turn, f"Enter does not end the turn:\n{player.shown()}"
         turns += 1
     await player.settled()
@@ -79,9 +75,7 @@ async def choose(player: Player, place: int, label: str) -> None:
 
 def assert_shows(player: Player, text: str) -> None:
     """The text is on the screen, however it is wrapped."""
-    shown = player.shown()
-    assert text, shown
-    assert " ".join(text.split()) in " ".join(shown.split()), shown
+    assert player.says(text), player.shown()
 
 
 def assert_selection_is_visible(player: Player) -> None:

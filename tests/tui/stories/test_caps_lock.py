@@ -15,10 +15,10 @@ async def test_r_and_enter_with_caps_lock_lose_no_work(tmp_path: Path) -> None:
         drafts = dict(traitor.match.drafts)
         await traitor.press("R")
         assert isinstance(traitor.screen, BeginAgain)
-        assert "If you pressed r, Caps Lock is on." in traitor.shown()
-        await traitor.press("enter")
+        assert "Caps Lock is on." in traitor.shown()
+        await traitor.press("enter R n")
         assert isinstance(traitor.screen, PlayScreen)
-        assert traitor.match.drafts == drafts
+        assert traitor.match.drafts == drafts != {}
 
         await traitor.press("R Y")
         assert traitor.match.drafts == {}

@@ -1,17 +1,7 @@
 """Space, enter and the arrows do what a new player expects."""
 
 from tests.tui.stories.player import player
-
-
-async def test_prediction_is_not_asked_until_submit(tmp_path):
-    async with player(tmp_path, start="retreat-to-be-safe") as you:
-        await you.press("enter space left space")
-        assert list(you.match.drafts.values()) == ["retreat", "retreat"]
-        assert "Predict:" not in you.shown()
-        await you.press("enter")
-        assert "Predict:" in you.shown()
-        await you.press("escape enter")
-        assert you.is_over
+from tests.tui.stories.reference_keys import routes
 
 
 async def test_enter_skips_an_animation_and_also_acts(tmp_path):
@@ -19,35 +9,67 @@ async def test_enter_skips_an_animation_and_also_acts(tmp_path):
         you.screen.animator.manual = True
         await you.press("x")
         assert you.screen.animator.running
-        await you.press("enter")
-        assert "Predict:" in you.shown()
-        await you.press("escape right x")
+        await you.press("space")
+        assert not you.screen.animator.running
+        await you.press("u x")
         assert you.screen.animator.running
         assert you.match.status == "playing"
         await you.press("enter")
         assert you.match.status != "playing"
 
 
-async def test_space_offers_the_opposite_order_first_and_right_moves_around_the_ring(tmp_path):
+async def test_space_offers_the_opposite_order_first_and_arrows_change_nothing(tmp_path):
     async with player(tmp_path, start="three-all") as you:
-        for text in ("C told me ATTACK", "About what C said: nothing", "C told me RETREAT"):
+        for label in ("attack", "silence", "retreat"):
             await you.press("space")
-            assert text in you.shown()
-        for tent in (2, 3, 4, 5, 6, 7, 0, 1):
-            await you.strike("right")
-            assert you.panel.cursor == (tent, 0)
+            assert you.panel.value == label
+        before = dict(you.match.drafts)
+        for key in ("left", "right"):
+            await you.press(key)
+            assert you.match.drafts == before
 
 
 async def test_space_on_the_chosen_option_selects_the_next(tmp_path):
     async with player(tmp_path, start="broken-wax") as you:
-        for text in ("(●) nothing", "( ) RETREAT written over", "(●) C's older letter", "(●) C's letter as"):
-            await you.press("space")
-            assert f"› {text}" in you.shown()
-
-
-async def test_trying_again_returns_to_the_choice_of_tent(tmp_path):
-    async with player(tmp_path, start="retreat-to-be-safe") as you:
-        await you.press("right enter enter")
-        assert you.footer["enter"] == "try again"
+        first, second, *_ = you.panel.choices
+        await you.press("space")
+        assert (you.panel.cursor, you.match.drafts) == (second, {0: you.panel.choices[second].sets})
+        await you.press("up")
+        assert you.panel.cursor == first
         await you.press("enter")
-        assert you.footer["enter"] == "take this tent"
+        assert you.match.status == "lost", "enter sends the only letter, and does not just pick it"
+
+
+async def test_enter_submits_what_is_set_if_there_are_several_choices(tmp_path):
+    async with player(tmp_path, start="columns-of-truth") as you:
+        await you.press("enter")
+        assert you.sentence == you.match.step.position.obstacle
+        assert "enter" not in you.footer
+        for place in you.match.undecided:
+            you.match.set(place, "attack")
+        you.screen.redraw()
+        await you.press("enter")
+        assert you.match.step.position.tried
+
+
+async def test_undo_and_redo_select_what_they_change(tmp_path):
+    async with player(tmp_path, start="seven-tents") as you:
+        changed = []
+        for tent in "35":
+            await you.press(f"{tent} space")
+            changed.append(you.chosen)
+        for keys, expected in (("1 u", changed[1]), ("u", changed[0]), ("1 U", changed[0]), ("U", changed[1])):
+            await you.press(keys)
+            assert you.chosen == expected
+        await you.press("1 enter u")
+        assert you.chosen == changed[1], "undoing a round selects its last change"
+
+
+async def test_undoing_a_fault_selects_its_letter(tmp_path):
+    async with player(tmp_path, start="duelling-proposers") as you:
+        start = you.chosen
+        faulty = next(keys for at, keys in routes(you.panel) if keys and you.panel.choices[at].keys)
+        await you.strike(*faulty)
+        letter = you.chosen
+        await you.press("x home u")
+        assert you.chosen == letter != start

@@ -1,4 +1,4 @@
-"""Behaviour shared by all screens: Home and End, dialog keys and two-line status messages."""
+"""Behaviour shared by all screens: Home and End, and dialog keys."""
 
 from pathlib import Path
 
@@ -6,7 +6,6 @@ import pytest
 
 from tests.tui.stories.player import player
 from tui.widgets.clickable_footer import KeyLine
-from tui.widgets.status import StatusLine
 
 
 @pytest.mark.soak
@@ -39,18 +38,3 @@ async def test_footer_shows_the_same_keys_as_the_dialog(tmp_path: Path) -> None:
         await someone.press("d")
         under = someone.app.screen_stack[-2].query_one(KeyLine)
         assert under._keys[0] == someone.screen.key_hints()[0] == ("enter", "close")
-
-
-async def test_second_status_line_uses_spare_room_in_the_hand(tmp_path: Path) -> None:
-    async with player(tmp_path, start="last-word") as someone:
-        await someone.begin()
-        before = someone.board.laid
-        assert before is not None
-        assert len(someone.sentence) < 78
-        someone.screen.say("This sentence is so long that it needs a second line on a terminal " * 2)
-        await someone.pilot.pause()
-        after = someone.board.laid
-        assert after is not None
-        assert someone.screen.query_one(StatusLine).lines == 2
-        assert after.regions["#scene"] == before.regions["#scene"]
-        assert after.regions["#hand"].offset == before.regions["#hand"].offset

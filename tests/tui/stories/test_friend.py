@@ -26,8 +26,7 @@ async def test_friend_code_round_trip(tmp_path: Path, monkeypatch: pytest.Monkey
     monkeypatch.chdir(tmp_path)
     async with player(tmp_path / "ada") as ada:
         await ada.play("retreat-to-be-safe")
-        await ada.press("down enter r")
-        await ada.submit()
+        await ada.press("down enter r enter")
         assert ada.is_over
         assert ada.footer["f"] == "fool a friend"
         await ada.press("f")

@@ -10,14 +10,13 @@ from tests.tui.stories.player import player
 async def test_each_answer_shows_immediately_and_the_last_one_submits(tmp_path: Path) -> None:
     async with player(tmp_path, start="the-pedlar") as city:
         await city.press("c")
-        assert "Letter 2 from Belisarius to Narses: ‹let through›" in city.shown()
+        assert city.match.drafts == {0: "let through"}
         assert [row.cells[-1] for row in city.body("dispatches").rows[:2]] == ["let through", "at the gate"]
         # The cursor has gone on to the letter that is still open.
         assert city.panel.place == 1
         await city.press("c")
         assert city.match.run.picks == (0, 0)
-        await city.predict()
-        assert "Letter 3 from Narses to Belisarius: ‹let through›" in city.shown()
+        assert city.panel.value == "let through"
         assert city.panel.place == 0
 
         # What one key did, one key takes back.
@@ -34,16 +33,15 @@ async def test_enter_lets_undecided_letters_through(tmp_path: Path) -> None:
     async with player(tmp_path, start="the-pedlar") as city:
         await city.press("x")
         assert city.footer["enter"] == "confirm"
-        await city.submit()
+        await city.press("enter")
         assert city.match.run.picks == (1, 0)
 
 
 async def test_a_hint_after_a_capture_names_the_letter_by_its_number_on_the_board(tmp_path: Path) -> None:
     async with player(tmp_path, start="the-pedlar") as city:
-        await city.press("x")
-        await city.submit()
+        await city.press("x enter")
         # Letter 3 answers letter 1, and is never sent.
-        assert city.sentence == "Letter 4 is at your gate."
+        assert "letter 4" in city.shown().lower()
         assert city.match.batch[0].subject.text.startswith("letter 4, ")
 
 
@@ -52,7 +50,6 @@ async def test_undo_after_a_loss_reopens_every_letter(tmp_path: Path) -> None:
     async with player(tmp_path) as city:
         await city.play("the-pedlar")
         await city.press("c*2")
-        await city.predict()
         await city.press("c*6")
         assert city.match.status == "lost"
         await city.press("u")

@@ -1,4 +1,4 @@
-"""The message cost panel opens with its digit key and follows the parameters."""
+"""The message cost panel follows the parameters."""
 
 from pathlib import Path
 
@@ -12,5 +12,6 @@ async def test_changing_a_parameter_updates_the_panel(tmp_path: Path) -> None:
         await you.begin()
         page = next(panel for panel in board_of(you.match).panels if isinstance(panel.body, Growth))
         for keys, size in (("", "7"), ("escape right", "8")):
-            await you.press(f"{keys} tab {list(you.board.drawer.pages).index(page.id) + 1}")
+            await you.press(keys)
+            await you.open(page.id)
             assert size in [bar.name for chart in you.panel.panel.body.charts for bar in chart.bars if bar.here]

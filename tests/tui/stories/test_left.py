@@ -66,7 +66,7 @@ async def test_game_resumes_between_stages_after_a_loss_or_during_a_claim(tmp_pa
     async with player(tmp_path) as city:
         await city.press("g")
         assert city.is_over
-        assert "Defeat" in city.shown()
+        assert "Not yet" in city.shown()
         await city.press("R escape")
         await city.play("the-fourth-general")
         await city.press("space i")

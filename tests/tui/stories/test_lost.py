@@ -6,7 +6,9 @@ import pytest
 
 from tests.earlier_levels import earlier_level
 from tests.tui.stories.player import PlayScreen, player
-from tui.screens.dialogs import Argue
+from tui.screens.dialogs import Argue, Missed, Notice
+from tui.screens.watch import WatchScreen
+from tui.view.game_board import board_of
 
 
 @pytest.mark.soak
@@ -17,13 +19,11 @@ async def test_the_city_loses_undoes_with_one_key_and_wins(tmp_path: Path) -> No
         await city.onwards()
         await city.press("cc")
         assert city.is_over
-        assert "Defeat" in city.shown()
-        assert city.sentence == "Trying is free."
+        assert "Not yet" in city.shown()
         assert city.footer["u"] == "undo"
 
         await city.press("u")
         assert isinstance(city.screen, PlayScreen)
-        assert city.sentence == "You are back at an earlier move. Choose again, or step forward with ]."
         assert city.match.run.picks == (0,)
 
         await city.press("x")
@@ -39,15 +39,14 @@ async def test_an_honest_traitor_loses_and_one_lie_later_wins(tmp_path: Path) ->
         assert traitor.panel.value == "attack"
         await traitor.press("enter")
         assert traitor.is_over
-        assert "Defeat" in traitor.shown()
+        assert "Not yet" in traitor.shown()
 
         await traitor.press("u")
         assert isinstance(traitor.screen, PlayScreen)
         assert traitor.panel.panel is not None
         assert traitor.panel.panel.id == "scene"
         assert traitor.footer["enter"] == "send"
-        await traitor.press("r")
-        await traitor.submit()
+        await traitor.press("r enter")
         assert traitor.match.status == "won"
         assert traitor.stars == 3
         await traitor.press("escape")
@@ -74,29 +73,72 @@ async def test_a_stage_without_undo_is_lost_and_restarted(tmp_path: Path) -> Non
         await city.press("R")
         assert isinstance(city.screen, PlayScreen)
         assert city.match.stage == 1
-        assert city.sentence == "Letter 1 is at your gate."
+        assert city.sentence == board_of(city.match).story
         await city.press("ccccx")
         assert city.match.status == "won"
         assert city.stars == 3
 
 
-@pytest.mark.soak
-async def test_a_claim_can_follow_a_loss(tmp_path: Path) -> None:
-    async with player(tmp_path) as traitor:
-        await traitor.play("the-fourth-general")
+async def test_a_failure_replaces_the_story_and_the_next_try_starts_at_the_last_change(tmp_path: Path) -> None:
+    async with player(tmp_path, start="three-all") as you:
+        board, picture = board_of(you.match), you.board.stage.region
+        await you.press("4 space")
+        changed, drafts = you.chosen, dict(you.match.drafts)
+        await you.press("1 enter")
+        cause = board_of(you.match).scene.cause
+        assert [you.says(text) for text in ("Not yet", cause, board.rules, board.story)] == [True] * 3 + [False]
+        assert "tried this before" not in you.shown()
+        assert you.board.stage.region == picture
+        for key in ("enter", "space", "left", "r"):
+            await you.press(key)
+            assert (you.match.status, you.chosen, you.match.drafts) == ("playing", changed, drafts), key
+            assert you.sentence == f"Last try: {cause}"
+            await you.press("enter")
+            assert "Not yet: you have tried this before" in you.shown()
+        await you.press("d")
+        assert "Your run" in you.result
+        assert you.screen.result.page == 1
+
+
+async def test_a_failed_plan_looks_like_any_other_failure(tmp_path: Path) -> None:
+    async with player(tmp_path, start="twenty-envoys") as you:
+        board = board_of(you.match)
+        await you.press("down")
+        selected = you.chosen
+        await you.press("enter")
+        assert you.shown().count("Not yet") == 1
+        assert (you.says(board.rules), you.says(board.story), you.chosen) == (True, False, selected)
+        assert "tried this before" not in you.shown()
+        await you.press("enter")
+        assert "Not yet: you have tried this before" in you.shown()
+        await you.press("space")
+        assert "Not yet" not in you.shown()
+
+
+async def test_a_claim_can_follow_a_loss_and_a_wrong_number_leaves_it_open(tmp_path: Path) -> None:
+    async with player(tmp_path, start="the-fourth-general") as traitor:
         await traitor.press("3 enter r 2 r enter")
-        assert traitor.is_over
-        assert "Defeat" in traitor.shown()
-        await traitor.press("u")
-        await traitor.predict()
-        await traitor.press("i")
+        assert traitor.match.status == "lost"
+        await traitor.press("i 3 enter")
         assert isinstance(traitor.screen, Argue)
-        await traitor.press("3 enter")
-        # A wrong number is answered, and costs nothing.
-        assert isinstance(traitor.screen, PlayScreen)
-        assert traitor.sentence.startswith("Not 3.")
-        await traitor.press("i escape")
+        assert "Not 3." in traitor.shown()
+        assert traitor.match.question[:30] in traitor.shown()
+        await traitor.press("escape")
         assert traitor.sentence == "You took the claim back. Play on."
-        await traitor.press("i 2 enter")
-        assert traitor.match.status == "won"
-        assert [star.earned for star in traitor.screen.result.debrief.stars] == [True, True, True]
+        await traitor.press("i enter 4 enter 2 enter")
+        assert (traitor.match.status, traitor.match.wrong_numbers, traitor.stars) == ("won", 2, 3)
+
+
+async def test_a_hint_and_a_false_claim_can_follow_a_loss(tmp_path: Path) -> None:
+    async with player(tmp_path, start="retreat-to-be-safe") as traitor:
+        await traitor.press("enter enter")
+        assert traitor.footer["enter"] == "try again"
+        await traitor.press("h y")
+        assert isinstance(traitor.screen, Notice)
+        await traitor.press("escape")
+        assert traitor.footer["enter"] == "take this tent"
+        await traitor.press("enter enter i 1 enter")
+        assert isinstance(traitor.screen, Missed)
+        assert traitor.screen._text.endswith("There is a way that takes 1 lie.")
+        await traitor.press("w")
+        assert isinstance(traitor.screen, WatchScreen)

@@ -37,10 +37,6 @@ async def test_a_level_is_won_with_the_mouse_alone(tmp_path: Path) -> None:
         assert traitor.match.drafts == {}
         await traitor.click("scene", place=0)
         await traitor.click_key("enter")
-        for _ in range(2):
-            await traitor.click("hand", node=1)
-        assert traitor.match.step.position.predicted == {0: "only a lieutenant's"}
-        await traitor.click_key("enter")
         assert traitor.is_over
         assert traitor.stars == 3
         await traitor.click_key("enter")

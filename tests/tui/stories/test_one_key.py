@@ -18,14 +18,13 @@ async def test_one_undo_reverts_a_one_key_move(tmp_path: Path) -> None:
         assert "There is nothing to undo." not in city.sentence
         await city.press("U")
         assert city.match.run.picks == (0,)
-        assert city.sentence == "Letter 2 is at your gate."
 
         # After a loss, undo returns to the losing move.
         await city.press("c u")
         assert isinstance(city.screen, PlayScreen)
         assert (city.match.run.picks, dict(city.match.drafts)) == ((0,), {})
         assert board_of(city.match).header.spent == "captures left 1 of 1"
-        assert "Letter 2 from Narses to Belisarius: ‹let through›" in city.shown()
+        assert city.panel.value == "let through"
 
 
 @pytest.mark.soak
@@ -45,11 +44,11 @@ async def test_enter_at_the_gate_does_what_is_shown(tmp_path: Path) -> None:
         await city.press("x")
         await city.onwards()
         assert city.footer["enter"] == "confirm"
-        assert "‹let through›" in city.shown()
+        assert city.panel.value == "let through"
         await city.press("enter")
         assert city.match.run.picks == (0,)
         await city.press("space")
-        assert "‹capture›" in city.shown()
+        assert city.panel.value == "capture"
         assert city.footer["enter"] == "capture"
         await city.press("enter")
         assert city.match.run.picks == (0, 1)

@@ -43,6 +43,7 @@ def until_stopped(self: Oracle, run: Any, choice: Any) -> int:
 def undecided(monkeypatch: pytest.MonkeyPatch) -> None:
     """An oracle that thinks until it is stopped."""
     monkeypatch.setattr(Oracle, "pick", until_stopped)
+    monkeypatch.setattr("tui.screens.worker.HOLD_SECONDS", 0.001)
     monkeypatch.setattr(loading, "ANNOUNCE_SECONDS", 0.001)
 
 

@@ -30,7 +30,6 @@ from tui.screens.confirm import Confirm
 from tui.screens.dialogs import Argue, Missed, Notice
 from tui.screens.play import WatchScreen
 from tui.view.game_board import board_of
-from tui.widgets.status import StatusLine
 
 UNKNOWN = Solution("unknown", "lies", None, Explanation("limit", "It was stopped."), 0)
 
@@ -119,19 +118,20 @@ async def test_three_hints_are_shown_in_order(tmp_path: Path) -> None:
             assert isinstance(traitor.screen, Notice)
             titles.append(traitor.screen._title)
             said.append(traitor.screen._lines[0])
-            assert (len(traitor.screen._lines) == 2) == (len(titles) < 3)
+            assert ("Ask again for a bigger hint." in traitor.screen._lines) == (len(titles) < 3)
+            assert traitor.match.step.position.snapshot.forecast == (len(titles) > 1)
+            assert any("would end" in line for line in traitor.screen._lines) == (len(titles) == 2)
             await traitor.press("enter")
             assert isinstance(traitor.screen, PlayScreen)
         assert titles == ["Hint 1 of 3", "Hint 2 of 3", "Hint 3 of 3"]
         assert said == list(traitor.match.hints_shown)
         assert said[2] == "Your seat: L1."
         # Elsewhere they are others, and begin anew.
-        await traitor.press("down enter h")
+        await traitor.press("1 enter h")
         assert isinstance(traitor.screen, Notice)
         assert traitor.screen._title == "Hint 1 of 3"
         assert traitor.screen._lines[0] == "Look at L2: which of his votes can you change?"
-        await traitor.press("enter r")
-        await traitor.submit()
+        await traitor.press("enter r enter")
         assert traitor.stars == 2
 
 
@@ -156,6 +156,7 @@ async def test_first_oracle_query_warns_that_it_costs_a_star(tmp_path: Path) -> 
             await traitor.press(key)
             assert isinstance(traitor.screen, Confirm)
             assert "It costs the third star." in traitor.shown()
+            assert "oracle" not in traitor.shown()
             await traitor.press("escape")
             assert at_the_board(traitor)
         assert not traitor.match.hints_used
@@ -197,19 +198,16 @@ async def test_oracle_line_can_be_toggled(tmp_path: Path) -> None:
         await traitor.press("v")
         assert traitor.match.oracle is None
         assert "winnable" not in traitor.shown()
-        await traitor.press("down enter r")
-        await traitor.submit()
+        await traitor.press("1 enter r enter")
         assert traitor.stars == 2
-        assert "you asked the oracle" in traitor.result
+        assert not traitor.screen.result.debrief.stars[2].earned
 
 
 async def test_oracle_line_is_visible_with_a_one_line_goal(tmp_path: Path) -> None:
     async with at_the_tents(tmp_path) as traitor:
         await traitor.press("v enter")
         assert traitor.match.oracle == ("winnable, 1 more lie",)
-        number = list(traitor.board.drawer.pages).index("goal") + 1
-        await traitor.press(f"tab {number}")
-        assert traitor.chosen[0] == "goal"
+        await traitor.open("goal")
         assert "winnable, 1 more lie" in traitor.shown()
 
 
@@ -218,7 +216,7 @@ async def test_oracle_line_is_visible_with_a_one_line_goal(tmp_path: Path) -> No
 
 async def test_worlds_key_cycles_through_the_generals_and_then_off(tmp_path: Path) -> None:
     async with at_the_tents(tmp_path) as traitor:
-        await traitor.press("down enter r")
+        await traitor.press("1 enter r")
         viewers = traitor.match.step.position.viewers
         assert len(viewers) > 1
         seen = []
@@ -236,7 +234,7 @@ async def test_worlds_key_cycles_through_the_generals_and_then_off(tmp_path: Pat
         assert "worlds" not in [panel.id for panel in board_of(traitor.match).panels]
         # It is no move: the draft stands, and nothing is to be taken back but that.
         assert dict(traitor.match.drafts) == {0: "retreat"}
-        await traitor.submit()
+        await traitor.press("enter")
         assert traitor.match.status == "won"
         assert traitor.stars == 3
 
@@ -282,8 +280,7 @@ async def test_missed_solution_can_be_watched_after_a_false_claim(tmp_path: Path
         assert at_the_board(traitor)
         assert traitor.screen.match is match
         assert match.run.picks == before
-        await traitor.press("down enter r")
-        await traitor.submit()
+        await traitor.press("1 enter r enter")
         assert [star.earned for star in traitor.screen.result.debrief.stars] == [True, False, False]
 
 
@@ -302,8 +299,7 @@ async def test_watching_the_missed_solution_is_optional(tmp_path: Path) -> None:
         assert isinstance(traitor.screen, Missed)
         await traitor.press("escape")
         assert at_the_board(traitor)
-        await traitor.press("down enter r")
-        await traitor.submit()
+        await traitor.press("1 enter r enter")
         assert [star.earned for star in traitor.screen.result.debrief.stars] == [True, False, True]
 
 
@@ -313,11 +309,11 @@ async def test_watching_the_missed_solution_is_optional(tmp_path: Path) -> None:
 async def test_escape_cancels_the_oracle_query_without_cost(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
         await quick(traitor, "h enter")
-        await until(traitor, "The oracle is thinking …")
+        await until(traitor, "Finding a hint …")
         assert "esc stops it." in traitor.sentence
         assert await to_thread(slow.started.wait, 20)
         await quick(traitor, "escape")
-        assert traitor.sentence == "The oracle was stopped."
+        assert traitor.sentence == "The search was stopped."
         assert at_the_board(traitor)
         await traitor.settled()
         assert slow.stopped == 1
@@ -333,10 +329,11 @@ async def test_escape_cancels_the_oracle_query_without_cost(tmp_path: Path, slow
 
 async def test_oracle_shows_its_progress(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
+        picture = traitor.board.stage.region
         await quick(traitor, "h enter")
         await until(traitor, "positions; esc stops it.")
         assert re.search(r"… \[#*\.*\] [\d,]+ positions; esc stops it\.$", traitor.sentence)
-        assert traitor.screen.query_one(StatusLine).size.height == 1
+        assert traitor.board.stage.region == picture
         slow.let.set()
         await traitor.settled()
         assert isinstance(traitor.screen, Notice)
@@ -345,9 +342,9 @@ async def test_oracle_shows_its_progress(tmp_path: Path, slow: Slow) -> None:
 async def test_keys_work_while_the_oracle_is_searching(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
         await quick(traitor, "h enter")
-        await until(traitor, "thinking")
+        await until(traitor, "Finding a hint")
         here = traitor.chosen
-        await quick(traitor, "down")
+        await quick(traitor, "right")
         assert traitor.chosen != here
         await quick(traitor, "tab")
         assert traitor.chosen[0] != here[0]
@@ -364,8 +361,8 @@ async def test_move_during_a_hint_search_is_applied_and_the_hint_is_for_the_new_
 ) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
         await quick(traitor, "h enter")
-        await until(traitor, "thinking")
-        await quick(traitor, "down enter")
+        await until(traitor, "Finding a hint")
+        await quick(traitor, "1 enter")
         assert len(traitor.match.run.picks) == 1
         slow.let.set()
         await traitor.settled()
@@ -384,7 +381,7 @@ async def test_oracle_line_updates_in_the_background_for_the_latest_position(
         assert "thinking …" in traitor.shown()
         # It blocks nothing, so there is no progress bar and nothing to stop.
         assert traitor.sentence == "The oracle is thinking …"
-        await quick(traitor, "down enter")
+        await quick(traitor, "1 enter")
         assert len(traitor.match.run.picks) == 1
         await quick(traitor, "up")
         assert "thinking …" in traitor.shown()
@@ -401,10 +398,10 @@ async def test_oracle_line_updates_in_the_background_for_the_latest_position(
 async def test_a_claim_waits_for_the_oracle_and_moves_wait_for_the_claim(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
         await quick(traitor, "i 1 enter")
-        await until(traitor, "thinking")
+        await until(traitor, "Checking your claim")
         assert traitor.match.status == "arguing"
         here = traitor.chosen
-        await quick(traitor, "down")
+        await quick(traitor, "right")
         assert traitor.chosen != here
         slow.let.set()
         await traitor.settled()
@@ -415,10 +412,10 @@ async def test_a_claim_waits_for_the_oracle_and_moves_wait_for_the_claim(tmp_pat
 async def test_cancelled_claim_is_withdrawn(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
         await quick(traitor, "i 1 enter")
-        await until(traitor, "thinking")
+        await until(traitor, "Checking your claim")
         await quick(traitor, "escape")
         assert traitor.match.status == "playing"
-        assert traitor.sentence == "The oracle was stopped, so your claim was withdrawn. Play on."
+        assert traitor.sentence == "The search was stopped, so your claim was withdrawn. Play on."
         await traitor.settled()
         assert (traitor.match.false_claims, traitor.match.wrong_numbers) == (0, 0)
         assert at_the_board(traitor)
@@ -426,9 +423,9 @@ async def test_cancelled_claim_is_withdrawn(tmp_path: Path, slow: Slow) -> None:
 
 async def test_a_loss_is_shown_at_once_and_undo_waits_for_the_review(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
-        await quick(traitor, "down enter enter u")
-        await until(traitor, "The oracle is reviewing your game")
-        assert "Defeat" in traitor.shown()
+        await quick(traitor, "1 enter enter u")
+        await until(traitor, "Reviewing your game")
+        assert "Not yet" in traitor.shown()
         assert traitor.match.status == "lost"
         slow.let.set()
         await traitor.settled()
@@ -437,7 +434,7 @@ async def test_a_loss_is_shown_at_once_and_undo_waits_for_the_review(tmp_path: P
 
 async def test_stepping_back_during_the_review_removes_the_result(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
-        await quick(traitor, "down enter enter")
+        await quick(traitor, "1 enter enter")
         assert await to_thread(slow.started.wait, 20)
         await quick(traitor, "[")
         slow.let.set()
@@ -448,7 +445,7 @@ async def test_stepping_back_during_the_review_removes_the_result(tmp_path: Path
 
 async def test_leaving_stops_the_review_and_it_can_be_read_later(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
-        await quick(traitor, "down enter enter")
+        await quick(traitor, "1 enter enter")
         assert await to_thread(slow.started.wait, 20)
         await traitor.press("escape")
         assert isinstance(traitor.screen, CampaignScreen)
@@ -529,7 +526,7 @@ async def test_escape_cancels_the_oracle_agent_and_the_dispatch(tmp_path: Path, 
         await quick(traitor, "r enter")
         await until(traitor, "thinking")
         await quick(traitor, "escape")
-        assert traitor.sentence == "The oracle was stopped."
+        assert traitor.sentence == "The search was stopped."
         await traitor.settled()
         assert (match.run.picks, dict(match.drafts)) == (before, {0: "retreat"})
         slow_cast.let.set()

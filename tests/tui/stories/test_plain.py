@@ -79,8 +79,7 @@ def test_eof_saves_the_game_and_the_next_start_offers_it(tmp_path: Path) -> None
 async def test_long_numeric_range_is_printed_on_one_line(tmp_path: Path) -> None:
     async with player(tmp_path / "screen") as planner:
         await planner.play("twenty-envoys")
-        await planner.press("space right*2 down right*2 down right")
-        await planner.submit()
+        await planner.press("space right*2 down right*2 down right enter")
         assert planner.stars == 3
     out = typed(tmp_path / "pipe", "twenty-envoys", lines="1 2\n1\n2\n2\n3 21\n3 1\nsubmit\n")
     assert "  1  messengers on road 1: 0 to 20 (now 20)\n" in out

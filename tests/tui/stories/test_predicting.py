@@ -11,16 +11,14 @@ from levels.session.opening import open_match
 from tests.levels.session.test_predictions import level_of
 from tests.tui.stories.player import player
 from tests.tui.stories.reference_keys import assert_shows, win_stage
+from tests.tui.stories.test_stray_input import typist
 from tui.plain.console import Ended
 from tui.plain.game import PlainGame
 
 
 async def test_correct_prediction_earns_the_small_star(tmp_path: Path) -> None:
-    async with player(tmp_path) as you:
-        you.app.open_level(level_of())
-        await you.settled()
+    async with player(tmp_path, level=level_of()) as you:
         assert_shows(you, "It is dusk.")
-        assert_shows(you, "Trying is free")
         await win_stage(you)
         assert "☆" not in you.shown()
         await you.onwards()
@@ -31,34 +29,29 @@ async def test_correct_prediction_earns_the_small_star(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize(("keys", "chosen"), [("escape", ""), ("down enter", "yes"), ("", "never")])
 async def test_answering_and_skipping(keys: str, chosen: str, tmp_path: Path) -> None:
-    async with player(tmp_path) as you:
-        you.app.open_level(level_of("the-fourth-general"))
-        await you.settled()
-        assert_shows(you, "i Nobody can do this")
-        await you.press("space enter")
-        assert "Predict" not in you.shown(), "choosing a seat is not a change"
-        await you.press("space")
+    async with player(tmp_path, level=level_of("the-fourth-general")) as you:
+        await you.press("3 enter space")
+        assert "Predict" not in you.shown(), "a question never interrupts a draft"
+        await you.press("enter")
+        assert you.match.status == "lost", "a question never takes the enter that submits"
+        await you.press("enter enter u")
         node = you.match.step.position.node
-        await you.press("enter u")
         assert_shows(you, "Predict: Will it rain?")
         await you.press(keys)
         for _ in range(0 if keys else 2):
             await you.click("hand", node=1)
         assert you.match.step.position.predicted == {0: chosen}
         assert you.match.step.position.node is node
-        await you.click("terms", node=0)
-        assert you.match.status == "arguing"
 
 
-async def test_a_typed_plan_is_submitted_after_the_prediction(tmp_path: Path) -> None:
-    async with player(tmp_path) as you:
-        you.app.open_level(level_of("twenty-envoys"))
-        await you.settled()
-        await you.press("down 1 enter")
+async def test_the_enter_after_a_prediction_is_not_ignored(tmp_path: Path) -> None:
+    async with typist(tmp_path, level=level_of("twenty-envoys")) as you:
+        await you.type("down 1 enter")
         assert_shows(you, "Predict: Will it rain?")
-        assert not you.match.step.position.tried
-        await you.press("escape enter")
-        assert you.match.step.position.tried
+        tried = you.match.run.picks
+        for key in ("1", "enter", "enter"):
+            await you.type(key, 0.3)
+        assert len(you.match.run.picks) == 2 * len(tried) > 0
         assert you.panel.row.place == 1, "the cursor stays in place when a plan fails"
 
 

@@ -39,7 +39,7 @@ async def test_selection_drafts_and_focus_survive_every_size(tmp_path: Path) -> 
             await traitor.resize(width, height)
             assert isinstance(traitor.screen, SmallScreen) or traitor.chosen == where
         assert traitor.panel.lit
-        assert "─ 1 Messages" in traitor.shown()
+        assert "─ Messages" in traitor.shown()
 
 
 @pytest.mark.soak
@@ -67,12 +67,3 @@ async def test_text_screen_survives_a_zero_width_terminal(keys: str) -> None:
             await there.pilot.resize_terminal(*size)
             await there.pilot.pause()
         assert there.app.screen is before
-
-
-async def test_the_rules_stay_on_the_board_after_the_first_move(tmp_path: Path) -> None:
-    async with player(tmp_path, start="twenty-five-notes") as someone:
-        await someone.settled()
-        assert "a traitor like C and L5" in someone.shown()
-        await someone.press("enter")
-        assert "a traitor like C and L5" not in someone.shown()
-        assert "L5 told L3 and L4 RETREAT" in someone.shown()

@@ -149,3 +149,14 @@ async def test_notice_lasts_until_the_next_non_modifier_key(tmp_path: Path) -> N
         assert you.sentence == "j does nothing here. To move with hjkl, turn it on in the settings (F4)."
         await you.press("down")
         assert you.sentence == "There is nothing to select below."
+
+
+@pytest.mark.parametrize("key", ["j", "down"])
+async def test_a_notice_gives_way_to_the_story(tmp_path: Path, key: str) -> None:
+    async with player(tmp_path, start="last-word") as you:
+        story, picture = you.sentence, you.board.stage.region
+        await you.press(key)
+        assert (you.sentence != story, you.board.stage.region) == (True, picture)
+        (you.app.keyboard._timer or you.screen._notice)._callback()
+        await you.settled()
+        assert you.sentence == story

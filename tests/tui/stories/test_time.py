@@ -74,23 +74,25 @@ async def test_the_timeline_keeps_an_old_branch(tmp_path: Path) -> None:
         assert city.sentence == "Moves cannot be undone in this stage."
 
 
-async def test_votes_update_live(tmp_path: Path) -> None:
+async def test_votes_update_live_after_the_second_hint(tmp_path: Path) -> None:
     async with player(tmp_path, start="three-all") as traitor:
         await traitor.press("i 4 enter")
         await traitor.onwards()
+        assert not any(notes(traitor))
+        await traitor.press("h enter h enter")
         before = ["4:3 ATTACK"] * 6
         assert notes(traitor) == before
-        assert traitor.shown().count("4 of 7 say ATTACK") == 6
+        assert traitor.shown().count("attacks") == 6
         # One note, and what its reader would do turns at once; nobody else is moved by it.
         await traitor.press("5 r")
         assert notes(traitor) == [*before[:3], "3:4 RETREAT", *before[4:]]
-        assert traitor.shown().count("4 of 7 say RETREAT") == 1
+        assert traitor.shown().count("retreats") == 1
         assert traitor.body("goal").holds is False
         await traitor.press("6 s")
         assert notes(traitor) == [*before[:3], "3:4 RETREAT", "3:4 RETREAT", before[5]]
         await traitor.press("7 space")
         assert traitor.body("goal").holds is True
-        assert traitor.shown().count("4 of 7 say ATTACK") == 3
+        assert traitor.shown().count("attacks") == 3
         # Nothing was sent yet: undo takes it back, and the votes with it.
         await traitor.press("u*3")
         assert notes(traitor) == before
@@ -118,7 +120,6 @@ async def test_old_branches_are_reachable_by_keyboard_in_the_timeline(tmp_path: 
 async def test_the_log_is_searched_and_then_shown_in_full(tmp_path: Path) -> None:
     async with player(tmp_path, start="the-pedlar") as city:
         await city.press("cc")
-        await city.predict()
         await city.press("/ reached enter")
         view = city.board.panel_view("chronicle")
         assert view is not None
