@@ -115,6 +115,7 @@ async def test_win_shows_stars_pages_through_the_text_and_is_animated_in_the_rep
         assert len(screen.result.pages) == 1
         await you.press("enter")
         assert you.sentence == " ".join(you.match.level.stages[1].text.before.split())
+        await you.predict()
         await you.press("c")
         screen.animator.manual = True
         await you.press("x")

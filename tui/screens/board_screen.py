@@ -278,15 +278,15 @@ class BoardScreen(GameScreen):
         row = self.view.selection.row
         if row is None or not self._enter_picks():
             return ""
-        return row.act or self.board.act or ("choose" if self.match.undecided[1:] else "confirm")
+        return (row.act or self.board.act or "confirm") if row.at_once or self.board.act else "choose"
 
     def _enter_picks(self) -> bool:
-        """Whether enter first picks the selected alternative: it is the only choice, or it must be made."""
+        """Whether enter takes the selected alternative. It never replaces an answer that is waiting to be sent."""
         row, match = self.view.selection.row, self.match
         if row is None or row.place is None or "set" not in self.board.moves:
             return False
-        missing = row.place not in match.drafts and not self.board.act
-        return row.at_once or (bool(row.sets) and (missing or len(match.batch) == 1))
+        unanswered = bool(row.sets) and row.place not in match.drafts
+        return row.at_once or (unanswered and (not self.board.act or len(match.batch) == 1))
 
     # Moves.
 

@@ -266,10 +266,13 @@ class PlayScreen(BoardScreen):
             self.close_panel()
             return
         row = self._drafting.row
-        if self._enter_picks() and row.place is not None:
+        if row.place is None or not self._enter_picks():
+            self._send(moves.Dispatch())
+        elif row.at_once or self.board.act:
             self._drafting.send(row.place, row.sets or row.value)
         else:
-            self._send(moves.Dispatch())
+            # This answer may be final, so the player sees it before it is sent.
+            self._drafting.set(row.place, row.sets)
 
     def do_letter(self, id: str) -> None:
         self._drafting.letter(id)

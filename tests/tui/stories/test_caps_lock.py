@@ -48,8 +48,8 @@ async def test_unbound_letter_key_shows_an_explanation(tmp_path: Path, letter: s
         await traitor.press(letter)
         assert traitor.sentence == said
         # Caps Lock is not to blame if the small letter is unused too.
-        await traitor.press("Z")
-        assert traitor.sentence == "Z does nothing here. Press ? for a list of keys."
+        await traitor.press("J")
+        assert traitor.sentence == "J does nothing here. Press ? for a list of keys."
         await traitor.press("escape N" if letter.isascii() else f"escape {letter}")
         assert "Is " in traitor.sentence
 

@@ -33,11 +33,13 @@ async def test_space_on_the_chosen_option_selects_the_next(tmp_path):
     async with player(tmp_path, start="broken-wax") as you:
         first, second, *_ = you.panel.choices
         await you.press("space")
-        assert (you.panel.cursor, you.match.drafts) == (second, {0: you.panel.choices[second].sets})
+        chosen = {0: you.panel.choices[second].sets}
+        assert (you.panel.cursor, you.match.drafts) == (second, chosen)
         await you.press("up")
         assert you.panel.cursor == first
         await you.press("enter")
-        assert you.match.status == "lost", "enter sends the only letter, and does not just pick it"
+        assert you.match.status == "lost"
+        assert you.match.step.position.node.parent.drafts == chosen, "enter sends the answer that is set"
 
 
 async def test_enter_submits_what_is_set_if_there_are_several_choices(tmp_path):

@@ -28,9 +28,7 @@ async def test_a_level_is_won_with_the_mouse_alone(tmp_path: Path) -> None:
         await traitor.click_key("enter")
         assert board_of(traitor.match).header.seat == "you: L1, traitor"
 
-        # The first click selects a tent, and the second changes its letter.
-        await traitor.click("scene", place=0)
-        assert traitor.match.drafts == {}
+        # A click on the selected tent changes its letter.
         await traitor.click("scene", place=0)
         assert traitor.match.drafts == {0: "retreat"}
         await traitor.click_key("u")

@@ -155,7 +155,7 @@ async def test_first_oracle_query_warns_that_it_costs_a_star(tmp_path: Path) -> 
         for key in "hv":
             await traitor.press(key)
             assert isinstance(traitor.screen, Confirm)
-            assert "It costs the third star." in traitor.shown()
+            assert "It costs a star." in traitor.shown()
             assert "oracle" not in traitor.shown()
             await traitor.press("escape")
             assert at_the_board(traitor)
@@ -380,7 +380,7 @@ async def test_oracle_line_updates_in_the_background_for_the_latest_position(
         await quick(traitor, "v enter")
         assert "thinking …" in traitor.shown()
         # It blocks nothing, so there is no progress bar and nothing to stop.
-        assert traitor.sentence == "The oracle is thinking …"
+        assert traitor.sentence == f"{worker.THINKING} …"
         await quick(traitor, "1 enter")
         assert len(traitor.match.run.picks) == 1
         await quick(traitor, "up")
@@ -504,7 +504,7 @@ async def test_dispatch_waits_for_an_oracle_agent_and_moves_wait_for_the_dispatc
 ) -> None:
     async with in_the_war_room(tmp_path, slow_cast) as (traitor, match):
         await quick(traitor, "r enter")
-        await until(traitor, "thinking")
+        await until(traitor, worker.THINKING)
         assert (match.run.picks, dict(match.drafts)) == (match.turns.begin().picks, {0: "retreat"})
         here = traitor.chosen
         await quick(traitor, "tab")
@@ -524,7 +524,7 @@ async def test_escape_cancels_the_oracle_agent_and_the_dispatch(tmp_path: Path, 
     async with in_the_war_room(tmp_path, slow_cast) as (traitor, match):
         before = match.run.picks
         await quick(traitor, "r enter")
-        await until(traitor, "thinking")
+        await until(traitor, worker.THINKING)
         await quick(traitor, "escape")
         assert traitor.sentence == "The search was stopped."
         await traitor.settled()

@@ -14,16 +14,17 @@ from tests.tui.stories.reference_keys import assert_shows, win_stage
 from tests.tui.stories.test_stray_input import typist
 from tui.plain.console import Ended
 from tui.plain.game import PlainGame
+from tui.view.panels.glyphs import UNICODE
 
 
 async def test_correct_prediction_earns_the_small_star(tmp_path: Path) -> None:
     async with player(tmp_path, level=level_of()) as you:
         assert_shows(you, "It is dusk.")
         await win_stage(you)
-        assert "☆" not in you.shown()
+        assert UNICODE.small_star not in you.shown()
         await you.onwards()
         await win_stage(you)
-        assert_shows(you, "◆ ◆ ◆ ☆")
+        assert_shows(you, f"◆ ◆ ◆ {UNICODE.small_star}")
         assert "You predicted “never”, and you were right." in you.result
 
 

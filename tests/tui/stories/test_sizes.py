@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 from tests.tui.stories.player import PlayScreen, SmallScreen, player
+from tests.tui.stories.reference_keys import assert_selection_is_visible
 from tui.capture.screenshots import studio
 
 SIZES = ((120, 36), (60, 20), (58, 18), (80, 24))
@@ -27,7 +28,7 @@ async def test_selection_drafts_and_focus_survive_every_size(tmp_path: Path) -> 
             assert isinstance(traitor.screen, PlayScreen)
             assert (traitor.chosen, dict(traitor.match.drafts)) == standing
             assert traitor.panel.lit
-            assert "‹L7" in traitor.shown()
+            assert_selection_is_visible(traitor)
         await traitor.press("a")
         assert traitor.match.drafts == {4: "retreat", 5: "attack"}
 

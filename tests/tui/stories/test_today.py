@@ -9,6 +9,7 @@ from levels.format.campaign import shipped
 from levels.format.today_file import today_id
 from levels.session.today import today
 from tests.tui.stories.player import BriefingScreen, CampaignScreen, PlayScreen, player
+from tests.tui.stories.reference_keys import choose
 from tests.tui.stories.test_exam import asks
 from tests.tui.stories.test_plain import typed
 from tui.cli.entry import run
@@ -24,16 +25,14 @@ async def test_the_question_is_asked_once_and_the_result_can_be_pasted(
         assert student.footer["t"] == "today"
         await student.press("t")
         assert isinstance(student.screen, BriefingScreen)
-        await student.press("enter right")
+        await student.press("enter space")
         # The game ends at once, the window is closed.
     async with player(tmp_path) as student:
         await student.press("t")
         assert isinstance(student.screen, PlayScreen)
         assert student.match.drafts
-        await student.press("home")
-        for place, _ in asks(student):
-            # The first of three answers, and from there to the right one.
-            await student.press(f"left*3 right*{place} down")
+        for place, (right, _) in enumerate(asks(student)):
+            await choose(student, place, student.match.batch[place].options[right].label)
         await student.press("enter")
         assert student.is_over
         assert "5 of 5 are right." in student.shown()
