@@ -145,7 +145,7 @@ async def test_bet_is_picked_and_confirmed_with_the_mouse(small_app: Make) -> No
 async def test_letter_keys_set_the_selected_value_and_enter_dispatches(small_app: Make) -> None:
     app = small_app(start="lies")
     async with app.run_test(size=SMALL) as pilot:
-        await pilot.press("enter", "down", "r")
+        await pilot.press("enter", "3", "r")
         assert match_of(app).drafts == {1: "retreat"}
         assert "C told me RETREAT † lie" in Player(app, pilot).shown()
         await pilot.press("enter")
@@ -350,7 +350,7 @@ async def test_enter_goes_to_the_next_level_and_t_to_the_twin(small_app: Make) -
 async def test_terminal_below_60x20_shows_a_notice_and_keeps_the_game(small_app: Make) -> None:
     app = small_app(start="lies")
     async with app.run_test(size=SMALL) as pilot:
-        await pilot.press("enter", "down", "r")
+        await pilot.press("enter", "3", "r")
         await pilot.resize_terminal(59, 24)
         await pilot.pause()
         assert isinstance(app.screen, SmallScreen)

@@ -49,21 +49,16 @@ def python(code: str, home: Path) -> None:
     assert done.returncode == 0, done.stderr
 
 
-def test_map_is_drawn_without_importing_levels_engine_or_pydantic(tmp_path: Path) -> None:
+def test_map_is_drawn_first_and_the_modules_for_levels_are_imported_afterwards(tmp_path: Path) -> None:
     code = f"""{BEGIN}
 drawn = []
 def looked(app):
     drawn.append("The last word" in app.export_screenshot(simplify=True).replace("&#160;", " "))
     drawn.append(sorted({HEAVY} & set(sys.modules)))
-StrategikonApp.preload = looked
+preload, StrategikonApp.preload = StrategikonApp.preload, looked
 asyncio.run(begin())
 assert drawn == [True, []], drawn
-"""
-    python(code, tmp_path)
-
-
-def test_level_modules_are_imported_after_the_map_is_drawn(tmp_path: Path) -> None:
-    code = f"""{BEGIN}
+StrategikonApp.preload = preload
 asyncio.run(begin())
 missing = {NEEDED} - set(sys.modules)
 assert not missing, missing

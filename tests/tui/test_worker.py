@@ -28,8 +28,8 @@ def may_play(monkeypatch: pytest.MonkeyPatch) -> Iterator[Event]:
 
 
 async def test_a_burst_of_keys_reaches_the_dialog_that_a_move_opens(tmp_path: Path) -> None:
-    async with player(tmp_path, pack=PACK, lesson=()) as traitor:
-        await traitor.play("lies")
+    async with player(tmp_path, pack=PACK, lesson=(), start="lies") as traitor:
+        await traitor.begin()
         for key in "rsui42":
             traitor.app.post_message(events.Key(key, key))
         await traitor.settled()
@@ -41,12 +41,12 @@ async def test_a_burst_of_keys_reaches_the_dialog_that_a_move_opens(tmp_path: Pa
 async def test_keys_queue_behind_a_slow_move_and_escape_drops_them(
     tmp_path: Path, may_play: Event, last: str, drafts: dict[int, str]
 ) -> None:
-    async with player(tmp_path, pack=PACK, lesson=()) as traitor:
-        await traitor.play("lies")
+    async with player(tmp_path, pack=PACK, lesson=(), start="lies") as traitor:
+        await traitor.begin()
         may_play.clear()
         await quick(traitor, "r")
         await until(traitor, "esc stops it.")
-        await quick(traitor, f"down r u end r {last}")
+        await quick(traitor, f"3 r u 4 r {last}")
         assert not traitor.match.drafts
         may_play.set()
         await traitor.settled()
@@ -57,8 +57,8 @@ async def test_keys_queue_behind_a_slow_move_and_escape_drops_them(
 async def test_the_guard_notices_the_oracle_on_the_ui_thread(
     tmp_path: Path, ui_thread_calls: list[str]
 ) -> None:
-    async with player(tmp_path, pack=PACK, lesson=()) as traitor:
-        await traitor.play("lies")
+    async with player(tmp_path, pack=PACK, lesson=(), start="lies") as traitor:
+        await traitor.begin()
         assert not ui_thread_calls
         traitor.screen.call_later(traitor.match.hint)
         await traitor.settled()

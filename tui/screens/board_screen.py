@@ -281,7 +281,7 @@ class BoardScreen(GameScreen):
         return (row.act or self.board.act or "confirm") if row.at_once or self.board.act else "choose"
 
     def _enter_picks(self) -> bool:
-        """Whether enter takes the selected alternative. It never replaces an answer that is waiting to be sent."""
+        """Whether enter takes the selected alternative. It never replaces an answer that is set."""
         row, match = self.view.selection.row, self.match
         if row is None or row.place is None or "set" not in self.board.moves:
             return False

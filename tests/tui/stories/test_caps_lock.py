@@ -29,8 +29,7 @@ async def test_r_and_enter_with_caps_lock_lose_no_work(tmp_path: Path) -> None:
 
 @pytest.mark.soak
 async def test_u_with_caps_lock_is_distinguished_from_undo(tmp_path: Path) -> None:
-    async with player(tmp_path) as traitor:
-        await traitor.play("three-all")
+    async with player(tmp_path, start="three-all") as traitor:
         await traitor.press("r U")
         assert traitor.sentence == "There is nothing to redo; u undoes. Is Caps Lock on?"
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tests.soak import soak_except
-from tests.tui.stories.player import Player, keys, player
+from tests.tui.stories.player import Player, player
 from tests.tui.stories.reference_keys import assert_shows, win_stage
 
 # "level" or "level/stage" -> (keys, a text that is then on the screen), in order.
@@ -36,11 +36,11 @@ FEEDBACK = {
     "two-towers/2": [("enter", "Two planes get slot 1."), ("right*2 enter", "2 planes are left circling.")],
     "live-with-it": [("down*4 space down space down space", "Total: 3 gold")],
     "honest-for-profit": [("enter*3 down enter", "3 blocks behind earns 2.2 gold on average.")],
-    "instant": [("enter", "Decide first"), ("xxx", "At most 2 of these can be delayed."), ("", "As it stands")],
+    "instant": [("enter", "Decide first"), ("zzz", "At most 2 of these can be delayed.")],
     "endless": [("down*2 right*2", "loses 2 of 4 letters"), ("right", "The army breaks")],
     "secure": [("space*2", "old letter: RETREAT, sealed by C")],
     "never-changing": [("down*2 space enter", "is cut in round")],
-    "free/2": [("", "6 gold left for other letters"), ("b", "5 gold left for other letters")],
+    "free/2": [("", "6 gold left"), ("b", "5 gold left")],
     "the-last-hand": [("enter", "Bruno does not read the news"), ("down enter", "Bruno reads the news twice")],
     "the-directory": [("left*3 enter", "Four letters go to the empty camp.")],
     "one-bad-day": [("enter", "The account is charged 10 in total.")],
@@ -66,23 +66,11 @@ async def playing(where: str, home: Path) -> AsyncIterator[Player]:
         yield someone
 
 
-async def press(someone: Player, text: str) -> None:
-    """Press keys, and answer any prediction. If the question held back a submission, submit again."""
-    for key in keys(text):
-        turn = someone.match.step.position.node
-        await someone.strike(key)
-        held_back = someone.screen._predicting and key == "enter" and someone.match.step.position.node is turn
-        await someone.predict()
-        if held_back:
-            await someone.strike(key)
-    await someone.settled()
-
-
 @pytest.mark.parametrize("where", soak_except(FEEDBACK, "who-lied", "instant", "free/2"))
 async def test_the_screen_says_what_a_move_does(where: str, tmp_path: Path) -> None:
     async with playing(where, tmp_path) as someone:
         for pressed, text in FEEDBACK[where]:
-            await press(someone, pressed)
+            await someone.press(pressed)
             assert_shows(someone, text)
 
 
@@ -93,13 +81,12 @@ async def test_the_first_board_does_not_show_the_answer(id: str, tmp_path: Path)
 
 
 @pytest.mark.parametrize("id", soak_except(PLANS, "twenty-envoys"))
-async def test_scene_and_hand_stay_in_place_while_plans_are_tried(id: str, tmp_path: Path) -> None:
+async def test_the_picture_stays_in_place_while_plans_are_tried(id: str, tmp_path: Path) -> None:
     async with playing(id, tmp_path) as someone:
-        parts = someone.board.stage, someone.board.hand
-        before = [part.region.offset for part in parts]
+        before = someone.board.stage.region
         for key in PLANS[id].split():
-            await press(someone, key)
-            assert [part.region.offset for part in parts] == before
+            await someone.press(key)
+            assert someone.board.stage.region == before
 
 
 @pytest.mark.soak

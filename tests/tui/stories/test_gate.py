@@ -47,8 +47,7 @@ async def test_a_hint_after_a_capture_names_the_letter_by_its_number_on_the_boar
 
 @pytest.mark.soak
 async def test_undo_after_a_loss_reopens_every_letter(tmp_path: Path) -> None:
-    async with player(tmp_path) as city:
-        await city.play("the-pedlar")
+    async with player(tmp_path, start="the-pedlar") as city:
         await city.press("c*2")
         await city.press("c*6")
         assert city.match.status == "lost"

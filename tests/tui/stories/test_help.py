@@ -16,8 +16,7 @@ async def test_esc_right_after_closing_help_does_not_leave(
     tmp_path: Path, keys: dict[str, str] | None, opens: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(base, "_AFTER_HELP", 9)
-    async with player(tmp_path, keys=keys) as somebody:
-        await somebody.play("last-word")
+    async with player(tmp_path, keys=keys, start="last-word") as somebody:
         await somebody.press(opens)
         assert isinstance(somebody.screen, HelpScreen)
         await somebody.press(f"{opens} escape")
@@ -28,8 +27,7 @@ async def test_esc_right_after_closing_help_does_not_leave(
 
 
 async def test_esc_leaves_once_the_delay_after_help_has_passed(tmp_path: Path) -> None:
-    async with player(tmp_path) as somebody:
-        await somebody.play("last-word")
+    async with player(tmp_path, start="last-word") as somebody:
         await somebody.press("? ? escape")
         assert isinstance(somebody.screen, CampaignScreen)
 

@@ -13,8 +13,7 @@ from tui.view.game_board import board_of
 
 @pytest.mark.soak
 async def test_the_city_loses_undoes_with_one_key_and_wins(tmp_path: Path) -> None:
-    async with player(tmp_path) as city:
-        await city.play("last-word")
+    async with player(tmp_path, start="last-word") as city:
         await city.press("x")
         await city.onwards()
         await city.press("cc")
@@ -33,8 +32,7 @@ async def test_the_city_loses_undoes_with_one_key_and_wins(tmp_path: Path) -> No
 
 @pytest.mark.soak
 async def test_an_honest_traitor_loses_and_one_lie_later_wins(tmp_path: Path) -> None:
-    async with player(tmp_path) as traitor:
-        await traitor.play("retreat-to-be-safe")
+    async with player(tmp_path, start="retreat-to-be-safe") as traitor:
         await traitor.press("down enter")
         assert traitor.panel.value == "attack"
         await traitor.press("enter")

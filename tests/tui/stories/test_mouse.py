@@ -31,6 +31,7 @@ async def test_a_level_is_won_with_the_mouse_alone(tmp_path: Path) -> None:
         # A click on the selected tent changes its letter.
         await traitor.click("scene", place=0)
         assert traitor.match.drafts == {0: "retreat"}
+        await traitor.resize(100, 24)
         await traitor.click_key("u")
         assert traitor.match.drafts == {}
         await traitor.click("scene", place=0)

@@ -137,15 +137,13 @@ async def every_key_in_play(player: Player, but: str) -> None:
 
 @pytest.mark.soak
 async def test_every_key_works_or_explains_why_not_as_traitor(tmp_path: Path) -> None:
-    async with player(tmp_path) as traitor:
-        await traitor.play("another-round")
+    async with player(tmp_path, start="another-round") as traitor:
         await every_key_in_play(traitor, but="q")
 
 
 @pytest.mark.soak
 async def test_every_key_works_or_explains_why_not_as_the_city(tmp_path: Path) -> None:
-    async with player(tmp_path) as city:
-        await city.play("last-word")
+    async with player(tmp_path, start="last-word") as city:
         await city.press("x")
         await city.onwards()
         await every_key_in_play(city, but="q x")

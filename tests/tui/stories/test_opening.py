@@ -89,8 +89,7 @@ async def test_cancelled_stage_start_can_be_retried(tmp_path: Path, monkeypatch:
 
 
 async def test_enter_does_not_send_hidden_letters(tmp_path: Path) -> None:
-    async with player(tmp_path, (60, 20)) as somebody:
-        await somebody.play("three-all")
+    async with player(tmp_path, (60, 20), start="three-all") as somebody:
         await somebody.press("w")
         assert "enter" not in somebody.footer
         before = somebody.match.run.picks

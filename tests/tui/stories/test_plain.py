@@ -48,8 +48,7 @@ async def test_the_last_word_is_won_through_a_pipe_as_on_the_screen(tmp_path: Pa
 
 @pytest.mark.soak
 async def test_the_fourth_general_is_argued_through_a_pipe_as_on_the_screen(tmp_path: Path) -> None:
-    async with player(tmp_path / "screen") as traitor:
-        await traitor.play("the-fourth-general")
+    async with player(tmp_path / "screen", start="the-fourth-general") as traitor:
         await traitor.press("i 2 enter")
         assert traitor.stars == 3
     out = typed(tmp_path / "pipe", "the-fourth-general", "--plain", lines="impossible\n2\n")
@@ -77,8 +76,7 @@ def test_eof_saves_the_game_and_the_next_start_offers_it(tmp_path: Path) -> None
 
 @pytest.mark.soak
 async def test_long_numeric_range_is_printed_on_one_line(tmp_path: Path) -> None:
-    async with player(tmp_path / "screen") as planner:
-        await planner.play("twenty-envoys")
+    async with player(tmp_path / "screen", start="twenty-envoys") as planner:
         await planner.press("space right*2 down right*2 down right enter")
         assert planner.stars == 3
     out = typed(tmp_path / "pipe", "twenty-envoys", lines="1 2\n1\n2\n2\n3 21\n3 1\nsubmit\n")

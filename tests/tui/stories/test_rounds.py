@@ -20,8 +20,7 @@ async def test_round_starts_on_the_first_recipient(tmp_path: Path) -> None:
 
 
 async def test_escape_closes_an_opened_panel_and_then_leaves(tmp_path: Path) -> None:
-    async with player(tmp_path) as traitor:
-        await traitor.play("shared-seals")
+    async with player(tmp_path, start="shared-seals") as traitor:
         assert traitor.footer.get("esc") != "close"
         await traitor.press("t")
         assert traitor.chosen[0] == "timeline"

@@ -9,9 +9,7 @@ from tui.view.game_board import board_of
 
 
 async def test_player_takes_two_tents_and_wins(tmp_path: Path) -> None:
-    async with player(tmp_path) as traitors:
-        traitors.app.open_level(loads(TWO_SEATS, "two-liars.toml"))
-        await traitors.settled()
+    async with player(tmp_path, level=loads(TWO_SEATS, "two-liars.toml")) as traitors:
         await traitors.begin()
         assert traitors.sentence == "You control 2 traitors. Choose their tents, one at a time."
         await traitors.press("3")
@@ -27,7 +25,7 @@ async def test_player_takes_two_tents_and_wins(tmp_path: Path) -> None:
         assert traitors.shown().count("you, traitor") == 2
 
         await traitors.press("r 2 r enter")
-        assert "As Sextus, send the others a note" in traitors.shown()
+        assert {choice.owner for choice in traitors.match.batch} == {"traitor:6"}
         await traitors.press("r enter")
         assert traitors.is_over
         assert traitors.stars == 3

@@ -4,14 +4,10 @@ from pathlib import Path
 
 import pytest
 
+from levels.war_room import Setting
 from tests.earlier_levels import earlier_level
 from tests.tui.stories.player import Player, PlayScreen, player
 from tui.view.game_board import board_of
-
-
-def notes(player: Player) -> list[str]:
-    """What each tent counts, and would do, as the votes panel says it."""
-    return [row.note for row in player.body("votes").rows]
 
 
 def branches(player: Player) -> list[tuple[str, int]]:
@@ -78,26 +74,24 @@ async def test_votes_update_live_after_the_second_hint(tmp_path: Path) -> None:
     async with player(tmp_path, start="three-all") as traitor:
         await traitor.press("i 4 enter")
         await traitor.onwards()
-        assert not any(notes(traitor))
+        assert (traitor.body("goal").holds, "will attack" in traitor.shown()) == (None, False)
         await traitor.press("h enter h enter")
-        before = ["4:3 ATTACK"] * 6
-        assert notes(traitor) == before
-        assert traitor.shown().count("attacks") == 6
-        # One note, and what its reader would do turns at once; nobody else is moved by it.
+        assert traitor.shown().count("will attack") == 6
         await traitor.press("5 r")
-        assert notes(traitor) == [*before[:3], "3:4 RETREAT", *before[4:]]
-        assert traitor.shown().count("retreats") == 1
+        assert traitor.shown().count("will retreat") == 1
         assert traitor.body("goal").holds is False
-        await traitor.press("6 s")
-        assert notes(traitor) == [*before[:3], "3:4 RETREAT", "3:4 RETREAT", before[5]]
-        await traitor.press("7 space")
+        await traitor.press("6 s 7 space")
         assert traitor.body("goal").holds is True
-        assert traitor.shown().count("attacks") == 3
-        # Nothing was sent yet: undo takes it back, and the votes with it.
+        assert traitor.shown().count("will retreat") == 3
         await traitor.press("u*3")
-        assert notes(traitor) == before
-        await traitor.press("U")
-        assert notes(traitor)[3] == "3:4 RETREAT"
+        assert traitor.shown().count("will attack") == 6
+
+
+async def test_the_war_room_forecasts_from_the_start(tmp_path: Path) -> None:
+    army = {"protocol": "oral-messages", "generals": 4, "depth": 1, "order": "attack", "traitors": [3]}
+    async with player(tmp_path, setting=Setting(army, {"traitor:3": "you"})) as traitor:
+        await traitor.settled()
+        assert traitor.shown().count("will attack") == 2
 
 
 async def test_old_branches_are_reachable_by_keyboard_in_the_timeline(tmp_path: Path) -> None:
