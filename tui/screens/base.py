@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from time import monotonic
 from typing import TYPE_CHECKING, ClassVar, cast
 
-from textual import events
+from textual import events, on
 from textual.containers import VerticalScroll
 from textual.geometry import Size
 from textual.screen import Screen
@@ -135,6 +135,11 @@ class GameScreen(Screen[None]):
     def on_screen_suspend(self) -> None:
         if self.is_mounted and self.query(KeyLine):
             self.show_keys()
+
+    @on(events.ScreenResume)
+    def _keep_styles(self, event: events.ScreenResume) -> None:
+        """Textual would restyle every widget. A change of settings already restyles the covered screens."""
+        event.refresh_styles = False
 
     def on_screen_resume(self) -> None:
         if self.is_mounted and self.query(KeyLine):

@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING, TypeVar, cast
 
-from textual import events
+from textual import events, on
 from textual.await_complete import AwaitComplete
 from textual.binding import Binding
 from textual.containers import VerticalScroll
@@ -36,6 +36,11 @@ class Dialog(ModalScreen[Result]):
     @property
     def game(self) -> "StrategikonApp":
         return cast("StrategikonApp", self.app)
+
+    @on(events.ScreenResume)
+    def _keep_styles(self, event: events.ScreenResume) -> None:
+        """See `GameScreen._keep_styles`."""
+        event.refresh_styles = False
 
     def on_key(self, event: events.Key) -> None:
         """Tell the player if a key has no effect."""
