@@ -1,5 +1,6 @@
 """Shared fixtures for screen tests: a neutral environment, a UI thread guard and snapshots."""
 
+import asyncio
 from collections.abc import Callable, Iterator
 from functools import lru_cache
 from pathlib import Path
@@ -9,6 +10,8 @@ import pytest
 from textual import _callback, constants
 from textual._compositor import Compositor
 from textual.css.stylesheet import Stylesheet
+from textual.pilot import Pilot
+from textual.widget import Widget
 
 from levels.player_data.home import Home
 from tests.tui import ui_thread
@@ -40,6 +43,39 @@ def _cached_signatures() -> Iterator[None]:
     """Textual inspects a callback's signature again for each widget that Pilot waits for."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(_callback, "_count_parameters", lru_cache(32)(_callback._count_parameters))
+        yield
+
+
+@pytest.fixture(autouse=True, scope="session")
+def _wait_for_busy_widgets() -> Iterator[None]:
+    """Pilot waits for a screen by sending a message to each widget, which wakes up all the idle ones."""
+
+    async def wait(pilot: Pilot[Any], timeout: float = 30.0) -> bool:
+        app = pilot.app
+        if not app.screen_stack:
+            return False
+        widgets = app.screen.walk_children(Widget)
+        busy = [
+            each for each in widgets if each.message_queue_size or each._next_callbacks or not each.is_mounted
+        ]
+        pending, done = set(), asyncio.Event()
+
+        def answer(node: Any) -> None:
+            pending.remove(node)
+            if not pending:
+                done.set()
+
+        pending.update(node for node in (app, app.screen, *busy) if node.call_later(answer, node))
+        if pending:
+            tasks = [asyncio.create_task(event.wait()) for event in (done, app._exception_event)]
+            finished, _ = await asyncio.wait(tasks, timeout=timeout, return_when=asyncio.FIRST_COMPLETED)
+            for task in tasks:
+                task.cancel()
+            assert finished, f"No answer from {pending}"
+        return True
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Pilot, "_wait_for_screen", wait)
         yield
 
 
@@ -75,6 +111,12 @@ def unpainted(monkeypatch: pytest.MonkeyPatch) -> None:
         return None
 
     monkeypatch.setattr(Compositor, "render_update", screenshots_only)
+
+
+@pytest.fixture
+def no_campaign(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Start on a blank screen, for tests that at once show one of their own."""
+    monkeypatch.delattr("tui.app.StrategikonApp.get_default_screen")
 
 
 @pytest.fixture

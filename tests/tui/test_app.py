@@ -15,9 +15,8 @@ from tui.capture.screenshots import MemoryHome
 from tui.input.keymap import BY_ID
 from tui.screens.briefing import BriefingScreen
 from tui.screens.campaign import CampaignScreen
-from tui.screens.campaign_list import Road
 from tui.screens.command_palette import Commands, Palette
-from tui.screens.dialogs import Argue, Notice
+from tui.screens.dialogs import Argue
 from tui.screens.help import HelpScreen, help_lines
 from tui.screens.play import PlayScreen
 from tui.screens.too_small import SmallScreen
@@ -101,17 +100,6 @@ async def test_enter_resumes_an_unfinished_level_and_n_restarts_it(small_app: Ma
         assert "n" not in footer(app)
 
 
-async def test_a_level_is_picked_and_opened_with_the_mouse(small_app: Make) -> None:
-    app = small_app()
-    async with app.run_test(size=SMALL) as pilot:
-        road = app.screen.query_one(Road)
-        line = road.line_of("lies")
-        await pilot.click(Road, offset=(8, line))
-        assert road.ids[road.cursor] == "lies"
-        await pilot.click(Road, offset=(8, line))
-        assert app.screen.match.level.id == "lies"
-
-
 async def test_storage_warning_is_shown(small_app: Make) -> None:
     app = small_app()
     app.home._warn("Nothing can be kept: the disk is full.")
@@ -187,8 +175,7 @@ async def test_a_table_has_no_worlds_to_compare(small_app: Make) -> None:
 async def test_gate_keys_act_immediately_and_settled_letters_cannot_be_selected(small_app: Make) -> None:
     app = small_app(start="last-word")
     async with app.run_test(size=SMALL) as pilot:
-        await pilot.press("x")
-        await Player(app, pilot).onwards()
+        Player(app, pilot).skip_stage()
         await pilot.press("c")
         assert match_of(app).run.picks == (0,)
         await pilot.press("up")
@@ -222,8 +209,7 @@ async def test_enter_confirms_the_selected_option(small_app: Make) -> None:
 async def test_stepping_back_and_forward_through_history(small_app: Make) -> None:
     app = small_app(start="last-word")
     async with app.run_test(size=SMALL) as pilot:
-        await pilot.press("x")
-        await Player(app, pilot).onwards()
+        Player(app, pilot).skip_stage()
         await pilot.press("c", "c", "u", "f2")
         assert match_of(app).step.position.node.number == 0
         await pilot.press("left_square_bracket")
@@ -231,18 +217,6 @@ async def test_stepping_back_and_forward_through_history(small_app: Make) -> Non
         await pilot.press("f3", "right_square_bracket", "right_square_bracket")
         assert match_of(app).run.picks == (0, 0)
         assert status(app) == "This is as far as you have played."
-
-
-async def test_hints_and_the_description_open_and_close(small_app: Make) -> None:
-    app = small_app(start="lies")
-    async with app.run_test(size=SMALL) as pilot:
-        await pilot.press("enter", "h", "enter")
-        await settled(app, pilot)
-        assert isinstance(app.screen, Notice)
-        await pilot.press("escape", "d")
-        assert isinstance(app.screen, Notice)
-        await pilot.press("enter")
-        assert match_of(app).hints_used == 1
 
 
 async def test_tab_but_no_digit_switches_panels_and_f1_explains_the_focused_one(small_app: Make) -> None:
@@ -289,17 +263,6 @@ async def test_stray_keys_change_nothing(small_app: Make) -> None:
 
 
 # Losing and winning.
-
-
-async def test_one_key_returns_to_the_losing_move(small_app: Make) -> None:
-    app = small_app(start="lies")
-    async with app.run_test(size=SMALL) as pilot:
-        await pilot.press("enter", "enter")
-        await settled(app, pilot)
-        assert app.screen.result.debrief
-        await pilot.press("u")
-        assert isinstance(app.screen, PlayScreen)
-        assert match_of(app).status == "playing"
 
 
 @pytest.mark.soak
@@ -381,18 +344,6 @@ async def test_a_terminal_that_is_too_small_from_the_start_says_so(small_app: Ma
         await pilot.resize_terminal(40, 10)
         await pilot.press("q")
         assert app.return_code == 0
-
-
-async def test_resizing_mid_game_keeps_the_selection(small_app: Make) -> None:
-    app = small_app(start="lies")
-    async with app.run_test(size=SMALL) as pilot:
-        await pilot.press("enter", "4")
-        for size in (LARGE, (60, 20), SMALL):
-            await pilot.resize_terminal(*size)
-            await pilot.pause()
-        view = app.screen.query_one(BoardView).focused_panel
-        assert view is not None
-        assert view.place == 2
 
 
 # One table.

@@ -13,6 +13,7 @@ import tui.screens.play
 import tui.screens.war_room
 from tests.soak import soak
 from tests.tui.stories.player import Player, PlayScreen, SmallScreen, keys, player
+from tests.tui.stories.reference_keys import win_stage
 from tui.screens.command_palette import Palette
 from tui.screens.dialogs import Find
 from tui.screens.war_room import WarRoomScreen
@@ -55,9 +56,7 @@ def standing(somebody: Player) -> tuple[Any, ...]:
 async def test_burst_of_keys_equals_the_same_keys_one_by_one(tmp_path: Path, level: str, text: str) -> None:
     seen = []
     for send in (burst, Player.press):
-        async with player(tmp_path / send.__name__) as somebody:
-            if level:
-                await somebody.play(level)
+        async with player(tmp_path / send.__name__, start=level or None) as somebody:
             await send(somebody, text)
             seen.append(standing(somebody))
     assert seen[0] == seen[1]
@@ -66,9 +65,8 @@ async def test_burst_of_keys_equals_the_same_keys_one_by_one(tmp_path: Path, lev
 async def test_a_key_pressed_while_the_next_stage_opens_acts_there(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    async with player(tmp_path) as road:
-        await road.play("change-of-view")
-        await road.press("x right x enter")
+    async with player(tmp_path, start="change-of-view") as road:
+        await win_stage(road)
         assert road.match.status == "between"
         await burst(road, "enter i")
         assert (road.match.stage, road.match.status) == (1, "arguing")
@@ -88,8 +86,7 @@ def test_every_dialog_dismisses_only_itself() -> None:
 
 
 async def test_dismissing_a_dialog_twice_closes_it_once(tmp_path: Path) -> None:
-    async with player(tmp_path) as somebody:
-        await somebody.play("the-pedlar")
+    async with player(tmp_path, start="the-pedlar") as somebody:
         await somebody.press("/")
         window = somebody.screen
         assert isinstance(window, Find)

@@ -8,7 +8,7 @@ from tests.tui.stories.player import Player, player
 from tui.view.game_board import board_of
 from tui.widgets.drawer import PINNED, name_of
 
-pytestmark = pytest.mark.usefixtures("unpainted")
+pytestmark = pytest.mark.usefixtures("unpainted", "no_campaign")
 
 
 async def check(you: Player, level) -> tuple[str, list[str]]:

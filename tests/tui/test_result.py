@@ -40,8 +40,7 @@ def play(tmp_path, unpainted):
     async def opened(pressed="", stage=2, **given):
         async with player(tmp_path, start="last-word", **given) as you:
             if stage == 2:
-                await you.press("x")
-                await you.onwards()
+                you.skip_stage()
             await you.press(pressed)
             yield you
 
@@ -191,7 +190,7 @@ async def test_the_headline_does_not_wait_for_the_oracle(play, monkeypatch):
         assert you.match.status == "playing"
 
 
-async def test_the_war_room_shows_its_properties_and_can_undo(tmp_path):
+async def test_the_war_room_shows_its_properties_and_can_undo(tmp_path, unpainted, no_campaign):
     session = open_war_room(example("signed-messages").setting)
     async with player(tmp_path) as you:
         await you.app.push_screen(PlayScreen(session))

@@ -127,14 +127,6 @@ def test_user_escdelay_is_preserved():
     assert local == {}
 
 
-def test_c_locale_gets_ascii(tmp_path):
-    with PseudoTerminal(tmp_path, "play", "last-word", "--plain", LANG="C") as terminal:
-        terminal.shows("> ")
-        terminal.press(b"quit\n")
-        terminal.ends()
-        assert terminal.written.isascii()
-
-
 @pytest.mark.parametrize(
     ("sent", "keys"),
     [

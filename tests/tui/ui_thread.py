@@ -15,6 +15,7 @@ from levels.advice.solver import solve
 from levels.session.play import play
 
 LAYERS = ("engine.", "levels.", "tui.")
+LOOPS = {"textual.message_pump", "textual.timer"}
 _calls: list[str] = []
 
 
@@ -36,9 +37,9 @@ def _watched(function: Callable[..., Any]) -> Callable[..., Any]:
     def call(*args: Any, **kwargs: Any) -> Any:
         if current_thread() is main_thread():
             frames = [frame for frame, _ in walk_stack(sys._getframe())]
-            callers = [f"{frame.f_globals.get('__name__')}.{frame.f_code.co_name}" for frame in frames]
             # Tests set up their positions on this thread too, but are not called by Textual's message loop.
-            if any(caller.startswith(("textual.message_pump", "textual.timer")) for caller in callers):
+            if any(frame.f_globals.get("__name__") in LOOPS for frame in frames):
+                callers = [f"{frame.f_globals.get('__name__')}.{frame.f_code.co_name}" for frame in frames]
                 _calls.append(" < ".join([function.__name__, *(c for c in callers if c.startswith(LAYERS))]))
         return function(*args, **kwargs)
 

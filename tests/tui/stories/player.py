@@ -15,7 +15,7 @@ from textual.worker import WorkerCancelled
 from levels.classroom.homework import select_homework
 from levels.format import campaign
 from levels.player_data.home import Home
-from levels.session import opening
+from levels.session import moves, opening
 from levels.session.level_session import LevelSession
 from tui.app import StrategikonApp
 from tui.screens.briefing import BriefingScreen
@@ -66,7 +66,7 @@ _WORDS = {"up", "down", "left", "right", "home", "end", "enter", "space", "tab",
 
 
 class Player:
-    """What a player can do, and what he can see. The match is looked at, never touched.
+    """What a player can do, and what he can see. Only `skip_stage` touches the match.
 
     Args:
         app: the game.
@@ -146,6 +146,18 @@ class Player:
                 return await self.settled()
             await self.strike("tab")
         raise AssertionError(f"Tab does not lead to {page}:\n{self.shown()}")
+
+    def skip_stage(self) -> None:
+        """Go to the first board of the next stage through the session, which is cheaper than with keys."""
+        from tests.tui.snapshots.states import solved  # It imports this module.
+
+        solved(self.match)
+        self.match.play(moves.NextStage())
+        if self.match.step.position.prediction:
+            self.match.play(moves.SkipPrediction())
+        self.screen.redraw()
+        self.board.begin()
+        self.screen.show_keys()
 
     async def onwards(self) -> None:
         """From a stage that is won to the next one."""

@@ -14,6 +14,8 @@ from tui.screens.codex import CodexScreen
 from tui.screens.help import HelpScreen
 from tui.screens.play import PlayScreen
 
+pytestmark = pytest.mark.usefixtures("ordered_keys")
+
 
 def codex(app) -> CodexScreen:
     assert isinstance(app.screen, CodexScreen)
@@ -112,9 +114,9 @@ async def test_codex_opens_the_entry_for_the_focused_panel(tmp_path: Path) -> No
         await there.begin()
         board = app.screen
         assert isinstance(board, PlayScreen)
-        digit = list(board.view.drawer.pages).index("knowledge") + 1
-        for keys, entry in (("", "two-generals"), (str(digit), "common-knowledge")):
-            await pilot.press(*keys, "question_mark", "c")
+        for page, entry in (("scene", "two-generals"), ("knowledge", "common-knowledge")):
+            await there.open(page)
+            await pilot.press("question_mark", "c")
             assert codex(app).found[codex(app).cursor].id == entry
             await pilot.press("escape")
 

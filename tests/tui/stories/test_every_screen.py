@@ -38,3 +38,5 @@ async def test_footer_shows_the_same_keys_as_the_dialog(tmp_path: Path) -> None:
         await someone.press("d")
         under = someone.app.screen_stack[-2].query_one(KeyLine)
         assert under._keys[0] == someone.screen.key_hints()[0] == ("enter", "close")
+        await someone.press("enter")
+        assert under.screen.is_current

@@ -61,8 +61,8 @@ async def playing(where: str, home: Path) -> AsyncIterator[Player]:
     id, _, stage = where.partition("/")
     async with player(home, start=id) as someone:
         for _ in range(1, int(stage or 1)):
-            await win_stage(someone)
-            await someone.onwards()
+            someone.skip_stage()
+        await someone.settled()
         yield someone
 
 

@@ -12,8 +12,7 @@ from tui.view.game_board import board_of
 
 
 async def test_game_resumes_with_its_drafts(tmp_path: Path) -> None:
-    async with player(tmp_path) as traitor:
-        await traitor.play("three-all")
+    async with player(tmp_path, start="three-all") as traitor:
         await traitor.press("i 4 enter")
         await traitor.onwards()
         await traitor.press("5 r 6 r h enter")
@@ -78,8 +77,7 @@ async def test_game_resumes_between_stages_after_a_loss_or_during_a_claim(tmp_pa
 
 
 async def test_two_instances_sharing_a_folder_do_not_interfere(tmp_path: Path) -> None:
-    async with player(tmp_path) as first:
-        await first.play("three-tents")
+    async with player(tmp_path, start="three-tents") as first:
         await first.press("a enter")
         async with player(tmp_path) as second:
             # What the first has open is not offered here.

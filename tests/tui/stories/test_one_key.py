@@ -11,8 +11,7 @@ from tui.view.game_board import board_of
 
 async def test_one_undo_reverts_a_one_key_move(tmp_path: Path) -> None:
     async with player(tmp_path, start="last-word") as city:
-        await city.press("x")
-        await city.onwards()
+        city.skip_stage()
         await city.press("c u")
         assert (city.match.run.picks, dict(city.match.drafts)) == ((), {})
         assert "There is nothing to undo." not in city.sentence
@@ -41,8 +40,7 @@ async def test_a_screen_may_be_left_before_it_is_drawn(tmp_path: Path) -> None:
 
 async def test_enter_at_the_gate_does_what_is_shown(tmp_path: Path) -> None:
     async with player(tmp_path, start="last-word") as city:
-        await city.press("x")
-        await city.onwards()
+        city.skip_stage()
         assert city.footer["enter"] == "confirm"
         assert city.panel.value == "let through"
         await city.press("enter")

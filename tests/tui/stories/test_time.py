@@ -72,8 +72,7 @@ async def test_the_timeline_keeps_an_old_branch(tmp_path: Path) -> None:
 
 async def test_votes_update_live_after_the_second_hint(tmp_path: Path) -> None:
     async with player(tmp_path, start="three-all") as traitor:
-        await traitor.press("i 4 enter")
-        await traitor.onwards()
+        traitor.skip_stage()
         assert (traitor.body("goal").holds, "will attack" in traitor.shown()) == (None, False)
         await traitor.press("h enter h enter")
         assert traitor.shown().count("will attack") == 6

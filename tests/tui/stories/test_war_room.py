@@ -16,17 +16,14 @@ from tui.view.panels.glyphs import ASCII, UNICODE
 from tui.view.panels.lines import plain
 from tui.view.result_pages import Typesetter
 
-KEYS = ("enter", "enter", "space", "down enter", "space enter", "u", "U")
-"""What somebody presses who tries things out."""
+pytestmark = pytest.mark.usefixtures("no_campaign")
 
 
 async def to_the_desk(somebody: Player, protocol: str) -> WarRoomScreen:
-    """From the campaign to the desk with a protocol on it."""
-    await somebody.press("w")
+    """Open the war room with a protocol selected."""
+    somebody.app.show_war_room(example(protocol).setting)
     screen = somebody.screen
     assert isinstance(screen, WarRoomScreen)
-    for _ in range(screen.names.index(protocol)):
-        screen.do_down()
     await somebody.settled()
     assert screen.desk.protocol == protocol
     return screen
@@ -226,7 +223,7 @@ async def test_unfinished_game_resumes_where_it_left_off(tmp_path: Path) -> None
         assert sandbox(somebody).run.now == before.run.now
         await somebody.press("escape escape")
     async with player(tmp_path) as somebody:
-        # Another day, and another program.
+        somebody.app.show_campaign()
         await somebody.press("w")
         assert "unfinished" in somebody.sentence
         await somebody.press("g")
