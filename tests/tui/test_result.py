@@ -175,9 +175,9 @@ async def test_a_double_enter_skips_the_film_but_not_the_result(play):
 async def test_the_headline_does_not_wait_for_the_oracle(play, monkeypatch):
     real, release = Session.compute_step, Event()
 
-    def slowly(session, move, limits):
+    def slowly(session, move, *args, **kwargs):
         assert not isinstance(move, moves.AskDebrief) or release.wait(20)
-        return real(session, move, limits)
+        return real(session, move, *args, **kwargs)
 
     monkeypatch.setattr(Session, "compute_step", slowly)
     async with play() as you:

@@ -44,7 +44,8 @@ class InputGuard:
         if text:
             ignored = carried_over and gap < AUTO_REPEAT
         elif at < self._shown_at:
-            ignored = True
+            # The very first key cannot have been meant for an earlier screen.
+            ignored = bool(self._key)
         elif carried_over:
             ignored = (
                 gap < (REACTION_SECONDS if self._ignored else DOUBLE_PRESS_SECONDS)

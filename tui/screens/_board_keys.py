@@ -86,11 +86,11 @@ def footer(screen: "BoardScreen") -> list[tuple[str, str]]:
 
 
 def _editing_keys(letters: Mapping[str, KeyAction], row: Row | None, cycles: bool) -> list[str]:
-    """The commands that change the selection. Space stands for a long list of letter keys."""
+    """The commands that change the selection. Space stands for the letter keys that only set a value."""
     if row and row.sets and row.at_once and not any(each.by_row for each in letters.values()):
         return ["up"]
     own = [id for id, each in letters.items() if each.completes or each.immediate or not each.label]
-    if letters and (own == list(letters) or len(letters) <= 2 or not cycles):
+    if letters and (own == list(letters) or not cycles):
         return list(letters)
     return [*own, "cycle"]
 

@@ -7,6 +7,7 @@ from textual import events
 
 from levels.format.friend_code import INBOX, REPLY
 from tests.tui.stories.player import BriefingScreen, CampaignScreen, Player, player
+from tests.tui.stories.reference_keys import choose
 from tests.tui.stories.test_plain import typed
 from tui.screens.friend import FromFriend, ToFriend
 
@@ -50,7 +51,10 @@ async def test_friend_code_round_trip(tmp_path: Path, monkeypatch: pytest.Monkey
         assert not {"u", "h", "v", "R"} & bob.footer.keys()
         await bob.press("enter")
         assert bob.match.status == "playing"
-        await bob.press("r down*2 left enter")
+        await bob.press("r down*2")
+        assert bob.footer["space"] == "change"
+        await choose(bob, 1, bob.match.batch[1].options[-1].label)
+        await bob.press("enter")
         assert bob.is_over
         assert "Nobody could have known what to do." in bob.result
         assert bob.footer["f"] == "send your answer"

@@ -126,6 +126,12 @@ async def test_key_queued_for_the_oracle_does_not_reach_a_new_dialog(tmp_path: P
         assert you.match.run.picks == ()
 
 
+def test_the_first_key_counts_even_before_the_first_frame() -> None:
+    guard = InputGuard()
+    guard.show("board", 1)
+    assert [guard.accepts("enter", at) for at in (0.8, 0.9)] == [True, False]
+
+
 def test_an_impatient_second_press_does_not_act_on_a_slow_screen() -> None:
     guard = InputGuard()
     assert guard.accepts("enter", 0)

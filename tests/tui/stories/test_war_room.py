@@ -21,9 +21,8 @@ pytestmark = pytest.mark.usefixtures("no_campaign")
 
 async def to_the_desk(somebody: Player, protocol: str) -> WarRoomScreen:
     """Open the war room with a protocol selected."""
-    somebody.app.show_war_room(example(protocol).setting)
-    screen = somebody.screen
-    assert isinstance(screen, WarRoomScreen)
+    somebody.app.show_screen(screen := WarRoomScreen())
+    screen._select_protocol(protocol)
     await somebody.settled()
     assert screen.desk.protocol == protocol
     return screen
