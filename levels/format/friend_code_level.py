@@ -34,10 +34,10 @@ theorem = "The oracle looked at every set of liars that explains the letters."
 
 [text]
 before = """
-A friend played a traitor. You are {name}, who is loyal, and these are all his letters.
-
-C gave an order; the lieutenants told each other what they had heard. At most {most} of the {generals} \
-generals {lies}. Obey a loyal C, and do what the other loyal lieutenants do. Decide, and name a liar, once."""
+A friend played a traitor, and sent you these letters. You get one try."""
+rules = """
+At most {most} of the {generals} generals {lies}. Obey a loyal C, and do what the other loyal lieutenants do. \
+Name a liar only if the letters prove it."""
 won = """
 What is right here follows from the letters alone. Who really lied, only your friend's game knows: send him \
 your answer."""

@@ -112,24 +112,34 @@ class Accuse(Task[AccuseState]):
         marked = zip(self.others, self.right, strict=True)
         return [self.protocol.name(p) for p, pick in marked if MARKS[pick] == "traitor"]
 
-    def refutation(self, picks: tuple[int, ...]) -> str:
-        """Why a list is wrong, in one or two sentences; "" if it is right.
+    def objection_to(self, picks: tuple[int, ...]) -> tuple[int, frozenset[int] | None] | None:
+        """A general who is marked wrongly, and a set of traitors that shows it; None if the list is right.
 
-        Unsupported claims are refuted first. If more can be proved, the reply does not say about whom.
+        Unsupported claims come first. There is no such set if the mark is "cannot tell".
         """
-        name = self.protocol.name
-        for p, pick in zip(self.others, picks, strict=True):
-            said = MARKS[pick]
-            guilty = said == "loyal"
-            world = next((traitors for traitors in self.sets if (p in traitors) == guilty), None)
+        wrong = [
+            (p, MARKS[pick])
+            for p, pick, right in zip(self.others, picks, self.right, strict=True)
+            if pick != right
+        ]
+        for p, said in wrong:
+            world = next((traitors for traitors in self.sets if (p in traitors) == (said == "loyal")), None)
             if said != "cannot tell" and world is not None:
-                who = join_names([name(q) for q in sorted(world)]) or "nobody"
-                return (
-                    f"{name(p)} may be {'a traitor' if guilty else 'loyal'}: if {who} lied, every letter fits."
-                )
-        if picks == self.right:
+                return p, world
+        return (wrong[0][0], None) if wrong else None
+
+    def refutation(self, picks: tuple[int, ...]) -> str:
+        """Why a list is wrong; "" if it is right."""
+        if (objection := self.objection_to(picks)) is None:
             return ""
-        return "True so far, but your letters prove more. Assume one general is loyal: who must have lied?"
+        (p, world), name = objection, self.protocol.name
+        if world is None:
+            return (
+                f"True so far, but your letters do settle whether {name(p)} is loyal. "
+                "Try both stories: how many traitors does each need?"
+            )
+        who = join_names([name(q) for q in sorted(world)]) or "nobody"
+        return f"{name(p)} may be {'a traitor' if p in world else 'loyal'}: if {who} lied, every letter fits."
 
     # The transition relation.
 

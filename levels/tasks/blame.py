@@ -139,22 +139,23 @@ class Blame(Task[Picks]):
 
     def why(self, run: Run[Configuration], general: int) -> str:
         """Why a lieutenant does not blame somebody else, as a phrase that follows his name."""
-        lies = contradictions(received_orders(run, general))
+        heard = received_orders(run, general)
+        lies = contradictions(heard)
         if not lies:
-            return "sees no lie at all"
+            return f"sees no lie: all his letters say {shown(heard[0,])}"
         sets = self.minimal_suspects(run)[general]
         known = [p for p in sorted(self.seats) if all(p in traitors for traitors in sets)]
         if not known:
             who = " or ".join(self.protocol.name(p) for p in sorted(self.seats))
             return f"knows that {who} lied: they contradict each other"
         liar = known[0]
-        who = "it was you" if len(self.seats) == 1 else f"{self.protocol.name(liar)} lied"
+        who, whom = ("it was you", "you") if len(self.seats) == 1 else (f"{self._names([liar])} lied", "him")
         if any(lie.suspects == {liar} for lie in lies):
             return f"knows that {who}: a loyal general is never silent"
         against = sorted({p for lie in lies if liar in lie.suspects for p in lie.suspects - {liar}})
         most = len(self.seats)
         return (
-            f"knows that {who}: {self._names(against)} contradict him, and at most {number_word(most)}"
+            f"knows that {who}: {self._names(against)} contradict {whom}, and at most {number_word(most)}"
             f" {'lies' if most == 1 else 'lie'}"
         )
 

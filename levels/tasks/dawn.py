@@ -33,6 +33,7 @@ from levels.stage.deeds import decision_text
 from levels.stage.task import AudienceResult, Hint, Judgement, Task, Tier
 from levels.stage.turns import Turns
 
+_MAJORITY = "one for the majority of the reports on each note"
 _COUNT_HINTS = (
     "You count one vote for each lieutenant. Your own is the order that the commander gave you.",
     "Another lieutenant's vote is the majority of what you heard about the order he received.",
@@ -163,8 +164,20 @@ class Dawn(Task[DawnState]):
         """The pending question about the votes, which follows a safe decision; "" if there is none."""
         if not self.why or now.met[-1:] != (-1,) or now.count == self._vote_count(now):
             return ""
-        reply = "Right." if now.count is None else f"Not {now.count}."
-        return f"{reply} How many of your {len(self._votes)} votes are for {shown(now.decided[-1])}?"
+        return f"How many of your {len(self._votes)} votes are for {shown(now.decided[-1])}?"
+
+    def answer(self, now: DawnState) -> str:
+        if self.question(now) and now.count is not None:
+            than = "More" if now.count < self._vote_count(now) else "Fewer"
+            votes = "one for each other lieutenant's note" if self.protocol.machine.rounds < 3 else _MAJORITY
+            return (
+                f"{than} than {now.count} of your votes are for {shown(now.decided[-1])}: count one for the "
+                f"order that you got from {self.protocol.name(0)}, and {votes}."
+            )
+        if not self.safe or not now.met or now.met[-1] < 0:
+            return ""
+        world = self.worlds[now.met[-1]]
+        return f"Suppose that {world.title()}: then {world.verdict(self.general, now.decided[-1]).why}."
 
     def rejected(self, now: DawnState) -> bool:
         return self.hands_in and not self.question(now)

@@ -91,7 +91,7 @@ class Sketch(Canvas):
 
     def flames(self, x: int, y: int, width: int) -> None:
         self.sprite(x, y, ((") ( " * width)[:width],), "gold")
-        self.sprite(x, y + 1, (("(^)." * width)[: width - 4],), "attack bold")
+        self.sprite(x, y + 1, ("(^)" * ((width - 4) // 3),), "attack bold")
 
     def spread(self, count: int, size: int) -> dict[int, int]:
         """Map indices to centres for a row of items. If they don't all fit, keep those around the cursor."""

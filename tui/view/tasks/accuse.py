@@ -1,12 +1,11 @@
-"""The view of the task "accuse": each tent gets a verdict, and lines join those who contradict each other."""
+"""The view of the task "accuse": each tent shows its letters and gets a verdict."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import ClassVar
 
 from engine.grammar import with_verb
-from engine.oracle.epistemic.possible_traitors import Contradiction
 from levels.key_text import KeyText
-from levels.phrases import format_sentence, join_names, number_word, plural, shown
+from levels.phrases import format_sentence, join_names, number_word, shown
 from levels.stage.snapshot import Snapshot
 from levels.tasks.accuse import MARKS, Accuse, AccuseState
 from tui.view.board import Board, Panel
@@ -20,8 +19,9 @@ from tui.view.panels.lines import Place
 from tui.view.panels.prose import Prose
 from tui.view.panels.rows import Rows
 from tui.view.panels.scene import Scene
-from tui.view.scenes.decide.camps import Animated, Camp, Label, Map, Road, nameplate
-from tui.view.scenes.people import full_name, given_name
+from tui.view.scenes.decide.camps import Animated, Camp, Label, Map, nameplate
+from tui.view.scenes.decide.worlds import legend, testimony
+from tui.view.scenes.people import given_name
 
 PAIRS_HELP = "Two letters that cannot both be true: one of the two writers is a traitor."
 MARKS_HELP = "What your letters prove about each general: that he is a traitor, that he is loyal, or neither."
@@ -35,8 +35,8 @@ def board(scene: Snapshot, task: Accuse) -> Board:
     viewers = frozenset((task.general,))
     sight = dealt_run_visibility(scene, task.dealt, task.general, viewers)
     panels = [
-        _pairs(task),
         received_letters.panel(sight, task.general),
+        _pairs(task) if scene.forecast or now.right else None,
         _verdicts(scene, task),
         as_tab(goal.panel(scene, None)),
         Panel("dawn", "Objections", _objections(task, now), "more", DAWN_HELP),
@@ -45,25 +45,9 @@ def board(scene: Snapshot, task: Accuse) -> Board:
 
 
 def _pairs(task: Accuse) -> Panel:
-    rows = tuple(_pair(task, found) for found in task.contradictions)
-    body = Rows((), rows) if rows else Prose((Line("No two letters contradict each other."),))
-    return Panel("pairs", "Contradictions", body, "main", PAIRS_HELP)
-
-
-def _pair(task: Accuse, found: Contradiction) -> Row:
-    name = task.protocol.name
-    suspects = " or ".join(name(p) for p in sorted(found.suspects))
-    *before, speaker = found.path
-    if found.teller < 0:
-        return Row((suspects, f"{name(speaker)} told you nothing."))
-    quoted = "".join(f"{name(p)} said " for p in reversed(before))
-    return Row(
-        (
-            suspects,
-            f"{name(speaker)} told you “{quoted}{shown(found.said)}”",
-            f"{name(found.teller)}: “he told me {quoted}{shown(found.told)}”",
-        )
-    )
+    lines = tuple(Line(found.sentence(task.protocol, "you")) for found in task.contradictions)
+    body = Prose(lines or (Line("No two letters contradict each other."),))
+    return Panel("pairs", "Contradictions", body, "more", PAIRS_HELP)
 
 
 def _verdict_rows(scene: Snapshot, task: Accuse) -> tuple[Row, ...]:
@@ -105,15 +89,10 @@ class Accusation(Animated, Scene):
     evidence: tuple[Prose, ...]
 
     def draw(self, room: RenderContext) -> Drawing:
-        selected = room.cursor[0] if room.cursor else None
-        lit = [replace(road, style="lie bold") for road in self.map.roads if selected in (road.start, road.end)]
-        return replace(self.map, roads=(*self.map.roads, *lit)).draw(room, self.progress)
+        return self.map.draw(room, self.progress)
 
     def detail_pane(self, cursor: Place | None) -> Body:
-        return self.evidence[cursor[0]] if cursor else Prose(())
-
-    def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        return self.adjacent_choice(cursor, dx + dy)
+        return self.evidence[cursor[0]] if cursor and self.evidence else Prose(())
 
     def jump(self, digit: int) -> Place | None:
         return (digit, 0) if (digit, 0) in self.rows else None
@@ -123,54 +102,64 @@ class Accusation(Animated, Scene):
 
 
 def build_scene(snapshot: Snapshot, task: Accuse) -> Scene:
-    marks = _verdict_rows(snapshot, task)
-    rows = dict(zip(task.others, marks, strict=True))
-    everyone, solved = range(task.protocol.machine.processes), snapshot.run.now.right
-    you = Camp((nameplate(task.protocol.name(task.general), you=True),), "gold")
-    camps = tuple(_camp(task, p, rows[p].value, solved) if p in rows else you for p in everyone)
-    roads = tuple(
-        Road(found.path[-1], found.teller, style="muted", arrow=False)
-        for found in task.contradictions
-        if found.teller >= 0
-    )
+    now: AccuseState = snapshot.run.now
+    sight = dealt_run_visibility(snapshot, task.dealt, task.general, frozenset((task.general,)))
+    rows = dict(zip(task.others, _verdict_rows(snapshot, task), strict=True))
+    # An objection is shown only as long as the marks are those that it refutes.
+    picks = tuple(MARKS.index(row.value) for row in rows.values() if row.value in MARKS)
+    objection = task.objection_to(picks) if now.handed[-1:] == (picks,) else None
+    wrong, world = objection or (None, frozenset(task.dealt.now.traitors) if now.right else None)
+    camps = []
+    for p in sight.processes:
+        name = sight.name(p)
+        if p not in rows:
+            camps.append(Camp((nameplate(name, you=True),), "gold"))
+            continue
+        mark, plate, style = rows[p].value, nameplate(name), _STYLES[rows[p].value]
+        verdict = Label(mark or "unmarked", style=f"{style} bold", at=(p, 0), marked=p == wrong)
+        if now.right:
+            verdict = Label(f"you said: {mark}", mark, "muted")
+        if world is not None:
+            role = "traitor" if p in world else "loyal"
+            style = _STYLES[role]
+            plate = Label(f"{plate.text}, {role}", f"{name}, {role}", f"{style} bold", shortest=name)
+        camps.append(Camp((plate, verdict, *testimony(sight, task.general, p)), style))
+    card = legend(sight, task.general) if world is None else _lies(task, world, now.right)
     return Accusation(
-        Map(camps, roads),
-        tuple(_evidence(task, p) for p in everyone),
-        rows={} if solved else {(p, 0): row for p, row in rows.items()},
-        headline=_headline(task) if solved else "",
+        Map(tuple(camps), card=card, note="One story that fits your letters" * bool(objection and world)),
+        tuple(_evidence(task, p) for p in sight.processes if snapshot.forecast),
+        rows={} if now.right else {(p, 0): row for p, row in rows.items()},
+        headline=_headline(task) if now.right else "",
+        cause=task.refutation(picks) if objection else "",
         covers=("marks",),
     )
 
 
-def _camp(task: Accuse, general: int, mark: str, solved: bool) -> Camp:
-    name, style = task.protocol.name, _STYLES[mark]
-    plate = nameplate(name(general))
-    if solved:
-        truth = "traitor" if general in task.dealt.now.traitors else "loyal"
-        revealed = Label(f"in fact: {truth}", f"was {truth}", f"{_STYLES[truth]} bold", late=True)
-        return Camp((plate, Label(f"you said: {mark}", mark, "muted"), revealed), _STYLES[truth])
-    pairs = [found.suspects for found in task.contradictions if general in found.suspects]
-    rivals = ", ".join(name(p) for p in sorted({p for pair in pairs for p in pair} - {general}))
-    note = Label(f"contradicts {rivals}", f"vs {rivals}")
-    if not rivals:
-        note = Label("kept silent") if pairs else Label("contradicts nobody", "vs nobody", "muted")
-    return Camp((plate, Label(mark or "_______", style=f"{style} bold", at=(general, 0)), note), style)
+def _lies(task: Accuse, traitors: frozenset[int], real: bool) -> tuple[Label, ...]:
+    """How these traitors account for each contradiction."""
+    name, lies = task.protocol.name, []
+    for found in task.contradictions:
+        speaker = name(found.path[-1])
+        if found.teller < 0:
+            lies.append(f"{speaker} kept silent")
+        elif found.suspects <= traitors:
+            lies.append(f"{speaker} or {name(found.teller)} lied")
+        elif found.teller in traitors:
+            lies.append(f"{name(found.teller)} misquoted {speaker}")
+        else:
+            lies.append(f"{speaker} told {name(found.teller)} {shown(found.told)}")
+    title = Label("What happened:" if real else "It all fits if:", style="gold")
+    return (title, *(Label(lie, late=real) for lie in lies or ["nobody lied"]))
 
 
 def _evidence(task: Accuse, general: int) -> Prose:
-    name = task.protocol.name
-    question = f"{full_name(name(general))}: traitor, loyal or cannot tell?"
-    lines = [Line(f"{question} At most {plural(task.most, 'general')} lied.", "gold")]
-    for found in task.contradictions:
-        if general in found.suspects:
-            speaker = name(found.path[-1])
-            text = f"{speaker} told you {shown(found.said) or 'nothing'}"
-            if found.teller >= 0:
-                text += f", but {name(found.teller)} says that {speaker} told him {shown(found.told)}"
-            lines.append(Line(f"{text}."))
-    if len(lines) > 5:
-        lines[4:] = [Line(f"See the Contradictions panel for {len(lines) - 4} more.", "muted")]
-    return Prose(tuple(lines) if lines[1:] else (*lines, Line("Nobody contradicts him.", "muted")))
+    """With the forecast, the generals whose letters contradict this one's."""
+    pairs = [found.suspects for found in task.contradictions if general in found.suspects]
+    rivals = join_names(
+        [task.protocol.name(p) for p in sorted({p for pair in pairs for p in pair} - {general})]
+    )
+    text = "kept silent" if {general} in pairs else f"contradicts {rivals or 'nobody'}"
+    return Prose((Line(f"{task.protocol.name(general)} {text}."),))
 
 
 def _headline(task: Accuse) -> str:

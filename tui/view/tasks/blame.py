@@ -5,11 +5,11 @@ from dataclasses import dataclass, replace
 from typing import Any, ClassVar
 
 from engine.configuration import Configuration
+from engine.oracle.epistemic.nearest_worlds import possible_worlds
 from engine.oracle.epistemic.possible_traitors import contradictions, received_orders
-from engine.oracle.epistemic.worlds import indistinguishable_worlds
-from engine.protocols.oral.oral_messages import OralMessages
+from engine.orders import ORDERS
 from engine.run import Run
-from levels.phrases import NOTHING, initial, join_names, order_of, shown
+from levels.phrases import initial, join_names, order_of, shown
 from levels.stage.preview import picks_of
 from levels.stage.snapshot import Snapshot
 from levels.tasks.blame import Blame
@@ -27,8 +27,8 @@ from tui.view.panels.prose import Prose
 from tui.view.panels.rows import Rows
 from tui.view.panels.scene import Scene
 from tui.view.scenes.decide.camps import Animated, Camp, Label, Map, Road, nameplate
-from tui.view.scenes.decide.worlds import TRAITOR, TwoWorlds, quote, view
-from tui.view.scenes.people import full_name, given_name
+from tui.view.scenes.decide.worlds import TRAITOR, TwoWorlds, by_order, quote, view
+from tui.view.scenes.people import given_name
 
 HELP = "What a loyal lieutenant will hear if you send these letters, and whom he will suspect."
 ALL_HELP = (
@@ -36,6 +36,8 @@ ALL_HELP = (
     "he will suspect if you send these letters."
 )
 REPLACED_PANELS = ("dispatches", "field")
+_ALL_WORLDS = 100
+"""More than the number of worlds that the largest army of this task has."""
 
 
 def _preview(scene: Snapshot, task: Blame) -> tuple[Visibility, Run[Configuration]]:
@@ -51,7 +53,7 @@ def board(scene: Snapshot, task: Blame) -> Board:
     sight, ahead = _preview(scene, task)
     panels = [
         outbox.panel(sight, votes=False),
-        *_lieutenants(task, ahead),
+        *(_lieutenants(task, ahead) if scene.forecast or scene.run.over else ()),
         as_tab(goal.panel(scene, None)),
         map.panel(sight),
         timeline.panel(sight),
@@ -106,115 +108,110 @@ class Framing(Animated, Scene):
     readers: tuple[Prose, ...]
 
     def draw(self, room: RenderContext) -> Drawing:
-        if room.cursor is None:
-            return self.map.draw(room, self.progress)
-        receiver, sender = room.cursor
-        known = [road for road in self.map.roads if road.label]
-        return replace(self.map, roads=(*known, Road(sender, receiver, style="gold"))).draw(room)
+        return self.map.draw(room, self.progress)
 
     def detail_pane(self, cursor: Place | None) -> Body:
-        return self.readers[cursor[0]] if cursor else Prose(())
-
-    def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        return self.adjacent_choice(cursor, dx + dy)
+        return self.readers[cursor[0]] if cursor and self.readers else Prose(())
 
     def jump(self, digit: int) -> Place | None:
         return next((at for at in self.rows if at[0] == digit), None)
 
 
 def build_scene(snapshot: Snapshot, task: Blame) -> Scene:
-    run = task.at(snapshot.run.now)
-    headline = _headline(task, run) if run.over else ""
-    if run.over and snapshot.holds and (twins := _indistinguishable_worlds(snapshot, task, run)):
+    run, name = task.at(snapshot.run.now), task.protocol.name
+    exposed = next((p for p in task.loyal(run) if not task.hides_from(run, p)), None) if run.over else None
+    headline = f"{join_names([given_name(name(p)) for p in task.loyal(run)])} cannot tell who lied."
+    if run.over and exposed is None and (twins := _indistinguishable_worlds(snapshot, task, run)):
         return replace(twins, headline=headline)
     sight, ahead = _preview(snapshot, task)
     by_place = {row.place: row for row in outbox.panel(sight, votes=False).body.choices().values()}
     rows = {(c.subject.receiver, c.subject.process): by_place[place] for place, c in enumerate(snapshot.batch)}
-    name, everyone = task.protocol.name, range(task.protocol.machine.processes)
-
-    def speaker(sender: int) -> str:
-        return "you say" if len(task.seats) == 1 else f"from {name(sender)}:"
-
+    letters = {at: _draft(task, at, row) for at, row in rows.items()}
+    triangle, judged = not _too_many_lieutenants(task), run.over or snapshot.forecast
     camps = []
-    for p in everyone:
+    for p in sight.processes:
         labels = [nameplate(name(p), p in task.seats)]
-        labels += [
-            Label(f"{speaker(at[1])} {shown(row.value)}", shown(row.value), at=at)
-            for at, row in rows.items()
-            if at[0] == p
-        ]
-        camps.append(Camp((*labels, _suspicion(task, ahead, p)), "gold" if p in task.seats else "loyal"))
-    sent = [
-        (key, payload)
-        for key, (payload, _, _) in messages_by_key(run).items()
-        if run.over or key[0] < run.now.round
-    ]
-    roads = tuple(
-        Road(
-            sender,
-            to,
-            None if sender or len(camps) > 3 else quote(task.protocol, [payload]),
-            letter=initial(order_of(payload)),
-            visible=len(camps) < 5,
-        )
-        for (_, sender, to, _, _), payload in sent
-        if sender in (0, *task.seats)
+        if p in task.seats:
+            labels += [
+                replace(TRAITOR, late=False),
+                *(letters[at] for at in rows if at[1] == p and not triangle),
+            ]
+        elif p == 0:
+            labels.append(Label("commander", style="muted"))
+        elif not judged and (triangle or not run.picks):
+            labels.append(Label("lieutenant", style="muted"))
+        else:
+            heard = received_orders(ahead if judged else run, p)
+            labels += [replace(each, late=True) for each in by_order({name(q[-1]): heard[q] for q in heard})]
+            labels += [replace(_suspicion(task, ahead, p), marked=p == exposed)] if judged else []
+        camps.append(Camp(tuple(labels), "gold" if p in task.seats else "loyal"))
+    roads = [Road(at[1], at[0], letter, "gold") for at, letter in letters.items() if triangle] + _sent_roads(
+        task, run
     )
     more = len(ahead.picks) > len(run.picks) + len(rows)
     caveat = (Line("This preview assumes no more lies, but you can lie again next round.", "muted"),) * more
-    readers = tuple(Prose((*_reader(task, ahead, p).lines, *caveat)) for p in everyone)
-    return Framing(Map(tuple(camps), roads), readers, rows=rows, headline=headline, covers=REPLACED_PANELS)
+    writers = join_names([name(p) for p in sorted({at[1] for at in rows})])
+    cause = "" if exposed is None else f"{name(exposed)} {task.why(run, exposed)}."
+    return Framing(
+        Map(tuple(camps), tuple(roads)),
+        tuple(Prose((*_reader(task, ahead, p), *caveat)) for p in sight.processes if snapshot.forecast),
+        rows=rows,
+        headline=cause or headline * run.over,
+        cause=cause,
+        story=f"The orders have arrived. As {writers}, tell the others what C told you: the truth, or a lie."
+        * bool(run.picks and rows),
+        covers=REPLACED_PANELS,
+    )
+
+
+def _draft(task: Blame, at: Place, row: Row) -> Label:
+    """A letter that the player is writing. With three generals it lies on its road."""
+    value = shown(row.value)
+    text = "no letter" if row.value not in ORDERS else f"“C told me {value}”" if at[1] else f"“{value}”"
+    to = f"to {task.protocol.name(at[0])}: " * _too_many_lieutenants(task)
+    return Label(to + text, to + (value if row.value in ORDERS else text), at=at, shortest=value)
+
+
+def _sent_roads(task: Blame, run: Run[Any]) -> list[Road]:
+    """The letters sent so far. With three generals, those of the commander and the player are shown."""
+    roads = []
+    for (round_, sender, to, _, _), (payload, _, _) in messages_by_key(run).items():
+        if run.over or round_ < run.now.round:
+            visible = sender in (0, *task.seats) and not _too_many_lieutenants(task)
+            label = quote(task.protocol, [payload]) if visible else None
+            roads.append(Road(sender, to, label, letter=initial(order_of(payload)), visible=visible))
+    return roads
 
 
 def _suspicion(task: Blame, run: Run[Any], general: int) -> Label:
-    if general in task.seats:
-        return replace(TRAITOR, late=False)
-    if general == 0:
-        return Label("commander", style="muted")
     if task.hides_from(run, general):
         alibi = next(group for group in task.minimal_suspects(run)[general] if not group & task.seats)
         names = join_names([task.protocol.name(p) for p in sorted(alibi)])
-        return Label(f"✓ could blame {names}", "✓ fooled", "loyal", late=True)
+        return Label(f"could blame {names}", "fooled", "loyal", late=True)
     if contradictions(received_orders(run, general)):
-        return Label("× knows you lied", "× knows", "lie", late=True)
-    return Label("sees no lie", style="muted", late=True)
+        return Label("knows you lied", "knows", "lie", late=True)
+    return Label("sees no lie", late=True)
 
 
-def _reader(task: Blame, run: Run[Any], general: int) -> Prose:
-    name = task.protocol.name
-    who = full_name(name(general))
+def _reader(task: Blame, run: Run[Any], general: int) -> tuple[Line, ...]:
+    """The forecast for the receiver of a letter."""
     if general not in task.loyal(run):
-        return Prose((Line(f"{who} is on your side."),))
-    said = "   ".join(
-        f"{name(p[-1])}: {shown(order) or NOTHING}" for p, order in received_orders(run, general).items()
-    )
+        return ()
     verdict = (
         f"suspects {task.suspects(run, general)}" if task.hides_from(run, general) else task.why(run, general)
     )
-    return Prose((Line(f"What {who} will hear about the order:", "gold"), Line(said), Line(f"He {verdict}.")))
-
-
-def _headline(task: Blame, run: Run[Any]) -> str:
-    names = {p: given_name(task.protocol.name(p)) for p in task.loyal(run)}
-    for p, name in names.items():
-        if not task.hides_from(run, p):
-            return f"{name} {task.why(run, p)}."
-    return f"{join_names(list(names.values()))} cannot tell who lied."
+    return (Line(f"As it stands, {task.protocol.name(general)} {verdict}."),)
 
 
 def _indistinguishable_worlds(snapshot: Snapshot, task: Blame, run: Run[Any]) -> TwoWorlds | None:
-    """With three generals, the real world beside the one in which the framed general lied."""
-    machine = task.protocol.machine
-    if not isinstance(machine, OralMessages) or machine.processes != 3 or len(task.seats) != 1:
+    """The real world, beside one in which the generals whom the first loyal lieutenant suspects lied."""
+    general = next(iter(task.loyal(run)), 0)
+    worlds = possible_worlds(run, general, _ALL_WORLDS, most=len(task.seats)).found if general else ()
+    twin = next((world for world in worlds if task.seats.isdisjoint(world.traitors)), None)
+    if twin is None:
         return None
-    general = task.loyal(run)[0]
-    twin = next(
-        w
-        for w in indistinguishable_worlds(machine, general, run.view(general))
-        if task.seats.isdisjoint(w.traitors)
-    )
     sight = replace(dealt_run_visibility(snapshot, run, general, None), seats=tuple(task.seats))
-    name = given_name(sight.name(general))
+    name = task.protocol.name(general)
     return TwoWorlds(
         replace(view(sight, general, run), title="What happened"),
         replace(view(sight, general, twin.end), title=f"What {name} cannot rule out"),

@@ -22,8 +22,8 @@ from tui.view.panels.pair import Pair
 from tui.view.panels.prose import Prose
 from tui.view.panels.rows import Rows
 from tui.view.panels.scene import Scene
-from tui.view.scenes.decide.camps import Map
-from tui.view.scenes.decide.dawn import REPLACED_PANELS, Decision, dawn_map, night_scene, option_rows
+from tui.view.scenes.decide.camps import Label
+from tui.view.scenes.decide.dawn import REPLACED_PANELS, Decision, dawn_scene, night_scene, option_rows
 from tui.view.scenes.decide.worlds import TwoWorlds
 
 HELP = (
@@ -123,7 +123,8 @@ def _decision(task: Dawn, now: DawnState, sight: Visibility) -> Panel:
     full = decision.panel(sight, task.question(now) or ALONE)
     assert isinstance(full.body, Rows)
     rows = tuple(replace(row, cells=row.cells[:1]) for row in full.body.rows)
-    return replace(full, body=replace(full.body, rows=rows))
+    asked = (Line(task.question(now)),) * bool(task.question(now))
+    return replace(full, body=replace(full.body, rows=rows, above=asked))
 
 
 def _nights(task: Dawn, now: DawnState) -> Iterable[Event]:
@@ -182,21 +183,36 @@ def build_scene(snapshot: Snapshot, task: Dawn) -> Scene:
     now: DawnState = snapshot.run.now
     sight = dealt_run_visibility(snapshot, task.dealt, task.general, frozenset((task.general,)))
     rows = {} if snapshot.over else option_rows(_decision(task, now, sight).body)
-    if task.question(now):
+    if question := task.question(now):
         night = night_scene(sight, task.general, {at: replace(row, act="answer") for at, row in rows.items()})
-        return replace(night, counting=True)
+        story = f"Right: {shown(now.decided[-1])} is safe, no matter who lied. Now justify it."
+        cause = "" if snapshot.drafts else task.answer(now)
+        if cause:
+            voters = ", ".join(sight.name(p) for p in sight.processes if p != task.general)
+            card = (Label("One vote each:", style="gold"), Label(voters, marked=True), Label(""))
+            night = replace(night, map=replace(night.map, card=card + night.map.card))
+        return replace(night, counting=True, question=question, story=story, cause=cause)
     if not now.met or (rows and snapshot.drafts):
         return night_scene(sight, task.general, rows)
-
-    def dawn(night: int) -> tuple[Map, str]:
-        world = task.dealt if now.met[night] < 0 else task.worlds[now.met[night]].end
-        return dawn_map(sight, task.general, world, now.decided[night])
-
-    picture, story = dawn(-1)
+    dawn = _dawn(sight, task, now, len(now.met) - 1)
     if rows:
-        return Decision(picture, (Line(story, "gold"),), revealed=True, rows=rows, covers=REPLACED_PANELS)
-    if len(task.met(now)) > 1:
-        caption = "You hold the same letters in both worlds."
-        first = next(night for night, order in enumerate(now.decided) if order != now.decided[-1])
-        return TwoWorlds(dawn(first)[0], picture, caption, headline=story, covers=REPLACED_PANELS)
-    return Decision(picture, revealed=True, headline=story, covers=REPLACED_PANELS)
+        dawn = replace(dawn, rows=rows, question="This time you will", headline="")
+        # With the goal "worlds", a wrong decision is progress, not a failed try.
+        again = (
+            "What if you give the other answer?" if now.decided[1:] else "Now the same letters arrive again."
+        )
+        return dawn if task.safe or not dawn.cause else replace(dawn, story=f"{dawn.cause} {again}", cause="")
+    if task.safe or len(task.met(now)) < 2:
+        return dawn
+    first = next(night for night, order in enumerate(now.decided) if order != now.decided[-1])
+    left, right = (replace(each.map, note="", card=()) for each in (_dawn(sight, task, now, first), dawn))
+    caption = "You hold the same letters in both worlds."
+    return TwoWorlds(left, right, caption, headline="Either decision can be wrong.", covers=REPLACED_PANELS)
+
+
+def _dawn(sight: Visibility, task: Dawn, now: DawnState, night: int) -> Decision:
+    """The dawn after a decision: in the world that refutes it, if there is one."""
+    index, order = now.met[night], now.decided[night]
+    if index < 0:
+        return dawn_scene(sight, task.general, task.dealt, order)
+    return dawn_scene(sight, task.general, task.worlds[index].end, order, task.safe or index != now.met[0])

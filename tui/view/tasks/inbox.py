@@ -3,7 +3,7 @@
 from dataclasses import dataclass, replace
 
 from levels.key_text import KeyText
-from levels.phrases import number_word, plural, shown
+from levels.phrases import number_word, shown
 from levels.stage.snapshot import Snapshot
 from levels.tasks.inbox import Inbox
 from tui.view.board import Board, Panel
@@ -12,7 +12,7 @@ from tui.view.boards.assemble import assemble_board
 from tui.view.boards.review import review_lines
 from tui.view.boards.rows import option_row
 from tui.view.boards.visibility import dealt_run_visibility
-from tui.view.panels.body import Body, RenderContext, Row
+from tui.view.panels.body import RenderContext, Row
 from tui.view.panels.drawing import Drawing, Line
 from tui.view.panels.lines import Place
 from tui.view.panels.prose import Prose
@@ -64,23 +64,19 @@ class FriendsLetters(Scene):
         return {(index, 0): row for index, row in enumerate(self.answers)}
 
     def draw(self, room: RenderContext) -> Drawing:
-        picture = self.map.draw(replace(room, height=room.height - len(self.answers) - 1))
-        top = len(picture.lines) + 1
-        sketch = Siege(room, top + len(self.answers))
+        picture = self.map.draw(replace(room, height=room.height - 2 * bool(self.answers)))
+        top, x = len(picture.lines), room.width // 2
+        sketch = Siege(room, top + 2 * bool(self.answers))
         paste(sketch, picture, 0, 0)
-        sketch.label(room.width // 2 - 14, top, "You will", "gold")
         for at, row in self.choices().items():
-            text = ": ".join(row.cells) + (f" {room.glyphs.check}" if row.chosen else "")
-            Label(text, at=at).write(sketch, room.width // 2, top + at[0], room.width)
+            if row.sets:
+                text = shown(row.sets) + f" {room.glyphs.check}" * row.chosen
+                Label(text, at=at).write(sketch, x + 13 * at[0], top, room.width)
+            else:
+                Label(row.value or "choose", at=at).write(sketch, x + 6, top + 1, room.width)
+        for y, question in enumerate(("At dawn you will", "Who lied?"), top):
+            sketch.write(x - 8 - len(question), y, question, "gold")
         return sketch.drawing()
-
-    def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        following = (cursor[0] + dy, 0)
-        return following if dy and following in self.choices() else None
-
-    def detail_pane(self, cursor: Place | None) -> Body:
-        limit = plural(self.most_liars, "general")
-        return Prose((Line(f"These letters come from your friend's game. At most {limit} lied."),))
 
 
 def build_scene(snapshot: Snapshot, task: Inbox) -> Scene:

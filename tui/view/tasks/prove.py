@@ -68,6 +68,8 @@ class Card:
     order: str
     seals: tuple[str, ...]
     on_table: bool
+    marked: str = ""
+    """What the stranger objects to: "day", "order" or "seals"."""
 
 
 @dataclass(frozen=True)
@@ -115,13 +117,12 @@ class Proof(Animated, Scene):
             sketch.put(x + 6, y + down, line, "plain bold")
 
     def detail_pane(self, cursor: Place | None) -> Body:
-        if cursor is None:
-            return Prose(())
-        where = "on the table" if self.cards[cursor[0]].on_table else "in your hand"
-        return Prose((Line(self.rows[cursor].why), Line(f"This letter is {where}.", "muted")))
+        return Prose(())
 
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        return self.adjacent_choice(cursor, dx + dy)
+        """Left and right go through all the letters, even those that do not fit on the screen."""
+        beside = (cursor[0] + dx, 0)
+        return beside if dx and beside in self.rows else None
 
 
 def _card(sketch: Siege, x: int, y: int, card: Card, at: Place) -> None:
@@ -134,10 +135,13 @@ def _card(sketch: Siege, x: int, y: int, card: Card, at: Place) -> None:
         g.slope_right + g.rule * inner + g.slope_left,
     )
     sketch.sprite(x, y, frame, "gold" if at == sketch.room.cursor else "muted")
-    sketch.label(x, y, f" {card.day} ")
-    sketch.choice(x, y + 1, card.order, at)
-    seals = Label("".join(f"({name})" for name in card.seals), plural(len(card.seals), "seal"), "lie bold")
-    seals.write(sketch, x, y + 2, inner)
+    styles = {card.marked: "gold bold chosen"}
+    sketch.label(x, y, f" {card.day} ", styles.get("day", "plain"))
+    sketch.choice(x, y + 1, card.order, at, styles.get("order", "plain bold"))
+    seals = f"seal{'s' * (len(card.seals) > 1)}: {', '.join(card.seals)}"
+    Label(seals, plural(len(card.seals), "seal"), styles.get("seals", "lie bold")).write(
+        sketch, x, y + 2, inner
+    )
     sketch.spots += [Spot(at, y + down, x - len(side) // 2, len(side)) for down in range(len(frame))]
 
 
@@ -155,7 +159,27 @@ def build_scene(snapshot: Snapshot, task: Prove) -> Scene:
         return Proof(
             cards, "Two orders, one day, one seal. Treason!", "(O_O)", headline=headline, covers=("letters",)
         )
-    speech, face = f"{accused}, a traitor? Show me two letters that prove it.", "(o_o)"
-    if picks in now.handed:
-        speech, face = task.refutation(picks), "(-_-)"
-    return Proof(cards, speech, face, rows={(i, 0): row for i, row in enumerate(rows)}, covers=("letters",))
+    choices = {(i, 0): row for i, row in enumerate(rows)}
+    if picks not in now.handed:
+        speech = f"{accused}, a traitor? Show me two letters that prove it."
+        return Proof(cards, speech, "(o_o)", rows=choices, covers=("letters",))
+    marked, cause = _objection(*(card for card in cards if card.on_table))
+    cards = tuple(replace(card, marked=marked * card.on_table) for card in cards)
+    return Proof(cards, task.refutation(picks), "(-_-)", rows=choices, cause=cause, covers=("letters",))
+
+
+def _objection(one: Card, other: Card) -> tuple[str, str]:
+    """The part of two letters that keeps them from being a proof, and a sentence about it."""
+    if one.seals[0] != other.seals[0]:
+        return (
+            "seals",
+            f"One order is {one.seals[0]}'s and the other {other.seals[0]}'s, so they prove nothing.",
+        )
+    if one.order == other.order:
+        return "order", f"Both letters say {one.order}, so a loyal general could have sealed them."
+    if one.day == other.day:
+        return "seals", f"{one.seals[0]}'s seal was stolen, so anybody could have written these letters."
+    return (
+        "day",
+        f"The dates give him an excuse: {one.order} is from {one.day}, {other.order} from {other.day}.",
+    )

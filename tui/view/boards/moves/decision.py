@@ -1,4 +1,4 @@
-"""Panels for choosing a general's decision or a traitor's seat, with a reason for each option."""
+"""Panels for choosing a general's decision or a traitor's seat. With the forecast, each option has a reason."""
 
 from engine.actions import Action, Choose
 from engine.ballot import Ballot
@@ -12,7 +12,7 @@ from tui.view.panels.body import Row
 from tui.view.panels.rows import Rows
 
 HELP = KeyText(
-    "What you can do at dawn, with a reason for each choice. {letter-attack} or {letter-retreat} "
+    "What you can do at dawn. {letter-attack} or {letter-retreat} "
     "chooses, and {act} confirms. You do not have to follow the protocol."
 )
 SEAT_HELP = KeyText(
@@ -38,7 +38,7 @@ def _alternatives(sight: Visibility, place: int, choice: Choice, process: int, w
     ballots = sight.model.machine.ballots(process, sight.run.now.states[process])
     current = sight.scene.drafts.get(place, "")
     labels = tuple(option.label for option in choice.options)
-    root = ballots[0] if ballots else None
+    root = ballots[0] if ballots and sight.scene.forecast else None
     return tuple(
         option_row((shown(label), _reason(sight, process, label, root)), place, current, labels, label, why)
         for label in labels

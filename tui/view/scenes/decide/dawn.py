@@ -1,6 +1,5 @@
 """The scene in which a general decides, and dawn reveals who lied and who marches."""
 
-from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -9,44 +8,55 @@ from engine.model import Model
 from engine.oracle.epistemic.obligations import duty
 from engine.orders import ATTACK
 from engine.run import Run
-from levels.phrases import join_names, number_word, shown
+from levels.phrases import format_sentence, join_names, number_word, shown, upper
 from levels.stage.deeds import decision_text
 from levels.stage.snapshot import Snapshot
 from tui.view.board import Board
 from tui.view.boards.moves import decision
 from tui.view.boards.visibility import Visibility, decisions_of, run_visibility
 from tui.view.panels.body import Body, RenderContext, Row
+from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Drawing, Line
-from tui.view.panels.lines import Place
+from tui.view.panels.lines import Place, wrap
 from tui.view.panels.prose import Prose
 from tui.view.panels.scene import Scene
 from tui.view.scenes.art import Siege
+from tui.view.scenes.decide._reasons import Dawning
 from tui.view.scenes.decide.camps import Animated, Label, Map, paste
-from tui.view.scenes.decide.worlds import inbox, view
+from tui.view.scenes.decide.worlds import view
 from tui.view.scenes.people import given_name
 
 REPLACED_PANELS = ("decision", "field")
+_ANOTHER = "another night with the same letters"
 
 
 @dataclass(frozen=True)
 class Decision(Animated, Scene):
+    """The map, and below it the answers with their `question`."""
+
     map: Map
     notes: tuple[Line, ...] = ()
     revealed: bool = False
     counting: bool = False
+    question: str = "At dawn you will"
 
     def draw(self, room: RenderContext) -> Drawing:
         if not self.rows:
             return self.map.draw(room, self.progress)
-        framed = room.height >= 18
-        picture = self.map.draw(replace(room, height=room.height - (3 if framed else 1)), self.progress)
-        y = len(picture.lines) + framed
-        sketch = Siege(room, y + 1 + framed)
+        framed, width = room.height >= 20, 5 if self.counting else 14
+        lead = cell_len(self.question) + 2
+        beside = lead + width * len(self.rows) <= room.width
+        above = [] if beside else wrap(self.question, max(1, room.width))
+        below = len(above) + (3 if framed else 1)
+        picture = self.map.draw(replace(room, height=room.height - below), self.progress)
+        sketch = Siege(room, len(picture.lines) + below)
         paste(sketch, picture, 0, 0)
-        width = 5 if self.counting else 14
-        x = room.width // 2 - width * (len(self.rows) - 1) // 2
-        if x > 28 and not self.counting:
-            sketch.label(x - 18, y, "This time you will" if self.revealed else "At dawn you will", "gold")
+        y, x = sketch.height - 1 - framed, (room.width + lead * beside - width * len(self.rows)) // 2
+        for line, text in enumerate(above, len(picture.lines)):
+            sketch.label(room.width // 2, line, text, "gold")
+        if beside:
+            sketch.write(x - lead, y, self.question, "gold")
+        x += width // 2
         for at, row in self.rows.items():
             if framed:
                 sketch.card(x, y - 1, width - 1 + self.counting, "", "gold" if at == room.cursor else "line")
@@ -58,6 +68,9 @@ class Decision(Animated, Scene):
         row = self.rows.get(cursor) if cursor else None
         reason = (Line(f"{': '.join(row.cells)}."),) if row and any(row.cells[1:]) else ()
         return Prose((*reason, *self.notes))
+
+    def jump(self, digit: int) -> Place | None:
+        return next((at for at, row in self.rows.items() if row.sets == str(digit)), None)
 
     def ticks(self, before: Scene) -> int:
         return self.TICKS if self.revealed else 0
@@ -71,8 +84,7 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
     if [(choice.subject.kind, choice.subject.process) for choice in snapshot.batch] == [("decision", general)]:
         return night_scene(sight, general, option_rows(decision.panel(sight, "").body))
     if snapshot.run.over and general and sight.decided[general]:
-        picture, story = dawn_map(sight, general, snapshot.run, sight.decided[general])
-        return Decision(picture, revealed=True, headline=story, covers=REPLACED_PANELS)
+        return dawn_scene(sight, general, snapshot.run, sight.decided[general])
     return None
 
 
@@ -81,26 +93,14 @@ def option_rows(body: Body) -> dict[Place, Row]:
 
 
 def night_scene(sight: Visibility, general: int, rows: dict[Place, Row]) -> Decision:
-    return Decision(view(sight, general), tuple(_legend(sight, general)), rows=rows, covers=REPLACED_PANELS)
+    return Decision(view(sight, general), rows=rows, covers=REPLACED_PANELS)
 
 
-def _legend(sight: Visibility, general: int) -> Iterator[Line]:
-    machine, letters = sight.model.machine, inbox(sight, general)
-    sealed = [letter for letter in letters if machine.seals(letter.payload)]
-    for letter in sealed[:4]:
-        seals = join_names([sight.name(p) for p in machine.seals(letter.payload)])
-        source = f"From {sight.name(letter.sender)} ({machine.round_name(letter.round)})"
-        yield Line(f"{source}: {shown(letter.order)}, sealed by {seals}.")
-    if sealed[4:]:
-        yield Line(f"See the Messages panel for {len(sealed) - 4} more.", "muted")
-    if sight.relays_orders and any(len(letter.path) > 1 for letter in letters):
-        yield Line("Under each tent: what he told you, then what the others say he told them.")
-    elif sight.viewers and not sealed:
-        yield Line("You cannot see what the others told each other.", "muted")
+def dawn_scene(sight: Visibility, general: int, world: Run[Any], order: str, another: bool = False) -> Decision:
+    """A world in which the general decides on `order`. If that is wrong, the scene has a cause.
 
-
-def dawn_map(sight: Visibility, general: int, world: Run[Any], order: str) -> tuple[Map, str]:
-    """The map and headline for a world in which the general decides on `order`."""
+    With `another`, it is presented as another night, since its traitors need not be the real ones.
+    """
     model = world.model
     assert isinstance(model, Model)
     decisions = {
@@ -120,4 +120,12 @@ def dawn_map(sight: Visibility, general: int, world: Run[Any], order: str) -> tu
     traitors = [given_name(sight.name(p)) for p in sorted(world.now.traitors)]
     culprit = with_verb(traitors, "was the traitor", "were the traitors") if traitors else "Nobody lied"
     picture = replace(view(sight, general, world, decisions), city_falls=falls, title=story.removesuffix("."))
-    return picture, f"{story} {culprit}."
+    picture = replace(picture, note=upper(_ANOTHER) * another)
+    dawning = Dawning(sight, general, world, order)
+    return Decision(
+        dawning.marked(picture, general if right else dawning.witness),
+        revealed=True,
+        headline=f"{story} {culprit}.",
+        cause="" if right else format_sentence(f"on {_ANOTHER}, " * another + dawning.cause()),
+        covers=REPLACED_PANELS,
+    )

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from typing import Any, ClassVar
 
 from engine.model import Model
-from engine.orders import ATTACK, RETREAT
+from engine.orders import ATTACK, ORDERS
 from engine.run import Run
 from levels.phrases import initial, order_of, received_text, shown
 from tui.view.boards.knowledge.side_by_side import messages_by_key
@@ -16,7 +16,6 @@ from tui.view.panels.scene import Scene
 from tui.view.scenes.art import Siege
 from tui.view.scenes.decide.camps import Animated, Camp, Label, Map, Road, nameplate, paste
 
-_ORDER_VERBS = {ATTACK: "attacks", RETREAT: "retreats"}
 TRAITOR = Label("traitor", style="lie bold", late=True)
 
 
@@ -29,23 +28,53 @@ def quote(model: Model, payloads: Sequence[Any]) -> Label:
     if len(payloads) > 1:
         return Label(", ".join(f"“{shown(order)}”" for order in orders), " ".join(map(initial, orders)))
     short = f"“{shown(orders[0])}”" if orders[0] else "a letter"
-    seals = "".join(f"({model.name(p)})" for p in model.machine.seals(payloads[0]))
-    return Label(f"{short} {seals}" if seals else received_text(model, payloads[0]), short)
+    if seals := ", ".join(model.name(p) for p in model.machine.seals(payloads[0])):
+        return Label(f"{short} sealed by {seals}", f"{short} seals {seals}", shortest=short)
+    return Label(received_text(model, payloads[0]), short)
 
 
 def inbox(sight: Visibility, general: int) -> list[VisibleMessage]:
     return [letter for letter in sight.messages_to.get(general, ()) if letter.state == "sent"]
 
 
-def _testimony(sight: Visibility, general: int, sender: int) -> Label:
+def testimony(sight: Visibility, general: int, sender: int) -> list[Label]:
     """What a sender told the general, and what the others report that the sender told them."""
-    letters = inbox(sight, general)
-    direct = [t for t in letters if t.sender == sender and not (sight.relays_orders and len(t.path) > 1)]
-    echoes = [initial(t.order) for t in letters if sight.relays_orders and t.path == (0, sender)]
-    if not echoes:
-        return quote(sight.model, [letter.payload for letter in direct])
-    own = initial(direct[0].order if direct else None)
-    return Label(f"to you {own}, others {' '.join(echoes)}", f"{own} / {' '.join(echoes)}")
+    letters, model = inbox(sight, general), sight.model
+    direct = [t.payload for t in letters if t.sender == sender and not (sight.relays_orders and t.path[1:])]
+    if len(direct) == 2 and model.machine.seals(direct[0]):
+        return [quote(model, [payload]) for payload in direct]
+    echoes = {sight.name(t.sender): initial(t.order) for t in letters if _is_echo(sight, t, sender)}
+    reports = Label("  ".join(map(" ".join, echoes.items())), " ".join(echoes.values()))
+    return [quote(model, direct), *[reports] * bool(echoes)]
+
+
+def _is_echo(sight: Visibility, letter: VisibleMessage, about: int) -> bool:
+    return sight.relays_orders and letter.path == (0, about)
+
+
+def legend(sight: Visibility, general: int) -> tuple[Label, ...]:
+    """How to read the reports in `testimony`; () if there are none."""
+    if not any(_is_echo(sight, t, p) for t in inbox(sight, general) for p in sight.processes):
+        return ()
+    return (
+        Label("Below each note: how", "Below a note: how", "muted"),
+        Label("the others report it", "others report it", "muted"),
+        Label("A = ATTACK, R = RETREAT", "A is ATTACK", "muted"),
+    )
+
+
+def by_order(orders: Mapping[str, Any]) -> list[Label]:
+    """A line for each order, with the names of those who gave it."""
+    groups = {order: [name for name in orders if orders[name] == order] for order in (*ORDERS, None)}
+    return [
+        Label(
+            f"{shown(order) or 'nothing'} from {', '.join(names)}",
+            f"{shown(order) or 'nothing'}: {' '.join(names)}",
+            shortest=f"{len(names)} {shown(order) or 'silent'}",
+        )
+        for order, names in groups.items()
+        if names
+    ]
 
 
 def view(
@@ -61,35 +90,30 @@ def view(
         if p in traitors:
             labels.append(TRAITOR)
         elif world:
-            labels.append(
-                Label(
-                    _ORDER_VERBS.get(deed, deed or "loyal"),
-                    style=deed if deed in _ORDER_VERBS else "loyal",
-                    late=True,
-                )
-            )
+            style = deed if deed in ORDERS else "loyal"
+            labels.append(Label(f"{deed}s" if deed in ORDERS else deed or "loyal", style=style, late=True))
         elif triangle:
             labels.append(Label("lieutenant" if p else "commander", style="muted"))
         if p != general:
-            said = _testimony(sight, general, p)
-            letter = next((initial(t.order) for t in inbox(sight, general) if t.sender == p), "")
-            roads.append(
-                Road(p, general, said if triangle else None, letter=letter, visible=len(sight.processes) < 5)
-            )
-            labels += [] if triangle else [said]
+            said = testimony(sight, general, p)
+            letters = [t for t in inbox(sight, general) if t.sender == p]
+            on_road = quote(sight.model, [t.payload for t in letters]) if said[1:] else said[0]
+            mark = initial(letters[0].order) if letters else ""
+            roads.append(Road(p, general, on_road if triangle else None, letter=mark, visible=triangle))
+            labels += [] if triangle else said
         style = "gold" if p in sight.seats else "lie" if p in traitors else "loyal" if world else "plain"
         camps.append(Camp(tuple(labels), style, deed == ATTACK))
     if triangle:
         roads.append(
             _other_lieutenant_road(sight.model, 3 - general, world or (None if sight.viewers else sight.run))
         )
-    return Map(tuple(camps), tuple(roads))
+    return Map(tuple(camps), tuple(roads), card=legend(sight, general))
 
 
 def _other_lieutenant_road(model: Model, other: int, world: Run[Any] | None) -> Road:
     """The road from the commander to the other lieutenant."""
     if world is None:
-        return Road(0, other, Label("? ? ?", "?", "gold bold"), "muted")
+        return Road(0, other, Label("hidden from you", "hidden", "gold"), "muted")
     payloads = [payload for key, (payload, _, _) in messages_by_key(world).items() if key[1:3] == (0, other)]
     letter = initial(order_of(payloads[0])) if payloads else ""
     return Road(0, other, replace(quote(model, payloads), late=True), "gold", letter)
