@@ -99,7 +99,7 @@ def test_each_general_must_be_marked_with_all_that_the_letters_prove() -> None:
     for said, answer in (
         (("loyal", "loyal", "loyal"), "C may be a traitor: if C lied, every letter fits."),
         (("traitor", "traitor", "loyal"), "L2 may be loyal: if C lied, every letter fits."),
-        (("cannot tell", "loyal", "loyal"), "True so far, but your letters prove more."),
+        (("cannot tell", "loyal", "loyal"), "True so far, but your letters do settle whether C is loyal."),
     ):
         for place, mark in enumerate(said):
             match.set(place, mark)

@@ -169,7 +169,8 @@ def _draft(task: Blame, at: Place, row: Row) -> Label:
     value = shown(row.value)
     text = "no letter" if row.value not in ORDERS else f"“C told me {value}”" if at[1] else f"“{value}”"
     to = f"to {task.protocol.name(at[0])}: " * _too_many_lieutenants(task)
-    return Label(to + text, to + (value if row.value in ORDERS else text), at=at, shortest=value)
+    shortest = f"{task.protocol.name(at[0])} {value}" if to else value
+    return Label(to + text, to + (value if row.value in ORDERS else text), at=at, shortest=shortest)
 
 
 def _sent_roads(task: Blame, run: Run[Any]) -> list[Road]:

@@ -7,6 +7,7 @@ import pytest
 
 from engine.protocols.oral.oral_messages import OralMessages
 from engine.run import Run
+from levels.session.level_session import LevelSession
 from levels.stage.playable import PlayableStage
 from levels.stage.snapshot import NOTES, Snapshot
 from levels.tasks.dawn import Dawn
@@ -72,6 +73,11 @@ C_LIES = say(0, [], 2, "retreat")
 L2_LIES = say(2, [0], 1, "retreat")
 
 
+def reasons(match: LevelSession) -> list[tuple[str, ...]]:
+    """The options of the decision, as the forecast shows them."""
+    return cells(board(replace(match.snapshot, forecast=True)), "decision")
+
+
 def test_the_order_with_three_loyal_generals() -> None:
     match = opened_earlier("the-order")
     made = board_of(match)
@@ -92,7 +98,8 @@ def test_the_order_with_three_loyal_generals() -> None:
         ("notes", "to L2", "“C told me ATTACK”"),
     ]
     assert table(made, "votes") == ["from C ATTACK", "from L2 ATTACK", "ATTACK 2", "RETREAT 0"]
-    assert cells(made, "decision") == [
+    assert cells(made, "decision") == [("ATTACK", ""), ("RETREAT", "")]
+    assert reasons(match) == [
         ("ATTACK", "obey what the commander told me, which every note confirms"),
         ("RETREAT", "nobody told me to"),
     ]
@@ -127,7 +134,7 @@ def test_three_tents_matches_the_mockup() -> None:
     ]
     assert table(made, "votes") == ["from C ATTACK", "from L2 RETREAT", "ATTACK 1", "RETREAT 1"]
     assert grid(made, "votes").below == ()
-    assert cells(made, "decision") == [
+    assert reasons(match) == [
         ("ATTACK", "obey what the commander told me"),
         ("RETREAT", "the orders disagree, so play it safe"),
     ]
@@ -244,7 +251,7 @@ def test_missing_letter_is_shown_as_silence() -> None:
 def test_suspects_panel_with_four_generals() -> None:
     match = of_text(army(4, [2], L2_LIES))
     assert cells(board_of(match), "suspects") == [("C",), ("L2",), ("L3",)]
-    assert cells(board_of(match), "decision") == [
+    assert reasons(match) == [
         ("ATTACK", "obey what the commander told me"),
         ("RETREAT", "believe L2"),
     ]
@@ -254,7 +261,7 @@ def test_suspects_panel_with_four_generals() -> None:
 def test_decision_options_show_their_reasons() -> None:
     lies = ", ".join((say(0, [], 2, "retreat"), say(0, [], 3, "retreat")))
     match = of_text(army(4, [0], lies))
-    assert cells(board_of(match), "decision") == [
+    assert reasons(match) == [
         ("ATTACK", "obey what the commander told me"),
         ("RETREAT", "the notes outvote it, 2 to 1"),
     ]

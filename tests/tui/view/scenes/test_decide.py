@@ -1,5 +1,7 @@
 """The scenes for deciding, accusing, framing, proving and writing a law."""
 
+from dataclasses import replace
+
 import pytest
 
 from levels.format import campaign
@@ -8,6 +10,7 @@ from levels.session.moves import Dispatch, Draft, NextStage
 from levels.war_room import Sandbox, Setting
 from tests.levels.stages import at_stage
 from tests.tui.view.scenes.look import boards, picture
+from tui.view import scenes
 from tui.view.game_board import board_of
 from tui.view.panels.body import RenderContext
 from tui.view.panels.glyphs import ASCII
@@ -46,16 +49,18 @@ def test_dawn_reveals_the_traitor_and_then_both_worlds():
     session = at_stage("three-tents", 2)
     night = board_of(session).scene
     assert "“C told me RETREAT”" in picture(night)
-    assert "? ? ?" in picture(night)
+    assert "hidden from you" in picture(night)
     dawn = send(session, "attack")
     assert "traitor" not in picture(night) + picture(dawn.frame(night, 2))
     assert "[R]" in picture(dawn.frame(night, 2))
     assert "ii" in picture(dawn.frame(night, 8))
     assert "ii" not in picture(dawn)
-    assert "You marched alone. Caesar was the traitor." in picture(dawn.detail_pane(dawn.start()))
+    assert dawn.story.startswith("C lied, and the loyal L2 counts a tie, so he retreats: you marched alone.")
+    assert "1 : 1 tie, retreats" in picture(dawn)
     assert not any(panel.news for panel in board_of(session).panels)
     both = send(session, "retreat")
-    assert both.headline == "You disobeyed a loyal commander. Secundus was the traitor."
+    assert both.headline == "Either decision can be wrong."
+    assert "You disobeyed a loyal commander" in picture(both)
     assert picture(both).count("traitor") == 2
     assert [panel.id for panel in board_of(session).panels if panel.news] == ["worlds"]
 
@@ -63,7 +68,38 @@ def test_dawn_reveals_the_traitor_and_then_both_worlds():
 def test_general_who_misreads_sees_only_the_misread_text():
     session = start("by-hand")
     assert picture(board_of(session).scene).count("RETREAT”") == 3
-    assert send(session, "retreat").headline == "You stayed behind. Nobody lied."
+    assert "ATTACK" not in picture(board_of(session).scene.map)
+    dawn = send(session, "retreat")
+    assert dawn.headline == "You stayed behind. Nobody lied."
+    assert dawn.cause == "C meant ATTACK, but to you his word for it reads RETREAT."
+    assert picture(dawn).count("he meant ATTACK") == 3
+
+
+@pytest.mark.parametrize(
+    ("level", "stage", "order", "cause", "mark"),
+    [
+        ("hold-the-line", 1, "retreat", "L2 lied, and you disobeyed the loyal C", "loyal, orders ATTACK"),
+        ("hold-the-line", 2, "attack", "C lied, and the loyal L2 counts a tie", "RETREAT from L3, L4"),
+        ("seal-and-wax", 1, "retreat", "L2 lied, and you disobeyed the loyal C", "loyal, orders ATTACK"),
+        ("seal-and-wax", 2, "attack", "C lied, and the loyal L2 has seen both orders", "saw both, retreats"),
+    ],
+)
+def test_a_wrong_decision_is_refuted_by_a_night_with_the_same_letters(level, stage, order, cause, mark):
+    session = at_stage(level, stage)
+    assert not picture(board_of(session).scene.detail_pane((0, 0)))
+    dawn = send(session, order)
+    assert dawn.cause.startswith(f"On another night with the same letters, {cause}")
+    assert mark in picture(dawn)
+    assert session.step.position.rejected
+    assert not board_of(session.play(Draft(0, order))).scene.cause
+
+
+def test_the_question_about_the_votes_is_beside_its_answers():
+    session = start("hold-the-line")
+    last = picture(send(session, "attack")).splitlines()[-1]
+    assert " ".join(last.split()) == "How many of your 4 votes are for ATTACK? [1] [2] [3] [4]"
+    assert send(session, "2").cause.startswith("More than 2 ")
+    assert send(session, "4").cause.startswith("Fewer than 4 ")
 
 
 @pytest.mark.parametrize("generals", [4, 10, 13])
@@ -84,20 +120,43 @@ def test_the_war_room_hides_the_traitor_until_dawn(generals):
     assert send(session, "attack").headline.endswith("the city fell. Tertius was the traitor.")
 
 
-def test_the_real_liar_is_shown_only_after_the_right_verdicts():
+def test_a_wrong_verdict_is_refuted_by_a_world_until_it_is_changed():
     session = start("who-lied")
-    assert picture(board_of(session).scene).count("[_______]") == 3
-    assert "traitor" not in picture(send(session, "loyal", "loyal", "loyal"))
+    first = board_of(session)
+    assert picture(first.scene).count("[unmarked]") == 3
+    assert "“C told me RETREAT”" in picture(first.scene)
+    assert "pairs" not in [panel.id for panel in first.panels]
+    refuted = send(session, "loyal", "loyal", "traitor")
+    assert refuted.cause == "C may be a traitor: if C lied, every letter fits."
+    assert all(
+        text in picture(refuted) for text in ("C Caesar, traitor", "C told L3 RETREAT", "Tertius, loyal")
+    )
+    changed = board_of(session.play(Draft(0, "cannot tell"))).scene
+    assert not changed.cause
+    assert "C Caesar, traitor" not in picture(changed)
     end = send(session, "cannot tell", "loyal", "cannot tell")
-    assert picture(end).count("in fact: traitor") == 1
+    assert "L3 Tertius, traitor" in picture(end)
     assert end.headline == "Tertius was the traitor, but your letters cannot prove it."
 
 
-def test_suspicion_follows_the_draft():
+@pytest.mark.parametrize(
+    ("label", "verdict", "cause"),
+    [
+        ("attack", "sees no lie", "L1 sees no lie: all his letters say ATTACK."),
+        ("silence", "knows you lied", "L1 knows that it was you: a loyal general is never silent."),
+        ("retreat", "could blame C", ""),
+    ],
+)
+def test_suspicion_waits_for_the_letters_or_the_forecast(label, verdict, cause):
     session = start("twin-worlds")
-    for label, text in (("attack", "sees no lie"), ("silence", "knows you lied"), ("retreat", "could blame C")):
-        assert text in picture(board_of(session.play(Draft(0, label))).scene)
-    assert "What Primus cannot rule out" in picture(send(session))
+    session.play(Draft(0, label))
+    board = board_of(session)
+    assert verdict not in picture(board.scene)
+    assert not [panel for panel in board.panels if panel.id.startswith("suspects")]
+    assert verdict in picture(scenes.build(replace(session.snapshot, forecast=True), board))
+    sent = send(session)
+    assert sent.cause == cause
+    assert (verdict if cause else "What L1 cannot rule out") in picture(sent)
 
 
 def test_stranger_responds_only_to_the_letters_shown():
@@ -105,8 +164,12 @@ def test_stranger_responds_only_to_the_letters_shown():
     for order in ("attack", "retreat"):
         send(session, order)
         session.play(NextStage())
-    assert "different days" in picture(send(session, "yes", "no", "no", "yes"))
-    assert "Show me" in picture(board_of(session.play(Draft(3, "no"))).scene)
+    refused = send(session, "yes", "no", "no", "yes")
+    assert "different days" in picture(refused)
+    assert refused.cause.endswith("ATTACK is from today, RETREAT from 2 days ago.")
+    changed = board_of(session.play(Draft(3, "no"))).scene
+    assert "Show me" in picture(changed)
+    assert not changed.cause
     assert send(session, "yes", "yes").headline == "The stranger is convinced: Caesar is a traitor."
 
 

@@ -115,7 +115,7 @@ class Map:
             depths[1:], columns = [max(depths[1:])] * 2, [range(2), range(0, 3, 2)]
         needs = [(sum(depths[p] for p in each) + 2 * (count < 5), len(each)) for each in columns if each]
         spare = min((room.height - lines) // camps for lines, camps in needs)
-        tent = LARGE_TENT if spare > 2 + bool(self.card) and room.width > 30 else TENT if spare > 0 else ()
+        tent = LARGE_TENT if spare > 2 and room.width > 30 else TENT if spare > 0 else ()
         height = max(room.height, *(lines for lines, _ in needs))
         tops = ring(count, room.width, height, (width, median_high(depths[1:]) + len(tent)))
         # A camp with many labels pushes its neighbours aside.
@@ -208,9 +208,9 @@ def _draw_camp(sketch: Siege, camp: Camp, top: Point, tent: Sequence[str], width
 
 def _write_block(sketch: Siege, labels: Sequence[Label], x: int, tops: Sequence[int], width: int) -> bool:
     """Write lines from the first of `tops` at which they cover nothing, and return whether there was one."""
-    halves = [cell_len(label.within(width)) // 2 for label in labels]
-    for top in tops:
-        if all(sketch.is_clear(x, y, min(x, half + 1)) for y, half in enumerate(halves, top)):
+    sizes = [cell_len(label.within(width)) for label in labels]
+    for top in tops if max(sizes, default=0) <= width else ():
+        if all(sketch.is_clear(x, y, min(x, size // 2 + 1)) for y, size in enumerate(sizes, top)):
             for y, label in enumerate(labels, top):
                 label.write(sketch, x, y, width)
             return True
