@@ -43,7 +43,7 @@ async def test_a_phone_from_host_votes_in_secret(tmp_path: Path, started: list[R
             return [line.split()[-1] for line in lines if line.strip()][-4:]
 
         async with Bot(app.server.address, "", token) as phone:
-            await lecturer.press("enter*8")
+            await lecturer.press("enter*9")
             assert app.activity.polling.show.page.vote == "p0"
             await phone.until(lambda view: "Which decision is safe" in str(view["questions"]))
             await phone.answer(Random(0), [1])

@@ -46,7 +46,7 @@ SIZE = (120, 36)
 HALL_SIZE = (80, 24)
 """The size of the lecture hall screenshot, which uses large type."""
 
-HALL_KEYS = (*["enter"] * 12, *"61", "enter", *"19")
+HALL_KEYS = (*["enter"] * 13, *"61", "enter", *"19")
 """The keys that reach the last vote of Three tents and enter its counts."""
 
 MAX_SETTLE_CHECKS = 40

@@ -28,7 +28,7 @@ async def test_class_votes_and_the_game_shows_the_outcomes(tmp_path: Path, size:
         assert isinstance(lecturer.screen, CampaignScreen)
         await show(lecturer, "three-tents")
         # The first stage, then the prediction; enter and right do the same.
-        await lecturer.press("enter right enter*6")
+        await lecturer.press("enter right enter*7")
         assert "Which decision is safe" in " ".join(lecturer.shown().split())
         await lecturer.press("12 enter 30 right 10 enter 28 enter")
         assert "What do you do?" in " ".join(lecturer.shown().split())
@@ -164,7 +164,7 @@ def test_plain_mode(
         assert run(["present", "three-tents", "--plain"]) == 0
         return capsys.readouterr().out
 
-    out = shown("\n" * 12 + "many\n16\nback\n61\n19\n")
+    out = shown("\n" * 13 + "many\n16\nback\n61\n19\n")
     assert "Type a number up to 9,999, back or quit; an empty line continues." in out
     assert out.index("“C told me RETREAT”") < out.index("What do you do?")
     assert "61 of 80 of you marched alone\n" in out

@@ -12,7 +12,7 @@ from tui.view.hall.show import Show
 from tui.web.phones.polling import Polling
 
 # Page numbers in three-tents.
-PREDICTION, DECISION, RESULT = 7, 8, 9
+PREDICTION, DECISION, RESULT = 8, 9, 10
 
 
 def opened(saved: str) -> Show:
