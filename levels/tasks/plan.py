@@ -78,6 +78,7 @@ class Plan(Task[PlanState]):
         self.start = tuple(self._initial_option(knob) for knob in self.knobs)
         self._costs: dict[tuple[int, ...], int] = {}
         self._outcomes: dict[tuple[int, ...], Outcome] = {}
+        self._examples: dict[tuple[int, ...], Run[Any] | None] = {}
         self._best: tuple[tuple[int, ...] | None, bool, int] | None = None
 
     @classmethod
@@ -182,6 +183,33 @@ class Plan(Task[PlanState]):
             if known.holds is not None:
                 self._outcomes[picks] = known
         return known
+
+    def example(self, picks: tuple[int, ...]) -> Run[Any] | None:
+        """A run that shows a plan's verdict: the attack that works, one that fails, or a fault-free run."""
+        outcome = self.outcome(picks)
+        if outcome.holds is None or outcome.verdict:
+            return None
+        if picks not in self._examples:
+            run, setting = (
+                outcome.details if isinstance(outcome.details, Run) else outcome.run,
+                self.setting(picks),
+            )
+            self._examples[picks] = (
+                run or self.judge_.failed_attack(setting) or self.judge_.baseline_run(setting)
+            )
+        return self._examples[picks]
+
+    def displaced(self, now: PlanState, drafts: Mapping[int, str], place: int) -> int | None:
+        """The checkbox to clear after the one at `place` is ticked, if the budget never covers two."""
+        purse, picks = self.terms.purse, self.picks_of(drafts, now)
+        prices = {at: price for at, knob in enumerate(self.knobs) if knob.tick and (price := self.price(knob))}
+        if not isinstance(purse, int) or place not in prices or sum(sorted(prices.values())[:2]) <= purse:
+            return None
+        return next((at for at in prices if at != place and picks[at] and picks[place]), None)
+
+    def price(self, knob: Knob) -> int:
+        """The price of what a checkbox, or one unit of a number, buys."""
+        return sum(self.terms.price.get(name, 0) * count for name, count in knob.buy.items())
 
     def previews(self, forecast: bool) -> bool:
         """Whether a draft's verdict is shown: as `live` says, or with the forecast if that is omitted."""

@@ -9,6 +9,7 @@ from levels.key_text import template
 from levels.session import moves
 from levels.session.position import Position
 from levels.stage.tree import Entry
+from levels.tasks.plan import Plan
 from tui.input.keymap import LETTERS
 from tui.screens._numbers import allowed, append_digit, numbers
 from tui.view.board import KeyAction
@@ -21,8 +22,11 @@ if TYPE_CHECKING:
 
 
 def _spare_another(place: int, position: Position) -> moves.Move | None:
-    """If a crash is one too many, the move that takes back an earlier one."""
-    batch = position.batch
+    """If a crash is one too many, the move that takes back an earlier one. Likewise for a purchase."""
+    batch, model = position.batch, position.turns.model
+    if isinstance(model, Plan):
+        other = model.displaced(position.run.now, position.drafts, place)
+        return None if other is None else moves.Draft(other, model.labels[other][0])
     if place >= len(batch) or batch[place].subject.kind != "crash" or not position.snapshot.obstacle:
         return None
     others = (

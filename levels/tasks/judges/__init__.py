@@ -109,6 +109,10 @@ class Judge(ABC):
         """A plan's fault-free run, if this judge has runs. Raises `ValueError` if the plan is not possible."""
         return None
 
+    def failed_attack(self, setting: Setting) -> Run[Any] | None:
+        """A run in which the enemy attacks in vain, to show why no attack works; None if there is none."""
+        return None
+
     def sentence(self) -> str:
         """The goal, without a full stop."""
         return "the plan holds"

@@ -4,6 +4,7 @@ from typing import Any
 
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.narrow_roads import describe_congestion
+from engine.oracle.plans.near_miss import near_miss
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.run import Run
 from levels.tasks.judges import Judge, Outcome, Setting
@@ -18,6 +19,9 @@ class Bribes(Judge):
     def baseline_run(self, setting: Setting) -> Run[Any] | None:
         seats = tuple(sorted(setting.enemy.get("seats") or ()))
         return fault_free_run(plan_of(setting), seats, setting.scenario["order"])
+
+    def failed_attack(self, setting: Setting) -> Run[Any] | None:
+        return near_miss(plan_of(setting), enemy_of({**setting.enemy, "orders": (setting.scenario["order"],)}))
 
     def sentence(self) -> str:
         return "the generals you bribe can break this army"

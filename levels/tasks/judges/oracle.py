@@ -14,6 +14,7 @@ from engine.model import Faults, Model
 from engine.network_faults import NetworkFaults
 from engine.oracle.plans.adversary import Enemy
 from engine.oracle.plans.assessment import assess
+from engine.oracle.plans.near_miss import near_miss
 from engine.oracle.plans.plan import Plan, bill, inputs_for
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.orders import ATTACK
@@ -79,11 +80,15 @@ class Oracle(Judge):
             who = "road loses" if plan.machine.timing is Timing.ASYNC else "city captures"
             why = f"The {who} {taken}: {_violation(run, found.attack.condition)}."
         else:
-            why = f"{found.because.text} {_bottleneck(setting, plan.machine)}".rstrip()
+            why = f"{found.because.text} {bottleneck(setting, plan.machine)}".rstrip()
         return Outcome(holds, self._renamed(why, plan.machine), run=run)
 
     def baseline_run(self, setting: Setting) -> Run[Any] | None:
         return self._with_display_names(fault_free_run(plan_of(setting), inputs=setting.scenario.get("inputs")))
+
+    def failed_attack(self, setting: Setting) -> Run[Any] | None:
+        run = near_miss(plan_of(setting), enemy_of(dict(setting.enemy)))
+        return run and self._with_display_names(run)
 
     def _display_names(self, machine: Machine) -> dict[str, str]:
         """Map the machine's process names to the level's.
@@ -150,7 +155,7 @@ def fault_free_run(
     return Run(plan.model(values, Faults(seats, roads=plan.roads))).finish_honestly()
 
 
-def _bottleneck(setting: Setting, machine: Machine) -> str:
+def bottleneck(setting: Setting, machine: Machine) -> str:
     """Describe a vertex cut of one or two camps, at which a liar cannot be outvoted; "" if there is none."""
     edges, names, camps = setting.scenario.get("edges"), machine.names, range(machine.processes)
     if machine.id != "oral-messages-on-graph" or not edges or not setting.enemy.get("traitors"):

@@ -4,6 +4,7 @@ from typing import Any
 
 from engine.model import Model
 from engine.oracle.plans.assessment import assess
+from engine.oracle.plans.near_miss import near_miss
 from engine.oracle.plans.ways import behaviour_counts
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.run import Run
@@ -16,6 +17,9 @@ class RoutesJudge(Judge):
     """Uses the scenario's order. A rejection quotes the smallest set of lies that breaks the plan."""
 
     slow = True
+
+    def failed_attack(self, setting: Setting) -> Run[Any] | None:
+        return near_miss(plan_of(setting), enemy_of({**setting.enemy, "orders": (setting.scenario["order"],)}))
 
     def sentence(self) -> str:
         return "no lie can split the loyal generals"

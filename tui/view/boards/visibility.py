@@ -351,6 +351,13 @@ def run_visibility(scene: Snapshot, model: Model) -> Visibility:
     return Visibility(scene, model, scene.run, ahead, seats, viewers, decided, tuple(leaning))
 
 
+def full_visibility(scene: Snapshot, run: Run[Any]) -> Visibility:
+    """All of a finished run that illustrates a task."""
+    assert isinstance(run.model, Model)
+    decided = decisions_of(run.model, run.now)
+    return Visibility(scene, run.model, run, run, (), None, decided, decided)
+
+
 def dealt_run_visibility(
     scene: Snapshot,
     dealt: Run[Any],

@@ -61,13 +61,13 @@ class Draft:
         task, now = snapshot.model, snapshot.run.now
         picks = task.picks_of(snapshot.drafts if snapshot.batch else {}, now)
         self.snapshot, self.task, self.setting = snapshot, task, task.setting(picks)
-        self.submitted = picks in now.handed[-1:]
+        self.picks, self.submitted = picks, picks in now.handed[-1:]
         self.outcome = task.outcome(picks) if self.submitted or task.previews(snapshot.forecast) else None
         self.dials = tuple(map(self._dial, range(len(picks))))
 
     def _dial(self, place: int) -> Dial:
         knob, terms = self.task.knobs[place], self.task.terms
-        cost = sum(terms.price.get(name, 0) * count for name, count in knob.buy.items())
+        cost = self.task.price(knob)
         obvious = knob.buy == {terms.unit: cost} and cost == 1  # A road costs one road.
         price = amount(cost, terms.unit) if knob.tick and cost and not obvious else ""
         return Dial(
@@ -84,10 +84,8 @@ class Draft:
         return self.outcome.details if self.outcome and isinstance(self.outcome.details, kind) else None
 
     def example(self) -> Run[Any] | None:
-        """A run that illustrates the verdict: the attack on the plan, or else a fault-free run."""
-        if self.outcome is None or not self.judged:
-            return None
-        return self.details(Run) or self.outcome.run or self.task.judge_.baseline_run(self.setting)
+        """A run that illustrates the verdict, if the player may know it."""
+        return self.task.example(self.picks) if self.judged else None
 
     def fields(self, *covers: str) -> dict[str, Any]:
         """The keyword arguments of a `PlanView` that replaces these panels and the list of knobs."""

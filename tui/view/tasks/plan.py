@@ -4,7 +4,6 @@ from collections.abc import Iterable
 from dataclasses import replace
 from typing import Any
 
-from engine.model import Model
 from engine.run import Run
 from levels.format.plan_tables import TICK, Knob
 from levels.key_text import KeyText
@@ -20,7 +19,7 @@ from tui.view.boards.assemble import as_tab, assemble_board
 from tui.view.boards.history import log, map, timeline
 from tui.view.boards.moves import votes
 from tui.view.boards.rows import choice_row
-from tui.view.boards.visibility import Visibility, decisions_of
+from tui.view.boards.visibility import full_visibility
 from tui.view.panels.body import Body
 from tui.view.panels.drawing import Line
 from tui.view.panels.glyphs import UNICODE
@@ -37,6 +36,8 @@ from tui.view.tasks.judges import judge_view
 HELP = KeyText("The settings of your plan. {Cycle} changes the one under the cursor; {act} submits the plan.")
 RESULT_HELP = "The result of your current plan."
 UNSEEN = "Submit the plan to see its result."
+MISSED = "This plan misses the goal."
+NO_RUN = "A run appears once a plan has been tested."
 ROADS_HELP = "The camps around the city, and the roads between them in your current plan."
 TRIED_HELP = "The plans you submitted and their results, latest first."
 
@@ -55,26 +56,26 @@ def board(scene: Snapshot, task: Plan) -> Board:
     submitted = bool(now.handed) and current == now.handed[-1]
     live = task.previews(scene.forecast)
     outcome = task.outcome(current) if live or submitted else None
-    result, roads = _outcome_panel(task, outcome), _roads(task, current)
+    run = None if outcome is None else task.example(current)
+    result, roads = _outcome_panel(task, outcome, submitted), _roads(task, current)
     knobs = _knobs(scene, task, current)
     if outcome is not None and outcome.holds and not scene.over:
         scene = replace(scene, why=f"{task.judge_.verdicts[True]}, so submit it")
     hidden = outcome is None
-    # A sample run of the draft would reveal its result before it is submitted.
-    shown_plan = (now.handed[-1] if now.handed else task.start) if hidden else current
-    sample = {panel.id: panel for panel in _sample_run_panels(scene, task, shown_plan, outcome)}
-    tried = _attempts_panel(task, now) if task.judge_.listed else None
+    # Where a wrong plan costs a star, the last run stays in view as evidence.
+    recalled = hidden and task.terms.strict
+    if recalled and now.handed:
+        run = task.example(now.handed[-1])
+    blank = run is None and not (recalled and not now.handed)
+    sample = {panel.id: panel for panel in _sample_run_panels(scene, task, run, blank)}
+    tried = _attempts_panel(task, now, current) if task.judge_.listed else None
     vote_panel = sample.pop("votes", None) if _shows_votes(task) and roads is None else None
-    if vote_panel is not None and hidden:
+    if vote_panel is not None and recalled:
         title = "Votes after the last plan" if now.handed else "Votes without your plan"
         vote_panel = replace(vote_panel, title=title, slot="low", plans=_space(task))
     elif vote_panel is not None:
         # The votes explain a live result, and are then more useful than the empty list of failed plans.
-        title = "Votes if nobody lies"
-        if outcome is not None and outcome.run is not None:
-            lies = outcome.run.spent().get("lies", 0)
-            title = "Votes after these lies" if lies else "Votes after this"
-        vote_panel = replace(vote_panel, title=title, slot="low", plans=_space(task))
+        vote_panel = replace(vote_panel, slot="low", plans=_space(task))
         tried = tried and (tried if task.terms.strict else as_tab(tried))
     cost = _cost(scene, task)
     panels = [
@@ -100,7 +101,9 @@ def build_scene(snapshot: Snapshot, task: Plan) -> Scene:
     """The judge's own picture if the knobs fit it, or else one that suits the protocol."""
     draft = Draft(snapshot)
     own = judge_view(task.judge_).build(draft)
-    return KnobScene.of(own or two_generals.build(draft) or army.build(draft) or post.build(draft))
+    scene = KnobScene.of(own or two_generals.build(draft) or army.build(draft) or post.build(draft))
+    nudge = task.stage.text and task.stage.text.lost
+    return replace(scene, cause=f"{scene.cause} {nudge}") if nudge and scene.cause and draft.judged else scene
 
 
 def _knobs(scene: Snapshot, task: Plan, current: tuple[int, ...]) -> Panel:
@@ -128,7 +131,7 @@ def _knobs(scene: Snapshot, task: Plan, current: tuple[int, ...]) -> Panel:
 
 def _price(task: Plan, knob: Knob) -> str:
     """The price of a checkbox knob; "" for any other."""
-    cost = sum(task.terms.price.get(name, 0) * count for name, count in knob.buy.items())
+    cost = task.price(knob)
     return amount(cost, task.terms.unit) if knob.tick and cost else ""
 
 
@@ -177,23 +180,28 @@ def _space(task: Plan) -> tuple[int, int]:
     return (EVENING_SPACE["votes"][0], min(most + 2, 11))
 
 
-def _outcome_panel(task: Plan, outcome: Outcome | None) -> Panel:
+def _outcome_panel(task: Plan, outcome: Outcome | None, submitted: bool) -> Panel:
+    """The verdict. The reason why a submitted plan failed is left to the story."""
     title = "Outcome"
     body: Body = Prose((Line(UNSEEN, "muted"),))
     if outcome is not None:
         title = f"{title}: {outcome.verdict or task.judge_.verdicts[outcome.holds]}"
         tone: Tone = "loyal" if outcome.holds else "lie"
-        lines = tuple(Line(part, tone) for part in _parts(outcome.why))
-        body = judge_view(outcome.details).result(outcome.details, outcome) or Prose(lines)
+        line = Line(MISSED if submitted and not outcome.holds else outcome.why, tone)
+        body = judge_view(outcome.details).result(outcome.details, outcome) or Prose((line,))
     return Panel("comes", title, body, "side", RESULT_HELP, plans=judge_view(task.judge_).space(task.judge_))
 
 
-def _attempts_panel(task: Plan, now: PlanState) -> Panel:
+def _attempts_panel(task: Plan, now: PlanState, current: tuple[int, ...]) -> Panel:
     lines: list[Line] = []
     for picks in dict.fromkeys(reversed(now.handed)):
         cost = f" ({amount(task.cost(picks), task.terms.unit)})" if task.terms.price else ""
         lines.append(Line(f"{task.judge_.named(task.setting(picks))}{cost}:"))
-        lines += (Line(f"  {part}", "muted") for part in _parts(task.outcome(picks).why))
+        outcome = task.outcome(picks)
+        # The story already gives the reason for the plan on the board.
+        told = picks == current == now.handed[-1]
+        why = outcome.verdict or task.judge_.verdicts[outcome.holds] if told else outcome.why
+        lines += (Line(f"  {part}", "muted") for part in _parts(why))
     drawn = judge_view(task.judge_).history(task.judge_, [task.setting(picks) for picks in now.handed])
     body = drawn or Prose(tuple(lines) or (Line("You have not submitted a plan yet.", "muted"),))
     return Panel("tried", "Tried", body, "low", TRIED_HELP, plans=TRIED_SPACE)
@@ -205,28 +213,24 @@ def _parts(text: str) -> list[str]:
     return [f"{head}:", format_sentence(rest)] if colon else [text]
 
 
-def _sample_run_panels(
-    scene: Snapshot, task: Plan, current: tuple[int, ...], outcome: Outcome | None
-) -> Iterable[Panel]:
-    """The panels for a sample run: the attack that breaks the plan, or else a run without faults."""
-    run = outcome.run if outcome is not None else None
-    if run is None:
-        try:
-            run = task.judge_.baseline_run(task.setting(current))
-        except ValueError:
-            return ()
+def _sample_run_panels(scene: Snapshot, task: Plan, run: Run[Any] | None, blank: bool) -> Iterable[Panel]:
+    """The panels for a run, by default that of the initial plan. If `blank`, they only keep their places."""
+    try:
+        run = run or task.judge_.baseline_run(task.setting(task.start))
+    except ValueError:
+        return ()
     if run is None:
         return ()
+    panels = _run_panels(scene, run)
+    if blank:
+        panels = [replace(panel, body=Prose((Line(NO_RUN, "muted"),))) for panel in panels]
     # Not all protocols have votes, and changing a knob must not add or remove a panel.
     fixed = not any("protocol" in choice.set for knob in task.knobs for choice in knob.choices)
-    return [panel for panel in _run_panels(scene, run) if fixed or panel.id != "votes"]
+    return [panel for panel in panels if fixed or panel.id != "votes"]
 
 
 def _run_panels(scene: Snapshot, run: Run[Any]) -> list[Panel]:
-    model = run.model
-    assert isinstance(model, Model)
-    decided = decisions_of(model, run.now)
-    sight = Visibility(scene, model, run, run, (), None, decided, decided)
+    sight = full_visibility(scene, run)
     panels = [votes.panel(sight), map.panel(sight), timeline.panel(sight), log.panel(sight)]
     messages = replace(messages_panel.panel(sight), title="Messages, in a sample run")
     # Runs differ in length, but the layout must not change.

@@ -1,7 +1,8 @@
 """The picture of an army around the city: tents, roads to build, generals to bribe, and the attack."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from itertools import permutations, product
 from math import sin, tau
 from typing import Any, Final, NamedTuple
 
@@ -11,29 +12,30 @@ from engine.model import Model
 from engine.orders import ATTACK, ORDERS
 from engine.protocols.signed.signed_messages import SignedMessages
 from engine.run import Run
-from levels.phrases import initial, join_names, number_word, order_of, shown, upper
-from levels.tasks.judges.oracle import plan_of
-from tui.view.boards.visibility import decisions_of
+from levels.phrases import initial, number_word, order_of, shown, upper
+from levels.tasks.judges.oracle import bottleneck, plan_of
+from tui.view.boards.visibility import decisions_of, full_visibility
+from tui.view.panels.cells import cell_len
+from tui.view.panels.lines import wrap
 from tui.view.scenes.knobs import Dial, Draft
 from tui.view.scenes.people import full_name, given_name
 from tui.view.scenes.plans import props
-from tui.view.scenes.sketch import Point, Sketch, between
+from tui.view.scenes.plans._report import WIDTH, Block, Report
+from tui.view.scenes.sketch import COMPUTER, LARGE_COMPUTER, LARGE_TENT, TENT, Point, Sketch, between
 
 Pair = tuple[int, int]
-_FAULT_LABELS: Final = {
-    "altered": "lie",
-    "captured": "lost",
-    "lost": "lost",
-    "late": "late",
-    "rewritten": "forged",
-    "replayed": "replayed",
-}
-"""What happened to a letter, by the kind of its journal entry."""
-_MAX_LABELS: Final = 4
+_FAULTS: Final = ("altered", "captured", "lost", "late", "rewritten", "replayed")
+"""The kinds of journal entry for a letter that did not arrive as it should."""
+_SHIP: Final = ("█▄        ", "███████▪▄▄", " ▄██▀▀    ")
+_MAX_TRAILS: Final = 4
+_MIN_MAP: Final = 44
+"""The width that the map needs if the column of knobs and evidence is to stand beside it."""
+_ORDER, _NOTES = 0.4, 0.8
+"""The progress at which the commander's order has arrived, and at which the notes have."""
 
 
 class Camp(NamedTuple):
-    """A general. `order` is the decision, or "" if it is not known; `note` is shown until then.
+    """A general. `order` is the decision, or "" if it is not known; `note` is a remark about him.
 
     `arrival` says when the order arrives, and replaces the decision in a plan against cut roads.
     """
@@ -57,7 +59,7 @@ class SignedDelivery(NamedTuple):
 
 @dataclass(frozen=True, kw_only=True)
 class Army(props.QuestionView):
-    """A ring of tents.
+    """A ring of tents, and beside it a column with the knobs and the evidence.
 
     Attributes:
         roads: the links that exist without the plan; () if the graph is complete.
@@ -66,6 +68,8 @@ class Army(props.QuestionView):
         sizes: the knobs that set the number of generals.
         harm: (sender and receiver, fault) for the messages that break the plan.
         rides: how signed orders spread.
+        marked: the tent that went wrong, or else came closest to it.
+        evidence: the blocks of text about the run. Those that do not fit are left out.
     """
 
     camps: tuple[Camp, ...]
@@ -78,170 +82,225 @@ class Army(props.QuestionView):
     harm: tuple[tuple[Pair, str], ...]
     machines: bool
     rides: tuple[SignedDelivery, ...] = ()
+    marked: int | None = None
+    evidence: tuple[Block, ...] = ()
 
     @property
-    def _unplaced_dials(self) -> list[Dial]:
-        return [dial for dial in self.dials if dial not in dict(self.bribes) and dial not in dict(self.links)]
+    def _listed(self) -> list[Dial]:
+        """The knobs that get a line each in the column."""
+        placed = {*dict(self.bribes), *dict(self.links)}
+        return [] if props.is_question(self.dials) else [dial for dial in self.dials if dial not in placed]
 
     @property
-    def _footer_height(self) -> int:
-        return len(self.dials[0].options if props.is_question(self.dials) else self._unplaced_dials)
+    def _answers(self) -> int:
+        return len(self.dials[0].options) if props.is_question(self.dials) else 0
+
+    @property
+    def _levels(self) -> int:
+        return len(self.camps) // 2 + 1
 
     @property
     def _nights(self) -> float:
         return self.progress * max(ride.night for ride in self.rides)
 
+    @property
+    def _over(self) -> bool:
+        return self.progress == 1 if self.rides else self.progress > _NOTES
+
+    def _column(self, width: int) -> tuple[int, int]:
+        """The left edge of the column, which is 0 if it is below the map, and the lines for its knobs."""
+        title = max((cell_len(dial.title) for dial in self._listed), default=0)
+        value = max((cell_len(option) for dial in self._listed for option in dial.options), default=0)
+        left = width - WIDTH - 2 if width >= _MIN_MAP + WIDTH + 2 and title + value + 3 <= WIDTH + 1 else 0
+        rows = -(-len(self.links) // self._link_grid(width - left)[0])
+        return left, len(self._listed) + rows + bool(rows) + bool(self.cost)
+
+    def _link_grid(self, width: int) -> tuple[int, int]:
+        """The number of links in a row of the column, and the width of each."""
+        size = max((len(self._link_name(ends)) + 4 for _, ends in self.links), default=1)
+        if len(prices := {dial.price for dial, _ in self.links}) > 1:
+            size += max(map(len, prices)) + 1
+        return max(1, width // size), size
+
+    def _link_name(self, ends: Pair) -> str:
+        return "-".join(self.camps[end].name for end in ends)
+
     def min_height(self, width: int) -> int:
-        return max(9, len(self.camps)) + self._footer_height
+        left, knobs = self._column(width)
+        return (max(2 * self._levels, knobs) if left else 2 * self._levels + knobs) + self._answers
 
     def caption(self, dial: Dial) -> str:
-        if dial in dict(self.bribes):
-            return f"Bribe {self.camps[dict(self.bribes)[dial]].person}"
-        if dial in dict(self.links):
-            ends = join_names([self.camps[end].name for end in dict(self.links)[dial]])
-            return f"{'A road' if self.roads else 'An interpreter'} between {ends}"
-        return super().caption(dial)
+        return f"Bribe {self.camps[dict(self.bribes)[dial]].person}" if dial in dict(self.bribes) else ""
+
+    def paint_cost(self, sheet: Sketch) -> None:
+        """The total is part of the column."""
 
     def paint(self, sheet: Sketch) -> None:
-        height = sheet.height - self._footer_height - (self._footer_height > 0 and sheet.height > 13)
-        listed = bool(self.roads and self.links) and sheet.width >= 16 + 11 * len(self.links)
-        height -= listed
-        tall = height >= 18
-        middle, points = (sheet.width // 2, height // 2), self._points(sheet.width, height, tall)
+        (left, knobs), bottom = self._column(sheet.width), sheet.height - self._answers
+        width, height = (left - 1, bottom) if left else (sheet.width, bottom - knobs)
+        # On a road map, a free line between two camps shows whether a road joins them.
+        spare = (height - bool(self.roads) * (self._levels - 1)) // self._levels
+        shapes = (COMPUTER, LARGE_COMPUTER) if self.machines else (TENT, LARGE_TENT)
+        roof = 2 if spare > 4 else int(spare > 2)
+        points = self._points(width, height, roof)
         self._paint_roads(sheet, points)
-        if not self.links and not (self.roads and self.bribes):
-            self._paint_middle(sheet, middle, points, tall)
         for index, point in points.items():
-            self._paint_camp(sheet, index, point, tall)
-        self._paint_links(sheet, points, height if listed else None)
+            self._paint_camp(sheet, index, point, shapes[roof > 1], bool(roof), width >= _MIN_MAP)
+        if not (self.roads or self.links):
+            self._paint_middle(sheet, (width // 2, height // 2), height)
         for a, b in self.burnt + self.cut:
             text = f"{sheet.glyphs.cross} {'cut' if (a, b) in self.cut else 'burnt'}"
-            x, y = _free_spot(sheet, points[a], points[b], len(text)) or between(points[a], points[b], 0.5)
-            sheet.centre(x, y, text, "lie bold")
+            if spot := _free_spot(sheet, points[a], points[b], len(text)):
+                sheet.centre(*spot, text, "lie bold")
         self._paint_letters(sheet, points)
-        if props.is_question(self.dials):
-            props.answers(sheet, sheet.height - self._footer_height, self.dials[0])
+        self._paint_knobs(sheet, left, 0 if left else height)
+        if left and self._over:
+            self._paint_evidence(sheet, left, range(knobs + bool(knobs), bottom))
+        if self._answers:
+            props.answers(sheet, bottom, self.dials[0])
+
+    def _paint_knobs(self, sheet: Sketch, left: int, y: int) -> None:
+        glyphs, listed = sheet.glyphs, self._listed
+        if left:
+            x = left + max((cell_len(dial.title) for dial in listed), default=0) + 1
+            for down, dial in enumerate(listed, y):
+                sheet.write(left, down, upper(dial.title), "plain" if dial.selected(sheet) else "muted")
+                dial.draw(sheet, x + (cell_len(shown(dial.value)) + 2) // 2, down)
+                extra = glyphs.square * int(dial.value) if dial in self.sizes and dial.value.isdecimal() else ""
+                if len(extra := dial.price or extra) <= sheet.width - x - 5:
+                    sheet.write(x + 5 + bool(dial.price), down, extra, "gold")
         else:
-            tents = () if self.machines else self.sizes
-            icons = [
-                sheet.glyphs.tent if dial in tents else sheet.glyphs.square for dial in self._unplaced_dials
-            ]
-            props.controls(sheet, sheet.height - self._footer_height, self._unplaced_dials, icons)
+            props.controls(sheet, y, listed)
+        y += len(listed)
+        if self.links:
+            prices = {dial.price for dial, _ in self.links}
+            each = f", {min(prices)} each" if len(prices) == 1 and min(prices) else ""
+            sheet.write(left, y, f"{'Roads to build' if self.roads else 'Interpreters'}{each}:", "muted")
+            across, size = self._link_grid(sheet.width - left)
+            for index, (dial, ends) in enumerate(self.links):
+                text = glyphs.check * dial.on + self._link_name(ends)
+                x, row = left + index % across * size, y + 1 + index // across
+                dial.draw(sheet, x + (len(text) + 2) // 2, row, text, "loyal bold" if dial.on else "plain")
+                if len(prices) > 1:
+                    sheet.write(x + size - len(dial.price) - 1, row, dial.price, "muted")
+            y = row + 1
+        sheet.write(left, y, self.cost, "gold")
 
-    def _paint_links(self, sheet: Sketch, points: dict[int, Point], row: int | None) -> None:
-        """Draw the links that are for sale, side by side in `row` or else on the map."""
-        left = (sheet.width - 14 - 11 * len(self.links)) // 2
-        for index, (dial, (a, b)) in enumerate(self.links):
-            text = f"{self.camps[a].name}-{self.camps[b].name}" if row or sheet.width >= 60 else ""
-            text = sheet.glyphs.check + text if dial.on else text or " "
-            if row:
-                x, y = left + 20 + 11 * index, row
-            else:
-                x, y = _free_spot(sheet, points[a], points[b], len(text) + 2) or between(
-                    points[a], points[b], 0.5
-                )
-            dial.draw(sheet, x, y, text, "loyal bold" if dial.on else "muted")
-        if row:
-            sheet.write(left, row, "Build a road:", "gold")
-        elif self.links and sheet.width >= 76:
-            sheet.write(1, 0, f"[ ] {'roads to build' if self.roads else 'interpreters to hire'}", "muted")
+    def _paint_evidence(self, sheet: Sketch, left: int, lines: range) -> None:
+        blocks, free = [], len(lines)
+        for title, *rest in filter(None, self.evidence):
+            rows = [(line, "gold") for line in wrap(title, WIDTH + 1)]
+            rows += [(f" {line}", "plain") for text in rest for line in wrap(text, WIDTH)]
+            if len(rows) <= free:
+                blocks.append(rows)
+                free -= len(rows)
+        gap = [("", "plain")] * (free >= len(blocks) - 1)
+        for y, (line, style) in zip(lines, (row for rows in blocks for row in rows + gap), strict=False):
+            sheet.write(left, y, line, style)
 
-    def _points(self, width: int, height: int, tall: bool) -> dict[int, Point]:
+    def _points(self, width: int, height: int, roof: int) -> dict[int, Point]:
         """The position of each name, evenly spaced vertically so that neighbours never share a line."""
-        count, top = len(self.camps), 2 if tall else 1
-        points = {}
+        count, points = len(self.camps), {}
+        reach = max(0, width // 2 - (9 if width >= _MIN_MAP else 8))
         for seat, index in enumerate(_clockwise_order(count, self.roads)):
-            x = width // 2 + round(sin(tau * seat / count) * width * 0.38)
-            points[index] = x, top + min(seat, count - seat) * (height - 2 - top) // max(1, count // 2)
+            side = (2 * seat < count) - (2 * seat > count) if seat else 0
+            x = width // 2 + side * min(reach, max(9, round(abs(sin(tau * seat / count)) * reach)))
+            points[index] = x, roof + min(seat, count - seat) * (height - 2 - roof) // max(1, count // 2)
         return points
 
     def _paint_roads(self, sheet: Sketch, points: dict[int, Point]) -> None:
+        glyphs = sheet.glyphs
+
+        def trail(a: int, b: int, symbol: str, style: str) -> None:
+            props.trail(sheet, points[min(a, b)], points[max(a, b)], symbol, style)
+
         for a, b in self.roads or [ends for _, ends in self.links]:
-            props.trail(sheet, points[a], points[b], sheet.glyphs.road, "plain" if self.roads else "line")
-        if not self.roads and not self.links and not self.harm:
-            for point in points.values():
-                props.trail(sheet, points[0], point, sheet.glyphs.road, "line")
-        for (a, b), _ in self.harm[:_MAX_LABELS]:
-            props.trail(sheet, points[a], points[b], sheet.glyphs.road, "lie")
+            style = "lie" if (a, b) in self.burnt or {(a, b), (b, a)} & set(self.cut) else "plain"
+            trail(a, b, glyphs.road, style if self.roads else "line")
         for dial, (a, b) in self.links:
             if dial.on:
-                props.trail(sheet, points[a], points[b], sheet.glyphs.bullet, "loyal")
-            elif dial.selected(sheet):
-                props.trail(sheet, points[a], points[b], sheet.glyphs.hollow, "gold")
+                trail(a, b, glyphs.bullet, "loyal")
+            elif dial.selected(sheet) and sheet.room.lit and not self.headline:
+                trail(a, b, glyphs.hollow, "gold")
+        few = len(self.harm) <= _MAX_TRAILS
+        harm = [ends for ends, kind in self.harm if few or (ends[1] == self.marked and kind != "lost")]
+        for a, b in harm[:_MAX_TRAILS] if self._over else ():
+            trail(a, b, glyphs.road, "lie")
 
-    def _paint_middle(self, sheet: Sketch, middle: Point, points: dict[int, Point], tall: bool) -> None:
-        x, y = middle
-        if self.machines:
-            sheet.cutout(x, y - 1, ("█▄        ", "███████▪▄▄", " ▄██▀▀    "), "muted")
+    def _paint_middle(self, sheet: Sketch, middle: Point, height: int) -> None:
+        """Draw the city or the ship, unless it would cover a camp."""
+        art = _SHIP if self.machines else sheet.glyphs.city if height >= 18 else sheet.glyphs.city_small
+        x, y, half = middle[0], middle[1] - len(art) // 2, len(art[0]) // 2 + 1
+        cells = product(range(x - half, x + half + 1), range(y, y + len(art)))
+        if any(sheet.at(*cell) not in (" ", sheet.glyphs.road) for cell in cells):
             return
-        for index, camp in enumerate(self.camps):
-            if camp.order == ATTACK and self.progress > 0.5:
-                sheet.centre(*between(points[index], middle, 0.55 * self.progress), "iii", "attack")
-        city = sheet.glyphs.city_large if tall else sheet.glyphs.city_small
-        sheet.cutout(x, y - len(city) // 2, city, "muted")
+        sheet.sprite(x, y, art, "muted")
         united = {camp.order for camp in self.camps if not camp.traitor} == {ATTACK}
-        if united and self.headline and self.progress > 0.8:
-            sheet.flames(x, y - len(city) // 2, len(city[0]))
+        if united and self.headline and self._over and not self.machines:
+            sheet.flames(x, y, len(art[0]))
 
-    def _paint_camp(self, sheet: Sketch, index: int, point: Point, tall: bool) -> None:
-        camp, (x, y), glyphs = self.camps[index], point, sheet.glyphs
-        order = camp.order if (self.progress == 1 if self.rides else self.progress > 0.5) else ""
-        style = "lie" if camp.traitor else "network" if camp.note else order if order in ORDERS else "plain"
-        roof = ("█▀▀▀█", "█▄▪▄█") if self.machines else (glyphs.tent, glyphs.tent * 3)
-        name, wide = camp.person, sheet.width >= 60
-        if 3 * (len(self.camps) // 2 + 1) <= sheet.height - self._footer_height or index == 0:
-            sheet.cutout(x, y - 1 - tall, roof if tall else roof[1:], style)
-            name = name if wide else camp.name
-        else:
-            icon = glyphs.square if self.machines else glyphs.tent
-            name = f"{icon * 2} {name}" if wide else icon + camp.name
-        sheet.centre(x, y, f" {name} ", style)
-        word = ("faulty" if self.machines else "traitor") if camp.traitor else shown(order) or camp.note
-        dial = next((dial for dial, seat in self.bribes if seat == index), None)
-        if camp.arrival:
+    def _paint_camp(
+        self, sheet: Sketch, index: int, point: Point, shape: tuple[str, ...], above: bool, wide: bool
+    ) -> None:
+        """Draw a tent above its name or beside it, and a line below."""
+        camp, (x, y) = self.camps[index], point
+        order = camp.order if self._over else ""
+        style = "lie" if camp.traitor else order if order in ORDERS else "network" if camp.note else "plain"
+        name = camp.person if wide and (above or len(self.camps) < 7) else camp.name
+        name = f"{camp.name}, {camp.note}" if camp.note and wide else name
+        marked = index == self.marked and self._over
+        sheet.centre(x + 3 * (not above), y, f" {name} ", "gold bold" if marked else style)
+        sheet.sprite(*((x, y - len(shape)) if above else (x - len(name) // 2 - 1, y)), shape, style)
+        word = f"{order}s" if order in ORDERS else shown(order) or camp.note * (not wide)
+        if camp.traitor:
+            word = "faulty" if self.machines else "traitor"
+        elif order and not index and (self.machines or camp.name == "C"):
+            word = f"{'sends' if self.machines else 'orders'} {shown(order)}"
+        elif camp.arrival:
             word = order and camp.arrival
-        elif self.rides and wide and index and not camp.traitor:
+        elif self.rides and wide and index:
             word = self._orders_received(index, order)
-        if dial is None:
-            sheet.centre(x, y + 1, word and f" {word} ", style)
-        else:
-            dial.draw(
-                sheet, x, y + 1, "bribed" if dial.on else dial.price or "bribe", "lie" if dial.on else "muted"
-            )
-            if order:
-                sheet.write(x + 3, y - 1, word if wide else initial(order), style)
+        dial = next((dial for dial, seat in self.bribes if seat == index), None)
+        if dial is not None:
+            text, word = "bribed" if dial.on else dial.price or "bribe", "" if dial.on or not index else word
+            word *= wide
+            shift = (len(word) + 1) // 2 if word else 0
+            dial.draw(sheet, x - shift, y + 1, text, "lie" if dial.on else "muted")
+            x += (len(text) + 1) // 2 + 2 - shift + len(word) // 2
+        if word:
+            text = word if len(word) > 15 else f" {word} "
+            sheet.centre(x, y + 1, text, f"{style} bold chosen" if marked else style)
 
     def _orders_received(self, index: int, order: str) -> str:
         heard = [ride for ride in self.rides if ride.receiver == index and ride.night <= self._nights]
         if len(heard) == 1:
             return f"night {heard[0].night}: {shown(heard[0].order)}"
-        return ("both orders" if heard else "no order") + (order and f": {shown(order)}")
+        if order:
+            return f"{'has both' if heard else 'no order'}: {shown(order)}"
+        return "has both" if heard else ""
 
     def _paint_letters(self, sheet: Sketch, points: dict[int, Point]) -> None:
-        if self.rides and self.progress < 1:
+        """Draw the letters in transit: the commander's, then those between the lieutenants."""
+        if self._over or self.holds is None or not any(camp.order for camp in self.camps):
+            return
+        if self.rides:
             past, part = divmod(self._nights, 1)
-            unit = "Hour" if self.camps[-1].arrival else "Night"
-            sheet.write(1, 0, f"{unit} {past + 1:.0f}", "gold")
+            sheet.write(1, 0, f"{'Hour' if self.camps[-1].arrival else 'Night'} {past + 1:.0f}", "gold")
             for ride in self.rides:
                 if ride.night == past + 1:
                     x, y = between(points[ride.sender], points[ride.receiver], 0.2 + 0.6 * part)
                     sheet.centre(x, y, f"[{initial(ride.order)}]", f"{ride.order} bold")
             return
-        if self.progress <= 0.5:
-            for a, b in dict(self.harm) or self.roads or [(0, index) for index in points if index]:
-                x, y = between(points[a], points[b], 0.15 + 1.4 * self.progress)
-                sheet.put(x, y, sheet.glyphs.square, "lie" if self.harm else "gold")
-            return
-        for (a, b), word in self.harm[:_MAX_LABELS]:
-            text = (
-                f"{word}→"
-                if points[a][0] < points[b][0]
-                else f"←{word}"
-                if points[a][0] > points[b][0]
-                else word
-            )
-            if point := _free_spot(sheet, points[a], points[b], len(text)):
-                sheet.centre(*point, text, "lie bold")
+        built = [ends for dial, ends in self.links if dial.on]
+        roads = [road for road in (*self.roads, *built) if road not in self.burnt] if self.roads else ()
+        first, lies = self.progress <= _ORDER, dict(self.harm)
+        part = self.progress / _ORDER if first else (self.progress - _ORDER) / (_NOTES - _ORDER)
+        for a, b in permutations(points, 2):
+            joined = not roads or (a, b) in roads or (b, a) in roads
+            if joined and b and (a == 0) == first and (first or len(points) < 7 or b == (self.marked or 1)):
+                x, y = between(points[a], points[b], 0.15 + 0.7 * part)
+                if sheet.at(x, y) in (" ", sheet.glyphs.road, sheet.glyphs.bullet):
+                    sheet.stamp(x, y, sheet.glyphs.square, "lie" if (a, b) in lies else "gold")
 
 
 def _free_spot(sheet: Sketch, start: Point, end: Point, width: int) -> Point | None:
@@ -326,11 +385,7 @@ def build(draft: Draft) -> Army | None:
             if knob.tick and len(knob.add.get(key, ())) == 1
         ]
 
-    harm = {
-        (e.process, e.peer): "silent" if e.kind == "altered" and e.payload is None else _FAULT_LABELS[e.kind]
-        for e in (run.journal if run else ())
-        if e.kind in _FAULT_LABELS
-    }
+    harm = {(e.process, e.peer): e.kind for e in (run.journal if run else ()) if e.kind in _FAULTS}
     fields, machines = draft.fields("roads"), "computers" in draft.setting.goods
     if fields["headline"] and draft.task.terms.judge == "oracle":
         who = f"{draft.setting.goods['computers']} computers" if machines else f"{len(camps)} generals"
@@ -342,7 +397,7 @@ def build(draft: Draft) -> Army | None:
     cuts = run.model.faults.roads.cuts if run is not None and isinstance(run.model, Model) else ()
     for cut in cuts:
         harm = {ends: word for ends, word in harm.items() if set(ends) != {cut.a, cut.b}}
-    return Army(
+    army = Army(
         cut=tuple((cut.a, cut.b) for cut in cuts),
         camps=camps,
         roads=roads,
@@ -360,6 +415,22 @@ def build(draft: Draft) -> Army | None:
         machines=machines,
         rides=_rides(run) if run and offers("edges") and isinstance(scenario.machine, SignedMessages) else (),
         **fields,
+    )
+    return _explained(army, draft, run) if run is not None and isinstance(run.model, Model) else army
+
+
+def _explained(army: Army, draft: Draft, run: Run[Any]) -> Army:
+    """Add the evidence of the run, and say what it shows."""
+    assert draft.outcome is not None
+    broken = run is draft.outcome.run or run is draft.outcome.details
+    report = Report(full_visibility(draft.snapshot, run), broken)
+    sentence, narrow = report.sentence(), bottleneck(draft.setting, report.sight.model.machine)
+    count = tuple(line.replace("so he ", "so it ") if army.machines else line for line in report.count())
+    return replace(
+        army,
+        marked=report.marked,
+        evidence=(report.attack(), count, (narrow,) * bool(narrow and broken), report.cross_check()),
+        cause=army.cause and (sentence or army.cause),
     )
 
 

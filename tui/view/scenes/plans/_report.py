@@ -1,0 +1,207 @@
+"""What happened to a planned army in one run: who told whom what, and how the deciding tent counted."""
+
+from dataclasses import dataclass, replace
+
+from engine.cached import cached_property
+from engine.grammar import with_verb
+from engine.oracle.plans.narrow_roads import describe_congestion
+from engine.orders import ATTACK, ORDERS
+from engine.protocols.oral.oral_messages_on_graph import OralMessagesOnGraph
+from engine.protocols.signed.signed_messages import SignedMessages
+from levels.phrases import amount, join_names, number_word, shown, upper
+from tui.view.boards.visibility import Visibility, VisibleMessage
+from tui.view.scenes.ring import tents
+
+Block = tuple[str, ...]
+"""A title and its lines."""
+WIDTH = 30
+MAX_LINES = 4
+"""The number of lines that may list the traitors' letters. Longer attacks are summarised."""
+
+
+@dataclass(frozen=True)
+class Report:
+    """The account of a finished run. `broken` is whether the army failed in it."""
+
+    sight: Visibility
+    broken: bool
+
+    @cached_property
+    def marked(self) -> int | None:
+        """The tent that went wrong, or else the one that came closest; None if there is nothing to explain."""
+        decided, followers = self.sight.decided, self._followers
+        if not followers or not self.sight.has_commander or not {decided[p] for p in followers} <= set(ORDERS):
+            return None
+        if not self.broken:
+            at_risk = followers if self._how else filter(self._misread, followers)
+            return min(at_risk, key=self._safety, default=None)
+        orders = [decided[p] for p in followers]
+        usual = decided[0] or max(orders, key=lambda order: (orders.count(order), order == ATTACK))
+        if self._signed and not decided[0]:
+            return min(followers, key=lambda p: (len(self._held(p)), decided[p] != ATTACK))
+        return min((p for p in followers if decided[p] != usual), key=self._safety, default=None)
+
+    def sentence(self) -> str:
+        """What the enemy did, and its effect at the marked tent; "" if that is not known."""
+        traitors = sorted(self.sight.run.now.traitors)
+        if traitors and not self.broken and all(t.sender not in traitors for t in self.sight.visible_messages):
+            return f"No letter passes through {join_names(list(map(self.sight.name, traitors)))}, so none is altered."
+        if self.marked is None:
+            return ""
+        process, decided = self.marked, self.sight.decided
+        name, does = self.sight.name(process), f"{decided[process]}s"
+        why = self._why(process)
+        if not self.broken:
+            lead = "No lies work: if " * bool(self._told) + (self._how and f"{self._how}, ")
+            return upper(f"{lead}{name} still {why}, and {does} with the others.")
+        other = next((p for p in self._followers if decided[p] != decided[process]), None)
+        if decided[0]:
+            contrast = f"against {self.sight.name(0)}'s order"
+        elif other is not None:
+            contrast = f"while {self.sight.name(other)} {decided[other]}s"
+        else:
+            return ""
+        return upper(f"{self._how and f'{self._how}: '}{name} {why}, and {does} {contrast}.")
+
+    def attack(self) -> Block:
+        """What the traitors sent."""
+        lines = self._lies()
+        if len(lines) > MAX_LINES:
+            senders = sorted({t.sender for t in self._told})
+            lines = [f"{amount(len(self._told), 'lies')} from {', '.join(map(self.sight.name, senders))}"]
+        lines += [f"{self._congestion}."] * bool(self._congestion)
+        return ("The attack:" if self.broken else "An attack that fails:", *lines) if lines else ()
+
+    def count(self) -> Block:
+        """The votes or sealed orders at the marked tent, by sender."""
+        if self.marked is None:
+            return ()
+        sight, account = self.sight, tents.account_of(self.sight)
+        tent = tents.tents(sight)[self.marked]
+        captions = (*(self._routes(self.marked) or account.evidence(self.marked)), *tent.captions)
+        lines = (next((text for text in each if len(text) <= WIDTH), each[-1]) for each in captions)
+        misread = self._misread(self.marked)
+        return (f"At {sight.name(self.marked)}:", *[f"He misreads {misread}."] * bool(misread), *lines)
+
+    def cross_check(self) -> Block:
+        """The count that settled one of the marked tent's votes."""
+        if self.marked is None:
+            return ()
+        # The account prefers a note that its seats lied about. It would call a single seat "you".
+        traitors = tuple(sorted(self.sight.run.now.traitors))
+        account = tents.account_of(replace(self.sight, seats=traitors if traitors[1:] else ()))
+        return tuple(account.cross_check(self.marked).splitlines())
+
+    @cached_property
+    def _congestion(self) -> str:
+        return "" if self.sight.model.faults.roads.capacity is None else describe_congestion(self.sight.run)
+
+    @cached_property
+    def _followers(self) -> list[int]:
+        return [p for p in self.sight.loyal if p]
+
+    @property
+    def _signed(self) -> bool:
+        return isinstance(self.sight.model.machine, SignedMessages)
+
+    @cached_property
+    def _told(self) -> list[VisibleMessage]:
+        return [t for t in self.sight.visible_messages if t.lie]
+
+    def _held(self, process: int) -> set[str]:
+        return {chain.order for chain in self.sight.run.now.states[process].held}
+
+    def _misread(self, process: int) -> str:
+        """The names of the senders whose words mean the opposite to this tent."""
+        senders = dict.fromkeys(t.sender for t in self.sight.messages_to.get(process, ()))
+        return join_names(
+            [self.sight.name(p) for p in senders if self.sight.model.faults.roads.swaps(p, process)]
+        )
+
+    def _safety(self, process: int) -> tuple[int, bool]:
+        """Low for a tent with a close vote or a late order, and for one that was lied to."""
+        if self._signed:
+            margin = -max((len(chain.signers) for chain in self.sight.run.now.states[process].held), default=99)
+        else:
+            margin = sum(abs(2 * each.attacks - len(each.votes)) for each in self.sight.ballots(process)[:1])
+        return margin, all(t.receiver != process for t in self._told)
+
+    @cached_property
+    def _how(self) -> str:
+        """The faults of the run, as a clause; "" if there are none."""
+        sight, name = self.sight, self.sight.name
+        roads, parts = sight.model.faults.roads, []
+        liars = sorted({t.sender for t in self._told if t.payload is not None and not t.forged})
+        silent = sorted({t.sender for t in self._told if not t.forged} - set(liars))
+        if 0 in liars:
+            orders = {t.order for t in sight.visible_messages if t.round == 1}
+            parts += [f"{name(0)} sends different orders"] * (len(orders) > 1)
+            liars = liars[len(orders) > 1 :]
+        for group, verbs in ((liars, ("lies", "lie")), (silent, ("stays silent", "stay silent"))):
+            parts += [with_verb([name(p) for p in group], *verbs)] if group else []
+        if forged := sorted({name(t.sender) for t in self._told if t.forged}):
+            parts.append(f"a traitor writes in the name of {join_names(forged)}")
+        parts += [f"the road {name(cut.a)}-{name(cut.b)} is cut" for cut in roads.cuts]
+        if self._congestion:
+            parts.append(self._congestion[0].lower() + self._congestion[1:])
+        return ", and ".join(parts)
+
+    def _why(self, process: int) -> str:
+        """What decided a tent, as a verb phrase."""
+        sight = self.sight
+        if self._signed:
+            return self._why_sealed(process)
+        ballots = sight.ballots(process)
+        if not ballots or sight.model.machine.id == "majority-vote":
+            return f"is told {shown(sight.decided[process])}"
+        votes, result = ballots[0].votes, ballots[0].result
+        won = votes.count(result)
+        count = f"counts {number_word(won)} of {number_word(len(votes))} votes for {shown(result)}"
+        if won == len(votes):
+            count = f"counts every vote as {shown(result)}"
+        elif ballots[0].tie:
+            count = f"counts a tie, {number_word(won)} to {number_word(won)}"
+        misread = self._misread(process)
+        return f"misreads the letters from {misread}, {count}" if misread else count
+
+    def _why_sealed(self, process: int) -> str:
+        sight, held = self.sight, self._held(process)
+        chains = [chain for p in self._followers for chain in sight.run.now.states[p].held]
+        missing = next((chain for chain in chains if chain.order not in held), None)
+        if missing is None and held:
+            return f"gets {'both orders' if len(held) > 1 else shown(min(held))}"
+        what = shown(missing.order) if missing and held else "the order"
+        for t in sight.messages_to.get(process, ()):
+            if t.order not in held and t.arrived > 0:
+                return f"rejects {sight.name(t.sender)}'s letter with {what}"
+        if missing and process in missing.signers:
+            return f"is never sent the {shown(missing.order)} that carries his seal"
+        return f"does not get {what} in time"
+
+    def _lies(self) -> list[str]:
+        """One line for each false statement, with all its readers. A commander's other orders are included."""
+        name, readers = self.sight.name, dict[tuple[str, str], list[str]]()
+        split = any(t.round == 1 for t in self._told)
+        for t in self.sight.visible_messages:
+            if t.lie or (split and t.round == 1):
+                said = "nothing" if t.payload is None else shown(t.order)
+                if t.path[1:] and t.payload is not None and not self._signed:
+                    said = f"{name(t.path[-1])} said {said}"
+                readers.setdefault(("Forged, " * t.forged + name(t.sender), said), []).append(name(t.receiver))
+        senders: dict[str, list[str]] = {}
+        for (sender, said), group in readers.items():
+            senders.setdefault(f"{' '.join(dict.fromkeys(group))}: {said}", []).append(sender)
+        return [f"{' '.join(group)} to {rest}" for rest, group in senders.items()]
+
+    def _routes(self, process: int) -> list[Block]:
+        """On a map with one round of notes, each copy of the order with the camps that it passed."""
+        machine = self.sight.model.machine
+        if not isinstance(machine, OralMessagesOnGraph) or machine.depth > 1:
+            return []
+        ballot, (_, ways) = self.sight.ballots(process)[0], machine.instances[(0,)]
+        lines: list[Block] = []
+        for place, (first, vote) in enumerate(zip(ballot.voters, ballot.votes, strict=True)):
+            camps = () if first == process else ways[process][place][:-1]
+            route = f"via {' '.join(map(self.sight.name, camps))}" if camps else f"from {self.sight.name(0)}"
+            lines.append((f"{shown(vote)} {route}",))
+        return lines
