@@ -17,6 +17,7 @@ from levels.stage.snapshot import NOTES, SUSPICIONS, MoveKind
 from levels.stage.task import Task
 from levels.stage.tree import Entry, Tree
 from levels.stage.turns import Stopped
+from levels.tasks.plan import Plan
 
 
 def require_move(position: Position, kind: MoveKind) -> None:
@@ -43,6 +44,20 @@ def draft(position: Position, place: int, label: str) -> Step:
         return Step(position)
     text = option_text(position.turns.model, batch[place], label)
     return Step(_with_draft(position, place, label, text), moves.Draft(place, label).record)
+
+
+def displaced_draft(place: int, position: Position) -> moves.Move | None:
+    """If a crash is one too many, the move that takes back an earlier one. Likewise for a purchase."""
+    batch, model = position.batch, position.turns.model
+    if isinstance(model, Plan):
+        other = model.displaced(position.run.now, position.drafts, place)
+        return None if other is None else moves.Draft(other, model.labels[other][0])
+    if place >= len(batch) or batch[place].subject.kind != "crash" or not position.snapshot.obstacle:
+        return None
+    others = (
+        at for at, label in position.drafts.items() if at != place and label != batch[at].option(None).label
+    )
+    return next((moves.Draft(at, batch[at].option(None).label) for at in others), None)
 
 
 def _with_draft(position: Position, place: int, label: str, text: str, feedback: str = "") -> Position:

@@ -9,6 +9,7 @@ from levels.player_data.home import Home
 from levels.session import moves
 from levels.session.fooled import friend_message
 from levels.session.position import Step
+from levels.session.run_moves import displaced_draft
 from levels.session.session import Session
 from levels.stage.snapshot import MoveKind
 from tui.plain._menu import Menu, actions
@@ -303,6 +304,8 @@ class PlainGame(Narrator):
     def _set(self, match: Session, place: int, label: str, immediate: bool) -> None:
         closes = any(letter.completes for letter in board_of(match).letters)
         self._play_move(match, moves.Draft(place, label))
+        if undo := displaced_draft(place, match.step.position):
+            self._play_move(match, undo)
         if immediate or (closes and not match.undecided):
             self._play_move(match, moves.Dispatch())
 

@@ -7,9 +7,8 @@ from typing import TYPE_CHECKING
 from engine.actions import Say
 from levels.key_text import template
 from levels.session import moves
-from levels.session.position import Position
+from levels.session.run_moves import displaced_draft
 from levels.stage.tree import Entry
-from levels.tasks.plan import Plan
 from tui.input.keymap import LETTERS
 from tui.screens._numbers import allowed, append_digit, numbers
 from tui.view.board import KeyAction
@@ -19,20 +18,6 @@ from tui.view.panels.body import Row
 
 if TYPE_CHECKING:
     from tui.screens.board_screen import BoardScreen
-
-
-def _spare_another(place: int, position: Position) -> moves.Move | None:
-    """If a crash is one too many, the move that takes back an earlier one. Likewise for a purchase."""
-    batch, model = position.batch, position.turns.model
-    if isinstance(model, Plan):
-        other = model.displaced(position.run.now, position.drafts, place)
-        return None if other is None else moves.Draft(other, model.labels[other][0])
-    if place >= len(batch) or batch[place].subject.kind != "crash" or not position.snapshot.obstacle:
-        return None
-    others = (
-        at for at, label in position.drafts.items() if at != place and label != batch[at].option(None).label
-    )
-    return next((moves.Draft(at, batch[at].option(None).label) for at in others), None)
 
 
 class DraftEditor:
@@ -96,7 +81,7 @@ class DraftEditor:
                 self._blocks.append((before, after))
             then()
 
-        screen._send(moves.Draft(place, label), done, slow=show, follow_up=partial(_spare_another, place))
+        screen._send(moves.Draft(place, label), done, slow=show, follow_up=partial(displaced_draft, place))
         if replaces:
             show()
 

@@ -61,7 +61,7 @@ def _attacks(plan: Plan, enemy: Enemy) -> Iterator[Run[Any]]:
 
 
 def _closeness(run: Run[Any]) -> tuple[int, ...]:
-    """With seals: a forgery, then the latest news. With votes: the narrowest majority, preferably for ATTACK."""
+    """With seals: a forgery, then the latest news. With votes: the narrowest majority for ATTACK."""
     model = run.model
     assert isinstance(model, Model)
     machine, loyal = model.machine, [p for p in model.loyal(run.now) if p]

@@ -45,7 +45,8 @@ class Report:
         """What the enemy did, and its effect at the marked tent; "" if that is not known."""
         traitors = sorted(self.sight.run.now.traitors)
         if traitors and not self.broken and all(t.sender not in traitors for t in self.sight.visible_messages):
-            return f"No letter passes through {join_names(list(map(self.sight.name, traitors)))}, so none is altered."
+            who = join_names([self.sight.name(p) for p in traitors])
+            return f"No letter passes through {who}, so none is altered."
         if self.marked is None:
             return ""
         process, decided = self.marked, self.sight.decided
@@ -53,6 +54,7 @@ class Report:
         why = self._why(process)
         if not self.broken:
             lead = "No lies work: if " * bool(self._told) + (self._how and f"{self._how}, ")
+            lead += "but " * bool(lead and not self._told)
             return upper(f"{lead}{name} still {why}, and {does} with the others.")
         other = next((p for p in self._followers if decided[p] != decided[process]), None)
         if decided[0]:
