@@ -17,7 +17,6 @@ from levels.stage.snapshot import NOTES, SUSPICIONS, MoveKind
 from levels.stage.task import Task
 from levels.stage.tree import Entry, Tree
 from levels.stage.turns import Stopped
-from levels.tasks.plan import Plan
 
 
 def require_move(position: Position, kind: MoveKind) -> None:
@@ -47,11 +46,11 @@ def draft(position: Position, place: int, label: str) -> Step:
 
 
 def displaced_draft(place: int, position: Position) -> moves.Move | None:
-    """If a crash is one too many, the move that takes back an earlier one. Likewise for a purchase."""
+    """If the crash or purchase at `place` is one too many, the move that takes back an earlier one."""
     batch, model = position.batch, position.turns.model
-    if isinstance(model, Plan):
+    if isinstance(model, Task):
         other = model.displaced(position.run.now, position.drafts, place)
-        return None if other is None else moves.Draft(other, model.labels[other][0])
+        return None if other is None else moves.Draft(*other)
     if place >= len(batch) or batch[place].subject.kind != "crash" or not position.snapshot.obstacle:
         return None
     others = (

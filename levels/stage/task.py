@@ -200,6 +200,10 @@ class Task(Transitions[C]):
         """Name on screen -> what the drafts cost. None means the sum of the choices' costs."""
         return None
 
+    def displaced(self, now: C, drafts: Mapping[int, str], place: int) -> tuple[int, str] | None:
+        """The place and label that take back an earlier draft, if the one at `place` replaces it."""
+        return None
+
     def answered(self, now: C) -> tuple[Answered, ...]:
         """The submitted answers of an exam; () for all other tasks."""
         return ()

@@ -25,7 +25,7 @@ from engine.run import Run
 from levels.format.earlier_rules import current_parameters
 from levels.format.level import Stage, StageTables
 from levels.format.network import KNOBS, keys_of
-from levels.format.plan_tables import Knob, PlanTask
+from levels.format.plan_tables import TICK, Knob, PlanTask
 from levels.format.stage_tables import Reference
 from levels.io.problems import Problem, join_words
 from levels.phrases import amount, shown
@@ -199,13 +199,13 @@ class Plan(Task[PlanState]):
             )
         return self._examples[picks]
 
-    def displaced(self, now: PlanState, drafts: Mapping[int, str], place: int) -> int | None:
-        """The checkbox to clear after the one at `place` is ticked, if the budget never covers two."""
+    def displaced(self, now: PlanState, drafts: Mapping[int, str], place: int) -> tuple[int, str] | None:
+        """A ticked checkbox replaces the earlier one if the budget never covers two."""
         purse, picks = self.terms.purse, self.picks_of(drafts, now)
         prices = {at: price for at, knob in enumerate(self.knobs) if knob.tick and (price := self.price(knob))}
         if not isinstance(purse, int) or place not in prices or sum(sorted(prices.values())[:2]) <= purse:
             return None
-        return next((at for at in prices if at != place and picks[at] and picks[place]), None)
+        return next(((at, TICK[0]) for at in prices if at != place and picks[at] and picks[place]), None)
 
     def price(self, knob: Knob) -> int:
         """The price of what a checkbox, or one unit of a number, buys."""

@@ -8,4 +8,6 @@ def test_the_order_spreads_one_road_each_night():
     early, dawn = picture(won.frame(won, 1)), picture(won)
     assert "Night 1" in early
     assert early.count("[A]") == 3
-    assert (dawn.count("night 1: ATTACK"), dawn.count("night 2: ATTACK")) == (3, 2)
+    # One of C's three neighbours is the traitor, and the order goes around him.
+    counts = [dawn.count(text) for text in ("traitor", "night 1: ATTACK", "night 2: ATTACK")]
+    assert counts == [1, 2, 2]

@@ -42,7 +42,9 @@ def test_title_names_the_round_for_every_sender() -> None:
 def test_successful_plan_says_how_to_continue() -> None:
     match = opened_earlier("the-long-road")
     assert title(match, "comes") == "Outcome: it breaks"
-    assert "C breaks it with 1 lie (sending RETREAT to L5):" in panel(board_of(match), "comes").body.text()
+    assert panel(board_of(match), "comes").body.text() == [
+        "C breaks it with 1 lie (sending RETREAT to L5): L1 attacks, L2 retreats."
+    ]
     assert board_of(match).status == "Space changes your choice; you see the result at once."
     match.set(5, "yes")
     assert title(match, "comes") == "Outcome: it holds"

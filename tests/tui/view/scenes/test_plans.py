@@ -84,11 +84,13 @@ def test_other_camps_appear_once_they_have_broken_a_plan() -> None:
     assert "L5" in play("one-administrator", *together, Dispatch(), Draft(0, "5"))
 
 
-def test_the_reason_for_a_refusal_is_only_in_the_hand() -> None:
-    session = LevelSession(campaign.shipped().level("twenty-envoys"))
-    scene = board_of(session.play(Dispatch())).scene
-    assert "Nobody gets through" in picture(scene.detail_pane(scene.start()))
-    assert scene.status(session.feedback) == "Not yet. Change something and try again."
+def test_the_reason_for_a_refusal_is_only_in_the_story() -> None:
+    session = LevelSession(campaign.shipped().level("whom-do-you-bribe"))
+    board = board_of(session.play(Dispatch()))
+    scene = board.scene
+    assert scene.status(session.feedback) == "Nobody lies, and everybody obeys."
+    assert "Nobody lies" not in picture(scene.detail_pane(scene.start()))
+    assert "Nobody lies" not in str([panel.body.text() for panel in board.panels])
 
 
 def test_the_city_falls_at_the_end_of_the_film() -> None:

@@ -145,8 +145,10 @@ def _lies(sight: Visibility, columns: Mapping[int, _Column]) -> Iterator[Line]:
     liars = {
         p: {*column.liars, *(lie.sender for lie in sight.lies_to.get(p, ()))} for p, column in columns.items()
     }
+    groups: dict[str, list[str]] = {}
     for liar in sorted(set().union(*liars.values())):
-        victims = [sight.name(p) for p in columns if liar in liars[p]]
-        yield Line(
-            f"{sight.name(liar)} {'lied' if sight.run.over else 'lies'} to {join_names(victims)}.", "lie"
-        )
+        victims = join_names([sight.name(p) for p in columns if liar in liars[p]])
+        groups.setdefault(victims, []).append(sight.name(liar))
+    for victims, names in groups.items():
+        verb = "lied" if sight.run.over else "lie" if names[1:] else "lies"
+        yield Line(f"{join_names(names)} {verb} to {victims}.", "lie")
