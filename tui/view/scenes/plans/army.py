@@ -287,9 +287,9 @@ class Army(props.QuestionView):
             past, part = divmod(self._nights, 1)
             sheet.write(1, 0, f"{'Hour' if self.camps[-1].arrival else 'Night'} {past + 1:.0f}", "gold")
             for ride in self.rides:
-                if ride.night == past + 1:
-                    x, y = between(points[ride.sender], points[ride.receiver], 0.2 + 0.6 * part)
-                    sheet.centre(x, y, f"[{initial(ride.order)}]", f"{ride.order} bold")
+                ends = points[ride.sender], points[ride.receiver]
+                if ride.night == past + 1 and (spot := _free_spot(sheet, *ends, 3, 0.2 + 0.6 * part)):
+                    sheet.centre(*spot, f"[{initial(ride.order)}]", f"{ride.order} bold")
             return
         built = [ends for dial, ends in self.links if dial.on]
         roads = [road for road in (*self.roads, *built) if road not in self.burnt] if self.roads else ()
@@ -303,11 +303,11 @@ class Army(props.QuestionView):
                     sheet.stamp(x, y, sheet.glyphs.square, "lie" if (a, b) in lies else "gold")
 
 
-def _free_spot(sheet: Sketch, start: Point, end: Point, width: int) -> Point | None:
-    """The point nearest to the middle of a road where a text covers nothing but roads."""
+def _free_spot(sheet: Sketch, start: Point, end: Point, width: int, part: float = 0.5) -> Point | None:
+    """The point nearest to the fraction `part` of a road where a text covers nothing but roads."""
     ground = (" ", sheet.glyphs.road, sheet.glyphs.bullet, sheet.glyphs.hollow)
     for step in sorted(range(-8, 9), key=abs):
-        x, y = between(start, end, 0.5 + step / 20)
+        x, y = between(start, end, min(1, max(0, part + step / 20)))
         if all(sheet.at(x - width // 2 + dx, y) in ground for dx in range(-1, width + 1)):
             return x, y
     return None
