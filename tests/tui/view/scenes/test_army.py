@@ -31,7 +31,8 @@ def test_a_draft_shows_its_price_but_not_its_result() -> None:
 
 
 def test_a_broken_plan_shows_the_votes_of_its_run() -> None:
-    session = drafted("the-price", {}).play(Dispatch())
+    session = drafted("the-price", {})
+    session.play(Dispatch())
     scene, task = board_of(session).scene, session.turns.model
     run, marked = task.example(task.start), scene.view.marked
     ballot = run.model.machine.ballots(marked, run.now.states[marked])[0]
@@ -59,7 +60,8 @@ def test_the_cause_names_the_fault_and_the_tent(level: str, drafts: dict[int, st
 
 @pytest.mark.parametrize("bribed", [(0,), (1,), (0, 1)])
 def test_an_army_that_holds_shows_real_lies_failing(bribed: tuple[int, ...]) -> None:
-    session = drafted("whom-do-you-bribe", dict.fromkeys(bribed, "yes")).play(Dispatch())
+    session = drafted("whom-do-you-bribe", dict.fromkeys(bribed, "yes"))
+    session.play(Dispatch())
     task, picks = session.turns.model, session.run.now.handed[-1]
     run, enemy = task.example(picks), enemy_of(dict(task.setting(picks).enemy))
     assert set(run.now.traitors) == set(bribed)

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import permutations, product
+from itertools import pairwise, permutations, product
 from math import sin, tau
 from typing import Any, Final, NamedTuple
 
@@ -212,7 +212,15 @@ class Army(props.QuestionView):
         glyphs = sheet.glyphs
 
         def trail(a: int, b: int, symbol: str, style: str) -> None:
-            props.trail(sheet, points[min(a, b)], points[max(a, b)], symbol, style)
+            start, end, seats = points[min(a, b)], points[max(a, b)], list(points)
+            stops = [start, end]
+            if len(seats) > 4 and abs(seats.index(a) - seats.index(b)) in (2, len(seats) - 2):
+                # A straight line would seem to lead through the camp in between.
+                centre = points[0][0], (points[0][1] + max(y for _, y in points.values())) // 2
+                stops.insert(1, between(between(start, end, 0.5), centre, 0.5))
+                sheet.put(*stops[1], symbol, style)
+            for leg in pairwise(stops):
+                props.trail(sheet, *leg, symbol, style)
 
         for a, b in self.roads or [ends for _, ends in self.links]:
             style = "lie" if (a, b) in self.burnt or {(a, b), (b, a)} & set(self.cut) else "plain"
@@ -225,7 +233,8 @@ class Army(props.QuestionView):
         few = len(self.harm) <= _MAX_TRAILS
         harm = [ends for ends, kind in self.harm if few or (ends[1] == self.marked and kind != "lost")]
         for a, b in harm[:_MAX_TRAILS] if self._over else ():
-            trail(a, b, glyphs.road, "lie")
+            built = any(dial.on and set(ends) == {a, b} for dial, ends in self.links)
+            trail(a, b, glyphs.bullet if built else glyphs.road, "lie")
 
     def _paint_middle(self, sheet: Sketch, middle: Point, height: int) -> None:
         """Draw the city or the ship, unless it would cover a camp."""
