@@ -4,7 +4,7 @@ from typing import Any, Final, Literal
 
 from pydantic import Field, model_validator
 
-from levels.format.field_types import Label, Table
+from levels.format.field_types import Label, Prose, Table
 from levels.format.task_tables import TaskTables
 from levels.io.problems import Problem, report
 
@@ -18,6 +18,7 @@ class KnobChoice(Table):
     set: dict[str, Any] = {}
     add: dict[str, tuple[Any, ...]] = {}
     buy: dict[str, int] = {}
+    text: Prose | None = Field(None, description="Spells out the label, if the plan is a single question.")
 
 
 class Knob(Table):
@@ -35,6 +36,7 @@ class Knob(Table):
         {}, description="What a tick, or each unit of a number, adds to a list."
     )
     buy: dict[str, int] = Field({}, description="The goods that a tick, or each unit of a number, buys.")
+    text: Prose | None = Field(None, description="What the player must know about this knob.")
 
     @model_validator(mode="after")
     def _one_kind(self) -> "Knob":

@@ -397,7 +397,6 @@ SPLIT = {
     "levels.session.session": "levels.session.drafts",
     "levels.tasks.day": "tui.view.tasks.day",
     "levels.tasks.judges.gates": "tui.view.tasks.judges.gates",
-    "levels.tasks.judges.lookups": "tui.view.tasks.judges.lookups",
     "levels.tasks.judges.slots": "tui.view.tasks.judges.slots",
     "levels.tasks.judges.watch": "tui.view.tasks.judges.watch",
     "levels.tasks.plan": "levels.format.plan_tables",
@@ -1141,6 +1140,10 @@ RENAMED = {
         "dawn_hint": "levels.tasks.dawn:dawn_hint",
         "law_hint": "levels.tasks.law:law_hint",
         "table_hint": "levels.tasks.table:table_hint",
+    },
+    "levels.tasks.judges.lookups": {
+        "LEGEND": "strategikon.released.tasks:LEGEND",
+        "strip": "strategikon.released.tasks:strip",
     },
     "levels.tasks.judges.slots": {"silent": "strategikon.released.tasks:silent"},
     "levels.tasks.panels.blame": {

@@ -6,6 +6,9 @@ from inspect import getattr_static
 from types import ModuleType, SimpleNamespace
 from typing import Any
 
+from engine.model import Model
+from engine.protocols.middleware.naming import Naming
+from engine.run import Run
 from levels.stage.snapshot import Snapshot
 from levels.tasks import judges
 from levels.tasks.judges import Setting, gates, lookups, offices, silence, slots, theft
@@ -19,10 +22,11 @@ from tui.view.tasks import EXTERNAL_VIEWS, TaskView, view_functions, views_of
 from tui.view.tasks.exam import exhibit_body
 from tui.view.tasks.judges import JudgeView, judge_view
 from tui.view.tasks.judges.lookups import client_symbols
-from tui.view.tasks.judges.slots import hour_line, slot_symbols
+from tui.view.tasks.judges.slots import slot_symbols
 
 UNSEEN = "Send it to see whom he suspects."
 ALL_UNSEEN = "Send all letters to see whom they suspect."
+LEGEND = ("? asks   . waits", "o finds you   x writes to the empty camp")
 BUILDERS = (
     ("hills", ("run", "plan")),
     ("race", ("race",)),
@@ -40,7 +44,39 @@ BUILDERS = (
 def silent(setting: Setting) -> tuple[Line, str]:
     """An hour in which every message is lost: a line with each slot's tower, and the violation."""
     hour = slots.without_radio(setting)
-    return hour_line(hour), hour.problem
+    return _hour_line(hour), hour.problem
+
+
+def _hour_line(hour: slots.Hour) -> Line:
+    north, south = hour.planes
+    return Line(f"{f'{north} N, {south} S':<10}{' '.join(slot_symbols(hour))}  {hour.circling}")
+
+
+def strip(run: Run[Any]) -> tuple[Line, ...]:
+    """A chart with one line per client and two columns per day."""
+    model = run.model
+    assert isinstance(model, Model)
+    service = model.machine
+    assert isinstance(service, Naming)
+    days = range(1, service.rounds + 1)
+    did = client_symbols(run, service)
+    width = max(len(model.name(client)) for client in service.clients) + 1
+
+    def row(name: str, signs: dict[int, str]) -> Line:
+        return Line(f"{name:<{width}}" + "".join(f"{signs.get(day, ''):>2}" for day in days))
+
+    marks = {
+        day: "[" if day == service.brief[0] else "]" if day == service.brief[-1] else "="
+        for day in service.brief
+    }
+    ruler = "".join(f"{day:>10}" for day in days if day % 5 == 0)
+    return (
+        *(Line(each, "muted") for each in LEGEND),
+        Line(f"{'day':<{width}}{ruler}", "muted"),
+        *(row(model.name(p), {day: did.get((p, day), ".") for day in days}) for p in service.clients),
+        row("brief", marks),
+        row("move", {service.moves: "^"}),
+    )
 
 
 def _inherited(owner: object, interface: Any) -> Any:

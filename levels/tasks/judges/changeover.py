@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from engine.grammar import with_verb
+from engine.grammar import join_names, with_verb
 from engine.oracle.plans.adversary import Enemy
 from engine.oracle.plans.assessment import Assessment, assess
 from engine.oracle.plans.plan import Plan
@@ -48,12 +48,12 @@ class Changeover(Judge):
             if found.verdict == "broken":
                 alike = len({rules[names.index(name)] for name in mine}) == 1
                 known = when if alike else mine
-                why = f"On evening {evening} the army splits: {_describe_rules(known, evening)}."
+                why = (
+                    f"On evening {evening}, {_describe_rules(known, evening)}, so traitors can split the army."
+                )
                 if alike and others:
                     rest = with_verb(list(others), "answers", "answer")
-                    why = (
-                        f"Your camps agree, but {rest} to somebody else. On evening {evening} the army splits."
-                    )
+                    why = f"{rest} to somebody else: on evening {evening}, {_describe_rules(when, evening)}."
                 return Outcome(False, why, details=Schedule(known, evening))
         return Outcome(True, "All camps switch together, so every evening is safe.", details=Schedule(when, 0))
 
@@ -69,7 +69,7 @@ def _describe_rules(when: dict[str, int], evening: int) -> str:
     old = [name for name, at in when.items() if at > evening]
     if not new or not old:
         return "the camps use different rules"
-    return f"{with_verb(new, 'uses', 'use')} the new rule, but {with_verb(old, 'does', 'do')} not"
+    return f"a tie means {NEW.upper()} to {join_names(new)} but {OLD.upper()} to {join_names(old)}"
 
 
 JUDGE = Changeover

@@ -5,6 +5,7 @@ from functools import cache
 from typing import Any, Final, NamedTuple
 
 from engine.day import Fault, Kind, day
+from engine.grammar import join_names
 from engine.model import Model
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.properties import find_property
@@ -18,10 +19,14 @@ PROMISE: Final = "promise"
 """The key in a world that names the property its service guarantees."""
 NAMES: Final = "names"
 """The key in a world that holds the display names of its processes."""
+TEXT: Final = "text"
+"""The key in a world that explains its results: `broken`, and for each kind of fault why it survives."""
 _KINDS: Final[Mapping[str, Kind]] = {"delays": "delay", "captures": "capture", "crashes": "crash"}
 
 
 class Service(NamedTuple):
+    """`why` explains the result. It is empty for a service that works and has no fault."""
+
     title: str
     broken: bool
     why: str
@@ -51,28 +56,37 @@ class Offices(Judge):
         return f"{self.task.enemy['ruined']} of {len(self.task.worlds)} services break their promise"
 
     def outcome(self, setting: Setting, patience: SearchLimits = DEFAULT_LIMITS) -> Outcome:
-        services = []
+        services, survived = [], []
         for place, knob in enumerate(self.knobs()):
             bought = next(choice.buy for choice in knob.choices if choice.label == setting.labels[place])
-            services.append(Service(knob.title, *self._inject(place, next(iter(bought), ""))))
+            service = Service(knob.title, *self._inject(place, next(iter(bought), "")))
+            services.append(service if bought or service.broken else service._replace(why=""))
+            if bought and not service.broken:
+                survived.append(f"{knob.title} survived {setting.labels[place]}")
         broken, wanted = sum(service.broken for service in services), self.task.enemy["ruined"]
-        why = f"You broke {broken} of {len(self.task.worlds)} services; the goal is {wanted}."
+        why = f"You broke {broken} of {len(services)} services"
+        if broken < wanted:
+            why += f": {join_names(survived) or ('the others got no fault' if broken else 'none got a fault')}"
+        why += "."
         return Outcome(broken >= wanted, why, details=Damage(tuple(services)))
 
 
 def inject_fault(world: Mapping[str, Any], good: str) -> tuple[bool, str]:
     """Whether one fault of this kind can break a service's guarantee, and an explanation."""
-    keys = {name: value for name, value in world.items() if name not in (PROMISE, NAMES)}
+    keys = {name: value for name, value in world.items() if name not in (PROMISE, NAMES, TEXT)}
     scenario = Scenario.model_validate(keys).called(world.get(NAMES, {}))
     crashes = int(good == "crashes")
     model = build(scenario.with_faults(captures=int(good == "captures"), crashes=crashes, restarts=crashes))
     promise = find_property(model, world[PROMISE])
+    texts = world.get(TEXT, {})
+    if not isinstance(texts, Mapping) or not all(isinstance(text, str) for text in texts.values()):
+        raise ValueError(f"“{TEXT}” in “worlds” must be a table of texts")
     if good:
         for fault in _single_faults(model, _KINDS[good]):
             found = promise.judge(model, day(model, [fault]).run.now)
             if found.stated and not found.holds:
-                return True, found.why
-    return False, promise.judge(model, day(model).run.now).why
+                return True, texts.get("broken", found.why)
+    return False, texts.get(good, promise.judge(model, day(model).run.now).why)
 
 
 def _single_faults(model: Model, kind: Kind) -> list[Fault]:

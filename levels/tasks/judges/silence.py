@@ -54,14 +54,14 @@ def silences() -> Iterator[Silence]:
             said = (
                 f"C tells L1 {describe_case(one)} and L2 {describe_case(two)}"
                 if NOTHING in (one, two)
-                else "nobody falls silent"
+                else "nobody runs away"
             )
             loyal = order if NOTHING not in (one, two) else None
             yield Silence(said, ((one, two), (two, one)), loyal)
     for order in ORDERS:
         for silent, left in (("L1", "L2"), ("L2", "L1")):
             yield Silence(
-                f"{silent} falls silent after C told both {shown(order)}", ((order, NOTHING),), order, left
+                f"{silent} runs away after C told both {shown(order)}", ((order, NOTHING),), order, left
             )
 
 
@@ -108,9 +108,22 @@ class SilenceJudge(Judge):
                 results = [f"{name} {action}s" for name, action in zip(("L1", "L2"), actions, strict=False)]
                 if len(actions) == 1:
                     results = [f"{silence.left} {actions[0]}s, against orders"]
-                why = f"{silence.title}: {', '.join(results)}."
-                return Outcome(False, why, details=Counterexample(silence, tuple(results)))
-        return Outcome(True, f"None of the {len(self.silences)} ways to fall silent breaks this rule.")
+                return Outcome(False, _cause(silence, actions), details=Counterexample(silence, tuple(results)))
+        return Outcome(True, f"Your rule holds in all {len(self.silences)} cases, whoever runs away.")
+
+
+def _cause(silence: Silence, actions: list[str]) -> str:
+    """Why the remaining lieutenants, who take these actions, disobey or disagree."""
+    told, note = silence.seen[0]
+    if silence.left:
+        gone = "L1" if silence.left == "L2" else "L2"
+        return f"{gone} runs away, so {silence.left} has C's {shown(told)} but no note, and he {actions[0]}s."
+    if silence.order:
+        return (
+            f"Nobody runs away and C orders {shown(told)}, but your rule makes both lieutenants {actions[0]}."
+        )
+    first, order = ("L2", note) if told == NOTHING else ("L1", told)
+    return f"C writes {shown(order)} to {first} only and runs away: L1 {actions[0]}s, but L2 {actions[1]}s."
 
 
 JUDGE = SilenceJudge

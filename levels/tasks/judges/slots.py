@@ -10,7 +10,7 @@ from engine.oracle.plans.plan import inputs_for
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols.middleware.landing_slots import LandingSlots, circling
 from engine.run import Run
-from levels.phrases import count
+from levels.phrases import count, join_names
 from levels.tasks.judges import Outcome, Setting
 from levels.tasks.judges.oracle import Oracle, plan_of
 
@@ -31,9 +31,10 @@ class Hour(NamedTuple):
 
 
 class DeadRadio(NamedTuple):
-    """Each hour of the task, played without messages."""
+    """Each hour of the task, played without messages. `failed` is the index of the one that fails."""
 
     hours: tuple[Hour, ...]
+    failed: int | None = None
 
 
 class Slots(Oracle):
@@ -53,13 +54,28 @@ class Slots(Oracle):
             replace(setting, scenario={**setting.scenario, **world}) for world in self.task.worlds or ({},)
         ]
         details = DeadRadio(tuple(map(without_radio, variants)))
-        for variant, hour in zip(variants, details.hours, strict=True):
+        for index, (variant, hour) in enumerate(zip(variants, details.hours, strict=True)):
             found = super().outcome(variant, patience)
             if found.holds is None:
                 return found
             if not found.holds:
-                return Outcome(False, hour.problem, details=details)
+                return Outcome(False, _cause(hour, variant), details=details._replace(failed=index))
         return Outcome(True, "No two planes share a slot, and at most one circles.", details=details)
+
+
+def _cause(hour: Hour, setting: Setting) -> str:
+    machine = plan_of(setting).machine
+    assert isinstance(machine, LandingSlots)
+    reasons = [
+        f"{name} gets {count(planes, 'plane')} but has only {count(len(slots), 'slot')}"
+        for name, planes, slots in zip(machine.names, hour.planes, machine.lists, strict=True)
+        if planes > len(slots)
+    ]
+    if any(towers[1:] for towers in hour.slots):
+        reasons = ["neither tower hears that the other has assigned it"]
+    elif machine.rule == "ask":
+        reasons = ["South cannot reach North to ask for slots"]
+    return f"{hour.problem.removesuffix('.')}: {join_names(reasons)}." if reasons else hour.problem
 
 
 def without_radio(setting: Setting) -> Hour:

@@ -42,7 +42,13 @@ class Thefts(Judge):
             if (shop := knob.sets)
         }
         paying = [shop for shop, theft in thefts.items() if theft.gain > 0]
-        why = f"Stealing {join_names(paying)} pays." if paying else "No theft pays."
+        why = "No theft pays."
+        if paying:
+            shop = max(paying, key=lambda shop: thefts[shop].gain)
+            why = (
+                f"Stealing {join_names(paying)} pays: the thief gets away with the {shop} "
+                f"{thefts[shop].works:.0%} of the time, which outweighs the blocks that he wastes."
+            )
         return Outcome(not paying, why, details=BestThefts(thefts))
 
 

@@ -11,6 +11,7 @@ from levels.phrases import columns, join_names, received_text
 from levels.session.play import start
 from levels.session.position import Step
 from levels.stage.snapshot import Snapshot
+from levels.tasks.plan import Plan
 from tui.view.board import Panel
 from tui.view.boards.as_text import body_lines
 from tui.view.boards.visibility import run_visibility
@@ -19,6 +20,7 @@ from tui.view.hall.pages import Page
 from tui.view.panels.body import Body
 from tui.view.panels.grid import Grid
 from tui.view.panels.rows import Rows
+from tui.view.tasks.judges import known_facts
 
 # The space for a page in the smallest terminal, 60x20.
 _WIDTH: Final = 60
@@ -37,6 +39,8 @@ def stage_evidence(level: Level, number: int) -> tuple[str, ...]:
     if stage.player.role == "general":
         inbox = next((panel for panel in board_of(Step(position)).panels if panel.id == "inbox"), None)
         letters = _inbox_lines(inbox) if inbox else _delivered(snapshot)
+    elif isinstance(snapshot.model, Plan) and not stage.hall:
+        letters = known_facts(snapshot.model.judge_)
     return _wrapped([*letters, *(rule for rule in rules if rule not in letters)])
 
 

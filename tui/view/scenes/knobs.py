@@ -32,6 +32,7 @@ class Dial:
     options: tuple[str, ...]
     price: str
     open: bool
+    text: str = ""
 
     @property
     def on(self) -> bool:
@@ -70,9 +71,8 @@ class Draft:
         cost = self.task.price(knob)
         obvious = knob.buy == {terms.unit: cost} and cost == 1  # A road costs one road.
         price = amount(cost, terms.unit) if knob.tick and cost and not obvious else ""
-        return Dial(
-            place, knob.title, self.setting.labels[place], knob.labels, price, bool(self.snapshot.batch)
-        )
+        value, open_ = self.setting.labels[place], bool(self.snapshot.batch)
+        return Dial(place, knob.title, value, knob.labels, price, open_, knob.text or "")
 
     @property
     def judged(self) -> bool:
@@ -144,7 +144,7 @@ class PlanView(ABC):
 
     def caption(self, dial: Dial) -> str:
         """What the picture cannot say about a knob. Its bare title is not repeated below the picture."""
-        return upper(dial.title)
+        return dial.text or upper(dial.title)
 
     def detail_pane(self, cursor: Place | None) -> Body:
         """The caption of the selected knob, and the verdict of a draft if the player may know it."""

@@ -31,7 +31,7 @@ from tui.view.panels.scene import Scene
 from tui.view.scenes.hills import roads as two_generals
 from tui.view.scenes.knobs import Draft, KnobScene
 from tui.view.scenes.plans import army, post
-from tui.view.tasks.judges import judge_view
+from tui.view.tasks.judges import judge_view, known_facts
 
 HELP = KeyText("The settings of your plan. {Cycle} changes the one under the cursor; {act} submits the plan.")
 RESULT_HELP = "The result of your current plan."
@@ -117,7 +117,7 @@ def _knobs(scene: Snapshot, task: Plan, current: tuple[int, ...]) -> Panel:
         text = ("[x]" if label == TICK[1] else "[ ]") if knob.tick else shown(label)
         why = f"{upper(knob.title)}: {shown(label)}."
         rows.append(choice_row((knob.title, text, _price(task, knob)), place, label, knob.labels, why, open_))
-    body = Rows((), tuple(rows))
+    body = Rows((), tuple(rows), above=tuple(Line(fact) for fact in known_facts(task.judge_)))
     # Reserve room for the longest label, because truncated options can look the same.
     longest = tuple(
         row

@@ -50,7 +50,8 @@ def until_the_vote(scenario):
         ("hold-the-line", 2, "from C “RETREAT” notes from L2 “C told me ATTACK”"),
         ("hold-the-line", 3, "L6 says A A R R"),
         ("late-letter", 1, "from L2 RETREAT sealed by C, L1 and L2"),
-        ("already-chosen", 1, "Scribe 3: “I voted for RETREAT in try 2.”"),
+        ("already-chosen", 1, "Scribe 3: promises; voted RETREAT in ballot 2. Scribe 4: no answer."),
+        ("spot-the-mutant", 0, "If they hear of several votes, the highest ballot counts."),
     ],
 )
 def test_a_vote_shows_the_letters_of_its_stage(level, stage, expected):

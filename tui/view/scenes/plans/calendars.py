@@ -3,7 +3,9 @@
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 
-from tui.view.panels.lines import fit
+from levels.phrases import upper
+from tui.view.panels.drawing import Spot
+from tui.view.panels.lines import fit, wrap
 from tui.view.scenes.knobs import Dial, PlanView
 from tui.view.scenes.plans import props
 from tui.view.scenes.sketch import Sketch
@@ -12,16 +14,17 @@ _STYLES: Final = {"old": "retreat", "new": "attack", "?": "gold", "o": "loyal", 
 
 
 class Track(NamedTuple):
-    """A row of the calendar. Its knob is drawn on the day given by its value."""
+    """A row of the calendar. Its knob is drawn on the day given by its value. `blamed` days stand out."""
 
     name: str
     days: tuple[str, ...]
     dial: Dial | None = None
+    blamed: range = range(0)
 
 
 @dataclass(frozen=True, kw_only=True)
 class Calendar(PlanView):
-    """`event` happens on day `day` (0 for none). `verb` follows a knob's title in the detail pane."""
+    """`event` happens on day `day` (0 for none). `verb` follows the title of a knob, to say what it sets."""
 
     tracks: tuple[Track, ...]
     unit: str
@@ -31,15 +34,19 @@ class Calendar(PlanView):
     verb: str = ""
 
     def min_height(self, width: int) -> int:
-        return len(self.tracks) + 5
+        return len(self.tracks) + 4 + len(wrap(self.legend.format(old="---", new="---"), width))
 
     def caption(self, dial: Dial) -> str:
-        return super().caption(dial) + self.verb
+        return f"{upper(dial.title)}{self.verb} {dial.value}." if self.verb else dial.text
+
+    def paint_cost(self, sheet: Sketch) -> None:
+        sheet.write(1, 0, self.cost, "gold")
 
     def paint(self, sheet: Sketch) -> None:
         glyphs, count = sheet.glyphs, len(self.tracks[0].days)
-        gap = 2 if sheet.height >= 2 * len(self.tracks) + 5 else 1
-        top, margin = props.stage(sheet, gap * len(self.tracks) + 5), 16 if sheet.width >= 60 else 9
+        least = self.min_height(sheet.width)
+        gap = 2 if sheet.height >= least + len(self.tracks) else 1
+        top, margin = props.stage(sheet, least + (gap - 1) * len(self.tracks)), 16 if sheet.width >= 60 else 9
         pitch = max(1, (sheet.width - margin - 1) // count)
         xs = {day + 1: margin + day * pitch + pitch // 2 for day in range(count)}
         bottom = top + 4 + gap * len(self.tracks)
@@ -56,12 +63,18 @@ class Calendar(PlanView):
         for y, track in zip(range(top + 4, bottom, gap), self.tracks, strict=True):
             sheet.write(1, y, fit(track.name.replace("▲", glyphs.tent), margin - 2, glyphs))
             for day, mark in enumerate(track.days[: round(self.progress * count)], 1):
-                sheet.centre(xs[day], y, bars.get(mark, mark), _STYLES.get(mark, "line"))
+                style = "lie bold" if day in track.blamed else _STYLES.get(mark, "muted")
+                sheet.centre(xs[day], y, bars.get(mark, mark), style)
+                if (
+                    day == self.day
+                    and mark in ("old", "new")
+                    and pitch > 4
+                    and not (track.dial and track.dial.value == str(day))
+                ):
+                    sheet.centre(xs[day], y, f" {mark} ", "lie bold")
             if track.dial:
                 track.dial.draw(sheet, xs[max(1, min(count, int(track.dial.value)))], y)
-        sheet.centre(
-            sheet.width // 2,
-            bottom,
-            self.legend.format(old=glyphs.lane_ahead * 3, new=glyphs.full * 3),
-            "muted",
-        )
+                # With the whole row as its spot, no knob is beside another, so left and right slide it.
+                sheet.spots.append(Spot((track.dial.place, 0), y, 0, sheet.width))
+        legend = self.legend.format(old=glyphs.lane_ahead * 3, new=glyphs.full * 3)
+        props.label(sheet, sheet.width // 2, bottom, legend, sheet.width, "muted", 3)

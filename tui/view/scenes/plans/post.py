@@ -1,16 +1,19 @@
 """The picture of a plan for an asynchronous protocol: houses along a road, and the letters between them."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import pairwise
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
+from engine.machine import Machine
 from engine.model import Model
+from engine.properties import find_property
 from engine.protocols.paxos.machine import Paxos
-from engine.protocols.paxos.messages import Accept, Accepted, Promise
-from levels.phrases import initial, join_names, upper
-from tui.view.panels.lines import fit
+from engine.run import Run
+from levels.phrases import join_names, shown, upper
+from tui.view.panels.lines import fit, wrap
 from tui.view.scenes.knobs import Draft
-from tui.view.scenes.plans import props
+from tui.view.scenes.plans import ballots, props
 from tui.view.scenes.sketch import Sketch, columns
 
 
@@ -19,11 +22,12 @@ class ExampleMessage(NamedTuple):
     receiver: int
     text: str
     lost: bool
+    copy: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
 class Post(props.QuestionView):
-    """`texts` spell out the answers, if the level's rules have a line for each.
+    """`texts` spell out the answers, if the level gives a text for each.
 
     `histories` list what each house did. If present, they are drawn instead of the letters.
     """
@@ -40,86 +44,97 @@ class Post(props.QuestionView):
     def min_height(self, width: int) -> int:
         return 7 + self._footer_height
 
+    def paint_cost(self, sheet: Sketch) -> None:
+        sheet.write(sheet.width - len(self.cost) - 1, sheet.height - 1, self.cost * (sheet.width >= 78), "gold")
+
     def paint(self, sheet: Sketch) -> None:
-        glyphs, lanes = sheet.glyphs, min(12, sheet.height - self._footer_height - 5)
-        top = props.stage(sheet, lanes + self._footer_height + 5)
+        glyphs, room = sheet.glyphs, sheet.height - self._footer_height - 2
         xs, width = columns(sheet.width, len(self.names)), sheet.width // len(self.names)
-        sheet.put(0, top + 3, glyphs.ridge * sheet.width, "line")
+        deeds = [[line for action in each for line in wrap(action, width - 1)] for each in self.histories]
+        # The houses give way if the run needs their lines.
+        roofs = 3 * (max(map(len, deeds), default=len(self.letters)) <= room - 3)
+        lanes = min(12, room - roofs)
+        top = props.stage(sheet, lanes + roofs + self._footer_height + 2)
+        first = top + 1 + roofs
+        if roofs:
+            sheet.put(0, top + 3, glyphs.ridge * sheet.width, "line")
         for x, name in zip(xs, self.names, strict=True):
             sheet.centre(x, top, fit(upper(name), max(1, width), glyphs))
-            sheet.cutout(x, top + 1, props.HOUSE if width > 10 else props.HUT, "network")
-            sheet.cutout(x, top + 4, [glyphs.wire_draft] * lanes, "line")
-        for x, history in zip(xs, self.histories, strict=False):
-            for y, action in enumerate(history[: round(self.progress * len(history))][-lanes:], top + 4):
-                sheet.centre(x, y, fit(action, max(1, width - 1), glyphs))
+            sheet.cutout(x, top + 1, (props.HOUSE if width > 10 else props.HUT)[:roofs], "network")
+            sheet.cutout(x, first, [glyphs.wire_draft] * lanes, "line")
+        for x, history in zip(xs, deeds, strict=False):
+            for y, action in enumerate(history[: round(self.progress * len(history))][-lanes:], first):
+                sheet.centre(x, y, action, "lie bold" if action.startswith("×") else "plain")
         sent = () if self.histories else self.letters[: round(self.progress * len(self.letters))]
         if len(sent) > lanes:
-            sheet.centre(sheet.width // 2, top + 4, f" {len(sent) - lanes + 1} earlier letters ", "muted")
+            sheet.centre(sheet.width // 2, first, f" {len(sent) - lanes + 1} earlier letters ", "muted")
         cut = len(sent) > lanes
-        for y, letter in enumerate(sent[cut - lanes :], top + 4 + cut):
+        for y, letter in enumerate(sent[cut - lanes :], first + cut):
             _paint_letter(sheet, xs[letter.sender], xs[letter.receiver], y, letter)
         if not self.letters:
             for start, end in pairwise(xs):
-                props.trail(sheet, (start, top + 5), (end, top + 5), glyphs.road, "line")
-                sheet.centre((start + end) // 2, top + 5, " ? ", "gold")
+                props.trail(sheet, (start, first + 1), (end, first + 1), glyphs.road, "line")
+                sheet.centre((start + end) // 2, first + 1, " ? ", "gold")
         if props.is_question(self.dials):
-            sheet.centre(sheet.width // 2, top + lanes + 4, upper(self.dials[0].title), "gold")
-            props.answers(sheet, top + lanes + 5, self.dials[0], self.texts)
+            sheet.centre(sheet.width // 2, first + lanes, upper(self.dials[0].title), "gold")
+            props.answers(sheet, first + lanes + 1, self.dials[0], self.texts)
         else:
-            props.controls(sheet, top + lanes + 5, self.dials)
+            props.controls(sheet, first + lanes + 1, self.dials)
 
 
 def _paint_letter(sheet: Sketch, start: int, end: int, y: int, letter: ExampleMessage) -> None:
-    glyphs, length, style = sheet.glyphs, abs(end - start) - 1, "lie" if letter.lost else "plain"
+    glyphs, length, style = sheet.glyphs, abs(end - start) - 1, "lie" if letter.lost or letter.copy else "plain"
     sheet.put(min(start, end) + 1, y, glyphs.rule * length, "lie" if letter.lost else "muted")
-    text = fit(f"lost: {letter.text}" if letter.lost else letter.text, max(1, length - 4), glyphs)
+    text = fit("lost: " * letter.lost + "again: " * letter.copy + letter.text, max(1, length - 4), glyphs)
     sheet.centre((start + end + 1) // 2, y, f" {text} ", style)
     head = glyphs.cross if letter.lost else glyphs.right if end > start else glyphs.left
     sheet.put(end - 1 if end > start else end + 1, y, head, style)
 
 
-def _paxos_action(payload: object) -> str:
-    match payload:
-        case Promise():
-            return f"answers {payload.ballot}"
-        case Accept():
-            return f"proposes {initial(payload.value)}"
-        case Accepted():
-            return f"votes {initial(payload.value)} in {payload.ballot}"
+def _letters(run: Run[Any], machine: Machine) -> tuple[ExampleMessage, ...]:
+    """The messages as they arrive or get lost. The first one that arrives for the second time is marked."""
+    letters: list[ExampleMessage] = []
+    for entry in run.journal:
+        if entry.kind in ("delivered", "captured", "lost") and entry.process != entry.peer:
+            text, lost = machine.message_text(entry.payload), entry.kind != "delivered"
+            letter = ExampleMessage(entry.process, entry.peer, text, lost)
+            copy = not lost and letter in letters and not any(each.copy for each in letters)
+            letters.append(letter._replace(copy=copy))
+    return tuple(letters)
+
+
+def _mishap(letters: tuple[ExampleMessage, ...], names: Sequence[str]) -> str:
+    """What happened to the first letter that was lost or repeated, as a clause; "" if there is none."""
+    for each in letters:
+        sender, receiver = upper(names[each.sender]), names[each.receiver]
+        if each.lost:
+            return f"{sender}'s letter to {receiver} is lost"
+        if each.copy:
+            return f"{sender} sends “{each.text}” again and both copies reach {receiver}"
     return ""
 
 
 def build(draft: Draft) -> Post:
-    stage, run = draft.task.stage, draft.example()
-    names, letters = stage.scenario.machine.names, []
+    stage, run, fields = draft.task.stage, draft.example(), draft.fields()
+    machine, letters = stage.scenario.machine, tuple[ExampleMessage, ...]()
+    conditions = draft.setting.enemy.get("conditions", ())
     if run is not None and isinstance(run.model, Model):
         machine = run.model.machine
-        names = machine.names
-        letters = [
-            ExampleMessage(
-                entry.process, entry.peer, machine.message_text(entry.payload), entry.kind != "delivered"
-            )
-            for entry in run.journal
-            if entry.kind in ("delivered", "captured", "lost") and entry.process != entry.peer
-        ]
-    rules = tuple(draft.snapshot.rules.strip().splitlines())
-    numbers = [option.split()[-1:] for option in draft.dials[0].options]
-    listed = props.is_question(draft.dials) and [rule.split()[:1] for rule in rules] == numbers
-    fields = draft.fields("rules") if listed else draft.fields()
+        letters = _letters(run, machine)
+        reason = _mishap(letters, machine.names)
+        if isinstance(machine, Paxos):
+            fields["histories"], mistake = ballots.histories(run, machine)
+            reason = mistake or reason
+        verdicts = (find_property(run.model, name).judge(run.model, run.now) for name in conditions)
+        if fields["cause"] and reason and (broken := next((each for each in verdicts if not each.holds), None)):
+            fields["cause"] = f"{reason}, so {broken.why.partition(': ')[0]}."
     if fields["headline"] and draft.task.terms.judge == "oracle":
         properties = {each.name: each.kept for each in stage.scenario.machine.properties()}
-        if kept := [
-            properties[name] for name in draft.setting.enemy.get("conditions", ()) if name in properties
-        ]:
+        if kept := [properties[name] for name in conditions if name in properties]:
             fields["headline"] = f"Your plan holds: {join_names(kept)}."
-    if listed and run is not None and isinstance(stage.scenario.machine, Paxos):
-        sent = dict.fromkeys((e.process, _paxos_action(e.payload)) for e in run.journal if e.kind == "sent")
-        fields["histories"] = tuple(
-            tuple(action for by, action in sent if by == p and action) for p in range(len(names))
-        )
     return Post(
-        names=tuple(stage.names.get(name, name) for name in names),
-        letters=tuple(letters),
-        texts=rules if listed else (),
+        names=tuple(stage.names.get(name, name) for name in machine.names),
+        letters=letters,
+        texts=tuple(choice.text or shown(choice.label) for choice in draft.task.knobs[0].choices),
         **fields,
     )

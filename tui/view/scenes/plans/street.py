@@ -4,11 +4,8 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from levels.phrases import amount
-from tui.view.panels.body import Body
-from tui.view.panels.drawing import Line
-from tui.view.panels.lines import Place
-from tui.view.panels.prose import Prose
-from tui.view.scenes.knobs import PlanView
+from tui.view.panels.lines import wrap
+from tui.view.scenes.knobs import Dial, PlanView
 from tui.view.scenes.plans import props
 from tui.view.scenes.sketch import Sketch, columns
 
@@ -29,40 +26,50 @@ class Street(PlanView):
     buildings: tuple[Building, ...]
     banner: str
 
-    def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        if self.dials[cursor[0]].value.isdecimal():
-            return super().step(cursor, dx, dy)
-        return ((cursor[0] + dx + dy) % len(self.dials), 0)
+    def caption(self, dial: Dial) -> str:
+        return " ".join(self.buildings[dial.place].notes).replace("\n", " ")
 
-    def detail_pane(self, cursor: Place | None) -> Body:
-        hand = super().detail_pane(cursor)
-        assert isinstance(hand, Prose)
-        return Prose((*hand.lines, *map(Line, self.buildings[cursor[0] if cursor else 0].notes)))
+    def _texts(self, width: int) -> list[list[tuple[str, bool]]]:
+        """The lines under each building (its fate, or else its knob's text), and whether each is a heading."""
+        room = max(2, width // len(self.dials) - 2)
+        texts = (each.fate or dial.text for dial, each in zip(self.dials, self.buildings, strict=True))
+        return [
+            [(line, not index) for index, part in enumerate(text.splitlines()) for line in wrap(part, room)]
+            for text in texts
+        ]
+
+    def min_height(self, width: int) -> int:
+        return self._head(width) + max(map(len, self._texts(width))) + len(wrap(self.banner, width - 1))
+
+    def _head(self, width: int) -> int:
+        """The number of lines above the texts. Narrow columns need two for their names and two for knobs."""
+        return 8 if width // len(self.dials) < 16 or self.dials[0].value.isdecimal() else 6
 
     def paint(self, sheet: Sketch) -> None:
-        top, count, glyphs = props.stage(sheet, 12), len(self.dials), sheet.glyphs
-        width = sheet.width // count
-        sheet.put(0, top + 4, glyphs.ridge * sheet.width, "line")
+        count, glyphs, head = len(self.dials), sheet.glyphs, self._head(sheet.width)
+        width, texts = sheet.width // count, self._texts(sheet.width)
+        height = min(sheet.height, max(self.min_height(sheet.width), head + 6) + 1)
+        top = props.stage(sheet, height)
+        roof = top + 1 + (head > 6)
+        sheet.put(0, roof + 2, glyphs.ridge * sheet.width, "line")
         for x, dial, building in zip(columns(sheet.width, count), self.dials, self.buildings, strict=True):
             ruined = building.ruined if self.progress * count > dial.place else None
             style = {True: "lie", False: "loyal", None: "network"}[ruined]
-            props.label(sheet, x, top + (len(building.name) <= width), building.name, width)
+            props.label(sheet, x, roof - 1 if len(building.name) <= width else top, building.name, width)
             house = props.HOUSE if width > 10 else props.HUT
             if dial.value.isdecimal():
-                sheet.cutout(x, top + 2, house, style)
-                sheet.cutout(x + 8, top + 3, ("(>_>)", "/|_|$") if ruined and width > 20 else (), "lie")
+                sheet.cutout(x, roof, house, style)
+                sheet.cutout(x + 8, roof + 1, ("(>_>)", "/|_|$") if ruined and width > 20 else (), "lie")
                 chain = (glyphs.rule if width > 20 else "").join(glyphs.square * int(dial.value))
-                sheet.centre(x, top + 7, chain[:width], "gold")
-                dial.draw(sheet, x, top + 6, amount(int(dial.value), "blocks"))
+                sheet.centre(x, roof + 5, chain[:width], "gold")
+                dial.draw(sheet, x, roof + 4, amount(int(dial.value), "blocks"))
             else:
-                sheet.cutout(x, top + 2, props.RUIN if ruined else house, style)
-                dial.draw(sheet, x, top + 6 + (dial.place % 2 if width < 15 else 0))
-            props.label(sheet, x, top + 8, "untested" if ruined is None else building.fate, width - 1, style)
-        props.label(
-            sheet,
-            sheet.width // 2,
-            top + 10 + (len(self.banner) < sheet.width),
-            self.banner,
-            sheet.width - 1,
-            "muted",
-        )
+                sheet.cutout(x, roof, props.RUIN if ruined else house, style)
+                dial.draw(
+                    sheet, x, roof + 4 + (dial.place % 2 if head > 6 else 0), dial.value.removeprefix("a ")
+                )
+            for y, (line, heading) in enumerate(texts[dial.place], top + head):
+                if ruined is not None or not building.fate:
+                    sheet.centre(x, y, line, style if building.fate else "gold" if heading else "plain")
+        below = top + height - len(wrap(self.banner, sheet.width - 1))
+        props.label(sheet, sheet.width // 2, below, self.banner, sheet.width - 1, "muted", 3)

@@ -4,7 +4,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from levels.tasks.judges import Outcome, Setting
+from levels.phrases import upper
+from levels.tasks.judges import Judge, Outcome, Setting
 from tui.view.panels.body import Body
 from tui.view.panels.drawing import Line
 from tui.view.scenes.knobs import Draft, PlanView
@@ -22,6 +23,7 @@ class JudgeView:
         history: the Tried panel, from the judge and the submitted plans, oldest first.
         space: the columns and lines to reserve for the result, so that no panel moves. Longer results scroll.
         build: the picture of a drafted plan.
+        facts: what that picture tells the player before the first try, as sentences.
     """
 
     knobs: Callable[[Any, tuple[str, ...], bool], Body | None] = lambda judge, labels, open_: None
@@ -29,10 +31,18 @@ class JudgeView:
     history: Callable[[Any, Sequence[Setting]], Body | None] = lambda judge, settings: None
     space: Callable[[Any], tuple[int, int]] = lambda judge: (38, 4)
     build: Callable[[Draft], PlanView | None] = lambda draft: None
+    facts: Callable[[Any], Sequence[str]] = lambda judge: ()
 
 
 def judge_view(owner: object) -> JudgeView:
     return JudgeView(**view_functions(views_of(owner), JudgeView))
+
+
+def known_facts(judge: Judge) -> list[str]:
+    """The evidence in a plan's picture, for plain mode and the lecture hall, which do not draw it."""
+    knobs = [f"{upper(knob.title)}: {' '.join(knob.text.split())}" for knob in judge.knobs() if knob.text]
+    choices = (choice for knob in judge.knobs() for choice in knob.choices if choice.text)
+    return [*judge_view(judge).facts(judge), *knobs, *(f"{upper(each.label)}: {each.text}" for each in choices)]
 
 
 def verdict_line(outcome: Outcome) -> Line:

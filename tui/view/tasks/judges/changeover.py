@@ -14,17 +14,8 @@ def space(judge: Changeover) -> tuple[int, int]:
     return (50, 10)
 
 
-def result(schedule: Schedule, outcome: Outcome) -> Body | None:
-    if not schedule.split:
-        return None
-    head = "        " + "".join(f"{evening:>3}" for evening in EVENINGS)
-    rows = [
-        f"  {name:<6}" + "".join("  N" if at <= evening else "  ." for evening in EVENINGS)
-        for name, at in schedule.switches.items()
-    ]
-    mark = "        " + "".join("  !" if evening == schedule.split else "   " for evening in EVENINGS)
-    legend = Line(". old rule   N new rule   ! the army splits", "muted")
-    return Prose((Line(head, "muted"), *map(Line, rows), Line(mark, "lie"), legend))
+def result(schedule: Schedule, outcome: Outcome) -> Body:
+    return Prose(tuple(Line(f"{name} switches on evening {at}.") for name, at in schedule.switches.items()))
 
 
 def build(draft: Draft) -> Calendar | None:
@@ -50,7 +41,6 @@ def build(draft: Draft) -> Calendar | None:
         unit="evening",
         day=split,
         event="the army splits",
-        legend="{old} old rule   {new} new rule",
-        verb=" switches to the new rule on evening",
+        legend="{old} old rule: RETREAT   {new} new rule: ATTACK",
         **draft.fields("comes"),
     )

@@ -12,7 +12,7 @@ from tui.view.panels.drawing import Line
 from tui.view.panels.lines import fit
 from tui.view.panels.prose import Prose
 from tui.view.panels.rows import Rows
-from tui.view.scenes.knobs import Dial, Draft, PlanView
+from tui.view.scenes.knobs import Draft, PlanView
 from tui.view.scenes.plans import props
 from tui.view.scenes.sketch import Sketch, columns
 from tui.view.tasks.judges import verdict_line
@@ -31,15 +31,12 @@ class Couriers(PlanView):
     def min_height(self, width: int) -> int:
         return len(self.dials) + 4
 
-    def caption(self, dial: Dial) -> str:
-        return f"Hire {dial.title} via {join_names(self.routes[dial.place])}"
-
     def paint(self, sheet: Sketch) -> None:
         glyphs, wide = sheet.glyphs, sheet.width >= 60
         gap = 2 if sheet.height >= 2 * len(self.dials) + 4 else 1
         top, left, right = (
             props.stage(sheet, gap * len(self.dials) + 4),
-            24 if wide else 4,
+            24 if wide else 7,
             sheet.width - (4 if wide else 1),
         )
         names = sorted({gate for route in self.routes for gate in route})
@@ -62,8 +59,8 @@ class Couriers(PlanView):
                 "gold" if dial.selected(sheet) else "plain" if dial.on else "muted",
             )
             dial.draw(sheet, 2, y, glyphs.check if dial.on else " ")
-            if wide:
-                sheet.write(5, y, fit(f"{dial.title}  {dial.price}", left - 6, glyphs), style)
+            offer = f"{dial.title}  {dial.price}" if wide else dial.price.partition(" ")[0]
+            sheet.write(5, y, fit(offer, left - 6 + (not wide), glyphs), style)
             sheet.put(
                 left,
                 y,
@@ -92,11 +89,18 @@ def build(draft: Draft) -> Couriers | None:
     fields = draft.fields()
     if fields["headline"] and (gates := draft.setting.enemy.get("gates")):
         fields["headline"] = f"A courier always gets through, even with {amount(gates, 'gates')} shut."
-    return Couriers(
-        routes=tuple(tuple(knob.add["riders"][0]) for knob in knobs),
-        closed=blockade.gates if (blockade := draft.details(Blockade)) else (),
-        **fields,
-    )
+    routes = tuple(tuple(knob.add["riders"][0]) for knob in knobs)
+    closed = blockade.gates if (blockade := draft.details(Blockade)) else ()
+    hired = {dial.title: route for dial, route in zip(draft.dials, routes, strict=True) if dial.on}
+    if fields["cause"] and closed:
+        stops = (
+            f"{gate} stops {join_names([name for name, route in hired.items() if gate in route])}"
+            for gate in closed
+        )
+        fields["cause"] = f"No copy gets through: {'; '.join(stops)}."
+    elif fields["cause"] and not hired:
+        fields["cause"] = "You hired no courier, so nobody carries the letter."
+    return Couriers(routes=routes, closed=closed, **fields)
 
 
 def space(judge: Gates) -> tuple[int, int]:
@@ -127,7 +131,7 @@ def result(details: Blockade | ResidualRisk | Forecast, outcome: Outcome) -> Bod
         case ResidualRisk(closed, fails) if fails:
             premise = f"If each gate is closed one evening in {round(1 / closed)}"
             risk = Line(f"{premise}, this plan fails one evening in {round(1 / fails)}.")
-            return Prose((verdict_line(outcome), risk))
+            return Prose((risk,))
     return None
 
 

@@ -7,14 +7,10 @@ from engine.protocols.middleware.naming import Naming
 from engine.run import Run
 from levels.tasks.judges import Outcome
 from levels.tasks.judges.lookups import Lookups, Traffic
-from tui.view.panels.body import Body
-from tui.view.panels.drawing import Line
-from tui.view.panels.prose import Prose
+from tui.view.panels.body import Body, Row
+from tui.view.panels.rows import Rows
 from tui.view.scenes.knobs import Draft
 from tui.view.scenes.plans.calendars import Calendar, Track
-from tui.view.tasks.judges import verdict_line
-
-LEGEND = ("? asks   . waits", "o finds you   x writes to the empty camp")
 
 
 def space(judge: Lookups) -> tuple[int, int]:
@@ -22,11 +18,21 @@ def space(judge: Lookups) -> tuple[int, int]:
 
 
 def result(traffic: Traffic, outcome: Outcome) -> Body:
-    return Prose((verdict_line(outcome), *strip(traffic.run)))
+    did, model = _with_answers(*traffic), traffic.run.model
+    assert isinstance(model, Model)
+    rows = (
+        Row((model.name(p), " ".join(map(str, _days(did, p, "·"))), str(len(_days(did, p, "x")))))
+        for p in traffic.service.clients
+    )
+    return Rows(("", "answered on days", "lost"), tuple(rows))
+
+
+def facts(judge: Lookups) -> tuple[str, ...]:
+    return ("The first friend looks you up on day 1, the second on day 2, and so on.",)
 
 
 def client_symbols(run: Run[Any], service: Naming) -> dict[tuple[int, int], str]:
-    """(client, day) -> the symbol in `LEGEND` for what the client did."""
+    """(client, day) -> "?" for a lookup, "o" for a letter that arrives, or "x" for one that is lost."""
     did = {}
     for entry in run.journal:
         if entry.kind == "sent" and entry.process in service.clients:
@@ -36,42 +42,35 @@ def client_symbols(run: Run[Any], service: Naming) -> dict[tuple[int, int], str]
     return did
 
 
-def strip(run: Run[Any]) -> tuple[Line, ...]:
-    """A chart with one line per client and two columns per day."""
-    model = run.model
-    assert isinstance(model, Model)
-    service = model.machine
-    assert isinstance(service, Naming)
-    days = range(1, service.rounds + 1)
+def _days(did: dict[tuple[int, int], str], client: int, symbol: str) -> list[int]:
+    return sorted(day for (p, day), each in did.items() if (p, each) == (client, symbol))
+
+
+def _with_answers(run: Run[Any], service: Naming) -> dict[tuple[int, int], str]:
+    """`client_symbols`, and "·" for the day on which a lookup is answered."""
     did = client_symbols(run, service)
-    width = max(len(model.name(client)) for client in service.clients) + 1
-
-    def row(name: str, signs: dict[int, str]) -> Line:
-        return Line(f"{name:<{width}}" + "".join(f"{signs.get(day, ''):>2}" for day in days))
-
-    marks = {
-        day: "[" if day == service.brief[0] else "]" if day == service.brief[-1] else "="
-        for day in service.brief
-    }
-    ruler = "".join(f"{day:>10}" for day in days if day % 5 == 0)
-    return (
-        *(Line(each, "muted") for each in LEGEND),
-        Line(f"{'day':<{width}}{ruler}", "muted"),
-        *(row(model.name(p), {day: did.get((p, day), ".") for day in days}) for p in service.clients),
-        row("brief", marks),
-        row("move", {service.moves: "^"}),
-    )
+    return {(p, day + 1): "·" for (p, day), each in did.items() if each == "?" and day < service.rounds} | did
 
 
 def build(draft: Draft) -> Calendar | None:
-    """Where each client's letter goes on each day, and the days on which answers expire immediately."""
-    ends = {"brief_from": "from day", "brief_to": "to day"}
-    stage, keys = draft.task.stage, draft.setting.scenario
+    """What each client does on each day. The days from the move onwards wait for the verdict."""
+    ends = {"brief_from": "first day", "brief_to": "last day"}
+    stage, keys, fields = draft.task.stage, draft.setting.scenario, draft.fields("comes")
     service = stage.scenario.machine
     if not isinstance(service, Naming) or any(knob.sets not in ends for knob in draft.task.knobs):
         return None
     days, traffic = range(1, service.rounds + 1), draft.details(Traffic)
-    did = client_symbols(*traffic) if traffic else {}
+    run = traffic.run if traffic else draft.task.judge_.baseline_run(draft.setting)
+    assert run is not None
+    did = {at: each for at, each in _with_answers(run, service).items() if traffic or at[1] < service.moves}
+    names = [stage.names.get(name, name) for name in service.names]
+    worst, blamed = max(service.clients, key=lambda p: len(_days(did, p, "x"))), range(0)
+    if fields["cause"] and (lost := _days(did, worst, "x")):
+        blamed = range(max(day for day in _days(did, worst, "·") if day < lost[-1]), lost[-1] + 1)
+        trust = f"{names[worst]} trusts the answer from day {blamed[0]} until day {blamed[-1]}"
+        fields["cause"] = f"{fields['cause'].removesuffix('.')}: {trust}."
+    if fields["cost"] and stage.goal.measure != "none":
+        fields["cost"] = fields["cost"].removeprefix("Total: ") + " (fewer is better)"
     brief = tuple(
         "=" if 0 < keys.get("brief_from", 0) <= day <= keys.get("brief_to", 0) else "" for day in days
     )
@@ -79,11 +78,12 @@ def build(draft: Draft) -> Calendar | None:
         Track(ends[knob.sets or ""], brief, dial)
         for knob, dial in zip(draft.task.knobs, draft.dials, strict=True)
     ]
-    names = [stage.names.get(name, name) for name in service.names]
     clients = [
         Track(
             f"▲ {names[p]}",
-            tuple(did.get((p, day), "·" if did.get((p, day - 1)) == "?" else "") for day in days),
+            tuple(did.get((p, day), "") for day in days),
+            None,
+            blamed if p == worst else range(0),
         )
         for p in service.clients
     ]
@@ -92,6 +92,6 @@ def build(draft: Draft) -> Calendar | None:
         unit="day",
         day=service.moves,
         event="your camp moves",
-        legend="? asks   · waits for the answer   o finds you   x empty camp",
-        **draft.fields("comes"),
+        legend="{new} one-day answers   ? lookup   · answer   o letter arrives   x letter lost",
+        **fields,
     )

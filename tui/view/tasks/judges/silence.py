@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from engine.orders import ORDERS
-from levels.phrases import NOTHING, initial, shown
+from levels.phrases import NOTHING, format_sentence, initial, shown
 from levels.tasks.judges import Outcome
 from levels.tasks.judges.silence import (
     HEARD,
@@ -13,6 +13,7 @@ from levels.tasks.judges.silence import (
     Silence,
     SilenceJudge,
     describe_case,
+    silences,
 )
 from tui.view.panels.body import Body
 from tui.view.panels.drawing import Line
@@ -27,16 +28,12 @@ from tui.view.scenes.sketch import Sketch, between, columns
 
 @dataclass(frozen=True, kw_only=True)
 class Law(PlanView):
-    """`case` is the counterexample. Without one, the picture shows the selected case for L1."""
+    """`case` is the counterexample, or a hard case after a win. Without one, L1 faces the selected case."""
 
     case: Silence | None
 
     def start(self) -> Place | None:
-        return (VIEWS.index(self.case.seen[0]), 0) if self.case else None
-
-    def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        row, column = divmod(cursor[0], 3)
-        return ((row + dy) % 3 * 3 + (column + dx) % 3, 0)
+        return (VIEWS.index(self.case.seen[0]), 0) if self.case and not self.holds else None
 
     def paint(self, sheet: Sketch) -> None:
         height = min(sheet.height, 21)
@@ -44,13 +41,17 @@ class Law(PlanView):
         self._paint_tents(sheet, top, top + height - 7 - (height > 12))
         y, (head, *xs) = top + height - 4, columns(sheet.width, 4)
         sheet.put(1, y - 1, sheet.glyphs.rule * (sheet.width - 2), "line")
-        sheet.centre(sheet.width // 2, y - 1, " Your rule (* changed, × fails here) ", "gold")
+        failing = self.case.seen if self.case and not self.holds else ()
+        changed = [dial.value != INITIAL_RULE[view] for dial, view in zip(self.dials, VIEWS, strict=True)]
+        legend = ["* changed"] * any(changed) + ["× fails here"] * bool(failing)
+        sheet.centre(sheet.width // 2, y - 1, f" Your rule: {', '.join(legend) or 'nine boxes'} ", "gold")
         for index, heard in enumerate(HEARD):
-            word = ("nothing" if heard == NOTHING else shown(heard)) if wide else initial(heard)
-            sheet.centre(xs[index], y, f"other says {word}" if wide else f"other {word}", "muted")
+            word = describe_case(heard) if wide else initial(heard)
+            note = "no note" if heard == NOTHING else f"note says {word}" if wide else f"note {word}"
+            sheet.centre(xs[index], y, note, "muted")
             sheet.write(max(1, head - 7), y + 1 + index, f"C says {word}", "muted")
         for dial, view in zip(self.dials, VIEWS, strict=True):
-            marks = "*" * (dial.value != INITIAL_RULE[view]) + " ×" * bool(self.case and view in self.case.seen)
+            marks = "*" * changed[dial.place] + " ×" * (view in failing)
             text = shown(dial.value) if wide else initial(dial.value)
             dial.draw(
                 sheet,
@@ -69,26 +70,26 @@ class Law(PlanView):
             views = {"L1": (told, heard)}
             sheet.write(1, top, "The selected case:" if sheet.width >= 60 else "", "muted")
         props.trail(sheet, (sheet.width // 6, y), (sheet.width * 5 // 6, y), glyphs.road, "line")
-        if "L1" in views:
-            heard = views["L1"][1]
-            sheet.centre(middle, y, " × silence → " if heard == NOTHING else f' "{shown(heard)}" → ', "muted")
-        for name, x in (("L2", sheet.width // 6), ("L1", sheet.width * 5 // 6)):
+        for name, x, arrow in (("L2", sheet.width // 6, " ← {} "), ("L1", sheet.width * 5 // 6, " {} → ")):
             road, view = ((middle, top + 1), (x, y - 1)), views.get(name)
             props.trail(sheet, *road, glyphs.road, "line")
             order = self.dials[VIEWS.index(view)].value if view and self.progress == 1 else ""
             if view:
-                told = "× silence" if view[0] == NOTHING else f'"{shown(view[0])}"'
-                sheet.centre(*between(*road, 0.55 * self.progress), told, "muted")
+                told, note = (f'"{shown(each)}"' if each != NOTHING else "" for each in view)
+                sheet.centre(*between(*road, 0.55 * self.progress), f" {told or 'no letter'} ", "muted")
+                note = f"note {note}" if note and sheet.width >= 60 else note or "no note"
+                sheet.centre(middle + (x - middle) * 2 // 5, y, arrow.format(note), "muted")
             sheet.cutout(x, y - 1, (glyphs.tent * 3, full_name(name)), order or "plain")
-            sheet.centre(
-                x, y + 1, "falls silent" if case and not view else order and f"{order}s", order or "lie"
-            )
+            sheet.centre(x, y + 1, "runs away" if case and not view else order and f"{order}s", order or "lie")
         sheet.cutout(middle, top, (glyphs.tent * 3, f" {full_name('C')} "), "plain")
+        if case and not case.order:
+            sheet.write(middle + 5, top, "runs away", "lie")
 
 
 def build(draft: Draft) -> Law:
-    found = draft.details(Counterexample)
-    return Law(case=found.silence if found else None, **draft.fields())
+    found, fields = draft.details(Counterexample), draft.fields()
+    half_sent = next(case for case in silences() if not case.order)
+    return Law(case=found.silence if found else half_sent if fields["headline"] else None, **fields)
 
 
 def knobs(judge: SilenceJudge, labels: tuple[str, ...], open_: bool) -> Body:
@@ -115,4 +116,4 @@ def knobs(judge: SilenceJudge, labels: tuple[str, ...], open_: bool) -> Body:
 
 def result(found: Counterexample, outcome: Outcome) -> Body:
     lines = map(Line, found.results) if found.results[1:] else [Line(f"{found.results[0]}.", "lie")]
-    return Prose((Line(f"{found.silence.title}."), *lines))
+    return Prose((Line(format_sentence(found.silence.title)), *lines))

@@ -1,8 +1,11 @@
 """The view of the judge "slots": two towers with a dead radio, and the landing slots that they assign."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
+from engine.protocols.middleware.landing_slots import LandingSlots
+from levels.phrases import amount
 from levels.tasks.judges import Outcome
+from levels.tasks.judges.oracle import plan_of
 from levels.tasks.judges.slots import DeadRadio, Hour, Slots
 from tui.view.panels.body import Body
 from tui.view.panels.drawing import Line
@@ -10,16 +13,23 @@ from tui.view.panels.prose import Prose
 from tui.view.scenes.knobs import Draft, PlanView
 from tui.view.scenes.plans import props
 from tui.view.scenes.sketch import Sketch, columns
-from tui.view.tasks.judges import verdict_line
 
 FREE, CLASH = ".", "!"
 
 
 @dataclass(frozen=True, kw_only=True)
 class Airport(PlanView):
-    """For each hour: the planes that call each tower, who assigned each slot, and the planes left circling."""
+    """For each hour: the planes that call each tower, who assigned each slot, and the planes left circling.
+
+    `owners` has the initial of each slot's tower, if the plan divides them. `failed` is an index of `hours`.
+    """
 
     hours: tuple[tuple[tuple[int, ...], str, int], ...]
+    owners: str = ""
+    failed: int | None = None
+
+    def paint_cost(self, sheet: Sketch) -> None:
+        sheet.write(sheet.width - len(self.cost) - 1, sheet.height - 1, self.cost * (sheet.width >= 78), "gold")
 
     def min_height(self, width: int) -> int:
         return 6 + 2 * len(self.hours) + len(self.dials)
@@ -36,21 +46,41 @@ class Airport(PlanView):
         sheet.centre(middle, top + 2, "-o- " * max((hour[2] for hour in self.hours), default=0), "gold")
         sheet.centre(middle, top + 5, "landing slots", "muted")
         y = top + 6
-        for (north, south), slots, circling in self.hours:
-            sheet.centre(middle, y, f"North gets {north}, South {south}: {circling} left circling", "muted")
+        for number, ((north, south), slots, circling) in enumerate(self.hours):
+            calls = f"{'or else ' * bool(number)}{north} planes call North, {south} call South"
+            calls += f": {circling} circling" * bool(circling)
+            sheet.centre(middle, y, calls, "lie bold" if number == self.failed else "muted")
             for index, x in enumerate(columns(sheet.width, len(slots))):
                 by = slots[index] if index < self.progress * len(slots) else FREE
-                text = {CLASH: "CRASH", FREE: "     "}.get(by, f"-={by}=-")
-                style = {CLASH: "lie bold", FREE: "line", "N": "retreat"}.get(by, "attack")
+                owner = {"N": "North", "S": "South"}.get(self.owners[index : index + 1], f"{index + 1:^5}")
+                text = {CLASH: "CRASH", FREE: owner}.get(by, f"-={by}=-")
+                style = {CLASH: "lie bold", FREE: "muted", "N": "retreat"}.get(by, "attack")
                 sheet.centre(x, y + 1, f"|{text if sheet.width >= 8 * len(slots) else by}|", style)
             y += 2 + gap
         props.controls(sheet, y, self.dials)
 
 
 def build(draft: Draft) -> Airport:
-    details = draft.details(DeadRadio) or DeadRadio(())
-    hours = tuple((hour.planes, slot_symbols(hour), hour.circling) for hour in details.hours)
-    return Airport(hours=hours, **draft.fields("comes"))
+    keys, details = draft.setting.scenario, draft.details(DeadRadio)
+    try:
+        machines = [
+            plan_of(replace(draft.setting, scenario={**keys, **world})).machine
+            for world in draft.task.terms.worlds or ({},)
+        ]
+    except ValueError:
+        machines = []
+    towers = [machine for machine in machines if isinstance(machine, LandingSlots)]
+    hours = tuple((each.planes, FREE * each.slots, 0) for each in towers)
+    if details:
+        hours = tuple((hour.planes, slot_symbols(hour), hour.circling) for hour in details.hours)
+    north, south = towers[0].lists if towers and towers[0].rule == "own" else ((), ())
+    owners, failed = "N" * len(north) + "S" * len(south), details.failed if details else None
+    return Airport(hours=hours, owners=owners, failed=failed, **draft.fields("comes"))
+
+
+def facts(judge: Slots) -> list[str]:
+    hours = [world["planes"] for world in judge.task.worlds if "planes" in world]
+    return [f"In one hour, {north} planes may call North and {south} South." for north, south in hours]
 
 
 def space(judge: Slots) -> tuple[int, int]:
@@ -58,16 +88,12 @@ def space(judge: Slots) -> tuple[int, int]:
 
 
 def result(details: DeadRadio, outcome: Outcome) -> Body:
-    slots = range(1, len(details.hours[0].slots) + 1)
-    title = Line("Slots assigned with a dead radio:")
-    heads = Line(f"{'planes':<10}{' '.join(map(str, slots))}  circle", "muted")
-    legend = Line(f"{FREE} free   {CLASH} two planes in one slot", "muted")
-    return Prose((verdict_line(outcome), title, heads, *map(hour_line, details.hours), legend))
-
-
-def hour_line(hour: Hour) -> Line:
-    north, south = hour.planes
-    return Line(f"{f'{north} N, {south} S':<10}{' '.join(slot_symbols(hour))}  {hour.circling}")
+    lines = []
+    for index, hour in enumerate(details.hours):
+        shared = amount(slot_symbols(hour).count(CLASH), "slots")
+        text = f"With {' and '.join(map(str, hour.planes))} planes: {shared} shared, {hour.circling} circling."
+        lines.append(Line(text, "lie" if index == details.failed else "plain"))
+    return Prose(tuple(lines))
 
 
 def slot_symbols(hour: Hour) -> str:

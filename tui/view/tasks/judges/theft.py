@@ -9,7 +9,6 @@ from tui.view.panels.drawing import Line
 from tui.view.panels.prose import Prose
 from tui.view.scenes.knobs import Draft
 from tui.view.scenes.plans.street import Building, Street
-from tui.view.tasks.judges import verdict_line
 
 
 def space(judge: Thefts) -> tuple[int, int]:
@@ -21,7 +20,7 @@ def result(thefts: BestThefts, outcome: Outcome) -> Body:
     for shop, theft in thefts.by_shop.items():
         text = f"{shop:<8}{f'{theft.behind} behind':>9}{theft.works:>7.0%}{round(REWARD * theft.gain, 1):>+12}"
         lines.append(Line(text, "lie" if theft.gain > 0 else "plain"))
-    return Prose((*lines, verdict_line(outcome)))
+    return Prose(tuple(lines))
 
 
 def build(draft: Draft) -> Street | None:
@@ -30,11 +29,14 @@ def build(draft: Draft) -> Street | None:
     for knob in draft.task.knobs:
         if knob.sets is None or knob.sets not in goods:
             return None
-        gain = REWARD * thefts.by_shop[knob.sets].gain if thefts else 0
-        fate = f"thief {'gains' if gain > 0 else 'loses'} {abs(gain):.1f} gold"
-        buildings.append(
-            Building(f"{upper(knob.sets)}, {goods[knob.sets]} gold", gain > 0 if thefts else None, fate)
-        )
+        name = f"{upper(knob.sets)}, {goods[knob.sets]} gold"
+        if thefts is None:
+            buildings.append(Building(name, None, ""))
+            continue
+        theft = thefts.by_shop[knob.sets]
+        gain = f"{'gains' if theft.gain > 0 else 'loses'} {abs(REWARD * theft.gain):.1f} gold"
+        fate = f"{theft.works:.0%} of thefts work\nthief {gain}\non average"
+        buildings.append(Building(name, theft.gain > 0, fate))
     return Street(
         buildings=tuple(buildings),
         banner="Each shop waits this many blocks before it hands over the goods.",
