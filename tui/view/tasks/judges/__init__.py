@@ -40,9 +40,16 @@ def judge_view(owner: object) -> JudgeView:
 
 def known_facts(judge: Judge) -> list[str]:
     """The evidence in a plan's picture, for plain mode and the lecture hall, which do not draw it."""
-    knobs = [f"{upper(knob.title)}: {' '.join(knob.text.split())}" for knob in judge.knobs() if knob.text]
-    choices = (choice for knob in judge.knobs() for choice in knob.choices if choice.text)
-    return [*judge_view(judge).facts(judge), *knobs, *(f"{upper(each.label)}: {each.text}" for each in choices)]
+    facts = list(judge_view(judge).facts(judge))
+    for knob in judge.knobs():
+        if knob.text:
+            facts.append(f"{upper(knob.title)}: {' '.join(knob.text.split())}")
+        for choice in knob.choices:
+            if choice.text:
+                # "2 Never vote twice" already says which choice "line 2" is.
+                numbered = choice.text.partition(" ")[0] == choice.label.rpartition(" ")[2]
+                facts.append(choice.text if numbered else f"{upper(choice.label)}: {choice.text}")
+    return facts
 
 
 def verdict_line(outcome: Outcome) -> Line:
