@@ -130,8 +130,8 @@ def test_planes_sent_and_left_circling_under_each_rule() -> None:
     table = {}
     for picks in ((0, 1), (1, 1), *((2, north) for north in range(5))):
         outcome = task.outcome(picks)
-        rows = [line.split() for line in slots_view.result(outcome.details, outcome).text() if " N, " in line]
-        table[picks] = task.cost(picks), max(int(row[-1]) for row in rows), any("!" in row for row in rows)
+        rows = [line.split() for line in slots_view.result(outcome.details, outcome).text()]
+        table[picks] = task.cost(picks), max(int(row[-2]) for row in rows), any(row[5] != "0" for row in rows)
     shares = {(2, place): (0, circle, False) for place, circle in enumerate((3, 2, 1, 2, 3))}
     assert table == {(0, 1): (8, 0, True), (1, 1): (8, 4, False), **shares}
 

@@ -18,7 +18,7 @@ FEEDBACK = {
     "three-tents/2": [("a enter", "Caesar was the traitor"), ("r enter", "You disobeyed a loyal commander")],
     "retreat-to-be-safe": [("down enter r", "RETREAT † lie")],
     "twin-worlds/3": [("r enter enter", "knows that C lied: L2, L3, L4 and L5 contradict him")],
-    "cowards-not-liars": [("enter right*2 space enter", "C tells L1 ATTACK and L2 nothing")],
+    "cowards-not-liars": [("enter right*2 space enter", "C writes ATTACK to L1 only and runs away")],
     "columns-of-truth": [("right*4 a", "What the commander told L5 himself: RETREAT. It is his own vote.")],
     "seven-tents/2": [("enter", "C and L1 break it with 3 lies: L3 attacks, L2 retreats.")],
     "twenty-five-notes": [("", "L5 tells L3 and L4"), ("enter shift+tab*3", "L5 tells L3 and L4")],
@@ -33,7 +33,7 @@ FEEDBACK = {
     "the-stolen-seal": [("enter r", "as L1: you send RETREAT")],
     "the-stolen-seal/2": [("down enter*2", "112 of 1,024 cases: C tells L1 RETREAT.")],
     "four-computers/3": [("right*2 enter", "K1 attacks, K6 retreats.")],
-    "two-towers/2": [("enter", "Two planes get slot 1."), ("right*2 enter", "2 planes are left circling.")],
+    "two-towers/2": [("enter", "Two planes get slot 1:"), ("space*2 enter", "2 planes are left circling:")],
     "live-with-it": [("down*4 space down space down space", "Total: 3 gold")],
     "honest-for-profit": [("enter*3 down enter", "3 blocks behind earns 2.2 gold on average.")],
     "instant": [("enter", "Decide first"), ("zzz", "At most 2 of these can be delayed.")],
@@ -43,7 +43,7 @@ FEEDBACK = {
     "free/2": [("", "6 gold left"), ("b", "5 gold left")],
     "the-last-hand": [("enter", "Bruno does not read the news"), ("down enter", "Bruno reads the news twice")],
     "the-directory": [("left*3 enter", "Four letters go to the empty camp.")],
-    "one-bad-day": [("enter", "The account is charged 10 in total.")],
+    "one-bad-day": [("space enter", "the bank survived a lost letter")],
 }
 PLANS = {
     "twenty-envoys": "enter space right enter right enter",

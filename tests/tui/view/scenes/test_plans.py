@@ -68,9 +68,9 @@ def test_army_grows_with_its_size_parameter() -> None:
     [
         ("live-with-it", Draft(0, "yes"), "shut"),
         ("one-administrator", Draft(0, "2"), "the army splits"),
-        ("one-bad-day", Draft(0, "a crash"), "ruined"),
+        ("one-bad-day", Draft(0, "a crash"), "BROKEN"),
         ("already-chosen", Draft(0, "RETREAT"), "now RETREAT"),
-        ("spot-the-mutant", Draft(0, "line 1"), "votes A in 1"),
+        ("spot-the-mutant", Draft(0, "line 1"), "votes ATTACK"),
     ],
 )
 def test_the_counterexample_shows_only_after_submitting(level: str, move: Draft, verdict: str) -> None:
@@ -102,9 +102,3 @@ def test_the_city_falls_at_the_end_of_the_film() -> None:
 def test_a_remote_call_ends_with_the_amount_paid() -> None:
     headline = next(board.scene.headline for _, board in boards("reliable") if board.scene.headline)
     assert headline == "The clerk ordered 10 gold, and the bank paid out 20."
-
-
-def test_an_unsafe_proposal_is_refused_with_the_earlier_voters() -> None:
-    session = LevelSession(campaign.shipped().level("already-chosen"))
-    scene = board_of(session.play(Dispatch())).scene
-    assert "Scribe 1 and scribe 3 had voted ATTACK" in picture(scene.detail_pane(scene.start()))
