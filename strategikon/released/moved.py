@@ -416,6 +416,7 @@ SPLIT = {
     "tui.view.panels.lines tui.view.panels.pair tui.view.panels.prose tui.view.panels.rows "
     "tui.view.panels.scene tui.view.panels.timeline levels.stage.snapshot levels.stage.task "
     "levels.session.stars levels.session.debrief",
+    "tui.view.scenes.ring.tents": "tui.view.scenes.ring.headline",
     "tui.web.page.build": "tui.cli.commands.page",
 }
 """Module -> the modules that some of its names have moved to, separated by spaces."""

@@ -98,7 +98,7 @@ class BoardView(Widget):
         self._heights: dict[tuple[str, int], int] = {}
         """Each part's height by width. Cached for a turn, so that drafting does not shift the layout."""
         self._reserved: dict[int, tuple[int, int]] = {}
-        """By width, the lines kept for the story and for the hand. They only grow during a stage."""
+        """By width, the lines kept for the story and for the hand. They do not shrink during a turn."""
         self._divider = ""
         self._auto_opened = ""
         """The page that opened automatically this turn."""
@@ -244,6 +244,9 @@ class BoardView(Widget):
         if scene and not self._text and ("#hand", room.width) not in self._heights:
             panes = map(scene.detail_pane, islice(self.stage.choices, _MEASURED_CHOICES))
             self._heights["#hand", room.width] = max((pane.natural_height(room) for pane in panes), default=0)
+            if not self._heights["#hand", room.width]:
+                # No selection of this turn has a text, so the scene gets the lines back.
+                self._reserved.pop(room.width, None)
         self._needs = SpaceRequest(
             rules=self._fill_part("#rules", _part("rules", self._rules)).natural_height(room),
             pages={id: self._heights[id, side] + FRAME_Y if visible[1:] else size.height for id in visible},

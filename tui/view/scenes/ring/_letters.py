@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Any
 
-from engine.actions import Resend, Say
+from engine.actions import Action, Resend, Say
 from engine.configuration import Choice, Slot
 from engine.orders import ORDERS
 from levels.option_text import option_text
@@ -11,6 +11,7 @@ from levels.phrases import BOTH, join_names, order_of, shown, upper
 from levels.stage.letters import slots
 from tui.view.boards.visibility import Visibility
 from tui.view.panels.body import Row
+from tui.view.scenes.people import given_name
 from tui.view.scenes.ring.hand import EditableMessage
 
 _VERBS = {
@@ -22,6 +23,8 @@ _VERBS = {
     "rules": "announce",
 }
 """What sending a payload of each kind is called."""
+_DEFAULTED = ("holds", "rules", "reading")
+"""The kinds of payloads that count as the default order if they are missing."""
 
 _Wording = tuple[str, str, str, str]
 """The lead, value, tail and mark of an `EditableMessage`."""
@@ -47,12 +50,14 @@ def _all_letters(sight: Visibility, rows: list[Row]) -> Iterator[EditableMessage
             signed = f"as {sight.name(subject.process)}" if several or sender != subject.process else ""
             wording = _written(sight, choice, slot, row, signed)
         elif subject.kind == "replay":
-            old = order_of(action.payload) if isinstance(action, Resend) else "none"
-            tail = f"{upper(row.cells[row.shows].strip())}." * isinstance(action, Resend)
-            sender, wording = -1, ("old letter:", shown(old) or "one", tail, "old")
+            sender, wording = -1, _replayed(row, action)
         else:
             wording = _fate(sight, choice, row)
-        yield EditableMessage(row.place, row, sender, subject.receiver, *wording)
+        letter = EditableMessage(row.place, row, sender, subject.receiver, *wording)
+        # Silence and a commander's own order are scored as lies, but are not false.
+        if row.lie and isinstance(action, Say) and (action.payload is None or _is_order(sight, choice, slot)):
+            letter = letter._replace(tail=_counted(sight, choice, slot, action), explained=True)
+        yield letter
 
 
 def _written(sight: Visibility, choice: Choice, slot: Slot | None, row: Row, signed: str) -> _Wording:
@@ -64,18 +69,44 @@ def _written(sight: Visibility, choice: Choice, slot: Slot | None, row: Row, sig
         about = " said ".join(map(sight.name, reversed(relayed))) + " said"
         lead = f"{signed or 'you'}: {about}"
         return lead, "no note" if action.payload is None else value, "", lead if signed else about
-    verb = _VERBS.get(getattr(slot and slot.honest, "kind", ""), "say" if path else "send")
-    if verb == "send" and sight.has_commander and not choice.subject.process and sight.name(0) == "C":
-        verb = "order"
+    verb = "order" if _is_order(sight, choice, slot) else _VERBS.get(_kind(slot), "say" if path else "send")
     tail = ""
     if action.payload is not None and row.value != BOTH:
         if len(seals := machine.seals(action.payload)) > 1:
             tail = f"This letter has the seals of {join_names([sight.name(seal) for seal in seals])}."
-        elif row.value not in ORDERS or (path and not sight.relays_orders and not seals):
+        elif row.value not in ORDERS or (path and not (sight.relays_orders or seals or _kind(slot) in _VERBS)):
             tail = f"“{machine.message_text(action.payload)}”"
     if signed:
         return f"{signed}, {verb}", value, tail, signed
-    return "ready to" if verb == "ready" else f"you {verb}", value, tail, verb
+    return "your “ready”" if verb == "ready" else f"you {verb}", value, tail, verb
+
+
+def _kind(slot: Slot | None) -> str:
+    """The kind of the honest payload, in protocols that have several."""
+    return getattr(slot and slot.honest, "kind", "")
+
+
+def _is_order(sight: Visibility, choice: Choice, slot: Slot | None) -> bool:
+    """Whether the commander gives an order, as opposed to passing something on."""
+    commander = sight.has_commander and sight.name(choice.subject.process) == "C"
+    return commander and _kind(slot) in ("", "send")
+
+
+def _counted(sight: Visibility, choice: Choice, slot: Slot | None, action: Say) -> str:
+    """How the receiver takes silence, and why the count of lies has gone up."""
+    receiver, honest = choice.subject.receiver, choice.option(None).label
+    scored = f"{f'Anything but {shown(honest)}' if honest in ORDERS else 'This'} is scored as a lie."
+    if action.payload is not None or not (sight.relays_orders or _kind(slot) in _DEFAULTED):
+        return scored
+    return f"{given_name(sight.name(receiver))} takes silence as {shown(sight.default(receiver))}. {scored}"
+
+
+def _replayed(row: Row, action: Action) -> _Wording:
+    """An old letter that the player can deliver again."""
+    if not isinstance(action, Resend):
+        return "you add", "nothing", "", ""
+    value = f"an old {shown(order_of(action.payload)) or 'letter'}"
+    return "you add", value, f"{upper(row.cells[row.shows].strip())}.", ""
 
 
 def _fate(sight: Visibility, choice: Choice, row: Row) -> _Wording:

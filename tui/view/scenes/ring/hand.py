@@ -16,7 +16,8 @@ _LIE = " (lie)"
 class EditableMessage(NamedTuple):
     """A message that the player can change. It reads `lead`, `value`; `mark` is a shorter `lead`.
 
-    `tail` is what else there is to know about it, such as its seals.
+    `tail` is what else there is to know about it, such as its seals. If `explained`, it says why the
+    message counts as a lie, and there is no such label.
     """
 
     place: int
@@ -27,6 +28,7 @@ class EditableMessage(NamedTuple):
     value: str
     tail: str
     mark: str
+    explained: bool = False
 
     def line(self, lead: str, selected: bool, glyphs: Glyphs, lie: str = _LIE) -> InkLine:
         left, right, style = ("‹", "›", "gold bold") if selected else ("[", "]", "muted")
@@ -35,7 +37,7 @@ class EditableMessage(NamedTuple):
             (left, style),
             (self.value, f"{tone_of(self.value, 'plain')} bold{' chosen' * selected}"),
             (right, style),
-            (lie * self.row.lie, "lie"),
+            (lie * (self.row.lie and not self.explained), "lie"),
         )
         return tuple((spell(text, glyphs), style) for text, style in spans)
 
@@ -56,13 +58,19 @@ class Hand(Scene):
         return {(index, 0): letter.row for index, letter in enumerate(self.letters)}
 
     def draw(self, room: RenderContext) -> Drawing:
-        lines, spots = all_prose((Line(self.title),), room.width, room.glyphs), []
-        width = 2 + max((letter.width(letter.mark) for letter in self.letters), default=0)
         selected = room.cursor[0] if room.cursor and room.lit else 0
+        title, notes = Line(self.title), self.notes
+        for letter in self.letters[selected:][:1]:
+            if letter.explained:
+                # It appears with a change, when the pane has no line to spare.
+                title = Line(letter.tail)
+            elif letter.tail:
+                notes = (Line(letter.tail), *notes)
+        lines, spots = all_prose((title,), room.width, room.glyphs), []
+        width = 2 + max((letter.width(letter.mark) for letter in self.letters), default=0)
         for index, letter in enumerate(self.letters):
             x = index % max(1, room.width // width) * width
             text = letter.line(letter.mark, index == selected, room.glyphs)
             lines.append((*fill(lines.pop(), x), *text) if x else text)
             spots.append(Spot((index, 0), len(lines) - 1, x, width_of(text)))
-        tails = (Line(letter.tail) for letter in self.letters[selected:][:1] if letter.tail)
-        return Drawing(lines + all_prose((*tails, *self.notes), room.width, room.glyphs), spots)
+        return Drawing(lines + all_prose(notes, room.width, room.glyphs), spots)

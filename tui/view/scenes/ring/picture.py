@@ -11,7 +11,7 @@ from tui.view.panels.drawing import Drawing, Spot
 from tui.view.panels.glyphs import spell
 from tui.view.panels.lines import InkLine, Span, crop, fit, tint, width_of, wrap
 from tui.view.scenes import art
-from tui.view.scenes.people import full_name
+from tui.view.scenes.people import full_name, given_name
 from tui.view.scenes.ring.hand import EditableMessage
 from tui.view.scenes.sketch import COMPUTER, LARGE_COMPUTER, LARGE_TENT, TENT, Point
 
@@ -19,6 +19,8 @@ MAX_IN_RING = 10
 MAX_AT_TENT = 2
 """The number of letters that are shown below a tent. If there are more, the detail pane lists them."""
 CAMP_WIDTH = 26
+_ARMY_REACH = 12
+"""The distance from the middle at which soldiers appear."""
 
 Caption = tuple[str, ...]
 """Alternative wordings of one line, longest first."""
@@ -171,8 +173,8 @@ class Picture:
             spans += [(part, f"{tone} bold")] if at % 2 else tint(part, style)
         return tuple((part, f"{tone} chosen" if tent.marked else tone) for part, tone in spans)
 
-    def _centre(self, sheet: art.Siege, gap: range, width: int) -> Point | None:
-        """Draw the cross-check and the city in these lines, and return where the city is if it has room."""
+    def _centre(self, sheet: art.Siege, gap: range, width: int) -> range:
+        """Draw the cross-check and the city in these lines, and return those on which armies march."""
         x, g = sheet.width // 2, sheet.glyphs
         tent = next((tent for tent in self.tents if tent.cross_check), None)
         card = tent.cross_check.splitlines() if tent and width == CAMP_WIDTH else []
@@ -181,20 +183,26 @@ class Picture:
         cities = (g.city_large, g.city, g.city_small) if width > 20 else (g.city_small,)
         walls = next((walls for walls in cities if len(walls) + 2 * (len(walls) - 3) * 2 <= free), ())
         walls *= self.army
-        y = gap.start + max(0, len(gap) - len(card) - len(walls) - bool(walls)) // 2
-        for down, line in enumerate(card, y + len(walls) + bool(walls)):
+        # The battle and its caption are left out if they would touch the card.
+        battle = not card or free > len(walls)
+        above = len(walls) + (1 + bool(card and battle) if walls else 0)
+        y = gap.start + max(0, len(gap) - len(card) - above) // 2
+        for down, line in enumerate(card, y + above):
             assert tent is not None
             spans = self._caption(sheet, tent, (line,), width)
             sheet.spans(x - width_of(spans) // 2, down, spans)
         if not walls:
-            return None
-        fallen, centre = self.united and self.march > 0.7, (x, y + len(walls) // 2)
-        sheet.fortress(centre, walls, fallen)
-        if self.march > 0.7 and y + len(walls) < gap.stop and width > 20:
-            sheet.label(
-                x, y + len(walls), "the armies take the city" if fallen else "a split army is beaten", "muted"
-            )
-        return centre
+            return range(0)
+        sheet.fortress((x, y + len(walls) // 2), walls, self.united and self.march > 0.7)
+        if self.march > 0.7 and y + len(walls) < gap.stop and width > 20 and battle:
+            sheet.label(x, y + len(walls), self._battle(), "muted")
+        return range(y, y + len(walls) * battle)
+
+    def _battle(self) -> str:
+        attackers = [given_name(tent.name) for tent in self.tents if tent.order == ATTACK]
+        if self.united:
+            return "the armies take the city" if attackers[1:] else "the city falls"
+        return f"{attackers[0]} attacks alone" if len(attackers) == 1 else "a split army is beaten"
 
     def _links(self, cursor: Point | None) -> list[tuple[int, int]]:
         """The roads to highlight: those of the selected letters."""
@@ -203,13 +211,13 @@ class Picture:
             letters = letters[cursor[1] :][:1] or tuple(e for e in self.letters if e.sender == cursor[0])
         return [(letter.sender, letter.receiver) for letter in letters if letter.sender >= 0]
 
-    def _traffic(self, sheet: art.Siege, entrances: list[Point], city: Point | None) -> None:
+    def _traffic(self, sheet: art.Siege, entrances: list[Point], city: range) -> None:
         """Draw the ground, messengers and soldiers.
 
         Paths are found first, so only camps and walls block them.
         """
         links = dict.fromkeys(self.roads, "muted") | dict.fromkeys(self._links(sheet.room.cursor), "gold")
-        roads = [(sheet.path(entrances[a], entrances[b]), style) for (a, b), style in links.items()]
+        roads = [(sheet.path(entrances[a], entrances[b], 2), style) for (a, b), style in links.items()]
         # Letters are spelled out if only a few travel at once.
         words = {"A": "ATTACK", "R": "RETREAT"} if len(self.tents) < 5 and sheet.width > 60 else {}
         riders = [
@@ -217,13 +225,7 @@ class Picture:
             for r in self.riders
             if self.ride
         ]
-        attackers = [door for door, tent in zip(entrances, self.tents, strict=True) if tent.order == ATTACK]
-        # Soldiers stay near the walls, away from the captions.
-        armies = [
-            [(x, y) for x, y in sheet.path(door, city, 2) if abs(x - city[0]) < 13 and abs(y - city[1]) < 5]
-            for door in attackers
-            if city and self.march
-        ]
+        armies = self._armies(sheet, entrances, city) if city and self.march else []
         for path, style in roads:
             sheet.trail(path, style, arrow=style == "gold")
         if self.army:
@@ -234,6 +236,17 @@ class Picture:
             sheet.rider(path, part, words.get(mark, mark), {"A": "attack", "R": "retreat"}.get(mark, "network"))
         for path in armies:
             sheet.march(path, self.march, beaten=not self.united)
+
+    def _armies(self, sheet: art.Siege, entrances: list[Point], city: range) -> list[list[Point]]:
+        """The attackers' paths. Each runs along a line of the wall, well clear of the captions."""
+        middle, paths = sheet.width // 2, []
+        doors = [x for (x, _), tent in zip(entrances, self.tents, strict=True) if tent.order == ATTACK]
+        for side in (1, -1):
+            count = sum((x >= middle) == (side > 0) for x in doors)
+            for y in city[:0:-1][:count]:
+                path = sheet.path((middle + _ARMY_REACH * side, y), (middle, y), 2)
+                paths.append([(x, y) for x, _ in path if sheet.is_clear(x + 2 * side, y, 2)])
+        return paths
 
     def _columns(self, context: RenderContext) -> Drawing:
         columns, top = max(1, context.width // 36), 4 * self.army

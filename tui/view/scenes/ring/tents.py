@@ -1,15 +1,16 @@
-"""The captions of the tents, and the headline that describes the outcome."""
-
-from typing import Any
+"""Describes each process as a `Tent`, from the account of its protocol."""
 
 from engine.machine import Machine
-from engine.orders import ATTACK, ORDERS, RETREAT
-from levels.phrases import format_sentence, join_names, number_word, shown
+from engine.orders import ORDERS
+from levels.phrases import shown
 from tui.view.boards.visibility import Visibility
-from tui.view.scenes.people import given_name
-from tui.view.scenes.ring._account import Account
-from tui.view.scenes.ring._protocols import Broadcast, Computers, Kings, Seals
-from tui.view.scenes.ring._votes import Votes
+from tui.view.scenes.ring._accounts.base import Account
+from tui.view.scenes.ring._accounts.broadcast import Broadcast
+from tui.view.scenes.ring._accounts.computers import Computers
+from tui.view.scenes.ring._accounts.facts import Facts
+from tui.view.scenes.ring._accounts.kings import Kings
+from tui.view.scenes.ring._accounts.seals import Seals
+from tui.view.scenes.ring._accounts.votes import Votes
 from tui.view.scenes.ring.picture import Caption, Tent
 
 DecisionReason = tuple[Caption, ...]
@@ -30,7 +31,7 @@ def account_of(sight: Visibility, after: int | None = None) -> Account:
     """The evidence after a round; by default, as far as the player may look ahead."""
     machine = sight.model.machine
     votes = sight.has_commander and type(machine).ballots is not Machine.ballots
-    kind = _ACCOUNTS.get(machine.id, Votes if votes else Account)
+    kind = _ACCOUNTS.get(machine.id, Votes if votes else Facts)
     if after is None and kind is Kings and sight.ahead is not sight.run:
         # Phase king recounts in each phase, so the final count would not show the effect of a draft.
         after = sight.round
@@ -47,11 +48,13 @@ def tents(sight: Visibility, after: int | None = None) -> tuple[Tent, ...]:
 
 def _tent(account: Account, process: int, verdict: bool) -> Tent:
     sight = account.sight
-    name, kind, rank = sight.name(process), sight.kind(process), _rank(sight, process)
+    name, kind = sight.name(process), sight.kind(process)
+    rank = account.rank(process) or "commander" * (process == 0 and sight.has_commander and is_army(sight))
     mine, given = process in sight.seats, sight.model.inputs[process]
     if kind == "traitor":
         faulty = "traitor" if is_army(sight) else "faulty"
-        told = () if sight.run.over else _told(account, process, 0, "was told")
+        # The player writes no orders to their own traitors.
+        told = () if sight.run.over or 0 in sight.seats else _told(account, process, 0, "was told")
         captions = ((f"you, {faulty}" if mine else faulty,), *told)
         return Tent(name, "gold" if mine else "lie", rank, captions)
     if kind == "unknown":
@@ -85,85 +88,16 @@ def _told(account: Account, receiver: int, sender: int, verb: str) -> DecisionRe
     return ((f"{verb} {shown(order)}", shown(order)),) if order in ORDERS else ()
 
 
-def _rank(sight: Visibility, process: int) -> str:
-    machine: Any = sight.model.machine
-    if hasattr(machine, "king"):
-        if not sight.round and process <= machine.faults:
-            return "last king" if process == machine.faults else "later king" if process else "first king"
-        return "king" if machine.king(min(sight.round, machine.rounds)) == process else ""
-    if process in getattr(machine, "stolen", ()):
-        return "seal stolen"
-    return "commander" if process == 0 and sight.has_commander and is_army(sight) else ""
-
-
 def _verdict(account: Account, process: int, order: str) -> DecisionReason:
     sight = account.sight
     if not order and not (sight.run.over and is_army(sight)):
         return ()
     if order and order not in ORDERS:
         return ((sight.model.machine.decision_text(sight.ahead.now.decisions[process]), order),)
-    if process in _voted_out(sight):
+    if process in account.voted_out():
         verb = "is voted out"
     elif order and not sight.decided[process]:
         verb = f"will {order}"
     else:
         verb = f"{order}s" if order else "waits forever"
     return ((*(f"{reason} {verb}" for reason in account.reason(process)), verb),)
-
-
-def _voted_out(sight: Visibility) -> tuple[int, ...]:
-    """The working computers that the first working one votes to exclude."""
-    vote = getattr(sight.model.machine, "voted_out", None)
-    voter = next((p for p in sight.loyal if p), None)
-    if vote is None or voter is None or sight.viewers is not None or not sight.ahead.over:
-        return ()
-    return tuple(p for p in vote(sight.ahead.now.states[voter]) if p in sight.loyal)
-
-
-def outcome(sight: Visibility, without: str = "") -> str:
-    """Describe the loyal processes' decisions, except those equal to `without`; "" if unknown."""
-    if sight.viewers is not None or not sight.ahead.over or not any(sight.leaning):
-        return ""
-    groups: dict[Any, list[int]] = {}
-    for process in sight.loyal:
-        if process or not sight.has_commander:
-            groups.setdefault(sight.ahead.now.decisions[process], []).append(process)
-    if out := _voted_out(sight):
-        return f"{_names(sight, list(out))} {'are' if out[1:] else 'is'} healthy, but voted out"
-    groups.pop(without, None)
-    parts = []
-    for decision, group in sorted(groups.items(), key=lambda item: (item[0] is None, str(item[0]))):
-        many = len(group) > 1
-        action = (
-            "never decide" + "s" * (not many)
-            if decision is None
-            else sight.model.machine.decision_text(decision, many)
-        )
-        parts.append(f"{_names(sight, group)} {action}")
-    return "; ".join(parts)
-
-
-def headline(sight: Visibility) -> str:
-    text = outcome(sight) if sight.run.over else ""
-    orders = {sight.decided[p] for p in sight.loyal}
-    if not text or not is_army(sight):
-        return text and format_sentence(text)
-    attackers = [p for p in sight.loyal if sight.decided[p] == ATTACK]
-    if orders == {ATTACK}:
-        return "All loyal generals attack together, and the city falls."
-    if orders == {RETREAT}:
-        return "All loyal generals stay in camp."
-    if sight.has_commander and (order := sight.decided[0]):
-        return format_sentence(
-            f"{_names(sight, [0])} ordered {shown(order)}, but {outcome(sight, without=order)}"
-        )
-    if len(attackers) == 1 and "" not in orders:
-        return format_sentence(f"{_names(sight, attackers)} marches alone and is beaten")
-    return format_sentence(text)
-
-
-def _names(sight: Visibility, group: list[int]) -> str:
-    if len(group) > 3:
-        return f"{number_word(len(group))} {'generals' if is_army(sight) else 'of them'}"
-    # The forecast has to fit on one line.
-    return join_names([given_name(sight.name(p)) if sight.run.over else sight.name(p) for p in group])

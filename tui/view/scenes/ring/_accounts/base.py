@@ -1,4 +1,4 @@
-"""What a tent holds and why it decides as it does. Each protocol with its own evidence has a subclass."""
+"""The base class of accounts, with the facts and wording that they share."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from engine.cached import cached_property
 from engine.configuration import Choice
 from engine.orders import ORDERS
-from levels.phrases import initial, join_names, number_word, shown, upper
+from levels.phrases import initial, join_names, number_word, shown
 from tui.view.boards.visibility import Visibility, VisibleMessage
 from tui.view.scenes.people import given_name
 from tui.view.scenes.ring.picture import Caption
@@ -26,23 +26,27 @@ class Cause(NamedTuple):
 
 @dataclass(frozen=True)
 class Account:
-    """The evidence in the configuration `now`, after `rounds` rounds. By default, the protocol's own facts."""
+    """The evidence in the configuration `now`, after `rounds` rounds."""
 
     sight: Visibility
     now: Any
     rounds: int
 
     def evidence(self, process: int) -> tuple[Caption, ...]:
-        facts = self._facts(process)
-        if not facts:
-            return ()
-        key, value = max(facts, key=lambda fact: any(map(str.isdigit, fact[1])))
-        return ((f"{key} {value}", value),)
+        """What a tent holds, by sender."""
+        raise NotImplementedError
 
     def detail(self, process: int) -> str:
         """What the evidence leaves out."""
-        facts = self._facts(process) if type(self) is Account else []
-        return upper("; ".join(map(" ".join, facts))) if facts[1:] else ""
+        return ""
+
+    def rank(self, process: int) -> str:
+        """The label beside a tent, if the protocol gives it a special role."""
+        return ""
+
+    def voted_out(self) -> tuple[int, ...]:
+        """The loyal processes that the others exclude."""
+        return ()
 
     def reason(self, process: int) -> Caption:
         """The words before the decision, such as "2 : 1, so he"."""
@@ -59,10 +63,6 @@ class Account:
     def story(self) -> str:
         """What the player is asked to write in this round."""
         return ""
-
-    def _facts(self, process: int) -> list[tuple[str, str]]:
-        facts = self.sight.model.machine.facts(process, self.now.states[process])
-        return [(key, shown(value)) for key, value in facts if value]
 
     # The run.
 
@@ -94,7 +94,11 @@ class Account:
     @property
     def idle(self) -> str:
         """The start of a cause if the player has changed nothing, or else ""."""
-        return "" if self.changes else "You told no lie" if self.sight.seats else "You changed no letter"
+        if self.changes:
+            return ""
+        if self.sight.seats == (0,) and self.sight.name(0) == "C":
+            return "You changed no order"
+        return "You told no lie" if self.sight.seats else "You did not interfere"
 
     def is_mine(self, choice: Choice) -> bool:
         """Whether a choice is one of the player's letters."""
@@ -125,7 +129,7 @@ class Account:
         return join_names(sorted(names, key="you".__eq__))
 
     def does(self, process: int, many: bool = False) -> str:
-        return self.sight.model.machine.decision_text(self.now.decisions[process], many)
+        return str(self.machine.decision_text(self.now.decisions[process], many))
 
     def by_sender(self, votes: Iterable[Vote], notes: dict[int, str] | None = None) -> tuple[Caption, ...]:
         """One line for each order, such as "ATTACK from C, L2". `notes` are remarks about senders."""

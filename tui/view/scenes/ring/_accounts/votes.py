@@ -5,7 +5,7 @@ from engine.orders import ATTACK, RETREAT
 from levels.phrases import number_word, shown, upper
 from tui.view.boards.visibility import VisibleMessage
 from tui.view.scenes.people import given_name
-from tui.view.scenes.ring._account import Account, Cause, Vote, score, tally
+from tui.view.scenes.ring._accounts.base import Account, Cause, Vote, score, tally
 from tui.view.scenes.ring.picture import CAMP_WIDTH, Caption
 
 
@@ -53,27 +53,23 @@ class Votes(Account):
             return None
         if not self.united:
             return self._uneven(finals)
-        first, ballot = next(iter(finals.items()))
-        same = len({each.votes for each in finals.values()}) == 1
-        result = f"{score(ballot.votes, ballot.result)} for {shown(ballot.result)}"
-        if ballot.tie:
-            result = f"a tie, which means {shown(ballot.result)}"
-        if self.idle and same:
-            return Cause(first, f"{self.idle}, so every loyal lieutenant counts the same votes: {result}.")
         if cause := self._corrected():
             return cause
-        # A lying commander is not outvoted: his orders come back as the lieutenants' notes.
-        if not same or (0 in self.sight.loyal and ballot.result == self.sight.decided[0]):
-            touched = {t.receiver for t in self.lies if t.sender}
-            closest = min(finals, key=lambda p: (finals[p].votes.count(finals[p].result), p not in touched))
-            return self._outvoted(closest, finals[closest])
-        if self.sight.seats == (0,):
-            why = "The lieutenants tell each other your orders"
-        elif self.machine.rounds > 2:
-            why = "The lieutenants compare the notes that they got"
-        else:
-            why = "Every loyal lieutenant gets the same notes"
-        return Cause(first, f"{why}, so they all count the same votes: {result}.")
+        touched = [p for p, ballot in finals.items() if self._lost_lie(p, ballot)]
+        process = min(touched or finals, key=lambda p: finals[p].votes.count(finals[p].result))
+        ballot = finals[process]
+        if touched or len({tuple(sorted(each.votes)) for each in finals.values()}) > 1:
+            return self._outvoted(process, ballot)
+        start = f"{self.idle}, so" if self.idle else "They still agree:"
+        count = "tied" if ballot.tie else f"{score(ballot.votes, ballot.result)} for {shown(ballot.result)}"
+        tie = f", and a tie means {shown(ballot.result)}" * ballot.tie
+        return Cause(process, f"{start} in every loyal tent the vote is {count}{tie}.")
+
+    def _lost_lie(self, process: int, ballot: Ballot) -> bool:
+        """Whether a vote that the player lied about is on the losing side in this tent."""
+        # A report is about the vote of the lieutenant who wrote the note.
+        voters = {(*t.path, t.sender)[:2][-1] for t in self.lies if t.receiver == process}
+        return any(voter in voters and vote != ballot.result for voter, vote in _votes(process, ballot))
 
     def _uneven(self, finals: dict[int, Ballot]) -> Cause | None:
         goal = self.sight.scene.goal
@@ -89,17 +85,18 @@ class Votes(Account):
             f"counted enough votes for {shown(finals[few[0]].result)}.",
         )
 
-    def _outvoted(self, process: int, ballot: Ballot) -> Cause:
+    def _outvoted(self, process: int, ballot: Ballot) -> Cause | None:
         votes = _votes(process, ballot)
         won = sorted(p for p, vote in votes if vote == ballot.result)
         lost = sorted(p for p, vote in votes if vote != ballot.result)
-        start = f"{self.names(process)} {self.does(process)} anyway"
+        if not lost:
+            return None
+        how = "anyway" if 0 in self.sight.loyal else "like the others" if self.followers[2:] else "too"
+        start = f"{self.names(process)} {self.does(process)} {how}"
         if ballot.tie:
             mine = [vote for p, vote in votes if p and p in self.sight.seats and p in lost]
             tied = f"your {shown(mine[0])} only ties the vote" if mine else "the vote is tied"
             return Cause(process, f"{start}: {tied}, and a tie means {shown(ballot.result)}.")
-        if not lost:
-            return Cause(process, f"{start}: all of his votes still say {shown(ballot.result)}.")
         mishaps = [t for t in self._heard(process) if t.sender in lost and self.mishap(t) in ("late", "lost")]
         losers = self.names(*lost)
         if len(mishaps) == len(lost):
@@ -108,8 +105,10 @@ class Votes(Account):
             losers += ", who missed the order"
         elif any(t.receiver == process and t.path[1:] and t.path[1] in lost for t in self.lies):
             start = f"Your report turns a vote, but {start}"
-        winners = self.names(*won) if len(won) < 5 else f"{number_word(len(won))} others"
-        return Cause(process, f"{start}: {winners} outvote {losers}, {score(ballot.votes, ballot.result)}.")
+        count = score(ballot.votes, ballot.result)
+        if len(won) > 3:
+            return Cause(process, f"{start}: the votes for {shown(ballot.result)} beat {losers}, {count}.")
+        return Cause(process, f"{start}: {self.names(*won)} outvote {losers}, {count}.")
 
     def _corrected(self) -> Cause | None:
         """A lie that did not survive the second round of notes."""

@@ -1,0 +1,85 @@
+"""The account of signed messages: which sealed orders each tent holds, and who forwarded them."""
+
+from levels.phrases import number_word, order_of, shown
+from tui.view.scenes.ring._accounts.base import Account, Cause
+from tui.view.scenes.ring.picture import Caption
+
+
+class Seals(Account):
+    def evidence(self, process: int) -> tuple[Caption, ...]:
+        lines: list[Caption] = []
+        for chain in sorted(self.now.states[process].held):
+            order, seals = shown(chain.order), list(map(self.sight.name, chain.signers))
+            lines.append(
+                (f"{order} sealed by {', '.join(seals)}", f"{order}, seals {' '.join(seals)}",
+                 f"{order} from {seals[-1]}", order)
+            )  # fmt: skip
+        held = self._orders(process)
+        unpaid = (e for e in self.sight.run.journal if e.kind == "unpaid" and e.round <= self.rounds)
+        missed = {order_of(e.payload): e.process for e in unpaid if e.peer == process}
+        for order in sorted(missed.keys() - held):
+            lines.append((f"no gold for {self.sight.name(missed[order])}'s {shown(order)}", "unpaid"))
+        lines += [(f"rejects your {shown(order)}", "rejected") for order in self._rejected(process)]
+        return tuple(lines)
+
+    def rank(self, process: int) -> str:
+        return "seal stolen" * (process in self.machine.stolen)
+
+    def reason(self, process: int) -> Caption:
+        held = ("no order", "one order", "two orders")[min(2, len(self.now.states[process].held))]
+        return f"{held}, so he", f"{held}:"
+
+    def story(self) -> str:
+        machine, round_ = self.machine, self.sight.round
+        if round_ == 1:
+            return "The commander seals his orders and sends them out."
+        last = "This is the last round" if round_ == machine.rounds else "The orders are being forwarded"
+        return f"{last}. A letter now needs {number_word(round_)} seals, and the first must be the commander's."
+
+    def cause(self) -> Cause | None:
+        if not self.united:
+            return None
+        for process in self.followers:
+            for why in self._rejected(process).values():
+                return Cause(process, f"{self.names(process)} rejects your letter: {why}.")
+        first, held = self.followers[0], {p: self.now.states[p].held for p in self.followers}
+        for other in self.followers:
+            if self._orders(other) != self._orders(first):
+                both = f"{self.names(first)} {self._holds(first)} and {self.names(other)} {self._holds(other)}"
+                return Cause(first, f"{both}, but either way a lieutenant {self.does(first)}.")
+        who = "every loyal lieutenant" if self.followers[1:] else self.names(first)
+        result = f"{who} {self._holds(first)} and {self.does(first)}"
+        if self.idle:
+            return Cause(first, f"{self.idle}, so {result}.")
+        sent = {
+            (t.receiver, t.payload) for t in self.sight.visible_messages if t.sender in held and not t.forged
+        }
+        relayed = [(p, chain) for p in held for chain in held[p] if (p, chain) in sent]
+        if not relayed:
+            why = "No other sealed order arrives" if 0 in self.sight.loyal else "The same orders reach them all"
+            return Cause(first, f"{why}, so {result}.")
+        told = {t.order for t in self.lies}
+        process, chain = max(relayed, key=lambda each: (each[1].order in told, each[1].signers[-1]))
+        forwards = f"{self.names(chain.signers[-1])} forwards {shown(chain.order)} to {self.names(process)}"
+        paid = "There is still gold when " * bool(self.sight.model.faults.roads.price)
+        return Cause(process, f"{paid}{forwards}{' in time' * (not paid)}, so {result}.")
+
+    def _orders(self, process: int) -> set[str]:
+        return {chain.order for chain in self.now.states[process].held}
+
+    def _holds(self, process: int) -> str:
+        orders = list(self._orders(process))
+        return "holds " + (
+            "both orders" if orders[1:] else f"only {shown(orders[0])}" if orders else "no order"
+        )
+
+    def _rejected(self, process: int) -> dict[str, str]:
+        """The orders that a tent lacks because it refused the player's letter, each with the reason."""
+        return {
+            chain.order: why
+            for t in self.lies
+            if t.payload and t.receiver == process and t.round <= min(self.rounds, self.sight.rounds_over)
+            for chain in self.machine.parts(t.payload)
+            if chain.order not in self._orders(process)
+            and (why := self.machine.refusal(process, t.round, t.sender, chain))
+        }
