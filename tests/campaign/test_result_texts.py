@@ -64,6 +64,10 @@ def same_decision(end):
     return len(set(decisions(end))) == 1
 
 
+def sent_no_retreat(end):
+    return not any("retreat" in move.lower() for move in end.moves)
+
+
 def same_orders(end):
     return len({end.run.now.states[p].orders for p in survivors(end)}) == 1
 
@@ -158,6 +162,26 @@ CLAIMS = [
     Claim("already-chosen", 2, WON, "RETREAT was already final", why("accepted RETREAT at 2")),
     Claim("spot-the-mutant", 1, WON, "Nobody missed line 4", plan("line 4")),
     Claim("echo-ready", 1, WON, "The other is still waiting", why("has delivered an order, and L. never does")),
+    # These questions assume that the attack changed nothing, or that a certain trick was not used.
+    Claim("retreat-to-be-safe", 1, LOST, "which tent you take", same_decision),
+    Claim("the-fourth-general", 1, LOST, "votes can you change", same_decision),
+    Claim("seven-tents", 1, LOST, "differently in two tents", same_decision),
+    Claim("seven-tents", 3, LOST, "survive the check", same_decision),
+    Claim("ask-them-twice", 1, LOST, "three votes", same_decision),
+    Claim("another-round", 1, LOST, "count differently in two tents", same_decision),
+    Claim("broken-wax", 1, LOST, "Where could you find RETREAT", sent_no_retreat),
+    Claim("broken-wax", 2, LOST, "sealed RETREAT today", sent_no_retreat),
+    Claim("shared-seals", 1, LOST, "too late to forward", same_decision),
+    Claim("shared-seals", 2, LOST, "in the last round", same_decision),
+    Claim("the-stolen-seal", 1, LOST, "never be shown", same_decision),
+    Claim("free", 1, LOST, "if the gold runs out", same_decision),
+    Claim("free", 2, LOST, "if the gold runs out", same_decision),
+    Claim("all-the-kings", 1, LOST, "the last word", same_decision),
+    Claim("all-the-kings", 2, LOST, "obey the king", same_decision),
+    Claim("echo-ready", 1, LOST, "need from you", same_decision),
+    Claim("echo-ready", 2, LOST, "still need you", same_decision),
+    Claim("instant", 1, LOST, "one late order", same_decision),
+    Claim("secure", 1, LOST, "a different order", sent_no_retreat),
 ]
 
 NARROWED = {
@@ -165,6 +189,12 @@ NARROWED = {
     ("seven-tents", 1): {"silence": False},  # Silence counts as RETREAT.
     ("twenty-five-notes", 1): {"most": 1},  # More lies than that never win.
     ("shared-seals", 1): {"most": 3},  # A sample: there are too many to list.
+    ("shared-seals", 2): {"most": 2},
+    ("seven-tents", 3): {"most": 1},
+    ("another-round", 1): {"most": 1},
+    ("all-the-kings", 1): {"most": 3},
+    ("all-the-kings", 2): {"most": 3},
+    ("echo-ready", 2): {"most": 3},
 }
 QUICK = ("last-word", "one-may-fall", "secure", "the-choir", "the-crier")
 

@@ -86,8 +86,12 @@ class DraftEditor:
             show()
 
     def send(self, place: int, label: str) -> None:
-        """Draft an option and dispatch it with one key press."""
-        self._screen._send(moves.Draft(place, label), kind="dispatch", follow_up=lambda _: moves.Dispatch())
+        """Draft an option and dispatch it with one key press, unless it is a forgery that is rejected."""
+        self._screen._send(
+            moves.Draft(place, label),
+            kind="dispatch",
+            follow_up=lambda after: None if label in after.tricks else moves.Dispatch(),
+        )
 
     @property
     def _why(self) -> str:

@@ -41,6 +41,36 @@ def test_tents_show_the_drafts_and_what_they_hold_but_no_verdict():
     assert dawn.count("4 : 3, so he attacks") == dawn.count("3 : 4, so he retreats") == 3
 
 
+def test_a_large_army_lists_senders_only_at_the_deciding_tent_and_one_to_compare():
+    split, united = scenes("three-all")[-1], played("three-all", {})
+    assert [tent.name for tent in split.tents if tent.evidence] == ["L2", "L5"]
+    assert [tent.name for tent in united.tents if tent.evidence] == ["L1"]
+    assert sum(bool(tent.evidence) for tent in played("the-fourth-general", "C", {}).tents) == 3
+
+
+@pytest.mark.parametrize("level", ["seven-tents", "three-all", "twenty-five-notes", "the-stolen-seal"])
+def test_soldiers_keep_clear_of_text(level):
+    for scene in (scene for scene in scenes(level) if scene.march):
+        for height in (12, 15, 26):
+            text = re.sub("ii|x_", "@@", picture(scene, 80, height))
+            assert not re.search(r"[\w╯] ?@|@ ?[\w╰]", text)
+
+
+def test_silence_and_a_commanders_orders_are_explained_instead_of_called_lies():
+    session = LevelSession(campaign.shipped().level("seven-tents"))
+    session.play(Draft(0, "retreat"))
+    scene = board_of(session.play(Draft(1, "silence"))).scene
+    assert "lie" not in picture(scene)
+    assert picture(scene.detail_pane((1, 0))) == "Anything but ATTACK is scored as a lie."
+    assert picture(scene.detail_pane((2, 0))).startswith("Secundus takes silence as RETREAT.")
+    assert "was told" not in picture(board_of(session.play(Dispatch())).scene)
+
+
+def test_the_caption_of_the_battle_names_a_lone_attacker():
+    assert "Caesar attacks alone" in picture(scenes("retreat-to-be-safe")[-1])
+    assert "a split army is beaten" in picture(scenes("three-all")[-1])
+
+
 def test_a_win_shows_the_deciding_votes_and_their_cross_check_in_twelve_lines():
     text = picture(scenes("twenty-five-notes")[-1], 80, 12)
     assert len(text.splitlines()) == 12
@@ -52,7 +82,7 @@ def test_a_win_shows_the_deciding_votes_and_their_cross_check_in_twelve_lines():
     ("level", "turns", "tent", "cause"),
     [
         ("the-fourth-general", ("L3", {2: "retreat"}), "L2", "Caesar and Primus outvote you, two to one."),
-        ("the-fourth-general", ("C", {1: "retreat"}), "L1", "the same votes: two to one for ATTACK."),
+        ("the-fourth-general", ("C", {1: "retreat"}), "L1", "Secundus and Tertius outvote you"),
         ("retreat-to-be-safe", ("L1", {}), "L2", "You told no lie"),
         ("seven-tents", (dict.fromkeys((1, 2, 3), "retreat"), {1: "retreat"}), "L2", "your ATTACK only ties"),
         ("ask-them-twice", ({}, {2: "retreat"}), "L2", "Caesar and you outvote Primus"),
@@ -65,7 +95,7 @@ def test_a_win_shows_the_deciding_votes_and_their_cross_check_in_twelve_lines():
         ("instant", ({2: "late by 1"}, {}), "L1", "outvote Secundus, who missed the order"),
         ("shared-seals", ({3: "retreat"}, {}, {}), "L4", "Tertius forwards RETREAT to Quartus in time"),
         ("all-the-kings", ("G2", {}, {}, {3: "retreat"}), "G4", "ignores you: he counted four votes"),
-        ("echo-ready", ({1: "silence"},), "L2", "only two of the three matching echoes"),
+        ("echo-ready", ({1: "silence"},), "L2", "three matching echoes, and nobody has more than two"),
     ],
 )
 def test_a_failure_names_its_cause_and_marks_that_tent(level, turns, tent, cause):

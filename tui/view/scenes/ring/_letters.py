@@ -7,7 +7,7 @@ from engine.actions import Action, Resend, Say
 from engine.configuration import Choice, Slot
 from engine.orders import ORDERS
 from levels.option_text import option_text
-from levels.phrases import BOTH, join_names, order_of, shown, upper
+from levels.phrases import BOTH, join_names, order_of, shown
 from levels.stage.letters import slots
 from tui.view.boards.visibility import Visibility
 from tui.view.panels.body import Row
@@ -106,7 +106,7 @@ def _replayed(row: Row, action: Action) -> _Wording:
     if not isinstance(action, Resend):
         return "you add", "nothing", "", ""
     value = f"an old {shown(order_of(action.payload)) or 'letter'}"
-    return "you add", value, f"{upper(row.cells[row.shows].strip())}.", ""
+    return "you add", value, f"You kept a copy of this letter: {row.cells[row.shows].strip()}.", ""
 
 
 def _fate(sight: Visibility, choice: Choice, row: Row) -> _Wording:

@@ -37,17 +37,9 @@ class Broadcast(Account):
             kind = "readies" if any(states[p].readied for p in self.followers) else "echoes"
             counts = {p: len(_leading(getattr(states[p], kind))[1]) for p in self.followers}
             best, needed = max(counts, key=counts.__getitem__), number_word(getattr(machine, kind))
-            what = (
-                "“ready” messages that he needs to act"
-                if kind == "readies"
-                else "echoes that he needs to get ready"
-            )
-            has = f"only {number_word(counts[best])}" if counts[best] else "none"
-            return Cause(
-                best,
-                f"Nobody acts: {self.names(best)} has {has} of the {needed} matching {what}, "
-                "and nobody has more.",
-            )
+            does, what = ("acts", "“ready” messages") if kind == "readies" else ("gets ready", "echoes")
+            has = f"more than {number_word(counts[best])}" if counts[best] else "any"
+            return Cause(best, f"Nobody {does}: that takes {needed} matching {what}, and nobody has {has}.")
         if self.idle:
             return Cause(
                 first, f"{self.idle}, so everyone hears “ready” {number_word(machine.readies)} times and acts."

@@ -30,7 +30,7 @@ class Kings(Account):
         machine, round_ = self.machine, self.sight.round
         if not round_ and process <= machine.faults:
             return "last king" if process == machine.faults else "later king" if process else "first king"
-        return "king" * (machine.king(min(round_, machine.rounds)) == process)
+        return "king" if machine.king(min(round_, machine.rounds)) == process else ""
 
     def story(self) -> str:
         king, kind = self.machine.king(self.sight.round), self.machine.kind(self.sight.round)

@@ -58,7 +58,9 @@ class Votes(Account):
         touched = [p for p, ballot in finals.items() if self._lost_lie(p, ballot)]
         process = min(touched or finals, key=lambda p: finals[p].votes.count(finals[p].result))
         ballot = finals[process]
-        if touched or len({tuple(sorted(each.votes)) for each in finals.values()}) > 1:
+        differ = len({tuple(sorted(each.votes)) for each in finals.values()}) > 1
+        obeyed = ballot.result == self.sight.decided[0] and len(set(ballot.votes)) > 1
+        if touched or differ or (obeyed and not self.idle):
             return self._outvoted(process, ballot)
         start = f"{self.idle}, so" if self.idle else "They still agree:"
         count = "tied" if ballot.tie else f"{score(ballot.votes, ballot.result)} for {shown(ballot.result)}"
