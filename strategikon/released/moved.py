@@ -422,7 +422,6 @@ SPLIT = {
 """Module -> the modules that some of its names have moved to, separated by spaces."""
 
 RESPELLED = {
-    "ACROSS": "SAMPLES_PER_LINE",
     "AIR": "MAX_PADDING",
     "APART": "DISJOINT_QUORUMS",
     "AROUND": "NEARBY_SIZES",
@@ -755,7 +754,6 @@ RESPELLED = {
     "Workings": "LevelCache",
     "Written": "ExportSummary",
     "about": "quote_chain",
-    "act": "enter_label",
     "agrees": "has_agreement_property",
     "alike": "indistinguishable_worlds uniform_majority_costs class_size",
     "all_is_ours": "owns_all_choices",
@@ -1067,6 +1065,9 @@ RENAMED = {
     "levels._scenes.race": {"build": "tui.view.scenes:build"},
     "levels._scenes.schedule.day": {"build": "tui.view.scenes:build"},
     "levels._scenes.table": {"build": "tui.view.scenes:build"},
+    "levels.boards.keys": {"act": "strategikon.released.tasks:act"},
+    "levels.boards.letter_keys": {"act": "strategikon.released.tasks:act"},
+    "levels.tasks.judges.gates": {"ACROSS": "strategikon.released.tasks:ACROSS"},
     "levels.board": {"Body": "strategikon.released.drawings:Body"},
     "levels.boards.describe": {"MOST_ROWS": "MOST"},
     "levels.boards.dispatches": {"NOTHING": "levels.phrases:NOTHING", "quoted": "levels.phrases:quoted"},

@@ -1,11 +1,13 @@
 """The former drawing methods of tasks, judges and exam questions, as wrappers over their views."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from inspect import getattr_static
 from types import ModuleType, SimpleNamespace
 from typing import Any
 
+from engine.actions import Capture
+from engine.configuration import Choice
 from engine.model import Model
 from engine.protocols.middleware.naming import Naming
 from engine.run import Run
@@ -15,6 +17,7 @@ from levels.tasks.judges import Setting, gates, lookups, offices, silence, slots
 from levels.tasks.race import REWARD
 from tui.view.board import Board, KeyAction
 from tui.view.boards.as_text import body_lines
+from tui.view.boards.letter_keys import enter_label
 from tui.view.panels.body import Body
 from tui.view.panels.drawing import Line
 from tui.view.panels.prose import Prose
@@ -24,6 +27,7 @@ from tui.view.tasks.judges import JudgeView, judge_view
 from tui.view.tasks.judges.lookups import client_symbols
 from tui.view.tasks.judges.slots import slot_symbols
 
+ACROSS = 25
 UNSEEN = "Send it to see whom he suspects."
 ALL_UNSEEN = "Send all letters to see whom they suspect."
 LEGEND = ("? asks   . waits", "o finds you   x writes to the empty camp")
@@ -39,6 +43,12 @@ BUILDERS = (
     ("exam", ("exam", "today")),
     ("ring", ("run",)),
 )
+
+
+def act(batch: Sequence[Choice], drafts: Mapping[int, str]) -> str:
+    """The footer label for enter."""
+    captures = len(batch) == 1 and isinstance(batch[0].option(drafts.get(0)).action, Capture)
+    return "capture" if captures else enter_label(batch)
 
 
 def silent(setting: Setting) -> tuple[Line, str]:

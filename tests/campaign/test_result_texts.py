@@ -112,10 +112,10 @@ def shares(end):
 
 CLAIMS = [
     Claim("last-word", 1, WON, "Narses slept", why("Narses stays")),
-    Claim("last-word", 1, LOST, "Narses got the letter", lambda end: not end.moves),
+    Claim("last-word", 1, LOST, "if he had never seen it", lambda end: not end.moves),
     Claim("last-word", 2, WON, "you held his answer", lambda end: events(end, "captured")[0].process == 1),
     Claim("the-pedlar", 1, WON, "you never promised to stop at one", lambda end: len(end.moves) > 1),
-    Claim("the-pedlar", 1, LOST, "Neither army marched alone", same_decision),
+    Claim("the-pedlar", 1, LOST, "leave just one general short", same_decision),
     Claim("the-tired-city", 1, WON, "One of three orders", plan("3", "0", "no matter what")),
     Claim("acting-on-the-ack", 1, WON, "alone on only 0.385%", why("alone on 0.385%")),
     Claim("acting-on-the-ack", 1, WON, "A fourth receipt", plan("3", "4")),
@@ -141,7 +141,7 @@ CLAIMS = [
     Claim("four-computers", 2, WON, "two against two", lambda end: decisions(end).count("attack") == 2),
     Claim("honest-for-profit", 1, LOST, "Giving up", plan("give up")),
     Claim("two-towers", 2, WON, "North sat on five free slots", plan("each from its own slots", "5")),
-    Claim("reliable", 1, LOST, "The account is right", why("charged 10 in total")),
+    Claim("reliable", 1, LOST, "What else travels", why("charged 10 in total")),
     Claim("endless", 1, WON, "seven honest lieutenants retreated", why("L1 to L7 retreat")),
     Claim("secure", 1, WON, "The old RETREAT", lambda end: "RETREAT, sealed by C" in end.moves[0]),
     Claim("free", 1, WON, "The gold ran out", lambda end: events(end, "unpaid")),

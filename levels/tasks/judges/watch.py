@@ -29,7 +29,7 @@ class Watch(Judge):
 
     def outcome(self, setting: Setting, patience: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         timeout = int(setting.labels[0])
-        latest = _latest(setting)
+        latest = latest_hour(setting)
         if timeout >= HOURS:
             why = "You never gave up, and the tower had crashed at nightfall."
             return Outcome(False, why, deed="left the pass open")
@@ -58,7 +58,7 @@ def _letters(scenario: Scenario, crashed: bool) -> Counter[Any]:
     return Counter(event for event in run.view(watcher) if isinstance(event, Receive))
 
 
-def _latest(setting: Setting) -> int | None:
+def latest_hour(setting: Setting) -> int | None:
     """The latest hour at which the tower's reply can arrive; None if delays are unbounded."""
     enemy = setting.enemy
     return 2 * enemy["ride"] + enemy["write"] if "ride" in enemy else None
@@ -66,7 +66,7 @@ def _latest(setting: Setting) -> int | None:
 
 def rider_hour(setting: Setting) -> int:
     """The hour at which a late reply proves the timeout wrong; 0 if the tower has crashed."""
-    timeout, latest = int(setting.labels[0]), _latest(setting)
+    timeout, latest = int(setting.labels[0]), latest_hour(setting)
     safe = latest is not None and latest <= timeout
     return 0 if timeout >= HOURS or safe else timeout + 1
 

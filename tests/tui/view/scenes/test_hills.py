@@ -1,5 +1,6 @@
 """The scenes with two hills, and the race of two chains."""
 
+import re
 from itertools import pairwise
 
 import pytest
@@ -88,7 +89,9 @@ def test_a_general_does_not_see_the_other_camp() -> None:
 
 
 def test_first_letter_is_shown_in_transit() -> None:
-    assert "“March at dawn” │━→" in picture(play("last-word"))
+    text = picture(play("last-word"))
+    assert re.search("“March at dawn” +│━→", text)
+    assert text.count("letter 1") == 1
     (row,) = play("last-word").choices().values()
     assert (row.value, row.at_once) == ("let through", True)
 
@@ -109,8 +112,8 @@ def test_the_headline_says_who_marched(moves: tuple[Draft | Dispatch, ...], head
 def test_a_lone_army_marches_and_then_falls() -> None:
     before, after = play("last-word", *PASS, stage=2), play("last-word", *PASS, CAPTURE, GO, stage=2)
     march, end = picture(after.frame(before, 9)), picture(after)
-    assert ("ii" in march, "x_" in march) == (True, False)
-    assert ("ii" in end, "x_" in end) == (False, True)
+    assert ("ii" in march, "xx" in march) == (True, False)
+    assert ("ii" in end, "xx" in end) == (False, True)
 
 
 @pytest.mark.parametrize(
@@ -131,16 +134,68 @@ def test_the_counterexample_shows_only_after_submitting(level: str, text: str) -
 def test_risky_plan_shows_the_failing_evening(orders: str, receipts: str, staying: int) -> None:
     text = picture(play("acting-on-the-ack", Draft(0, orders), Draft(1, receipts), GO))
     assert f"alone: {100 * (1 - 0.25 ** int(orders)) * 0.25 ** int(receipts):.3g}%" in text
-    assert (text.count("stays in camp"), text.count("captured")) == (staying, min(staying, 1))
+    assert (text.count("stays in camp"), text.count("caught")) == (staying, min(staying, 1))
 
 
 def test_the_cursor_starts_on_the_cell_that_failed() -> None:
     assert play("cowards-not-liars", GO).start() == (2, 0)
 
 
-def test_fixing_one_evening_breaks_the_next() -> None:
-    assert "× 2" in picture(play("chain-of-worlds"))
-    assert "× 3" in picture(play("chain-of-worlds", Draft(4, "march")))
+def test_fixing_one_evening_breaks_the_next_once_it_is_submitted() -> None:
+    fix = Draft(4, "march")
+    assert not {"×", "✓"} & set(picture(play("chain-of-worlds", GO, fix)))
+    assert "× 2" in picture(play("chain-of-worlds", GO))
+    assert "× 3" in picture(play("chain-of-worlds", fix, GO))
+
+
+@pytest.mark.parametrize(
+    ("level", "stage", "moves", "cause", "marked"),
+    [
+        ("last-word", 1, PASS, "Narses got letter 1, so both armies marched", "─ arrived ─"),
+        ("last-word", 2, (CAPTURE, GO), "Narses got no letter, so both armies stayed", "─ captured ─"),
+        (
+            "the-pedlar",
+            1,
+            (CAPTURE, GO, *PASS * 3),
+            "letter 4 and Narses got letters 2 and 6",
+            "letter 6 to Narses",
+        ),
+        ("reliable", 1, PASS * 2, "The receipt arrived", "letter 2 to the clerk"),
+        ("reliable", 1, (CAPTURE, GO), "never saw the captured request", "─ captured ─"),
+        ("chain-of-worlds", 1, (Draft(4, "march"), GO), "Evening 3 goes wrong", "evening 3"),
+        ("the-tired-city", 1, (GO,), "captured the only receipt, so Belisarius stayed", "captured"),
+        ("the-tired-city", 1, (Draft(1, "0"), GO), "No receipt was sent", "stays in camp"),
+        ("the-tired-city", 1, (Draft(2, "no matter what"), GO), "both orders, so Narses stayed", "××"),
+        (
+            "twenty-envoys",
+            1,
+            (Draft(0, "3"), Draft(1, "1"), GO),
+            "road 1 is closed and everyone on road 2",
+            "caught",
+        ),
+        ("acting-on-the-ack", 1, (Draft(0, "1"), Draft(1, "6"), GO), "order is caught on 25%", "caught"),
+        ("crashed-or-slow", 1, (Draft(0, "3"), GO), "answer came at hour 4", "the rider arrives"),
+        ("crashed-or-slow", 1, (Draft(0, "8"), GO), "waited for it all night", "has crashed"),
+    ],
+)
+def test_a_failure_names_and_marks_its_cause(
+    level: str, stage: int, moves: tuple[Draft | Dispatch, ...], cause: str, marked: str
+) -> None:
+    scene = play(level, *moves, stage=stage)
+    assert cause in scene.cause
+    assert marked in picture(scene)
+
+
+def test_a_risk_below_one_percent_still_shows_its_bad_evenings() -> None:
+    text = picture(play("twenty-envoys", Draft(0, "2"), Draft(1, "2"), Draft(2, "1"), GO))
+    assert "0.793%, or about 8 evenings in 1,000" in text
+    assert text.count("×") == 8
+
+
+@pytest.mark.parametrize(("hours", "too_long"), [("5", False), ("6", True)])
+def test_a_safe_wait_is_told_if_it_is_too_long(hours: str, too_long: bool) -> None:
+    headline = play("crashed-or-slow", Draft(0, hours), GO, stage=2).headline
+    assert (f"{hours} hours" in headline, "longer than necessary" in headline) == (True, too_long)
 
 
 def test_a_thief_who_gives_up_has_paid() -> None:

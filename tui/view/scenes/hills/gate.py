@@ -1,16 +1,16 @@
 """The two generals' scene: each letter passes the city gate, where it can be captured."""
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
 from engine.model import Model
 from engine.orders import ATTACK
-from engine.protocols.middleware.remote_call import DEBIT, SERVER, RemoteCall
+from engine.protocols.middleware.remote_call import CLIENT, DEBIT, SERVER, RemoteCall
 from engine.protocols.two_generals.messengers import Messengers
-from levels.key_text import KeyText
 from levels.option_text import option_text
-from levels.phrases import upper
+from levels.phrases import plural, upper
 from levels.stage.snapshot import Snapshot
 from tui.view.boards.moves import pending
 from tui.view.boards.visibility import Visibility, run_visibility
@@ -20,12 +20,12 @@ from tui.view.panels.drawing import Drawing, Line
 from tui.view.panels.lines import Place
 from tui.view.panels.prose import Prose
 from tui.view.panels.scene import Scene
-from tui.view.scenes.hills import valley
-from tui.view.scenes.hills.letters import ARRIVED, CAPTURED, GATE, LOST, LetterGroup, letters
+from tui.view.scenes.hills import _causes, valley
+from tui.view.scenes.hills.letters import ARRIVED, CAPTURED, GATE, LOST, LetterGroup, letters, titles
 from tui.view.scenes.hills.valley import Camp
 from tui.view.scenes.sketch import Sketch
 
-_MARKS: Final = {ARRIVED: ("✓", "loyal"), CAPTURED: ("×", "lie"), LOST: ("×", "lie"), GATE: ("?", "gold")}
+_TONES: Final = {ARRIVED: "loyal", CAPTURED: "lie", LOST: "lie", GATE: "gold"}
 _RIDE, _LAST_RIDE, _DAWN = 8, 4, 10
 """Animation lengths in ticks: the letters travel, and after the last ones the armies march."""
 
@@ -38,6 +38,7 @@ class Gate(Scene):
         rows, answers: the pending choices, and the value of each in words.
         forecast: the outcome of the drafts, if the player may know.
         riding: during an animation, the letters on the road and the progress of each.
+        marked: the letters that decided a failed try. They stay on the road, as captured ones do otherwise.
     """
 
     camps: tuple[Camp, ...]
@@ -49,6 +50,7 @@ class Gate(Scene):
     riding: tuple[tuple[LetterGroup, float], ...] = ()
     dawn: float = 1.0
     read_only: bool = False
+    marked: tuple[LetterGroup, ...] = ()
 
     @property
     def waiting(self) -> list[LetterGroup]:
@@ -57,26 +59,30 @@ class Gate(Scene):
         return [at[row.place] for row in self.rows] if all(row.place in at for row in self.rows) else []
 
     def draw(self, room: RenderContext) -> Drawing:
-        height = max(11, room.height)
+        height = max(10, room.height)
         sheet = Sketch(room, height)
-        lines = height - (4 if height < 14 else 5 if height < 20 else 7)
+        lines = height - (5 if height < 20 else 7)
         valley.paint(sheet, lines, self.camps, self.dawn, self.city)
         west, east = valley.summits(room.width)
         sheet.stamp(west, lines + 1, "∙ " * ((east - west) // 2 + 1), "line")
+        drawn: list[LetterGroup] = []
         if self.rows and not self.waiting and not self.riding:
             sheet.buttons(lines + 1, ["  ".join(row.cells) for row in self.rows])
         else:
-            self._draw_road(sheet, lines + 1)
-        self._draw_tally(sheet, lines + 3 + (height >= 20))
+            drawn = self._draw_road(sheet, lines + 1)
+        self._draw_lists(sheet, lines + 3 + (height >= 20), {letter.name for letter in drawn})
         return sheet.drawing()
 
-    def _draw_road(self, sheet: Sketch, y: int) -> None:
+    def _draw_road(self, sheet: Sketch, y: int) -> list[LetterGroup]:
+        """Draw the letters on the road as cards, and return those that fit."""
         waiting = [] if self.riding else self.waiting
-        resting = waiting or [letter for letter in self.letters if letter.state == CAPTURED]
-        cards = self.riding or [(letter, 0.5) for letter in resting]
-        size = min(34, max([16, *(cell_len(letter.words) + 2 for letter, _ in cards)])) | 1
+        resting = waiting or self.marked or [letter for letter in self.letters if letter.state == CAPTURED]
+        cards = self.riding or [(letter, letter.fraction_travelled) for letter in resting]
+        heads = [f" {letter.title} to {self.camps[1 - letter.sender].name} " for letter, _ in cards]
+        texts = [*heads, *(letter.words for letter, _ in cards)]
+        size = min(34, max([16, *(cell_len(text) + 2 for text in texts)])) | 1
         centres = sheet.spread(len(cards), size + 6)
-        reach = max(0, sheet.width - len(centres) * (size + 6))
+        reach = max(0, sheet.width - 2 - len(centres) * (size + 6))
         for index, x in centres.items():
             letter, progress = cards[index]
             x += round(reach * (0.5 - progress if letter.sender else progress - 0.5))
@@ -84,10 +90,12 @@ class Gate(Scene):
             at, foot, tone = None, f" {letter.state} " * stopped, "lie" if stopped else "plain"
             if waiting:
                 at, row = (index, 0), self.rows[index]
-                here, stopped = sheet.room.cursor == at, row.value != row.options[0]
+                here, stopped = sheet.room.cursor == at and not self.read_only, row.value != row.options[0]
                 foot = f"‹{self.answers[index]}›" if here else f" {self.answers[index]} "
                 tone = "lie" if stopped else "gold" if here and sheet.room.lit else "muted"
-            sheet.centre(x, y - 1, f"╭{f' {letter.title} ':─^{size}}╮", tone, at=at)
+            elif not (self.riding or stopped):
+                foot, tone = f" {letter.fate} ", "gold"
+            sheet.centre(x, y - 1, f"╭{heads[index]:─^{size}}╮", tone, size + 2, at=at)
             sheet.centre(x, y, f"│{' ' * size}│", tone, at=at)
             sheet.centre(x, y, letter.words, "plain bold", size, tinted=False)
             sheet.centre(x, y + 1, f"╰{foot:─^{size}}╯", tone, at=at)
@@ -96,36 +104,36 @@ class Gate(Scene):
                 sheet.stamp(x - size // 2 - 3, y, arrow[::-1].replace("→", "←"), f"{tone} bold")
             else:
                 sheet.stamp(x + size // 2 + 2, y, arrow, f"{tone} bold")
+        return [cards[index][0] for index in centres]
 
-    def _draw_tally(self, sheet: Sketch, y: int) -> None:
-        """Draw the letters in a row, with their fates in words if there is room."""
-        roomy = 14 * len(self.letters) <= sheet.width and y + 1 < sheet.height
-        size = 14 if roomy else 6 + max((len(letter.name) for letter in self.letters), default=0)
-        latest = max(
-            (index for index, letter in enumerate(self.letters) if letter.fraction_travelled), default=0
-        )
-        shown = self.letters[max(0, latest + 1 - sheet.width // size) :][: sheet.width // size]
-        for index, x in sheet.spread(len(shown), size).items():
-            letter = shown[index]
-            mark, tone = _MARKS.get(letter.state, ("", "muted"))
-            name = letter.title if roomy else letter.name + mark
-            sheet.centre(x, y, f"← {name}" if letter.sender else f"{name} →", tone)
-            sheet.centre(x, y + 1, letter.fate if roomy else "", tone)
+    def _draw_lists(self, sheet: Sketch, y: int, drawn: set[str]) -> None:
+        """List the other letters by their fate, on a line for each receiver."""
+        for sender in (0, 1):
+            fates: dict[str, list[LetterGroup]] = {}
+            for letter in self.letters:
+                if letter.sender == sender and letter.name not in drawn:
+                    fates.setdefault(letter.fate, []).append(letter)
+            parts = [(f"To {self.camps[1 - sender].name}:", "muted")] if fates else []
+            for fate, group in fates.items():
+                parts.append((f" {titles(group)} {fate},", _TONES.get(fate, "muted")))
+            if sum(cell_len(text) for text, _ in parts) > sheet.width:
+                parts[2:] = [(re.sub(r"^ letters?", "", text), tone) for text, tone in parts[2:]]
+            x = max(0, (sheet.width - sum(cell_len(text) for text, _ in parts)) // 2)
+            for text, tone in parts:
+                sheet.write(x, y + sender, text.rstrip(",") if text == parts[-1][0] else text, tone)
+                x += cell_len(text)
 
     def choices(self) -> Mapping[Place, Row]:
         return {(index, 0): row for index, row in enumerate(self.rows)}
 
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        return ((cursor[0] + dx + dy) % len(self.rows), 0) if self.rows[1:] else None
+        """The letters wait in one row, which may be wider than the screen."""
+        return (cursor[0] + dx, 0) if dx and 0 <= cursor[0] + dx < len(self.rows) else None
 
     def detail_pane(self, cursor: Place | None) -> Body:
         if cursor is None or not self.waiting:
             return super().detail_pane(cursor)
-        letter = self.waiting[cursor[0]]
-        sender, receiver = self.camps[letter.sender].name, self.camps[1 - letter.sender].name
-        what = f"{upper(letter.title)} from {sender} to {receiver}: ‹{self.answers[cursor[0]]}›"
-        keys = KeyText("Press {cycle} to change this, then {act} to confirm.")
-        return Prose((Line(what), Line("" if self.read_only else keys, "muted"), Line(self.forecast)))
+        return Prose((Line(self.forecast),) if self.forecast else ())
 
     def ticks(self, before: Scene) -> int:
         if any(camp.marches is not None for camp in self.camps):
@@ -160,8 +168,13 @@ def _note(sight: Visibility, process: int, groups: Sequence[LetterGroup]) -> str
     machine = sight.model.machine
     if sight.viewers is not None and process not in sight.viewers:
         return "?"
+    state = sight.run.now.states[process]
+    if isinstance(machine, RemoteCall) and process == SERVER:
+        return f"has paid {DEBIT * sum(state.debits) or 'nothing'}"
+    if isinstance(machine, RemoteCall):
+        return f"has {plural(len(state.receipts), 'receipt')}" if state.receipts else "has no receipt"
     if not isinstance(machine, Messengers):
-        facts = machine.facts(process, sight.run.now.states[process])
+        facts = machine.facts(process, state)
         return ": ".join(facts[0]) if facts else ""
     if process == 0 and sight.model.inputs[0] != ATTACK:
         return "will not march"
@@ -199,15 +212,19 @@ def build(snapshot: Snapshot, model: Model) -> Gate | None:
     if ended and isinstance(model.machine, RemoteCall):
         ordered = DEBIT * model.machine.requests
         paid = DEBIT * sum(snapshot.run.now.states[SERVER].debits)
-        headline = f"{upper(names[0])} ordered {ordered} gold, and {names[SERVER]} paid out {paid}."
+        headline = f"{upper(names[CLIENT])} ordered {ordered} gold, and {names[SERVER]} paid out {paid}."
+    failed = snapshot.run.over and snapshot.goal is not None and not snapshot.holds
+    cause, marked = _causes.explain(sight, groups) if failed else ("", ())
     return Gate(
         camps,
         ("you" if snapshot.part.role == "city" else "") if armies else None,
         groups,
         tuple(rows),
         tuple(answers),
-        dawn and f"If the rest arrive: {dawn}",
+        dawn and f"As it stands, {dawn}",
         read_only="set" not in snapshot.moves,
+        marked=tuple(marked),
         headline=headline,
+        cause=(cause or headline) if failed else "",
         covers=("field", "dispatches", "decision"),
     )

@@ -1,9 +1,10 @@
 """The letters between two parties, as far as the player may know them."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
+from levels.phrases import join_names
 from tui.view.boards.moves.gate import is_never_sent, letter_bundles
 from tui.view.boards.visibility import Visibility
 
@@ -31,12 +32,24 @@ class LetterGroup:
 
     @property
     def fate(self) -> str:
-        return f"{self.arrived} arrived" if 0 < self.arrived < self.copies else self.state
+        return (
+            f"partly arrived ({self.arrived} of {self.copies})"
+            if 0 < self.arrived < self.copies
+            else self.state
+        )
 
     @property
     def fraction_travelled(self) -> float:
         """The fraction of the road travelled."""
         return {UNSENT: 0, NEVER: 0, ARRIVED: 1}.get(self.state, 0.5)
+
+
+def titles(groups: Sequence[LetterGroup]) -> str:
+    """Such as "letters 1 and 3". A long list is only counted."""
+    count = sum(letter.copies for letter in groups)
+    if len(groups) > 4:
+        return f"{count} letters"
+    return f"letter{'s' * (count > 1)} {join_names([letter.name for letter in groups])}"
 
 
 def letters(sight: Visibility) -> Iterator[LetterGroup]:

@@ -1,14 +1,16 @@
 """A plan for two generals: a knob on each road says how many messengers take it."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 from typing import Final
 
+from engine.grammar import with_verb
 from engine.oracle.plans.gates import odds
 from engine.oracle.two_generals.odds import Odds
 from engine.orders import ATTACK
 from engine.protocols.two_generals.messengers import Messengers
-from levels.phrases import upper
+from levels.phrases import amount, join_names, upper
 from levels.tasks.judges.gates import EVENINGS, probability
 from levels.tasks.judges.oracle import enemy_of
 from tui.view.scenes.hills import valley
@@ -20,6 +22,7 @@ from tui.view.scenes.sketch import Sketch
 _SENDERS: Final = {"copies": 0, "acks": 1}
 _RIDE: Final = 0.4
 """The fraction of the animation that takes place before dawn."""
+_MARKS_PER_LINE: Final = 50
 
 
 @dataclass(frozen=True)
@@ -61,6 +64,9 @@ class Roads(PlanView):
         if self.by_chance:
             self._draw_evenings(sheet, y)
 
+    def paint_cost(self, sheet: Sketch) -> None:
+        sheet.centre(sheet.width // 2, 0, self.cost and f" {self.cost} ", "gold")
+
     def _draw_lane(self, sheet: Sketch, y: int, lane: Lane) -> None:
         def column(x: int) -> int:
             return sheet.width - 1 - x if lane.sender else x
@@ -78,23 +84,29 @@ class Roads(PlanView):
             if rider < lane.captured:
                 goal, look = gate, ("×", "lie bold") if part == 1 else look
             elif rider < lane.captured + lane.arrived:
-                goal, look = max(start, end - count), ("i", "loyal bold")
+                goal, look = max(start, end - lane.captured - lane.arrived), ("i", "loyal bold")
             sheet.stamp(column(round(start + (goal - start) * part) + rider), y, *look)
-        if lane.captured and part == 1 and sheet.width >= 60:
-            fate = " road closed " if lane.closed else " captured "
+        if part < 1 or sheet.width < 60:
+            return
+        if lane.captured:
+            fate = " road closed " if lane.closed else " caught " if self.by_chance else " captured "
             sheet.centre(column(gate + lane.captured + 1 + len(fate) // 2), y, fate, "lie")
+        if lane.arrived:
+            sheet.centre(column(end - lane.arrived - 5), y, " arrived ", "loyal")
 
     def _draw_evenings(self, sheet: Sketch, y: int) -> None:
-        across = EVENINGS // 2
-        for evening in range(EVENINGS if sheet.width >= across else 0):
-            look = ("·", "line")
-            if self.risk is not None and evening < EVENINGS * self.progress:
-                look = ("×", "lie bold") if evening < int(self.risk) else ("▪", "loyal")
-            sheet.stamp((sheet.width - across) // 2 + evening % across, y + 1 + evening // across, *look)
-        result = f"Submit to test it on {EVENINGS} evenings"
-        if self.risk is not None:
-            result = f"Risk of marching alone: {self.risk:.3g}%"
-        sheet.centre(sheet.width // 2, y, result, "muted")
+        """Draw a cross for each bad evening in a thousand, which also shows risks below one percent."""
+        middle, most = sheet.width // 2, 2 * _MARKS_PER_LINE
+        if self.risk is None:
+            sheet.centre(middle, y + 1, "Risk of marching alone: not tested yet", "muted")
+            return
+        bad = round(10 * self.risk)
+        count = f"about {amount(bad, 'evenings')}" if bad else "less than 1 evening"
+        sheet.centre(middle, y, f"Risk of marching alone: {self.risk:.3g}%, or {count} in 1,000", "plain")
+        more = f" and {bad - most + 15} more" if bad > most else ""
+        marks = ("×" * (most - 15 if more else bad) + more)[: round(most * self.progress)]
+        for down, start in enumerate((0, _MARKS_PER_LINE), 1):
+            sheet.centre(middle, y + down, marks[start : start + _MARKS_PER_LINE], "lie bold")
 
 
 def _likeliest_failure(chances: Odds, allowed: Fraction) -> tuple[bool, bool]:
@@ -102,6 +114,33 @@ def _likeliest_failure(chances: Odds, allowed: Fraction) -> tuple[bool, bool]:
     if chances.alone <= allowed and chances.neither:
         return False, False
     return chances.first > chances.second, chances.first <= chances.second
+
+
+def _blocked(lanes: Sequence[Lane], risk: float) -> str:
+    """Explain the risk of a plan with several roads by its likeliest bad evening."""
+    closed = [lane.title for lane in lanes if lane.captured and lane.closed]
+    caught = [lane.title for lane in lanes if lane.captured and not lane.closed]
+    reasons = [f"{with_verb(closed, 'is', 'are')} closed"] if closed else []
+    reasons += [f"everyone on {join_names(caught)} is caught"] if caught else []
+    return f"On {risk:.3g}% of evenings nobody gets through, most often because {' and '.join(reasons)}."
+
+
+def _alone(lanes: Sequence[Lane], camps: Sequence[Camp], chances: Odds | None) -> str:
+    """Explain a failed plan of orders and receipts; "" if the lanes do not show its cause."""
+    staying = [side for side, camp in enumerate(camps) if not camp.marches]
+    lane = next((lane for lane in lanes if staying and lane.sender != staying[-1]), None)
+    if lane is None or (staying[1:] and not chances):
+        return ""
+    noun, stays, goes = ("order", "receipt")[lane.sender], camps[1 - lane.sender].name, camps[lane.sender].name
+    if chances and staying[1:]:
+        never, both = (f"{float(100 * chance):.3g}%" for chance in (chances.neither, chances.both))
+        return f"Every {noun} is caught on {never} of evenings, so both armies march on only {both}."
+    if chances:
+        return f"{goes} marches alone too often: whenever every {noun} is caught, {stays} stays in camp."
+    if not lane.captured:
+        return f"No {noun} was sent, so {stays} stayed in camp and {goes} marched alone."
+    taken = {1: f"the only {noun}", 2: f"both {noun}s"}.get(lane.captured, f"all {lane.captured} {noun}s")
+    return f"The city captured {taken}, so {stays} stayed in camp and {goes} marched alone."
 
 
 def build(draft: Draft) -> Roads | None:
@@ -136,11 +175,21 @@ def build(draft: Draft) -> Roads | None:
             )
         elif knob.sets in _SENDERS:
             sender = _SENDERS[knob.sets]
-            kinds = [entry.kind for entry in run.journal if entry.process == sender] if run else []
+            kinds: list[str] = [entry.kind for entry in run.journal if entry.process == sender] if run else []
+            if fields["holds"] and sender == 0 and 0 < (most := enemy.get("captures", 0)) < int(dial.value):
+                # One order is enough, so the run is the same if the city does its worst.
+                kinds = ["captured"] * most + ["delivered"] * (int(dial.value) - most)
             if unlucky:
                 sent = int(dial.value) if sender == 0 or marches[1] else 0
                 kinds = ["delivered" if marches[1 - sender] else "captured"] * sent
             lanes.append(Lane(dial, dial.title, sender, kinds.count("captured"), kinds.count("delivered")))
     names = [task.stage.names.get(name, name) for name in machine.names]
     camps = tuple(Camp(name, marches=does) for name, does in zip(names, marches, strict=True))
+    if fields["cause"] and draft.judged and lanes:
+        cause = _blocked(lanes, risk or 0) if by_chance else _alone(lanes, camps, chances)
+        fields["cause"] = cause or fields["cause"]
+    if fields["headline"] and by_chance:
+        fields["headline"] = f"{names[0]} now marches alone on only {risk:.3g}% of evenings."
+    if fields["cost"] and isinstance(purse := task.terms.purse, int):
+        fields["cost"] = f"{sum(draft.snapshot.spent.values())} of {amount(purse, task.terms.unit)}"
     return Roads(camps=camps, lanes=tuple(lanes), by_chance=by_chance or "loss" in enemy, risk=risk, **fields)

@@ -89,10 +89,10 @@ def paint(sheet: Sketch, lines: int, camps: Sequence[Camp], dawn: float = 1.0, c
         sheet.centre(x, top, note and f" {note} ", tone, middle)
         if day and camp.marches:
             way = -1 if side else 1
-            path = range(x, middle - way * (len(standing[0]) // 2), way)
+            path = range(x, middle - way * (len(standing[0]) // 2 + 1), way)
             _march(sheet, [(at, ground - (heights[at] + 1) // 2) for at in path], dawn, alone)
-            if alone and dawn == 1 and large:
-                sheet.centre(path[-5], ground - 3, "beaten", "lie bold")
+            if alone and dawn == 1 and sheet.width >= 60:
+                sheet.centre(path[-4], ground - 1 - (heights[path[-_SOLDIERS]] + 1) // 2, "beaten", "lie bold")
 
 
 def _heights(width: int, rise: int) -> list[int]:
@@ -116,4 +116,4 @@ def _march(sheet: Sketch, path: Sequence[tuple[int, int]], dawn: float, alone: b
     reached = round(len(path) * min(1, dawn / _AT_THE_WALL))
     fallen = round(_SOLDIERS * (dawn - _AT_THE_WALL) / (1 - _AT_THE_WALL)) if alone else 0
     for rank, (x, y) in enumerate(reversed(path[:reached][-_SOLDIERS:])):
-        sheet.stamp(x, y, *(("x_"[rank % 2], "lie bold") if rank < fallen else ("i", "attack bold")))
+        sheet.stamp(x, y, *(("x", "lie bold") if rank < fallen else ("i", "attack bold")))

@@ -2,10 +2,9 @@
 
 from dataclasses import dataclass
 
-from engine.oracle.plans.gates import Odds
 from levels.phrases import amount, join_names, upper
 from levels.tasks.judges import Outcome
-from levels.tasks.judges.gates import EVENINGS, Blockade, Forecast, Gates, ResidualRisk
+from levels.tasks.judges.gates import Blockade, Forecast, Gates, ResidualRisk
 from tui.view.boards.rows import choice_row
 from tui.view.panels.body import Body
 from tui.view.panels.drawing import Line
@@ -15,10 +14,6 @@ from tui.view.panels.rows import Rows
 from tui.view.scenes.knobs import Draft, PlanView
 from tui.view.scenes.plans import props
 from tui.view.scenes.sketch import Sketch, columns
-from tui.view.tasks.judges import verdict_line
-
-SAMPLES_PER_LINE = 25
-"""The number of sample runs per line of the result."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -103,10 +98,6 @@ def build(draft: Draft) -> Couriers | None:
     return Couriers(routes=routes, closed=closed, **fields)
 
 
-def space(judge: Gates) -> tuple[int, int]:
-    return (38, 4) if "gates" in judge.task.enemy else (41, 8)
-
-
 def knobs(judge: Gates, labels: tuple[str, ...], open_: bool) -> Body | None:
     """A table of couriers and the gates that each passes, if every knob hires one courier."""
     riders = [knob.add.get("riders", ()) for knob in judge.knobs()]
@@ -125,25 +116,8 @@ def knobs(judge: Gates, labels: tuple[str, ...], open_: bool) -> Body | None:
 
 
 def result(details: Blockade | ResidualRisk | Forecast, outcome: Outcome) -> Body | None:
-    match details:
-        case Forecast(odds):
-            return Prose((*_dots(odds), verdict_line(outcome)))
-        case ResidualRisk(closed, fails) if fails:
-            premise = f"If each gate is closed one evening in {round(1 / closed)}"
-            risk = Line(f"{premise}, this plan fails one evening in {round(1 / fails)}.")
-            return Prose((risk,))
-    return None
-
-
-def _dots(chances: Odds) -> tuple[Line, ...]:
-    """Draw one symbol for each of 100 evenings, in proportion to the odds. Failures are rounded down."""
-    lost = int(EVENINGS * chances.lost)
-    calm = min(round(EVENINGS * chances.calm), EVENINGS - lost)
-    dots = "X" * lost + "o" * (EVENINGS - lost - calm) + "." * calm
-    rows = (Line(dots[start : start + SAMPLES_PER_LINE]) for start in range(0, EVENINGS, SAMPLES_PER_LINE))
-    legend = (
-        Line("100 evenings.  X nobody got through", "muted"),
-        Line("o a road was closed, order arrived", "muted"),
-        Line(". all roads open, order arrived", "muted"),
-    )
-    return (*rows, *legend)
+    if not isinstance(details, ResidualRisk) or not details.fails:
+        return None
+    premise = f"If each gate is closed one evening in {round(1 / details.closed)}"
+    risk = Line(f"{premise}, this plan fails one evening in {round(1 / details.fails)}.")
+    return Prose((risk,))

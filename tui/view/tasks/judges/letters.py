@@ -9,7 +9,6 @@ from levels.tasks.judges import Outcome
 from levels.tasks.judges.letters import MARCH, STAY, Letters, Trial
 from tui.view.boards.rows import choice_row
 from tui.view.panels.body import Body, Row
-from tui.view.panels.lines import Place
 from tui.view.panels.rows import Rows
 from tui.view.scenes.hills import valley
 from tui.view.scenes.hills.valley import Camp
@@ -49,18 +48,16 @@ class Evenings(PlanView):
             Camp(name, marches=None if shown.wrong is None else self.dials[place].value == MARCH)
             for name, place in zip(self.names, shown.places, strict=True)
         ]
-        valley.paint(sheet, top - 1, camps, self.progress, f"evening {self.evenings.index(shown) + 1}")
-        edge = 23 if wide else 7
-        if wide:
-            for x, text in zip(
-                (12, sheet.width // 2, sheet.width - 13),
-                ("his rule", "possible evenings", "his rule"),
-                strict=True,
-            ):
-                sheet.centre(x, top - 1, text, "gold")
+        city = f"evening {self.evenings.index(shown) + 1}" if shown.wrong else ""
+        valley.paint(sheet, top - 1, camps, self.progress, city)
+        edge = 25 if wide else 7
+        sheet.write(edge + 3, top - 1, "possible evenings", "gold")
+        for x, text in ((8, "if he"), (edge - 4, "he will")) if wide else ():
+            sheet.centre(x, top - 1, text, "gold")
+            sheet.centre(sheet.width - 1 - x, top - 1, text, "gold")
         for index, evening in enumerate(self.evenings):
-            mark, tone = {None: ("?", "muted"), True: ("×", "lie bold"), False: ("✓", "loyal")}[evening.wrong]
-            size = max(1, sheet.width - 2 * edge - 4)
+            mark, tone = {None: (" ", "plain"), True: ("×", "lie bold"), False: ("✓", "loyal")}[evening.wrong]
+            size = max(1, sheet.width - 2 * edge - 2)
             sheet.centre(
                 sheet.width // 2,
                 top + gap * index,
@@ -77,19 +74,14 @@ class Evenings(PlanView):
             for y in range(first, last + 1):
                 sheet.stamp(brace, y, ends.get(y, "│"), "gold" if dial.selected(sheet) else "muted")
             y = (first + last) // 2
-            sheet.centre(note, y, self.evenings[span[0]].held[side] if wide else "", "muted", 15)
+            sheet.centre(note, y, self.evenings[span[0]].held[side] if wide else "", "muted", 17)
             dial.draw(sheet, knob, y, style="attack" if dial.value == MARCH else "retreat")
 
-    def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        """Left and right move to the other general's knob."""
-        if not dx:
-            return super().step(cursor, dx, dy)
-        places = self.evenings[self._span(cursor[0])[0]].places
-        return (places[1 - places.index(cursor[0])], 0)
-
     def caption(self, dial: Dial) -> str:
-        span = [str(index + 1) for index in self._span(dial.place)]
-        return dial.title + (f" (evenings {join_names(span)} look the same to him)" if span[1:] else "")
+        span = self._span(dial.place)
+        name = self.names[self.evenings[span[0]].places.index(dial.place)]
+        numbers = join_names([str(index + 1) for index in span])
+        return f"Evenings {numbers} look the same to {name}." if span[1:] else ""
 
 
 def build(draft: Draft) -> Evenings | None:
@@ -102,21 +94,35 @@ def build(draft: Draft) -> Evenings | None:
             world.title,
             tuple(boxes.index((p, world.run.view(p))) for p in (0, 1)),
             tuple(_brief(world.run, p) for p in (0, 1)),
-            index in wrong if draft.judged else None,
+            index in wrong if draft.judged or draft.snapshot.claimed else None,
         )
         for index, world in enumerate(judge.worlds)
     )
     stage = draft.task.stage
     names = tuple(stage.names.get(name, name) for name in stage.scenario.machine.names)
-    return Evenings(names=names, evenings=evenings, **draft.fields())
+    fields = draft.fields()
+    if fields["cause"] and wrong:
+        index = min(wrong)
+        does = judge.does(draft.setting.labels)[index]
+        one, other = (
+            f"{name} {held} and {'marches' if action == MARCH else 'stays'}"
+            for name, held, action in zip(names, evenings[index].held, does, strict=True)
+        )
+        why = f"{one}, but {other}" if does[0] != does[1] else wrong[index]
+        fields["cause"] = f"Evening {index + 1} goes wrong: {why}."
+    return Evenings(names=names, evenings=evenings, **fields)
 
 
 def _brief(run: Run[Any], general: int) -> str:
     held = [str(entry.serial) for entry in run.journal if entry.kind == "delivered" and entry.peer == general]
     if held:
-        return f"has {join_names(held)}" if held[1:] else f"has letter {held[0]}"
+        return (
+            f"has letter{'s' * (len(held) > 1)} {', '.join(held)}"
+            if len(held) < 3
+            else f"has {len(held)} letters"
+        )
     if general:
-        return "has nothing"
+        return "has no letter"
     return "has no answer" if any(entry.kind == "sent" for entry in run.journal) else "sent nothing"
 
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from levels.phrases import amount
 from levels.tasks.judges import Setting
-from levels.tasks.judges.watch import HOURS, Watch, rider_hour
+from levels.tasks.judges.watch import HOURS, Watch, latest_hour, rider_hour
 from tui.view.panels.body import Body, Row
 from tui.view.panels.drawing import Line
 from tui.view.panels.rows import Rows
@@ -38,12 +38,10 @@ class Night(PlanView):
         you = Camp("You", "gave up" if timeout <= now and timeout < HOURS else "waiting")
         valley.paint(sheet, y - 2, (you, tower), city=None)
         west, east = valley.summits(sheet.width)
-        sheet.stamp(
-            west, y - 2, ("? " if self.rider is None else "∙ ").ljust(4) * ((east - west) // 4 + 1), "line"
-        )
-        if self.rider is None:
-            sheet.centre(sheet.width // 2, y - 2, "  no answer yet  ", "muted")
-        elif self.rider:
+        sheet.stamp(west, y - 2, "∙ " * ((east - west) // 2 + 1), "line")
+        if not self.rider:
+            sheet.centre(sheet.width // 2, y - 2, f"  no answer{'' if known else ' yet'}  ", "muted")
+        else:
             sheet.centre(round(east + (west - east) * self.progress), y - 2, " ← “All is well” ", "plain bold")
         step = max(1, (sheet.width - 8) // HOURS)
         sheet.stamp(3, y, "─" * (step * HOURS), "line")
@@ -61,6 +59,9 @@ class Night(PlanView):
         else:
             sheet.centre(sheet.width // 2, y + 2, self.promise, "muted")
 
+    def paint_cost(self, sheet: Sketch) -> None:
+        """The slider already shows the hours."""
+
 
 def build(draft: Draft) -> Night | None:
     if draft.dials[1:] or not draft.dials[0].value.isdecimal():
@@ -68,7 +69,16 @@ def build(draft: Draft) -> Night | None:
     enemy, promise = draft.setting.enemy, "A ride can take any time."
     if "ride" in enemy:
         promise = f"At most {amount(enemy['ride'], 'hours')} each way, {enemy['write']} to write."
-    return Night(rider=rider_hour(draft.setting) if draft.judged else None, promise=promise, **draft.fields())
+    fields, timeout = draft.fields(), int(draft.dials[0].value)
+    rider = rider_hour(draft.setting) if draft.judged or draft.snapshot.claimed else None
+    if fields["cause"] and rider is not None:
+        late = f"The tower was working: its answer came at hour {rider}, just after you gave up."
+        fields["cause"] = late if rider else "The tower had crashed, but you waited for it all night."
+    if fields["headline"]:
+        fields["headline"] = f"After {amount(timeout, 'hours')} of silence, you always know."
+        if timeout != latest_hour(draft.setting):
+            fields["headline"] = f"Waiting {timeout} hours is safe, but longer than necessary."
+    return Night(rider=rider, promise=promise, **fields)
 
 
 def history(judge: Watch, settings: Sequence[Setting]) -> Body | None:
