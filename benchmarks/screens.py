@@ -64,7 +64,7 @@ def _cpu_time() -> Iterator[Figure]:
         costs = []
         for _ in range(3):
             # The first repaint includes the move, and the last one the result. Enter tries again.
-            costs += terminal.frames(b"c")[1:-1]
+            costs += terminal.frames(ENTER)[1:-1]
             terminal.rest(1.5)
             terminal.press(ENTER, quiet=1.5)
         frame = median(costs)

@@ -20,7 +20,7 @@ async def test_hjkl_applies_at_once_and_can_be_turned_off(tmp_path: Path) -> Non
         assert Home(tmp_path).settings["hjkl"] is True
         await you.press("c hjkl")
         assert you.screen.words == "hjkl"
-        await you.press("escape*2 L enter h c u")
+        await you.press("escape*2 L enter h enter u")
         assert you.footer["H"] == "hint"
         await you.press("H")
         assert isinstance(you.screen, Confirm)
@@ -45,7 +45,7 @@ async def test_custom_keys_take_priority_over_hjkl(tmp_path: Path) -> None:
         soak(None, ["down", "end", "up", "f4", "down", "escape"]),
         soak(None, ["w", "end", "tab", "down"]),
         soak(None, ["c", "down*25", "enter"]),
-        soak(None, ["p enter*5", "down"]),
+        soak(None, ["p enter*6", "down"]),
         ("three-tents", ["right", "left"]),
     ],
 )

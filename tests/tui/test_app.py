@@ -172,11 +172,13 @@ async def test_a_table_has_no_worlds_to_compare(small_app: Make) -> None:
         assert status(app) == "There are no two worlds to compare here."
 
 
-async def test_gate_keys_act_immediately_and_settled_letters_cannot_be_selected(small_app: Make) -> None:
+async def test_gate_keys_wait_for_enter_and_settled_letters_cannot_be_selected(small_app: Make) -> None:
     app = small_app(start="last-word")
     async with app.run_test(size=SMALL) as pilot:
         Player(app, pilot).skip_stage()
         await pilot.press("c")
+        assert match_of(app).run.picks == ()
+        await pilot.press("enter")
         assert match_of(app).run.picks == (0,)
         await pilot.press("up")
         assert status(app) == "There is nothing to select above."
@@ -187,11 +189,11 @@ async def test_gate_keys_act_immediately_and_settled_letters_cannot_be_selected(
 async def test_each_stage_ends_with_a_result(small_app: Make) -> None:
     app = small_app(start="last-word")
     async with app.run_test(size=SMALL) as pilot:
-        await pilot.press("x")
+        await pilot.press("x", "enter")
         assert app.screen.result.ending.title == "Stage 1 of 2 won"
         await Player(app, pilot).onwards()
         assert match_of(app).stage == 1
-        await pilot.press("c", "x")
+        await pilot.press("enter", "x", "enter")
         await settled(app, pilot)
         assert app.screen.result.debrief
 
@@ -210,7 +212,7 @@ async def test_stepping_back_and_forward_through_history(small_app: Make) -> Non
     app = small_app(start="last-word")
     async with app.run_test(size=SMALL) as pilot:
         Player(app, pilot).skip_stage()
-        await pilot.press("c", "c", "u", "f2")
+        await pilot.press("enter", "enter", "u", "f2")
         assert match_of(app).step.position.node.number == 0
         await pilot.press("left_square_bracket")
         assert status(app) == "This is the beginning."

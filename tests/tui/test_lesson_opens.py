@@ -52,9 +52,9 @@ async def test_an_unfinished_game_resumes_at_the_same_move(tmp_path: Path) -> No
             if begins:
                 app.open_level(campaign.shipped().level("last-word"))
                 await pilot.pause()
-                await pilot.press("x")
+                await pilot.press("x", "enter")
                 await Player(app, pilot).onwards()
-                await pilot.press("c", "escape", "q")
+                await pilot.press("enter", "escape", "q")
             else:
                 await pilot.press("g")
                 await pilot.pause()

@@ -51,7 +51,7 @@ async def test_a_film_shows_each_frame_and_only_then_the_result(play):
     async with play(stage=1) as you:
         screen, before = you.screen, board_of(you.match).scene
         screen.animator.manual = True
-        await you.press("x")
+        await you.press("x enter")
         film, stage = Animation(before, board_of(you.match).scene), you.board.stage
         assert you.match.status == "between"
         assert film.at(0) != film.at(film.ticks - 1) == film.after
@@ -69,16 +69,17 @@ async def test_a_film_shows_each_frame_and_only_then_the_result(play):
 
 
 @pytest.mark.parametrize(
-    ("key", "turns"), [("enter", 2), soak("space", 1), soak("escape", 1), ("c", 2), soak("u", 0)]
+    ("key", "turns"), [("enter", 1), soak("space", 1), soak("escape", 1), ("x", 1), soak("u", 0)]
 )
-async def test_any_key_skips_a_film_and_letter_keys_and_enter_also_act(play, key, turns):
+async def test_any_key_skips_a_film_and_letter_keys_also_act(play, key, turns):
     async with play() as you:
         you.screen.animator.manual = True
-        await you.press("c")
+        await you.press("enter")
         assert you.screen.animator.running
         await you.press(key)
-        assert (len(you.match.run.picks), dict(you.match.drafts)) == (turns, {})
-        assert you.screen.animator.running == (key in ("c", "enter"))
+        drafts = {0: "capture"} if key == "x" else {}
+        assert (len(you.match.run.picks), dict(you.match.drafts)) == (turns, drafts)
+        assert not you.screen.animator.running
 
 
 async def test_the_timer_needs_motion_and_a_local_terminal_and_stops_when_late(play, monkeypatch):
@@ -95,7 +96,7 @@ async def test_the_timer_needs_motion_and_a_local_terminal_and_stops_when_late(p
                 patch.setenv(name, "yes")
                 assert not animator.enabled
                 patch.delenv(name)
-            await you.press("c")
+            await you.press("enter")
             timer, now = animator._animation.timer, 1000.1
             animator.advance()
             assert animator.running
@@ -104,20 +105,20 @@ async def test_the_timer_needs_motion_and_a_local_terminal_and_stops_when_late(p
             assert not animator.running
             assert timer._task is None
             you.app.animation_level = "none"
-            await you.press("c")
+            await you.press("enter")
             assert not animator.running
 
 
 async def test_win_shows_stars_pages_through_the_text_and_is_animated_in_the_replay(play):
-    async with play("x", stage=1) as you:
+    async with play("x enter", stage=1) as you:
         screen = you.screen
         assert len(screen.result.pages) == 1
         await you.press("enter")
         assert you.sentence == " ".join(you.match.level.stages[1].text.before.split())
         await you.predict()
-        await you.press("c")
+        await you.press("enter")
         screen.animator.manual = True
-        await you.press("x")
+        await you.press("x enter")
         stars = []
         while screen.animator.running:
             screen.animator.advance()
@@ -151,7 +152,7 @@ async def test_win_shows_stars_pages_through_the_text_and_is_animated_in_the_rep
 
 @pytest.mark.parametrize(("key", "turns"), [("enter", 1), soak("u", 1), soak("f7", 1), ("R", 0)])
 async def test_a_loss_can_be_retried_on_the_same_board(play, key, turns):
-    async with play("cc", keys={"back-to-fatal": "u,f7"}) as you:
+    async with play("enter*2", keys={"back-to-fatal": "u,f7"}) as you:
         screen = you.screen
         assert you.says(screen.result.ending.headline)
         assert "The idea" not in you.result
@@ -162,7 +163,7 @@ async def test_a_loss_can_be_retried_on_the_same_board(play, key, turns):
 async def test_a_double_enter_skips_the_film_but_not_the_result(play):
     async with play() as you:
         you.screen.animator.manual = True
-        await you.press("x")
+        await you.press("x enter")
         you.app.keyboard.guard, you.app.keyboard.clock = InputGuard(), lambda: 10.0
         for time, status in ((10.0, "lost"), (10.3, "lost"), (12.0, "playing")):
             key = events.Key("enter", None)
@@ -181,7 +182,7 @@ async def test_the_headline_does_not_wait_for_the_oracle(play, monkeypatch):
 
     monkeypatch.setattr(Session, "compute_step", slowly)
     async with play() as you:
-        await you.pilot.press("x")
+        await you.pilot.press("x", "enter")
         explained = you.says(you.screen.result.ending.headline)
         await you.pilot.press("u")
         release.set()

@@ -343,7 +343,7 @@ async def _record_opening() -> str:
     screen.animator.manual = True
     async with studio((80, 24)) as app:
         await app.app.push_screen(screen)
-        for key, seconds in (("c", 2.5), ("x", 1.5)):
+        for key, seconds in (("enter", 2.5), ("x", 1.5), ("enter", 1.0)):
             frames.append((await app.picture(), seconds))
             await app.pilot.press(key)
             await app.settled()

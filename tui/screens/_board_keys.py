@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import TYPE_CHECKING
 
 from tui.input.keymap import BY_ID, LETTERS, fit
+from tui.screens._drafting import slides
 from tui.view.board import KeyAction
 from tui.view.panels.body import Row
 from tui.widgets.board import BoardView
@@ -76,6 +77,8 @@ def footer(screen: "BoardScreen") -> list[tuple[str, str]]:
             editing, words["cycle"] = ["cycle", *(id for id in editing if id != usual)], words[usual]
         elif "letter-k" in letters and not letters["letter-k"].by_row:
             editing = ["cycle", "letter-k"]
+        elif editing == ["cycle"] and slides(view):
+            editing, words["right"] = ["right"], "change"
         wanted = ["act", *editing, *["leave"] * view.in_drawer, asks, "claim", "next-panel", "leave"]
         wanted += ["forge", "finish", "undo", "up"]
         # These come and go during a turn. Their room is kept, so that they never push another key out.
@@ -104,11 +107,12 @@ def fitting_keys(
     """
     keyring, width = screen.game.keyring, screen.app.size.width - 2
     claim, tab = {"claim": "claim it is impossible"}, {"next-panel": long_tab} if long_tab else {}
+    slider = keyring.names["left-right"] if {"left", "right"} & keyring.changed.keys() else "←→"
 
     def line(ids: Iterable[str], labels: Mapping[str, str]) -> list[tuple[str, str]]:
         ordered = sorted(ids, key=lambda id: _FOOTER_ORDER.get(id, 0))
         return [
-            *((keyring.key(id), labels.get(id, words[id])) for id in ordered),
+            *((slider if id == "right" else keyring.key(id), labels.get(id, words[id])) for id in ordered),
             (keyring.key("help"), "help"),
         ]
 

@@ -18,6 +18,15 @@ from tui.view.panels.body import Row
 
 if TYPE_CHECKING:
     from tui.screens.board_screen import BoardScreen
+    from tui.widgets.board import BoardView
+
+
+def slides(board: "BoardView") -> bool:
+    """Whether the selection is a number with nothing beside it, which left and right change."""
+    view, row = board.selection, board.selection.row
+    if view is not board.focused_panel or row is None or row.place is None or row.sets:
+        return False
+    return bool(numbers(row.options)) and not (view.neighbour(1, 0) or view.neighbour(-1, 0))
 
 
 class DraftEditor:
@@ -175,8 +184,6 @@ class DraftEditor:
             self.send(row.place, dict(row.keys)[letter.key])
         elif len(places := self._places_for(letter)) > 1:
             self.fill(places, letter.label)
-        elif letter.immediate or (letter.completes and set(screen.match.undecided) <= set(places)):
-            self.send(places[0], letter.label)
         else:
             self.set(places[0], letter.label, partial(self._advance, letter, places[0], row.place in places))
 
@@ -262,13 +269,10 @@ class DraftEditor:
         return -1 if isinstance(following, Say) and following.payload is None else 1
 
     def adjust_value(self, by: int) -> bool:
-        """Slide a number that has nothing beside it. Returns False if the key moves the cursor instead."""
-        row, view = self.row, self._view.selection
-        if view is not self._view.focused_panel or row.place is None or not numbers(row.options) or row.sets:
+        """Slide the selected number. Returns False if the key moves the cursor instead."""
+        if self.row.place is None or not slides(self._view):
             return False
-        if view.neighbour(by, 0) or view.neighbour(-by, 0):
-            return False
-        self._step(row.place, by, wrap=False)
+        self._step(self.row.place, by, wrap=False)
         return True
 
     def _step(self, place: int, by: int, wrap: bool) -> None:

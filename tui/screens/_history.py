@@ -40,7 +40,7 @@ class History:
                 return
 
     def undo_or_redo(self, move: moves.Move, kind: MoveKind) -> None:
-        """Undo or redo one key press. A fault, or the last decision at the gate, also dispatches."""
+        """Undo or redo one key press. A fault, or enter at the gate, both drafts and dispatches."""
 
         def again(position: Position) -> moves.Move | None:
             gate = not position.over and any(choice.subject.kind == "fate" for choice in position.batch)

@@ -49,11 +49,11 @@ class KeyAction:
         label: the option to select for the choice under the cursor, or for the only choice. "" selects the next
             option. A choice without this option shows an error.
         words: the key's description in the footer.
-        immediate: whether to dispatch at once.
+        immediate: whether plain mode dispatches at once. On the screen, only keys that are `by_row` do.
         place: the index of a fixed choice to act on; None follows the cursor.
         by_row: whether to look up the label in `Row.keys` of the selected row.
         move: a move to make instead of selecting an option.
-        completes: whether to dispatch as soon as every choice is answered.
+        completes: whether it moves on to the next open choice. Plain mode dispatches after the last one.
         formerly: the key that did this in an earlier release. It still works if nothing else uses it.
     """
 

@@ -1,4 +1,4 @@
-"""Letters at the gate: x and c decide on each one, and the last answer submits them all."""
+"""Letters at the gate: x and c decide on each one, and enter submits them all."""
 
 from pathlib import Path
 
@@ -7,7 +7,7 @@ import pytest
 from tests.tui.stories.player import player
 
 
-async def test_each_answer_shows_immediately_and_the_last_one_submits(tmp_path: Path) -> None:
+async def test_each_answer_shows_immediately_and_enter_submits(tmp_path: Path) -> None:
     async with player(tmp_path, start="the-pedlar") as city:
         await city.press("c")
         assert city.match.drafts == {0: "let through"}
@@ -15,17 +15,19 @@ async def test_each_answer_shows_immediately_and_the_last_one_submits(tmp_path: 
         # The cursor has gone on to the letter that is still open.
         assert city.panel.place == 1
         await city.press("c")
+        assert city.match.run.picks == ()
+        await city.press("enter")
         assert city.match.run.picks == (0, 0)
         assert city.panel.value == "let through"
         assert city.panel.place == 0
 
-        # What one key did, one key takes back.
+        # Undo also reopens the last letter.
         await city.press("u")
         assert (city.match.run.picks, dict(city.match.drafts)) == ((), {0: "let through"})
         await city.press("U")
         assert (city.match.run.picks, dict(city.match.drafts)) == ((0, 0), {})
 
-        await city.press("xx")
+        await city.press("xx enter")
         assert city.match.status == "won"
 
 
@@ -48,11 +50,10 @@ async def test_a_hint_after_a_capture_names_the_letter_by_its_number_on_the_boar
 @pytest.mark.soak
 async def test_undo_after_a_loss_reopens_every_letter(tmp_path: Path) -> None:
     async with player(tmp_path, start="the-pedlar") as city:
-        await city.press("c*2")
-        await city.press("c*6")
+        await city.press("enter*4")
         assert city.match.status == "lost"
         await city.press("u")
         assert (city.match.run.picks, dict(city.match.drafts)) == ((0, 0), {})
         # One key decides on one letter only.
-        await city.press("x x")
+        await city.press("x x enter")
         assert city.match.status == "won"

@@ -14,9 +14,9 @@ from tui.view.game_board import board_of
 @pytest.mark.soak
 async def test_the_city_loses_undoes_with_one_key_and_wins(tmp_path: Path) -> None:
     async with player(tmp_path, start="last-word") as city:
-        await city.press("x")
+        await city.press("x enter")
         await city.onwards()
-        await city.press("cc")
+        await city.press("enter*2")
         assert city.is_over
         assert "Not yet" in city.shown()
         assert city.footer["u"] == "undo"
@@ -25,7 +25,7 @@ async def test_the_city_loses_undoes_with_one_key_and_wins(tmp_path: Path) -> No
         assert isinstance(city.screen, PlayScreen)
         assert city.match.run.picks == (0,)
 
-        await city.press("x")
+        await city.press("x enter")
         assert city.match.status == "won"
         assert city.stars == 3
 
@@ -55,13 +55,13 @@ async def test_a_stage_without_undo_is_lost_and_restarted(tmp_path: Path) -> Non
     async with player(tmp_path, level=earlier_level("last-word")) as city:
         await city.settled()
         await city.press("down*2 enter")
-        await city.press("cccx enter*2")
+        await city.press("enter*3 x enter enter*2")
         assert city.match.stage == 1
         # Here nothing is taken back, and the game says so.
-        await city.press("c u")
+        await city.press("enter u")
         assert city.sentence == "Moves cannot be undone in this stage."
         assert "u" not in city.footer
-        await city.press("x")
+        await city.press("x enter")
         assert city.is_over
         assert "u" not in city.footer
         assert city.footer["R"] == "restart"
@@ -72,7 +72,7 @@ async def test_a_stage_without_undo_is_lost_and_restarted(tmp_path: Path) -> Non
         assert isinstance(city.screen, PlayScreen)
         assert city.match.stage == 1
         assert city.sentence == board_of(city.match).story
-        await city.press("ccccx")
+        await city.press("enter*4 x enter")
         assert city.match.status == "won"
         assert city.stars == 3
 

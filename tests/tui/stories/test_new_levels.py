@@ -16,9 +16,9 @@ from tui.view.campaign.new_levels import SEEN_SETTING
 async def test_nothing_is_new_after_the_first_level(tmp_path: Path, start: str | None) -> None:
     async with player(tmp_path, start=start) as newcomer:
         await newcomer.press("" if start else "enter")
-        await newcomer.press("x")
+        await newcomer.press("x enter")
         await newcomer.onwards()
-        await newcomer.press("c x")
+        await newcomer.press("enter x enter")
         assert newcomer.stars == 3
         await newcomer.press("enter")
         assert "new" not in newcomer.shown().split()
@@ -43,9 +43,9 @@ async def test_an_unfinished_next_level_is_resumed(tmp_path: Path) -> None:
         assert drafts
         await somebody.press("escape")
         await somebody.play("last-word")
-        await somebody.press("x")
+        await somebody.press("x enter")
         await somebody.onwards()
-        await somebody.press("c x enter")
+        await somebody.press("enter x enter enter")
         assert isinstance(somebody.screen, CampaignScreen)
         assert f"{shipped().level('chain-of-worlds').title} is unfinished" in somebody.sentence
         await somebody.press("enter")

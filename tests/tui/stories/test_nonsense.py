@@ -144,7 +144,7 @@ async def test_every_key_works_or_explains_why_not_as_traitor(tmp_path: Path) ->
 @pytest.mark.soak
 async def test_every_key_works_or_explains_why_not_as_the_city(tmp_path: Path) -> None:
     async with player(tmp_path, start="last-word") as city:
-        await city.press("x")
+        await city.press("x enter")
         await city.onwards()
         await every_key_in_play(city, but="q x")
         assert city.match.status == "playing"

@@ -36,9 +36,9 @@ def moves(home: Path) -> list[dict[str, Any]]:
 
 async def test_the_last_word_is_won_through_a_pipe_as_on_the_screen(tmp_path: Path) -> None:
     async with player(tmp_path / "screen", start="last-word") as city:
-        await city.press("x")
+        await city.press("x enter")
         await city.onwards()
-        await city.press("c x")
+        await city.press("enter x enter")
         assert city.stars == 3
     out = typed(tmp_path / "pipe", "last-word", lines="x\n2\nc\nx\n")
     assert "Won. Narses marches alone and is beaten." in out

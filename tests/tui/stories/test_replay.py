@@ -33,14 +33,14 @@ async def test_a_lost_game_is_replayed_from_the_campaign(tmp_path: Path) -> None
         await city.press("r")
         assert city.sentence == "You have not played this level."
         await city.play("last-word")
-        await city.press("x")
+        await city.press("x enter")
         await city.onwards()
-        await city.press("c escape")
+        await city.press("enter escape")
         assert "r" not in city.footer
         await city.press("r")
         # That play is still open, and the oracle would help to win it.
         assert city.sentence == "You have not finished an attempt at this level yet."
-        await city.press("enter c escape")
+        await city.press("enter enter escape")
         assert isinstance(city.screen, CampaignScreen)
         assert city.footer["r"] == "replay"
 
@@ -73,9 +73,9 @@ async def test_a_won_game_has_the_oracles_comments_and_autoplay(
 ) -> None:
     monkeypatch.setattr(replay, "AUTOPLAY_SECONDS", 3600.0)
     async with player(tmp_path, start="last-word") as city:
-        await city.press("x")
+        await city.press("x enter")
         await city.onwards()
-        await city.press("c x escape")
+        await city.press("enter x enter escape")
         assert city.home.progress().won("last-word")
         await city.press("r")
         screen = city.screen

@@ -59,8 +59,8 @@ async def test_tally_follows_the_table_cursor(tmp_path: Path) -> None:
 
 async def test_undo_is_in_the_footer_only_when_available(tmp_path: Path) -> None:
     async with player(tmp_path, start="last-word") as city:
-        await city.press("x")
+        await city.press("x enter")
         await city.onwards()
         assert "u" not in city.footer
-        await city.press("c")
+        await city.press("enter")
         assert city.footer["u"] == "undo"

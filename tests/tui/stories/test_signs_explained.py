@@ -28,8 +28,8 @@ async def test_each_symbol_is_explained_only_on_first_sight(tmp_path: Path) -> N
     told, options = [], {"pack": earlier_pack("last-word"), "lesson": ()}  # It has the most symbols.
     async with player(tmp_path, WIDE, **options) as newcomer:
         await newcomer.play("last-word")
-        await newcomer.press("c")
-        for key in ("3", "6", "c"):
+        await newcomer.press("enter")
+        for key in ("3", "6", "enter"):
             await newcomer.press(key)
             told += explained(newcomer)
     async with player(tmp_path, WIDE, **options) as newcomer:

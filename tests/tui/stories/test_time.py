@@ -36,7 +36,7 @@ async def test_the_timeline_keeps_an_old_branch(tmp_path: Path) -> None:
     """The earlier level has four letters, a timeline and then a stage without undo."""
     async with player(tmp_path, level=earlier_level("last-word")) as city:
         await city.begin()
-        await city.press("cc")
+        await city.press("enter*2")
         assert city.sentence == "Letter 3 is at your gate."
         await city.press("[")
         assert city.sentence == "You are back at an earlier move. Choose again, or step forward with ]."
@@ -48,7 +48,7 @@ async def test_the_timeline_keeps_an_old_branch(tmp_path: Path) -> None:
         assert city.sentence == "This is as far as you have played."
 
         # Another fate for letter 2: the evening is lost, and the old one is still there.
-        await city.press("[ x")
+        await city.press("[ x enter")
         assert city.is_over
         await city.press("u")
         assert branches(city) == [("the beginning", 0), ("let through", 0), ("let through", 1), ("capture", 0)]
@@ -61,12 +61,12 @@ async def test_the_timeline_keeps_an_old_branch(tmp_path: Path) -> None:
         await city.click("timeline", node=old)
         assert city.match.run.picks == (0, 0)
         assert city.sentence == "Letter 3 is at your gate."
-        await city.press("cx")
+        await city.press("enter x enter")
         await city.onwards()
         assert city.match.stage == 1
         assert isinstance(city.screen, PlayScreen)
         assert branches(city) == [("the beginning", 0)]
-        await city.press("c [")
+        await city.press("enter [")
         assert city.sentence == "Moves cannot be undone in this stage."
 
 
@@ -112,7 +112,7 @@ async def test_old_branches_are_reachable_by_keyboard_in_the_timeline(tmp_path: 
 
 async def test_the_log_is_searched_and_then_shown_in_full(tmp_path: Path) -> None:
     async with player(tmp_path, start="the-pedlar") as city:
-        await city.press("cc")
+        await city.press("enter")
         await city.press("/ reached enter")
         view = city.board.panel_view("chronicle")
         assert view is not None

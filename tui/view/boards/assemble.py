@@ -39,7 +39,7 @@ def assemble_board(
     kept += tuple(_overview(sight or shown, kept))
     if scene.over:
         status = format_sentence(scene.why) or "The run is over."
-    keys, action = letters(scene.batch), enter_label(scene.batch, scene.drafts)
+    keys, action = letters(scene.batch), enter_label(scene.batch)
     if "empty" in scene.moves:
         keys += (KeyAction("e", "", "old letters", move="empty"),)
     if isinstance(scene.model, Task):

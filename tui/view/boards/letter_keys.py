@@ -1,6 +1,6 @@
 """The letter keys for the player's pending choices."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from engine.actions import Capture, Crash, Delay, Expiry
 from engine.configuration import Choice
@@ -55,7 +55,7 @@ def _schedule(choice: Choice) -> list[KeyAction]:
 
 
 def _gate(fates: Sequence[Choice]) -> list[KeyAction]:
-    """The keys for messages at the gate. Deciding the last one also dispatches the batch."""
+    """The keys for messages at the gate. In plain mode, deciding the last one also dispatches the batch."""
     at_once = len(fates) == 1 and len(fates[0].options) <= 2
     keys = []
     for kind, takes in (
@@ -73,10 +73,8 @@ def _gate(fates: Sequence[Choice]) -> list[KeyAction]:
     return keys
 
 
-def enter_label(batch: Sequence[Choice], drafts: Mapping[int, str]) -> str:
+def enter_label(batch: Sequence[Choice]) -> str:
     """The footer label for enter."""
-    if len(batch) == 1 and isinstance(batch[0].option(drafts.get(0)).action, Capture):
-        return "capture"
     if not batch:
         return "continue"
     kinds = {choice.subject.kind for choice in batch}

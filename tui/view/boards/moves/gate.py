@@ -19,8 +19,7 @@ from tui.view.panels.rows import Rows
 
 HELP = KeyText(
     "You decide what happens to each letter at the gate: {letter-x} takes it, {letter-c} lets it "
-    "through. A letter that you take is never answered. If several are waiting, they leave once you "
-    "have decided on the last; {act} lets the rest through."
+    "through. A letter that you take is never answered. {Act} confirms, and lets the rest through."
 )
 
 
