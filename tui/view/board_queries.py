@@ -68,11 +68,11 @@ def batch_of(board: Board) -> tuple[object, ...]:
 
 
 def next_blank(panel: Panel, place: int) -> int | None:
-    """The index of the next unanswered choice after `place`, wrapping around."""
+    """The index of the next unanswered or wrong choice after `place`, wrapping around."""
     rows = [row for row in choices_of(panel.body).values() if row.place is not None]
     at = next((at for at, row in enumerate(rows) if row.place == place), -1)
     after = [*rows[at + 1 :], *rows[: max(0, at)]]
-    return next((row.place for row in after if row.state == "open" and not row.value), None)
+    return next((row.place for row in after if row.state == "open" and (row.wrong or not row.value)), None)
 
 
 def adjacent_node(steps: Sequence[TimelineStep], by: int) -> int | None:

@@ -6,7 +6,7 @@ from typing import Literal
 
 from engine.orders import ATTACK
 from levels.key_text import KeyText
-from levels.phrases import NOTHING, initial, number_word, shown
+from levels.phrases import NOTHING, TIE, initial, number_word, shown
 from levels.stage.snapshot import Snapshot
 from levels.tasks.table import TRAITOR_ROW_VALUES, Blank, Table, TableState
 from tui.view.board import Panel
@@ -23,6 +23,9 @@ BALLOT_HELP = KeyText(
     "blank; {act} checks it all."
 )
 
+
+ANY = "any"
+"""How a report of the traitor is shown while it could be anything."""
 
 Mark = Literal["", "own", "wrong", "right", "blank"]
 
@@ -126,11 +129,7 @@ def _cell(filled: VoteSheet, place: int, own: bool, why: str) -> Cell:
 def _decision_rows(sight: Visibility, filled: VoteSheet) -> Iterator[GridRow]:
     for general, place in filled.decision_places.items():
         name = sight.name(general)
-        default = sight.default(general)
-        tie = f"; a tie is {shown(default)}" if default else ""
-        why = f"What will {name} do? He follows the majority of his votes{tie}."
-        if general != filled.table.of:
-            why = f"What will {name} do? He counts the letters that came to his own tent."
+        why = f"What will {name} do?"
         yield GridRow(
             "he does" if len(filled.decision_places) == 1 else f"{name} does",
             (_cell(filled, place, False, why),),
@@ -163,13 +162,19 @@ def _ballot(sight: Visibility, filled: VoteSheet) -> Panel:
     return Panel("table", title, grid, "main", BALLOT_HELP, first=True)
 
 
+def final_votes(table: Table, general: int) -> tuple[str, ...]:
+    """The votes from which a lieutenant decides, in the order of `table.root.voters`."""
+    ballots = table.protocol.machine.ballots(general, table.dealt.now.states[general])
+    return next(ballot.votes for ballot in ballots if ballot.about == table.root.about)
+
+
 def _differences(sight: Visibility, table: Table, general: int) -> Iterator[str]:
     """Describe the reports in which another lieutenant heard something different from the table's owner."""
-    state = table.dealt.now.states[general]
-    ballot = next(b for b in table.protocol.machine.ballots(general, state) if b.about == table.root.about)
-    for voter, vote, other in zip(table.root.voters, table.root.votes, ballot.votes, strict=True):
+    for voter, vote, other in zip(
+        table.root.voters, table.root.votes, final_votes(table, general), strict=True
+    ):
         if vote != other:
-            yield f"{sight.name(voter)} told {sight.name(general)} {shown(other)}."
+            yield f"{sight.name(0 if voter == general else voter)} told {sight.name(general)} {shown(other)}."
 
 
 def _columns(sight: Visibility, filled: VoteSheet) -> Panel:
@@ -184,11 +189,7 @@ def _columns(sight: Visibility, filled: VoteSheet) -> Panel:
 
 def _report_row(sight: Visibility, filled: VoteSheet, speaker: int, voters: tuple[int, ...]) -> GridRow:
     cells = tuple(_report_cell(sight, filled, speaker, column) for column in voters)
-    note = ""
-    if speaker == filled.table.of:
-        note = "himself"
-    elif speaker == filled.table.crosses:
-        note = KeyText("anything: {letter-x} rewrites it") if not filled.over else "anything"
+    note = {filled.table.of: "himself", filled.table.crosses: "traitor"}.get(speaker, "")
     return GridRow(f"{sight.name(speaker)} says", cells, note)
 
 
@@ -198,8 +199,7 @@ def _report_cell(sight: Visibility, filled: VoteSheet, speaker: int, column: int
     if speaker == column:
         return Cell(".", mark="self")
     if speaker == table.crosses:
-        value = filled.crosses
-        return Cell(initial(value), mark="lie")
+        return Cell(ANY if filled.crosses == TRAITOR_ROW_VALUES[0] else initial(filled.crosses), mark="lie")
     if column == table.of:
         # Nobody relays the owner's own message back.
         return Cell(initial(_order_sent(sight, table, table.of, speaker)))
@@ -230,11 +230,7 @@ def _majorities(sight: Visibility, filled: VoteSheet, voters: tuple[int, ...]) -
             why = f"The majority of column {name}: {tally(votes_in(filled, voter))}."
             cells.append(Cell(initial(majority), why=why))
             continue
-        reports = len(filled.table.ballots[(*filled.table.root.about, voter)].voters)
-        why = KeyText(
-            f"Majority of column {name}, {number_word(reports)} reports: "
-            f"{{letter-attack}} ATTACK, {{letter-retreat}} RETREAT, {{letter-tie}} tie."
-        )
+        why = f"What do most reports say about {name}?"
         cells.append(_cell(filled, filled.at[voter], False, why))
     own = initial(filled.table.root.votes[filled.table.root.voters.index(filled.table.of)])
     return GridRow("majority", tuple(cells), f"({own}) his own order", rule_above=True)
@@ -254,12 +250,34 @@ def votes_in(filled: VoteSheet, column: int) -> list[tuple[int, str]]:
 
 
 def tally(votes: Iterable[tuple[int, str]]) -> str:
-    """The count of votes, as in "3 A, 3 R" or "3 A, 2 R, 1 x"."""
+    """The count of votes, as in "3 A, 3 R" or "3 A, 2 R, 1 any"."""
     letters = [letter for _, letter in votes]
     crosses = letters.count("x")
     attack = letters.count(initial(ATTACK))
     text = f"{attack} A, {len(letters) - attack - crosses} R"
-    return f"{text}, {crosses} x" if crosses else text
+    return f"{text}, {crosses} {ANY}" if crosses else text
+
+
+def cause(sight: Visibility, filled: VoteSheet) -> str:
+    """Why the first of the marked cells is wrong, without its value; "" if no cell is marked."""
+    if not filled.wrong:
+        return ""
+    table, place = filled.table, min(filled.wrong)
+    blank, written = filled.blank_of(place), filled.values[place]
+    name = sight.name(blank.voter)
+    if blank.kind == "vote" and blank.voter == table.of:
+        return f"{name}'s own vote is the order that he received, whatever the others say."
+    if blank.kind == "vote":
+        return f"{name}'s vote must follow from his letter alone, even if he is lying or silent."
+    if blank.kind == "majority":
+        count = number_word(len(table.ballots[blank.about].votes))
+        fault = "are not evenly split" if written == TIE else f"have no majority for {shown(written)}"
+        return f"The {count} reports in column {name} {fault}."
+    votes = final_votes(table, blank.voter)
+    count = number_word(len(votes))
+    if 2 * votes.count(written) == len(votes):
+        return f"Only half of {name}'s {count} votes, counting his own, say {shown(written)}."
+    return f"{name}'s {count} votes, counting his own, have no majority for {shown(written)}."
 
 
 def status(sight: Visibility, filled: VoteSheet) -> str:

@@ -8,13 +8,13 @@ from levels.tasks.table import TRAITOR_ROW_VALUES
 from tui.view.board import Panel
 from tui.view.boards.rows import choice_row
 from tui.view.boards.visibility import Visibility
-from tui.view.boards.vote_table import VoteSheet, tally, votes_in
+from tui.view.boards.vote_table import ANY, VoteSheet, tally, votes_in
 from tui.view.panels.body import Body, Row
 from tui.view.panels.drawing import Line
 from tui.view.panels.prose import Prose
 from tui.view.panels.rows import Rows
 
-HELP = "The reports in the selected column, and their count."
+HELP = "The reports in the selected column."
 CROSSES_HELP = KeyText(
     "The traitor could have written anything in his row. {letter-x} rewrites it: see whether any majority "
     "changes."
@@ -41,10 +41,11 @@ def _next_column(sight: Visibility, filled: VoteSheet) -> Panel:
             "column", f"Column {sight.name(voter)}", Prose(_counted(sight, filled, voter)), "low", HELP
         )
     wrong = [v for v, place in filled.at.items() if place in filled.wrong]
-    over = filled.over
-    title = "Columns" if over or wrong else "The bottom row"
-    if over or wrong:
-        lines = tuple(_tally_line(sight, filled, v) for v in (filled.at if over else wrong))
+    title = "Columns" if filled.over else f"Column {sight.name(wrong[0])}" if wrong else "The bottom row"
+    if filled.over:
+        lines = tuple(_tally_line(sight, filled, v) for v in filled.at)
+    elif wrong:
+        lines = _counted(sight, filled, wrong[0])
     else:
         default = sight.default(filled.table.of)
         tie = f"; a tie counts as {shown(default)}" if default else ""
@@ -58,15 +59,9 @@ def _next_column(sight: Visibility, filled: VoteSheet) -> Panel:
 
 
 def _counted(sight: Visibility, filled: VoteSheet, voter: int) -> tuple[Line, ...]:
-    """The votes of a column, grouped by value, and their count."""
+    """The votes of a column. Sorting and counting them is left to the player."""
     votes = votes_in(filled, voter)
-    lines = []
-    for letter in dict.fromkeys(letter for _, letter in votes):
-        lines.append(Line("   ".join(f"{sight.name(v)} {at}" for v, at in votes if at == letter)))
-    if voter in filled.at and not filled.values[filled.at[voter]]:
-        # Counting is left to the player.
-        return tuple(lines)
-    return (*lines, Line(f"{len(votes)} reports: {tally(votes)}", "muted"))
+    return (Line("   ".join(f"{sight.name(v)} {ANY if vote == 'x' else vote}" for v, vote in votes)),)
 
 
 def _tally_line(sight: Visibility, filled: VoteSheet, voter: int) -> Line:
@@ -81,11 +76,11 @@ def crosses(sight: Visibility, filled: VoteSheet) -> Panel | None:
     if who is None:
         return None
     row = crosses_row(sight, filled, who)
-    below = [Line(KeyText("It may be anything: {letter-x} changes it."), "muted")] if not filled.over else []
+    below = []
     if filled.scene.bet:
         below.append(Line(f"Your bet: “{filled.scene.bet}”", "muted"))
-    if not any(filled.blank_of(place).kind == "majority" for place in filled.blanks):
-        # These counts would give away the answers, so they are only shown when the row is filled in.
+    if filled.over:
+        # Any earlier, these counts would give away the answers.
         texts = [f"{sight.name(v)} {tally(votes_in(filled, v))}" for v in filled.columns]
         below += [Line("    ".join(texts[i : i + 2])) for i in range(0, len(texts), 2)]
     return Panel("crosses", "Traitor's row", Rows((), (row,), below=tuple(below)), "low", CROSSES_HELP)
@@ -93,6 +88,6 @@ def crosses(sight: Visibility, filled: VoteSheet) -> Panel | None:
 
 def crosses_row(sight: Visibility, filled: VoteSheet, traitor: int) -> Row:
     name, value = sight.name(traitor), filled.crosses
-    cells = (f"{name}'s row says", "x" if value == "x" else shown(value))
-    why = f"What the traitor {name} reports about the others. Change it and watch the majorities."
+    cells = (f"{name}'s row says", "anything" if value == "x" else shown(value))
+    why = f"Rewrite the reports of {name}. Silence counts as {shown(filled.table.default)}."
     return choice_row(cells, 0, value, TRAITOR_ROW_VALUES, why, not filled.over)

@@ -26,6 +26,7 @@ class Row:
         turns: the label that space sets; "" for the next option.
         act: the footer label for enter on this row; "" for the board's `act`.
         undoes: whether space takes back the last move, which was made on this row.
+        wrong: whether a check rejected the value, so that the row needs a new answer.
     """
 
     cells: tuple[str, ...]
@@ -43,6 +44,7 @@ class Row:
     act: str = ""
     turns: str = ""
     undoes: bool = False
+    wrong: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
+from typing import ClassVar
 
 from engine.orders import ATTACK
-from levels.key_text import KeyText
-from levels.phrases import initial, join_names, number_word, order_of, shown
+from levels.phrases import TIE, initial, join_names, number_word, order_of, shown
 from levels.stage.snapshot import Snapshot
 from levels.tasks.table import Table
 from tui.view.board import Board, Panel
@@ -19,7 +19,7 @@ from tui.view.panels.chronicle import Event
 from tui.view.panels.drawing import Drawing, Line
 from tui.view.panels.glyphs import spell
 from tui.view.panels.grid import Cell, Grid
-from tui.view.panels.lines import Place, fit
+from tui.view.panels.lines import Place, fit, wrap
 from tui.view.panels.prose import Prose
 from tui.view.panels.scene import Scene
 from tui.view.scenes.sketch import Sketch
@@ -75,7 +75,10 @@ class TableScene(Scene):
         letters: (sender, order) for each vote; () if the votes are the majorities of columns.
         liar: the index of the traitor's row and the choice that rewrites it, if there is one.
         marched: how far the armies have advanced, in animation frames.
+        others: the votes that each of the other deciders counts, if `letters` are drawn.
     """
+
+    MIN_WIDTH: ClassVar[int] = 76
 
     grid: Grid
     deciders: tuple[str, ...]
@@ -83,6 +86,7 @@ class TableScene(Scene):
     liar: tuple[int, Row] | None
     default: str
     marched: int
+    others: tuple[tuple[str, ...], ...] = ()
 
     @property
     def _votes(self) -> int:
@@ -90,8 +94,10 @@ class TableScene(Scene):
 
     def choices(self) -> Mapping[Place, Row]:
         rows = {(self.liar[0], -1): self.liar[1]} if self.liar else {}
-        rows.update(self.grid.choices())
-        return {at: row if row.place is None else replace(row, state="open") for at, row in rows.items()}
+        for (y, x), row in self.grid.choices().items():
+            wrong = self.grid.rows[y].cells[x].mark == "wrong"
+            rows[y, x] = row if row.place is None else replace(row, state="open", wrong=wrong)
+        return rows
 
     def start(self) -> Place | None:
         return next((at for at, row in self.grid.choices().items() if row.state == "open"), (self._votes, 0))
@@ -103,51 +109,60 @@ class TableScene(Scene):
         return replace(self, marched=tick + 1)
 
     def detail_pane(self, cursor: Place | None) -> Prose:
-        if cursor is None or cursor not in self.choices():
-            return Prose(())
-        lines = [Line(self.choices()[cursor].why)]
+        row = self.choices().get(cursor) if cursor and cursor[0] <= self._votes else None
+        return Prose((Line(row.why),) if row else ())
+
+    @property
+    def _legend(self) -> str:
+        default = shown(self.default)
         if self.letters:
-            return Prose((*lines, *self.grid.below))
-        if cursor[0] == self._votes and self.grid.columns[cursor[1]] != self.deciders[0]:
-            reports: dict[str, list[str]] = {}
-            for name, row in zip(self.grid.columns, self.grid.rows, strict=False):
-                if (cell := row.cells[cursor[1]]).mark != "self":
-                    reports.setdefault(cell.text, []).append(name)
-            lines.append(Line("    ".join(f"{word} from {', '.join(who)}" for word, who in reports.items())))
-        lines.append(Line(f"A is ATTACK, R is RETREAT. A tie (=) counts as {shown(self.default)}.", "muted"))
-        if self.liar:
-            tip = KeyText("The traitor's row could say anything. Press {letter-x} to rewrite it.")
-            lines.append(Line(tip, "muted"))
-        return Prose(tuple(lines))
+            silence = " or a missing letter" * any(not order for _, order in self.letters)
+            return f"A tie{silence} counts as {default}."
+        traitor = f", “{vote_table.ANY}” could be either" * bool(self.liar)
+        return f"A is ATTACK, R is RETREAT{traitor}. A tie counts as {default}."
+
+    @property
+    def _shows_cards(self) -> bool:
+        """Whether to draw the letters. With several ballots to compare, only if the player must read them."""
+        return not self.others or any(cell.value or cell.options for cell in self.grid.rows[self._votes].cells)
 
     def draw(self, room: RenderContext) -> Drawing:
-        upper = 9 if self.letters else self._votes + 4
-        lower = max(3, len(self.deciders))
+        legend = wrap(self._legend, max(1, room.width - 2))
+        evidence = 5 + 4 * self._shows_cards + 3 * len(self.others) if self.letters else self._votes + 4
+        upper, lower = evidence + len(legend), max(3, len(self.deciders))
         scenery = room.height > upper + lower
         height = upper + (lower + 1 if scenery else len(self.deciders))
         air = min(2, max(0, room.height - height) // 2)
         top = max(0, room.height - height - air) // 2
         sketch = Sketch(room, top + height + air)
         (self._draw_letters if self.letters else self._draw_reports)(sketch, top)
+        for y, line in enumerate(legend, top + evidence):
+            sketch.label(room.width // 2, y, line, "muted")
         self._draw_armies(sketch, scenery)
         return sketch.drawing()
 
     def _draw_letters(self, sketch: Sketch, y: int) -> None:
         count, middle = len(self.letters), sketch.width // 2
-        pitch = min(22, (sketch.width - 2) // count)
-        sketch.card(middle, y + 6, pitch * count + 2, "", "gold")
-        sketch.label(middle, y + 8, f" the votes that {self.deciders[0]} counts ", "gold")
+        pitch, box = min(22, (sketch.width - 2) // count), y + 2 + 4 * self._shows_cards
+        word = shown if pitch > 9 else initial
+        for number, name in enumerate(self.deciders):
+            sketch.card(middle, box + 3 * number, pitch * count + 2, "", "gold")
+            sketch.label(middle, box + 3 * number + 2, f" the votes that {name} counts ", "gold")
         for column, (sender, order) in enumerate(self.letters):
             x, at = middle + pitch * (2 * column + 1 - count) // 2, (self._votes, column)
-            own = self.grid.columns[column] == self.deciders[0]
-            word = shown(order) if pitch > 9 else initial(order)
-            if pitch > 20 and order:
-                word = f"My order: {word}" if own else f"I was told {word}"
-            sketch.camp(x, y, "commander" if own and pitch > 9 else fit(sender, pitch, sketch.glyphs))
-            sketch.card(x, y + 2, pitch, word, "gold" if at == sketch.room.cursor else "line")
-            sketch.label(x, y + 5, sketch.glyphs.down, "network")
-            cell = self.grid.rows[self._votes].cells[column]
-            _slot(sketch, x, y + 7, at, cell, cell.text)
+            voter, cell = self.grid.columns[column], self.grid.rows[self._votes].cells[column]
+            sketch.camp(x, y, fit(voter if self.others else sender, pitch, sketch.glyphs))
+            own = ["own order: " * (name == voter and pitch > 18) for name in self.deciders]
+            if self._shows_cards:
+                said = "I was told " if sender == voter else f"{sender} orders "
+                text = said * (pitch > 20 and bool(order)) + word(order or None)
+                sketch.card(x, y + 2, pitch, text, "gold" if at == sketch.room.cursor else "line")
+                sketch.label(x, y + 5, sketch.glyphs.down, "network")
+            vote = cell.value or order or self.default
+            text = "" if cell.mark == "blank" else own[0] * (not self._shows_cards) + word(vote)
+            _slot(sketch, x, box + 1, at, cell, text, pitch)
+            for number, votes in enumerate(self.others, 1):
+                sketch.label(x, box + 1 + 3 * number, own[number] + word(votes[column]))
 
     def _draw_reports(self, sketch: Sketch, y: int) -> None:
         names, glyphs, cursor = self.grid.columns, sketch.glyphs, sketch.room.cursor
@@ -155,7 +170,7 @@ class TableScene(Scene):
         margin, left = (3, 24) if wide else (0, 9)
         pitch = min(8, (sketch.width - left) // len(names))
         middle, bottom = left + pitch * len(names) // 2, y + self._votes + 3
-        sketch.label(middle, y, "what each one said he was told", "muted")
+        sketch.label(middle, y, "the order that each says he got", "muted")
         sketch.put(margin, y + 1, "according to" if wide else "says", "muted")
         sketch.put(margin, bottom, "majority", "plain bold")
         sketch.put(left, bottom - 1, glyphs.rule * pitch * len(names), "line")
@@ -169,7 +184,7 @@ class TableScene(Scene):
                 tone,
             )
             if lies:
-                sketch.choice(19 if wide else 7, y + 2 + at, "traitor" if wide else "†", (at, -1), "lie")
+                sketch.choice(19 if wide else 7, y + 2 + at, "traitor" if wide else "!", (at, -1), "lie")
         for column, name in enumerate(names):
             x, here = left + pitch * column + pitch // 2, cursor == (self._votes, column)
             style = "plain bold" if here else "muted" if cursor and cursor[0] >= self._votes else "plain"
@@ -178,10 +193,19 @@ class TableScene(Scene):
                 cell = row.cells[column]
                 if here:
                     sketch.label(x, y + 2 + at, glyphs.wall + " " * (3 if wide else 1) + glyphs.wall, "gold")
-                sketch.label(x, y + 2 + at, cell.text, "lie" if cell.mark == "lie" else style)
+                text = "" if cell.mark == "self" else cell.text
+                sketch.label(x, y + 2 + at, text, "lie" if cell.mark == "lie" else style)
             cell = self.grid.rows[self._votes].cells[column]
-            text = f"own {cell.text}" if cell.mark == "own" and pitch > 5 else cell.text
-            _slot(sketch, x, bottom, (self._votes, column), cell, text)
+            text = TIE if cell.text == initial(TIE) and pitch > 5 else cell.text
+            _slot(
+                sketch,
+                x,
+                bottom,
+                (self._votes, column),
+                cell,
+                "own " * (cell.mark == "own" and pitch > 5) + text,
+                pitch,
+            )
 
     def _draw_armies(self, sketch: Sketch, scenery: bool) -> None:
         ground, glyphs = sketch.height - scenery, sketch.glyphs
@@ -198,14 +222,20 @@ class TableScene(Scene):
             x = margin + len(text) + 6
             _slot(sketch, x, y, (row, 0), cell, shown(cell.value))
             way = max(0, gate - x - 12) * self.marched // _TICKS if cell.value == ATTACK else 0
-            sketch.put(x + 7 + way, y, "iiiii", cell.value or "muted")
+            if cell.mark == "wrong":
+                sketch.put(x + 7, y, "wrong", "lie bold")
+            else:
+                sketch.put(x + 7 + way, y, "iiiii", cell.value or "muted")
             sketch.road(x + 13, y, gate - 1, y)
 
 
-def _slot(sketch: Sketch, x: int, y: int, at: Place, cell: Cell, text: str) -> None:
-    marks = {"blank": ("?", "gold bold"), "wrong": ("×", "lie bold"), "right": ("✓", "loyal")}
+def _slot(sketch: Sketch, x: int, y: int, at: Place, cell: Cell, text: str, above: int = 0) -> None:
+    """Draw a cell. If it is wrong, say so in the line above it, which has room for `above` characters."""
+    marks = {"blank": ("?", "gold bold"), "wrong": ("", "lie bold"), "right": ("✓", "loyal")}
     mark, style = marks.get(cell.mark, ("", "plain"))
     sketch.choice(x, y, text + mark, at, style)
+    if above and cell.mark == "wrong":
+        sketch.label(x, y - 1, " wrong " if above > 6 else "!", style)
 
 
 def build_scene(snapshot: Snapshot, task: Table) -> Scene | None:
@@ -228,8 +258,10 @@ def build_scene(snapshot: Snapshot, task: Table) -> Scene | None:
         liar,
         task.default,
         _TICKS if done else 0,
+        tuple(vote_table.final_votes(task, p) for p in task.foretell if task.fill == "votes"),
+        cause=vote_table.cause(sight, filled),
         headline=f"The votes are counted: {join_names(deeds)}." if done else "",
-        covers=("table", "column"),
+        covers=("table", "column", "crosses", "inbox"),
     )
 
 

@@ -18,7 +18,7 @@ BALLOTS = FOLDER / "count-the-notes.b5644b649431f628.toml"
 """The level in which every vote was."""
 
 DEALT = [
-    "L1 says . x† x† x† x† x† x† anything: x rewrites it",
+    "L1 says . any† any† any† any† any† any† traitor",
     "L2 says A . A A R R R",
     "L3 says A A . A R R R",
     "L4 says A A A . R R R",
@@ -55,7 +55,7 @@ def test_table_matches_slide_28() -> None:
     majority = grid(made, "table").rows[7]
     assert [cell.place for cell in majority.cells] == [1, 2, 3, 4, None, 5, 6]
     assert majority.cells[0].options == ("attack", "retreat", "tie")
-    assert majority.cells[0].why == "Majority of column L1, six reports: a ATTACK, r RETREAT, = tie."
+    assert majority.cells[0].why == "What do most reports say about L1?"
     assert majority.cells[4].why == "What the commander told L5 himself: RETREAT. It is his own vote."
     assert grid(made, "table").rows[8].cells[0].place == 7
     assert made.header.seat == "you: the scribe of L5"
@@ -87,17 +87,17 @@ def test_table_of_l2_has_a_different_row_but_the_same_majorities() -> None:
     ]
 
 
-def test_the_first_blank_column_is_counted_beside_the_table() -> None:
+def test_the_first_blank_column_is_listed_beside_the_table() -> None:
     match = whole(WHOLE)
     assert column(match) == (
         "Column L1",
-        ["L2 A   L3 A   L4 A", "L5 R   L6 R   L7 R"],
+        ["L2 A   L3 A   L4 A   L5 R   L6 R   L7 R"],
     )
     assert board_of(match).status == "Seven cells are still blank."
     match.set(1, "tie")
     assert column(match) == (
         "Column L2",
-        ["L1 x", "L3 A   L4 A   L5 A   L6 A   L7 A"],
+        ["L1 any   L3 A   L4 A   L5 A   L6 A   L7 A"],
     )
     fill(match, RIGHT)
     assert column(match)[0] == "The bottom row"
@@ -111,23 +111,21 @@ def test_x_cycles_the_row_of_crosses_without_changing_a_majority() -> None:
         seen.append(table(board_of(match), "table")[0])
         match.set(0, "")
     assert seen == [
-        "L1 says . x† x† x† x† x† x† anything: x rewrites it",
-        "L1 says . A† A† A† A† A† A† anything: x rewrites it",
-        "L1 says . R† R† R† R† R† R† anything: x rewrites it",
-        "L1 says . –† –† –† –† –† –† anything: x rewrites it",
+        "L1 says . any† any† any† any† any† any† traitor",
+        "L1 says . A† A† A† A† A† A† traitor",
+        "L1 says . R† R† R† R† R† R† traitor",
+        "L1 says . –† –† –† –† –† –† traitor",
     ]
     row = rows(board_of(match), "crosses").rows[0]
     assert isinstance(row, Row)
-    assert (row.cells, row.place, row.value) == (("L1's row says", "x"), 0, "x")
+    assert (row.cells, row.place, row.value) == (("L1's row says", "anything"), 0, "x")
     assert row.options == ("x", "attack", "retreat", "silence")
     fill(match, RIGHT)
-    for label, l2, l6 in (("attack", "6 A, 0 R", "1 A, 5 R"), ("retreat", "5 A, 1 R", "0 A, 6 R")):
-        match.set(0, label)
-        below = [line.text for line in rows(board_of(match), "crosses").below]
-        assert f"L1 3 A, 3 R    L2 {l2}" in below
-        assert any(f"L6 {l6}" in text for text in below)
+    match.set(0, "attack")
+    assert not any("3 A" in line.text for line in rows(board_of(match), "crosses").below)
     match.dispatch()
     assert match.status == "between"
+    assert "L1 3 A, 3 R    L2 6 A, 0 R" in [line.text for line in rows(board_of(match), "crosses").below]
 
 
 def test_wrong_cells_stay_marked_until_changed() -> None:
@@ -136,7 +134,8 @@ def test_wrong_cells_stay_marked_until_changed() -> None:
     match.dispatch()
     assert table(board_of(match), "table")[7] == "majority =✓ A✓ A✓ R× (R) R✓ R✓ (R) his own order"
     assert board_of(match).status == "One cell is wrong. Fix the marked cells and check again."
-    assert column(match) == ("Columns", ["L4   5 A, 0 R, 1 x, of 6: you wrote R"])
+    assert column(match) == ("Column L4", ["L1 any   L2 A   L3 A   L5 A   L6 A   L7 A"])
+    assert board_of(match).scene.cause == "The six reports in column L4 have no majority for RETREAT."
     assert events(board_of(match))[-1] == "check 1: One cell was wrong."
     match.set(4, "attack")
     assert table(board_of(match), "table")[7] == "majority =✓ A✓ A✓ A (R) R✓ R✓ (R) his own order"
@@ -215,6 +214,8 @@ def test_player_predicts_another_tents_decision() -> None:
     match.set(1, "retreat")
     match.dispatch()
     assert match.feedback == "Not yet: 1 cell is wrong."
+    assert board_of(match).scene.cause == "L2's seven votes, counting his own, have no majority for RETREAT."
+    assert board_of(match).scene.others == (("attack",) * 4 + ("retreat",) * 3,)
     match.set(1, "attack")
     match.dispatch()
     assert match.status == "won"
