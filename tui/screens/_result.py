@@ -268,6 +268,9 @@ class Result:
         screen, first = self._screen, self._match.step.position.tree.root.run.pending
 
         def arrive() -> None:
+            row = screen.view.selection.row
+            if row and row.at_once and self._match.snapshot.task:
+                screen.view.begin()  # Or else the next enter would repeat the losing answer.
             if self.ending.headline:
                 screen._show_text(f"Last try: {self.ending.headline}", "gold")
             then()

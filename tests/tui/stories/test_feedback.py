@@ -35,7 +35,7 @@ FEEDBACK = {
     "four-computers/3": [("right*2 enter", "K1 attacks, K6 retreats.")],
     "two-towers/2": [("enter", "Two planes get slot 1:"), ("space*2 enter", "2 planes are left circling:")],
     "live-with-it": [("down*4 space down space down space", "Total: 3 gold")],
-    "honest-for-profit": [("enter*3 down enter", "3 blocks behind earns 2.2 gold on average.")],
+    "honest-for-profit": [("enter*3 right enter", "3 blocks behind earns 2.2 gold on average.")],
     "instant": [("enter", "Decide first"), ("zzz enter", "At most 2 of these can be delayed.")],
     "endless": [("down*2 right*2", "loses 2 of 4 letters"), ("right", "The army breaks")],
     "secure": [("space*2", "old letter: RETREAT, sealed by C")],

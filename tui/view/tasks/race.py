@@ -6,7 +6,6 @@ from typing import Final
 
 from engine.properties import find_property
 from engine.protocols.asynchronous.longest_chain import GIVE_UP, KEEP_MINING, PUBLISH, Race
-from levels.key_text import KeyText
 from levels.phrases import count
 from levels.stage.snapshot import Snapshot
 from levels.tasks.race import LEAVE, REWARD, MiningRace, Picks, RaceState
@@ -20,7 +19,7 @@ from tui.view.panels.lines import Place
 from tui.view.panels.prose import Prose
 from tui.view.panels.rows import Rows
 from tui.view.panels.scene import Scene
-from tui.view.scenes.hills.valley import HOUSE
+from tui.view.scenes.plans.props import HOUSE
 from tui.view.scenes.sketch import Sketch
 
 HELP = "The chain that everybody sees, and yours. A block is found after each of your choices."
@@ -30,10 +29,10 @@ STRATEGY_HELP = (
 )
 UNSEEN = "This appears after the race."
 EXPLANATIONS: Final = {
-    KEEP_MINING: "Keep mining. Who will find the next block?",
-    GIVE_UP: "Give up: your blocks are worth nothing, and the payment stands.",
-    PUBLISH: "Publish your chain: it is longer, so everybody will switch to it.",
-    LEAVE: "The race is over. Time to go home.",
+    KEEP_MINING: "Mine for one more block.",
+    GIVE_UP: "Your blocks earn nothing, and the payment stands.",
+    PUBLISH: "Your chain is longer, so everybody will switch to it.",
+    LEAVE: "",
 }
 STRATEGY_COUNT: Final = 5
 _TICKS: Final = 5
@@ -59,14 +58,14 @@ def _standings(race: Race) -> str:
         if behind
         else "tied with the public chain"
     )
-    return KeyText(f"You are {where}. {{Act}} confirms your choice.")
+    return f"You are {where}."
 
 
 def _profit_text(task: MiningRace, picks: Picks) -> str:
     """Describe the average profit of the player's strategy."""
     behind = task.held_out(picks)
     if not behind:
-        return "You were never behind."
+        return "The race ended before you had fallen behind."
     gold = REWARD * task.give_up_results(behind)[-1].gain
     does = "earns" if gold > 0 else "loses"
     return f"A thief who quits when {count(behind, 'block')} behind {does} {abs(gold):.1f} gold on average."
@@ -107,13 +106,11 @@ def _strategies(task: MiningRace, over: Picks | None) -> Panel:
     lines = [Line(UNSEEN, "muted")]
     if over is not None:
         own = min(task.held_out(over), STRATEGY_COUNT)
-        lines = [Line("when behind by   wins  mean profit", "muted")]
+        lines = [Line("Averages over many thefts:", "muted"), Line("gives up  succeeds  profit", "muted")]
         for strategy in task.give_up_results(STRATEGY_COUNT):
-            mark, gold = ">" if strategy.behind == own else " ", round(REWARD * strategy.gain, 1)
-            blocks = count(strategy.behind, "block")
-            text = f"{mark} {blocks:<13} {strategy.works:>4.0%}   {gold:>+5}"
-            lines.append(Line(text, "gold" if mark == ">" else "plain"))
-        lines += [Line(""), Line("> your strategy", "muted")] if own else []
+            yours, gold = strategy.behind == own, round(REWARD * strategy.gain, 1)
+            text = f"{strategy.behind} behind  {strategy.works:>8.0%}  {gold:>+4} gold{' (you)' * yours}"
+            lines.append(Line(text, "gold" if yours else "plain"))
     return Panel(
         "habits",
         "When to give up",
@@ -142,8 +139,8 @@ class Chains(Scene):
     slides: tuple[int, ...] = (0, 0)
 
     def draw(self, room: RenderContext) -> Drawing:
-        sheet = Sketch(room, max(12, room.height))
-        top, step = max(0, (room.height - 13) // 2), 8 if room.width >= 60 else 6
+        sheet = Sketch(room, max(12 + bool(self.rows), room.height))
+        top, step = max(1, (room.height - 12) // 2), 8 if room.width >= 60 else 6
         skipped = max(0, max(self.lengths) - max(1, (room.width - 6) // step))
 
         def column(block: int) -> int:
@@ -170,9 +167,6 @@ class Chains(Scene):
     def choices(self) -> Mapping[Place, Row]:
         return {(index, 0): row for index, row in enumerate(self.rows)}
 
-    def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        return ((cursor[0] + dx + dy) % len(self.rows), 0)
-
     def ticks(self, before: Scene) -> int:
         return _TICKS if isinstance(before, Chains) and before.lengths != self.lengths else 0
 
@@ -188,16 +182,27 @@ def build_scene(snapshot: Snapshot, task: MiningRace) -> Chains:
     stolen = (
         not find_property(task.protocol, "finality").judge(task.protocol, run.now).holds if run.over else None
     )
-    ending = (
-        "Your chain wins: you keep the goods and the money."
-        if stolen
-        else "The public chain wins, so the shop keeps your money."
-    )
+    ending = "Your chain wins: you keep the goods and the money." if stolen else _loss(task, race)
     return Chains(
         (race.public, race.secret),
         task.machine.confirmations,
         stolen,
-        _options(snapshot),
+        # The cursor is the choice, so it must not follow an earlier draft.
+        tuple(replace(row, chosen=False) for row in _options(snapshot)),
         headline=ending if snapshot.over else "",
-        covers=() if snapshot.rules else ("chains",),
+        cause=ending if snapshot.over and not snapshot.holds else "",
+        story=_profit_text(task, picks) if run.over else _standings(race) if picks else "",
+        covers=("chains",),
+    )
+
+
+def _loss(task: MiningRace, race: Race) -> str:
+    """Why the payment stands."""
+    if task.machine.longer(race):
+        return "Your chain was longer, but you never published it, so the payment stands."
+    how = "The race ended" if race.found == task.machine.blocks else "You gave up"
+    if race.secret > race.public:
+        return f"{how} before the goods were delivered, so the payment stands."
+    return (
+        f"{how} with {count(race.secret, 'block')} to the public chain's {race.public}; yours had to be longer."
     )

@@ -200,3 +200,8 @@ def test_a_safe_wait_is_told_if_it_is_too_long(hours: str, too_long: bool) -> No
 
 def test_a_thief_who_gives_up_has_paid() -> None:
     assert "you paid (wins)" in picture(play("honest-for-profit", Draft(0, "give up"), GO))
+    lost = play(
+        "honest-for-profit", *(Draft(0, "go on"), GO) * 2, Draft(0, "give up"), GO, Draft(0, "go home"), GO
+    )
+    assert lost.lengths == (3, 1)
+    assert lost.cause == "You gave up with 1 block to the public chain's 3; yours had to be longer."
