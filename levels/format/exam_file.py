@@ -11,10 +11,10 @@ QUESTIONS: Final = 10
 _ID: Final = re.compile(rf"{EXAM}-(0|[1-9][0-9]{{0,5}})")
 
 BEFORE: Final = """\
-Ten questions on the lecture, about 15 minutes. All that you need stands on the screen.
+Ten questions on the lecture, about 15 minutes. Everything you need is on the screen.
 
-Each answer is handed in once. There are no hints, and nothing can be undone. You may leave and go on later. \
-At the end you see the right answers, and why they are right."""
+You get one try at each question, and see at once whether you were right. The solutions and their \
+explanations come at the end. You can leave and continue later."""
 
 _FILE: Final = '''\
 format = 1
@@ -27,8 +27,9 @@ theorem = "The engine has computed every answer."
 [text]
 before = """
 {before}"""
+rules = "A submitted answer is final, and there are no hints."
 won = """
-The same questions again: strategikon exam --seed {seed}"""
+To get the same questions again: strategikon exam --seed {seed}"""
 
 [[stage]]
 undo = false

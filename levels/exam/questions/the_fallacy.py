@@ -52,7 +52,7 @@ LEVELS: Final[dict[FaultKind, str]] = {
     "mirrored": "by-hand",
 }
 _WHY: Final[dict[FaultKind, str]] = {
-    "lost": "The staff counted on every letter, and two were lost.",
+    "lost": "The generals counted on every letter, and two were lost.",
     "late": "Every letter arrived, but two were too late to count.",
     "cut": "The plan was made for roads that are no longer there.",
     "mirrored": "Every letter arrived on time, but not everybody reads a symbol the same way.",
@@ -98,7 +98,7 @@ class FaultyRun:
 
     @property
     def answer(self) -> str:
-        """The fallacy that the staff believed."""
+        """The fallacy that the run exposes."""
         return FALLACY_OF_FAULT[self.trouble]
 
 
@@ -146,7 +146,7 @@ def build_question(evening: FaultyRun) -> Question:
         "An order that was not obeyed",
         f"C orders ATTACK to {len(lieutenants)} lieutenants. Each tells the others what he was told, and "
         "follows the majority; silence counts as RETREAT. Nobody lies.",
-        "Which fallacy did the staff believe?",
+        "Which false assumption does this run expose?",
         (QuestionPart(FALLACIES, evening.answer, notes=SHORT_NAMES),),
         _WHY[evening.trouble],
         LEVELS[evening.trouble],

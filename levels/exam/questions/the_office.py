@@ -172,7 +172,7 @@ def build_question(offices: Offices) -> Question:
     return Question(
         "Four services",
         "Each service is listed with its promise. “Until a receipt” means that it is sent again until a "
-        "receipt comes. News and questions go through a crier.",
+        "receipt comes. One crier relays all news and questions.",
         "Which one can break its promise?",
         (QuestionPart(offices.services, right, notes=notes),),
         dict(SERVICES[right].why)[offices.happens],

@@ -1,4 +1,4 @@
-"""A small picture for each kind of exam question. It shows only what the question states."""
+"""A small picture for each kind of exam question. It shows the cast, and leaves the data to the table."""
 
 from collections.abc import Sequence
 
@@ -14,18 +14,18 @@ from levels.exam.questions.the_readers import ReadingOrders
 from levels.exam.questions.the_suspects import Suspects
 from levels.exam.questions.the_tally import Tally
 from levels.exam.questions.the_words import MessageCount
-from levels.phrases import initial
 from tui.view.scenes.sketch import Sketch
 
 WIDTH, HEIGHT = 36, 6
+COMPLETE = (ReadingOrders,)
+"""The facts whose picture has all the data, and replaces the table."""
 _LEFT, _MIDDLE, _RIGHT = 5, 17, 29
 
 
 def paint(sketch: Sketch, facts: object) -> None:
     match facts:
         case Tally(who, votes) | Suspects(who, votes):
-            senders = ["C" if p == who else f"L{p}" for p in range(1, len(votes) + 1)]
-            _inbox(sketch, who, [f"{name} {initial(vote)}" for name, vote in zip(senders, votes, strict=True)])
+            _inbox(sketch, who, ["C", *(f"L{p}" for p in range(1, len(votes) + 1) if p != who)])
         case FalseRow(who=who):
             _inbox(sketch, who, [f"L{p}" for p in LIEUTENANTS if p != who])
         case FaultyRun(generals=generals) | MessageCount(generals=generals):
@@ -33,10 +33,10 @@ def paint(sketch: Sketch, facts: object) -> None:
             for p, x in enumerate(_column_centres(generals - 1), 1):
                 sketch.camp(x, 4, f"L{p}")
                 _messenger(sketch, x, 2, 3)
-        case CrashRun(orders=orders, who=who, heard=heard):
-            sketch.camp(_MIDDLE, 0, f"G{who + 1} {initial(orders[who])}, crashes", "lie")
+        case CrashRun(who=who, heard=heard):
+            sketch.camp(_MIDDLE, 0, f"G{who + 1}", "lie")
             for p, x in zip(facts.others, _column_centres(len(facts.others)), strict=True):
-                sketch.camp(x, 4, f"G{p + 1} {initial(orders[p])}")
+                sketch.camp(x, 4, f"G{p + 1}")
                 _messenger(sketch, x, 2, 3)
                 sketch.label(x, 3, *((sketch.glyphs.down, "network") if p in heard else ("× lost", "lie")))
         case Army(liars=liars):
@@ -44,24 +44,23 @@ def paint(sketch: Sketch, facts: object) -> None:
             camps = [("liar", "lie")] * liars + [("loyal", "loyal")] * 2 + [("more?", "muted")]
             for x, (name, tone) in zip(_column_centres(len(camps)), camps, strict=True):
                 sketch.camp(x, 4, name, tone)
-        case Plan(letters=letters):
+        case Plan():
             sketch.city(_MIDDLE, 0)
             for side, x in enumerate((_LEFT, _RIGHT)):
                 sketch.camp(x, 1, NAMES[side])
-                sent = "".join(f"[{n}]" for n, (writer, _) in enumerate(letters, 1) if writer == side)
                 sketch.road(_LEFT, 4 + side, _RIGHT, 4 + side)
-                sketch.label(_MIDDLE, 4 + side, f" ← {sent} " if side else f" {sent} → ", "gold")
+                sketch.label(_MIDDLE, 4 + side, " ← letters " if side else " letters → ", "gold")
         case Payment():
             sketch.person(_LEFT, 1, "treasury", "gold")
             sketch.person(_RIGHT, 1, "clerk")
             sketch.card(_MIDDLE, 0, 13, "pay 10 →", "network")
             sketch.card(_MIDDLE, 3, 13, "← receipt", "network")
-        case Move(moves=day):
+        case Move():
             sketch.person(_MIDDLE, 0, "directory", "gold")
             sketch.camp(_LEFT, 4, "old camp", "muted")
             sketch.camp(_RIGHT, 4, "new camp")
             sketch.road(_LEFT + 2, 4, _RIGHT - 2, 4)
-            sketch.label(_MIDDLE, 4, f" day {day} → ")
+            sketch.label(_MIDDLE, 4, " moves → ")
         case ReadingOrders(first, second):
             for y, name, read in ((0, "Dora", first), (3, "Emil", second)):
                 sketch.person(3, y, name)

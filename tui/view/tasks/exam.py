@@ -98,10 +98,8 @@ def _options(ask: QuestionPart, selected: str) -> tuple[Row, ...]:
 
 def _status(question: Question, drafts: Mapping[int, str]) -> str:
     if len(drafts) == len(question.asks):
-        return "Submit when you are sure: you cannot change it afterwards."
-    if len(question.asks) == 1:
-        return "Choose an answer. It counts only when you submit it."
-    return "Answer each part, then submit."
+        return "Submit when you are sure."
+    return "Choose an answer, then submit it." if len(question.asks) == 1 else "Answer each part, then submit."
 
 
 @dataclass(frozen=True)
@@ -118,20 +116,16 @@ class QuestionScene(Scene):
     def choices(self) -> Mapping[Place, Row]:
         return {(at, 0): row for at, row in enumerate(self.rows)}
 
-    def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        if dx:
-            # With several parts to answer, left and right change the selected one.
-            return super().step(cursor, dx, dy) if len(self.question.asks) == 1 else None
-        return (cursor[0] + dy) % len(self.rows), 0
+    @property
+    def _noted(self) -> bool:
+        """Whether the options have notes that fit beside them. The others fit only below the scene."""
+        return len(self.question.asks) == 1 and len(self.rows[0].cells) > 1 and len(self.rows) <= 4
 
     def detail_pane(self, cursor: Place | None) -> Prose:
-        if cursor is None or cursor not in self.choices():
-            return Prose(())
-        row = self.rows[cursor[0]]
-        if not row.sets:
-            return Prose((Line(": ".join(row.cells)), Line(f"Options: {', '.join(row.options)}", "muted")))
-        answer = next((each.sets for each in self.rows if each.chosen), "none yet")
-        return Prose((*[Line(": ".join(row.cells))] * (len(row.cells) > 1), Line(f"Your answer: {answer}")))
+        row = self.choices().get(cursor) if cursor else None
+        if row and not row.sets:
+            return Prose((Line(f"Options: {', '.join(row.options)}"),))
+        return Prose((Line(": ".join(row.cells)),) if row and row.cells[1:] and not self._noted else ())
 
     def draw(self, room: RenderContext) -> Drawing:
         room = replace(room, width=max(8, room.width - 2))
@@ -159,10 +153,17 @@ class QuestionScene(Scene):
         left = pictures.WIDTH if room.width >= self.MIN_WIDTH else 0
         sketch = Sketch(RenderContext(left, 0, room.glyphs), pictures.HEIGHT if left else 0)
         pictures.paint(sketch, self.question.facts)
-        shows = exhibit_body(self.question.exhibit)
-        if isinstance(shows, Rows) and shows.natural_width(room.glyphs) > room.width - left:
+        if left and isinstance(self.question.facts, pictures.COMPLETE):
+            return list(sketch.lines())
+        shows, width = exhibit_body(self.question.exhibit), room.width - left
+        if isinstance(shows, Rows) and shows.natural_width(room.glyphs) > width:
             shows = Prose(tuple(Line(": ".join(filter(None, row.cells))) for row in shows.rows))
-        table = list(drawn(shows, RenderContext(room.width - left, 0, room.glyphs)).lines)
+        if isinstance(shows, Prose):
+            # Indent what wraps, so that the facts do not run into each other.
+            wrapped = (prose(line, max(1, width - 2), room.glyphs) for line in shows.lines)
+            table = [(("  " * bool(n), "plain"), *line) for each in wrapped for n, line in enumerate(each)]
+        else:
+            table = list(drawn(shows, RenderContext(width, 0, room.glyphs)).lines)
         table[:0] = [()] * ((sketch.height - len(table)) // 2)
         return [(*fill(a, left), *b) for a, b in zip_longest(sketch.lines(), table, fillvalue=())]
 
@@ -175,14 +176,12 @@ class QuestionScene(Scene):
         else:
             labels = [": ".join(row.cells) for row in self.rows]
             width = max(len(row.cells[0]) + len(option) for row in self.rows for option in row.options) + 6
-        # The services' guarantees are part of the question. Other notes fit only below the scene.
-        noted = single and len(self.rows[0].cells) > 1 and len(self.rows) <= 4
-        height = len(labels) if noted else -(-len(labels) // max(1, room.width // width))
+        height = len(labels) if self._noted else -(-len(labels) // max(1, room.width // width))
         sketch = Sketch(room, height)
         for at, (row, label) in enumerate(zip(self.rows, labels, strict=True)):
             column, y = divmod(at, height)
             sketch.choice(column * width + 1 + len(label) // 2, y, label, (at, 0), "plain")
-            if noted:
+            if self._noted:
                 note = spell(row.cells[1], glyphs)
                 sketch.put(max(len(label) + 2, min(width, room.width - len(note))), y, note, "muted")
         return sketch.drawing()
@@ -213,4 +212,6 @@ def build_scene(snapshot: Snapshot, task: Exam) -> Scene | None:
         return None
     question = task.questions[len(marks)]
     rows = _answer(question, snapshot.drafts).rows
-    return QuestionScene(question, rows, marks, total, covers=("question", "answer"))
+    return QuestionScene(
+        question, rows, marks, total, story=_status(question, snapshot.drafts), covers=("question", "answer")
+    )
