@@ -167,6 +167,8 @@ class LevelGame(Game):
                 return Step(after, move.record, hints=self._hints(after, limits) if answers else ())
             case moves.AskHints():
                 return Step(position, hints=self._hints(position, limits))
+            case moves.TryOut() if conflict := position.hidden_conflict:
+                after = position.updated(tried_out=position.node, feedback=conflict)
             case moves.Watch():
                 return _watch(position, limits, answers)
             case _:

@@ -167,6 +167,11 @@ class AskHints(Move):
 
 
 @dataclass(frozen=True)
+class TryOut(Move):
+    """Show why drafts with a `Position.hidden_conflict` fail. Unlike a dispatch, it leaves the run as it is."""
+
+
+@dataclass(frozen=True)
 class AskDebrief(Move):
     """Explain a finished game. The answer is `Step.debrief`."""
 

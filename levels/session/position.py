@@ -52,6 +52,7 @@ class Position:
         loss: the step that lost a recorded game, once it is found.
         changed, tried: whether anything but a seat was drafted, or dispatched, on any branch of this stage.
         predicted: index of a prediction -> the chosen option; "" if it was skipped.
+        tried_out: the history entry of the last `TryOut`.
     """
 
     game: "Game"
@@ -77,6 +78,7 @@ class Position:
     changed: bool = False
     tried: bool = False
     predicted: Mapping[int, str] = field(default_factory=dict)
+    tried_out: Entry | None = None
 
     def updated(self, **changes: Any) -> "Position":
         """A copy with these fields changed. `dataclasses.replace` would slow grading noticeably."""
@@ -230,16 +232,23 @@ class Position:
         return self.turns.model.conflict(self.run.now, picks_of(batch, self.drafts)) if batch else None
 
     @property
+    def hidden_conflict(self) -> str | None:
+        """The conflict, if the player has to try the drafts to learn of it."""
+        model = self.turns.model
+        return self.conflict if isinstance(model, Task) and model.hides_conflicts else None
+
+    @property
     def rejected(self) -> bool:
         """Whether the last move was a wrong answer to a task, which the player can now correct."""
         model, node = self.turns.model, self.node
         answered = self.status == "playing" and node.dispatched and node.parent is not None and not self.answers
-        return answered and isinstance(model, Task) and bool(model.answer(self.run.now))
+        wrong = answered and isinstance(model, Task) and bool(model.answer(self.run.now))
+        return wrong or self.tried_out is node
 
     @property
     def repeated(self) -> bool:
         """Whether the last try failed, and the player had already made the same one."""
-        if self.rejected:
+        if self.rejected and self.tried_out is not self.node:
             before = self.node.parent
             return before is not None and before.dispatched and before.parent is not None
         same = (run.model is self.run.model and run.picks == self.run.picks for run in self.endings)
@@ -382,7 +391,8 @@ class Position:
             moves=self.moves,
             over=run.over,
             claimed=self.argued and self.status in ("won", "between"),
-            obstacle=self.obstacle,
+            obstacle=None if self.hidden_conflict else self.obstacle,
+            tried_out=self.tried_out is self.node,
             old=self.old,
             endings=self.endings,
             secrets=hidden_answers(turns, run),

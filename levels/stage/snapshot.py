@@ -141,6 +141,8 @@ class Snapshot:
     """Whether the board may show how the drafts would end. If not, the verdict waits until they are sent."""
     claimed: bool = False
     """Whether the stage was won by the claim that its goal is impossible."""
+    tried_out: bool = False
+    """Whether the player has just tried these drafts, and they failed with a hidden conflict."""
 
 
 NOTES = 1000

@@ -138,6 +138,7 @@ class Task(Transitions[C]):
         hands_in: whether a dispatch submits an answer. A wrong answer costs the second star.
         refuses: the moves that this task never allows, each with the reason in one sentence.
         votable: whether a lecture hall can vote on a choice: its labels can be understood without the board.
+        hides_conflicts: whether `conflict` is the verdict on a try, so that it must wait for enter.
     """
 
     tables: ClassVar[type[TaskTables]]
@@ -154,6 +155,7 @@ class Task(Transitions[C]):
     hands_in: bool = False
     refuses: ClassVar[Mapping[MoveKind, str]] = {}
     votable: ClassVar[bool] = True
+    hides_conflicts: ClassVar[bool] = False
 
     # In a level file.
 

@@ -66,6 +66,15 @@ class LawWorld:
             return law[self.seen(1)] != law[self.seen(2)]
         return law[self.seen(3 - self.traitor)] != self.first
 
+    def outcome(self, law: Law) -> str:
+        """What the loyal lieutenants do here under a law, as a clause."""
+        if self.traitor == 0:
+            one, other = law[self.seen(1)], law[self.seen(2)]
+            return f"L1 and L2 both {one}, so they agree" if one == other else f"L1 {one}s but L2 {other}s"
+        loyal = 3 - self.traitor
+        how = f"although a loyal C ordered {shown(self.first)}" if self.breaks(law) else "as a loyal C ordered"
+        return f"{NAMES[loyal]} {law[self.seen(loyal)]}s, {how}"
+
     def words(self, spell: Callable[[Order], str] = str.upper) -> str:
         """The world in one phrase. `spell` converts the orders to text."""
         first, second = spell(self.first), spell(self.second)
@@ -141,6 +150,7 @@ class LawDesign(Task[LawState]):
     reads = ("strikes",)
     act = "strike"
     step = "a strike"
+    hides_conflicts = True
 
     @classmethod
     def from_stage(cls, stage: Stage, deal: Callable[[], Run[Any]]) -> Self:
@@ -184,9 +194,9 @@ class LawDesign(Task[LawState]):
         law, world = self.read((*configuration.picked, *picks))
         for number, struck in enumerate(configuration.struck, 1):
             if struck.breaks(law):
-                return f"World {number} already breaks this law. Change the law so that it survives."
+                return f"World {number} already breaks this law: {struck.outcome(law)}."
         if not world.breaks(law):
-            return "This law survives that world. Change the world until the law breaks."
+            return f"This law survives that world: {world.outcome(law)}."
         return None
 
     def prefill(self, configuration: LawState) -> dict[int, str]:

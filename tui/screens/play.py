@@ -266,7 +266,9 @@ class PlayScreen(BoardScreen):
             self.close_panel()
             return
         row = self._drafting.row
-        if row.place is None or not self._enter_picks():
+        if self.match.step.position.hidden_conflict and "dispatch" in self.board.moves:
+            self._send(moves.TryOut())
+        elif row.place is None or not self._enter_picks():
             self._send(moves.Dispatch())
         elif row.at_once or self.board.act:
             self._drafting.send(row.place, row.sets or row.value)

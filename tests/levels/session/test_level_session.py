@@ -8,6 +8,7 @@ from levels.certification.reference_play import follow
 from levels.format.campaign import shipped
 from levels.format.level import Level
 from levels.format.load import loads
+from levels.session import moves
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from levels.stage.snapshot import MoveKind
@@ -433,16 +434,20 @@ def test_a_lost_game_does_not_reveal_the_right_bet() -> None:
     assert not match.debrief.best
 
 
-def test_enter_is_not_offered_where_it_would_be_refused() -> None:
-    """On any board, an action is shown exactly when a dispatch would be accepted."""
+def test_a_surviving_world_can_be_tried_but_costs_and_records_nothing() -> None:
     match = opened("rule-forge")
-    assert board_of(match).act == ""
-    assert match.obstacle == "This law survives that world. Change the world until the law breaks."
+    before = match.step.position
+    assert board_of(match).act == "strike"
+    assert not before.rejected
+    step = match.play(moves.TryOut())
+    assert step.feedback == "This law survives that world: L1 and L2 both attack, so they agree."
+    assert (step.record, step.position.node, step.position.score) == (None, before.node, before.score)
+    assert step.position.rejected
     for place, label in ((8, "L2"), (9, "attack"), (10, "retreat")):
         match.set(place, label)
-    assert board_of(match).act == "strike"
-    match.dispatch()
-    assert board_of(match).act == ""
+    assert not match.step.position.rejected
+    with pytest.raises(Refused):
+        match.play(moves.TryOut())
 
 
 def test_the_oracles_line_capitalizes_only_orders() -> None:

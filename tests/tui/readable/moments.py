@@ -17,8 +17,8 @@ from tui.screens.play import PlayScreen
 from tui.view.game_board import board_of
 
 MAX_TRIES, MAX_TURNS = 20, 40
-CANNOT_FAIL = {("already-chosen", 3), ("rule-forge", 1)}
-"""The stages in which every answer is right, or a wrong one cannot be submitted."""
+CANNOT_FAIL = {("already-chosen", 3)}
+"""The stages in which every answer is right."""
 
 
 def steps(session: LevelSession) -> Iterator[tuple[str, Step]]:
@@ -58,7 +58,7 @@ def _fail(session: LevelSession) -> None:
                     if seed or place in session.undecided:
                         usual = END if END in labels else choice.option(None).label
                         session.play(moves.Draft(place, random.choice(labels) if seed else usual))
-                session.play(moves.Dispatch())
+                session.play(moves.TryOut() if session.step.position.hidden_conflict else moves.Dispatch())
                 if session.status == "lost" or (session.status == "playing" and session.feedback):
                     return
                 if session.status != "playing":

@@ -12,8 +12,7 @@ from engine.protocols.oral.oral_messages import OralMessages
 from engine.run import Run
 from engine.scripted_agents import Says, Script
 from engine.timing.synchronous import Rounds
-from levels.key_text import KeyText
-from levels.phrases import initial, join_names, plural, shown
+from levels.phrases import initial, join_names, shown
 from levels.stage.preview import picks_of
 from levels.stage.snapshot import Snapshot
 from levels.tasks.law import (
@@ -34,31 +33,29 @@ from tui.view.boards.assemble import as_tab, assemble_board
 from tui.view.boards.history import log, map, timeline
 from tui.view.boards.rows import choice_row
 from tui.view.boards.visibility import Visibility
-from tui.view.panels.body import Body, RenderContext, Row
+from tui.view.panels.body import RenderContext
 from tui.view.panels.chronicle import Event
-from tui.view.panels.drawing import Drawing, Line
+from tui.view.panels.drawing import Drawing, Line, Spot
 from tui.view.panels.grid import Cell, Grid, GridRow
-from tui.view.panels.lines import Place, Tone
+from tui.view.panels.lines import Place
 from tui.view.panels.prose import Prose
 from tui.view.panels.rows import Rows
-from tui.view.panels.scene import Scene
+from tui.view.panels.scene import Scene, nearest
 from tui.view.scenes.art import Siege
 from tui.view.scenes.decide.camps import Animated, Camp, Label, Map, Road, nameplate, paste
 from tui.view.scenes.decide.worlds import TRAITOR
-from tui.view.scenes.people import given_name
 
 HELP = (
     "Each row is a case: what the commander told a lieutenant, and what the other lieutenant reports. "
-    "Choose what each does in that case. ! marks a cell that your earlier worlds have settled."
+    "Choose what each does in that case. Your law must survive the worlds that you have already used."
 )
 WORLD_HELP = (
-    "A world in which one of the three lies, and what the loyal ones see and do there under your law. "
-    "If it breaks your law, you can strike: then every law that it breaks falls."
+    "A world says which of the three lies, and how. If it breaks your law, a strike knocks out every law that "
+    "fails in it."
 )
 ELIMINATED_HELP = "The worlds that you have used, and how many of the 256 laws each one broke."
 WHO, FIRST, SECOND = ((CELLS + part, 0) for part in range(3))
 TABLE = 39
-_TERMS = Line("A law tells each lieutenant what to do. A world says who lies, and how.", "muted")
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,6 +76,16 @@ class Draft:
     def stands(self) -> bool:
         """Whether this law survives all the worlds used so far."""
         return not any(world.breaks(self.law) for world in self.now.struck)
+
+    @property
+    def earlier(self) -> LawWorld | None:
+        """The first of the worlds used so far that breaks this law. The player must repair the law first."""
+        return next((world for world in self.now.struck if self.open and world.breaks(self.law)), None)
+
+    @property
+    def revealed(self) -> bool:
+        """Whether the board may show what the lieutenants do in the drafted world."""
+        return self.scene.forecast or self.scene.tried_out or not self.open
 
     @property
     def left(self) -> int:
@@ -106,7 +113,7 @@ def draft(scene: Snapshot, task: LawDesign) -> Draft:
 
 
 def panel(drawn: Draft) -> Panel:
-    fixed = drawn.task.fixed(drawn.now)
+    fixed = drawn.task.fixed(drawn.now) if drawn.scene.forecast else {}
     rows = []
     for view, (told, other) in enumerate(VIEWS):
         cells = [Cell(initial(other))]
@@ -121,11 +128,12 @@ def panel(drawn: Draft) -> Panel:
                     value=order,
                     mark=_mark(order, fixed.get(place)),
                     why=_why(drawn, general, told, other, order, place),
+                    name=f"{NAMES[general]} on order {shown(told)}, report {shown(other)}",
                 )
             )
         rows.append(GridRow(initial(told), tuple(cells)))
-    columns = ("other says", "L1 does", "L2 does")
-    grid = Grid("told", columns, tuple(rows), below=tuple(_law_lines(drawn, fixed)))
+    columns = ("other's report", "L1 will", "L2 will")
+    grid = Grid("C's order", columns, tuple(rows), below=tuple(_law_lines(drawn, fixed)))
     # The first law is given. After a strike, the player has to edit it.
     return Panel("law", "The law (8 cells)", grid, "main", HELP, first=bool(drawn.now.struck))
 
@@ -138,10 +146,11 @@ def _mark(order: Order, wanted: Order | None) -> Literal["", "fixed", "wrong"]:
 
 
 def _why(drawn: Draft, general: int, told: Order, other: Order, order: Order, place: int) -> str:
-    text = f"If C says {shown(told)} and {NAMES[3 - general]} says {shown(other)}, {NAMES[general]} {order}s."
-    by = _fixed_by(drawn, place)
+    other_name = NAMES[3 - general]
+    text = f"If C orders {shown(told)} and {other_name} reports {shown(other)}, {NAMES[general]} {order}s."
+    by = _fixed_by(drawn, place) if drawn.scene.forecast else None
     if by is None:
-        return KeyText(f"{text} {{Cycle}} changes that.") if drawn.open else text
+        return text
     number, wanted = by
     return f"{text} World {number} requires {shown(wanted)}."
 
@@ -164,10 +173,8 @@ def _law_lines(drawn: Draft, fixed: dict[int, Order]) -> Iterable[Line]:
         numbers = sorted({by[0] for place in fixed if (by := _fixed_by(drawn, place)) is not None})
         worlds = "world" if len(numbers) == 1 else "worlds"
         yield Line(f"! settled by {worlds} {join_names([str(number) for number in numbers])}.", "muted")
-    for number, world in enumerate(drawn.now.struck, 1):
-        if drawn.open and world.breaks(drawn.law):
-            yield Line(f"World {number} already breaks this law.", "lie")
-            break
+    if drawn.earlier:
+        yield Line(f"World {drawn.now.struck.index(drawn.earlier) + 1}: {short(drawn.earlier)}.")
 
 
 def law_name(law: Law) -> str:
@@ -195,40 +202,26 @@ def world_panel(drawn: Draft) -> Panel:
         texts = ("traitor", "C tells both", "he says C said")
     values = (NAMES[world.traitor], world.first, world.second)
     whys = (
-        "Choose the traitor, then move down to change the letters.",
-        "What C tells L1." if world.traitor == 0 else "What C, who is loyal, tells both lieutenants.",
-        "What C tells L2." if world.traitor == 0 else f"What {NAMES[world.traitor]} says that C told him.",
+        "",
+        "The order that C sends to L1." if world.traitor == 0 else "The order that C sends to both.",
+        "The order that C sends to L2."
+        if world.traitor == 0
+        else f"The order that {NAMES[world.traitor]} claims to have received.",
     )
     rows = tuple(
         choice_row((text, shown(value)), CELLS + i, value, SPINNERS[i], why, drawn.open)
         for i, (text, value, why) in enumerate(zip(texts, values, whys, strict=True))
     )
-    body = Rows((), rows, below=tuple(_outcome(drawn)))
+    body = Rows((), rows, below=(Line(f"{world.outcome(drawn.law)}."),) * drawn.revealed)
     return Panel("world", "Your world", body, "side", WORLD_HELP, first=not drawn.now.struck)
 
 
-def _outcome(drawn: Draft) -> Iterable[Line]:
-    """Describe what each loyal lieutenant sees and does, and whether this breaks the law."""
-    world = drawn.world
-    for general in (1, 2):
-        if general == world.traitor:
-            continue
-        told, other = VIEWS[world.seen(general) % 4]
-        does = f"{drawn.decision_of(general)}s"
-        yield Line(f"{NAMES[general]} sees {initial(told)}, {initial(other)}: {does}.")
-    broken = world.breaks(drawn.law)
-    tone: Tone = "loyal" if broken else "muted"
-    if world.traitor == 0:
-        yield Line("They split: this breaks it." if broken else "They do the same: it survives.", tone)
-    else:
-        loyal = NAMES[3 - world.traitor]
-        text = "disobeys C: this breaks it." if broken else "obeys C: it survives."
-        yield Line(f"{loyal} {text}", tone)
-
-
 def short(world: LawWorld) -> str:
-    """A world in a few words: "C lies: A to L1, R to L2"."""
-    return world.words(initial)
+    """A world in one clause."""
+    first, second = shown(world.first), shown(world.second)
+    if world.traitor == 0:
+        return f"the traitor C sends {first} to L1 and {second} to L2"
+    return f"C orders {first}, and the traitor {NAMES[world.traitor]} reports {second}"
 
 
 def strikes(scene: Snapshot) -> list[tuple[LawWorld, Law, int]]:
@@ -242,27 +235,33 @@ def strikes(scene: Snapshot) -> list[tuple[LawWorld, Law, int]]:
     return found
 
 
+def _events(scene: Snapshot) -> list[Event]:
+    return [
+        Event(f"World {number}", f"{short(world)}. {fell} laws fell.", True)
+        for number, (world, _, fell) in enumerate(strikes(scene), 1)
+    ]
+
+
 def eliminated_panel(drawn: Draft) -> Panel:
-    rows = []
-    struck = strikes(drawn.scene)
-    for number, (world, law, fell) in enumerate(struck, 1):
-        name = law_name(law)
-        broke = name or "a custom law"
-        why = KeyText(f"World {number} broke {fell} laws. {{Undo}} takes it back.")
-        rows.append(Row((f"world {number}", short(world), broke, str(fell)), state="sealed", why=why))
-    if drawn.open:
-        cells = (f"world {len(struck) + 1}", short(drawn.world), "not used yet", "?")
-        rows.append(Row(cells, state="waiting"))
-    columns = ("", "the world", "the law it broke", "fell")
-    body = Rows(columns if rows else (), tuple(rows), meter=(256 - drawn.left, 256))
-    return Panel("fallen", "Worlds used", body, "low", ELIMINATED_HELP)
+    lines = tuple(Line(f"{event.moment}: {event.text}") for event in _events(drawn.scene))
+    return Panel("fallen", "Worlds used", Prose(lines or (Line("None yet.", "muted"),)), "low", ELIMINATED_HELP)
 
 
 def status(drawn: Draft) -> str:
+    """What to do next; "" on the first board. With a forecast, it is the verdict on the drafts."""
+    struck = drawn.now.struck
     if not drawn.open:
         return ""
-    objection = drawn.task.conflict(drawn.now, picks_of(drawn.scene.batch, drawn.scene.drafts))
-    return objection or KeyText("{Act} strikes down every law that this world breaks.")
+    if drawn.earlier:
+        where = f"World {struck.index(drawn.earlier) + 1} breaks your law"
+        return f"{where}: {drawn.earlier.outcome(drawn.law)}. Change the law so that it survives."
+    if drawn.scene.forecast:
+        return _conflict(drawn) or f"That world breaks this law: {drawn.world.outcome(drawn.law)}."
+    return "Your law survives every world so far. Build a new world that breaks it." if struck else ""
+
+
+def _conflict(drawn: Draft) -> str:
+    return drawn.task.conflict(drawn.now, picks_of(drawn.scene.batch, drawn.scene.drafts)) or ""
 
 
 def world_run(world: LawWorld) -> Run[Configuration]:
@@ -277,17 +276,15 @@ def world_run(world: LawWorld) -> Run[Configuration]:
 
 def board(scene: Snapshot, task: LawDesign) -> Board:
     drawn = draft(scene, task)
-    run = world_run(drawn.world)
+    world = drawn.earlier or drawn.world
+    run = world_run(world)
     model = run.model
     assert isinstance(model, Model)
-    deeds = (drawn.world.first, drawn.decision_of(1), drawn.decision_of(2))
-    decided = tuple("" if p == drawn.world.traitor else deed for p, deed in enumerate(deeds))
+    deeds = (world.first, drawn.law[world.seen(1)], drawn.law[world.seen(2)])
+    known = drawn.revealed or drawn.earlier
+    decided = tuple(deed if known and p != world.traitor else "" for p, deed in enumerate(deeds))
     sight = Visibility(scene, model, run, run, (), None, decided, decided)
     left = ("standing", f"{drawn.left} of 256")
-    events = [
-        Event(f"world {number}", f"{short(world)}. {fell} laws fell.", True)
-        for number, (world, _, fell) in enumerate(strikes(scene), 1)
-    ]
     panels = [
         panel(drawn),
         world_panel(drawn),
@@ -295,9 +292,9 @@ def board(scene: Snapshot, task: LawDesign) -> Board:
         as_tab(goal.panel(scene, None, (left,))),
         map.panel(sight, rounds=(1, 2)),
         timeline.panel(sight),
-        log.of(events),
+        log.of(_events(scene)),
     ]
-    return assemble_board(scene, None, panels, status(drawn), told=" ".join(left))
+    return assemble_board(scene, None, panels, status(drawn), told=f"worlds {len(drawn.now.struck)}")
 
 
 def _cells_used(world: LawWorld) -> list[int]:
@@ -306,7 +303,13 @@ def _cells_used(world: LawWorld) -> list[int]:
 
 @dataclass(frozen=True)
 class Forge(Animated, Scene):
-    """The law editor. Cursor positions are (index in the batch, 0). `broken` lists the cells to change."""
+    """The law editor. Cursor positions are (index in the batch, 0).
+
+    Attributes:
+        world: the one that is drawn. It can be edited if `rows` has its choices.
+        broken: the cells to mark with a cross.
+        revealed: whether to show what the lieutenants do in this world.
+    """
 
     MIN_WIDTH: ClassVar[int] = 76
     TICKS: ClassVar[int] = 9
@@ -315,6 +318,7 @@ class Forge(Animated, Scene):
     world: LawWorld
     struck: tuple[LawWorld, ...]
     broken: tuple[int, ...]
+    revealed: bool = True
 
     def draw(self, room: RenderContext) -> Drawing:
         sketch = Siege(room, max(12, room.height))
@@ -323,11 +327,14 @@ class Forge(Animated, Scene):
         width = max(0, room.width - TABLE - 1)
         for y in range(top, sketch.height):
             sketch.put(TABLE, y, room.glyphs.wall, "line")
-        if self.rows:
-            x = TABLE + width // 2
-            sketch.label(x - 2, top, "A world where the traitor is", "gold")
-            Label(NAMES[self.world.traitor], style="lie bold", at=WHO).write(sketch, x + 15, top, 4)
-            top += 1
+        x = TABLE + 1 + width // 2
+        if WHO in self.rows:
+            sketch.label(x - 3, top, f"World {len(self.struck) + 1}: the traitor is", "gold")
+            Label(NAMES[self.world.traitor], style="lie bold", at=WHO).write(sketch, x + 12, top, 4)
+            sketch.spots.append(Spot(WHO, top, x - 14, 28))
+        elif self.world in self.struck:
+            sketch.label(x, top, f"World {self.struck.index(self.world) + 1}", "gold")
+        top += 1
         paste(sketch, self._map().draw(replace(room, width=width, height=sketch.height - top)), TABLE + 1, top)
         return sketch.drawing()
 
@@ -351,68 +358,81 @@ class Forge(Animated, Scene):
     def _table(self, sketch: Siege, top: int) -> None:
         pitch = 2 if sketch.height - top > 12 else 1
         sketch.put(1, top, ": ".join(filter(None, ("Your law", law_name(self.law)))), "gold")
-        sketch.put(1, top + pitch, "if C    and the   then L1   then L2", "muted")
-        sketch.put(1, top + pitch + 1, "says    other     will      will", "muted")
+        sketch.put(1, top + pitch, "Order    Other's     L1        L2", "muted")
+        sketch.put(1, top + pitch + 1, "from C   report     will      will", "muted")
         for cell, order in enumerate(self.law):
             general, case = divmod(cell, len(VIEWS))
-            x, y = 22 + 10 * general, top + 1 + pitch * (case + 2)
-            sketch.put(1, y, "".join(f"{word:8}" for word in VIEWS[case]), "plain")
-            style = "plain under" if cell in _cells_used(self.world) else "plain"
-            sketch.choice(x, y, shown(order), (cell, 0), style)
+            x, y = 23 + 10 * general, top + 1 + pitch * (case + 2)
+            sketch.put(1, y, "".join(f"{word:9}" for word in VIEWS[case]), "plain")
+            used = self.revealed and WHO in self.rows and cell in _cells_used(self.world)
+            text, style = shown(order), "plain under" if used else "plain"
             if cell in self.broken:
-                sketch.label(x + 5, y, "×", "lie bold")
+                text, style = f"{text if self.rows else 'BOTH '}×", "lie bold"
+            sketch.choice(x, y, text, (cell, 0), style)
 
     def _map(self) -> Map:
-        world, camps = self.world, []
-        for p, name in enumerate(NAMES):
-            order = self.law[world.seen(p)] if p else ""
-            role = Label(f"{order}s", style=order) if p else Label("loyal", style="loyal")
+        """The map's second camp is on the right, so L2 comes before L1 to match the table."""
+        world, camps, editable = self.world, [], WHO in self.rows
+        for p in (0, 2, 1):
+            role = Label("loyal", style="loyal")
+            if p and self.revealed:
+                order = self.law[world.seen(p)]
+                role = Label(f"{order}s", style=order)
             lies = p == world.traitor
-            camps.append(Camp((nameplate(name), TRAITOR if lies else role), "lie" if lies else "loyal"))
-        first = Label(shown(world.first), at=FIRST if self.rows else None)
-        second = Label(shown(world.second), at=SECOND if self.rows else None)
+            camps.append(Camp((nameplate(NAMES[p]), TRAITOR if lies else role), "lie" if lies else "loyal"))
+        first = Label(shown(world.first), at=FIRST if editable else None)
+        second = Label(shown(world.second), at=SECOND if editable else None)
         if world.traitor == 0:
-            return Map(
-                tuple(camps), (Road(0, 1, first, "lie"), Road(0, 2, second, "lie"), Road(1, 2, arrow=False))
-            )
-        liar, loyal = world.traitor, 3 - world.traitor
-        roads = Road(0, loyal, first), Road(0, liar, replace(first, at=None)), Road(liar, loyal, second, "lie")
-        return Map(tuple(camps), roads)
-
-    def detail_pane(self, cursor: Place | None) -> Body:
-        breaks = self.world.breaks(self.law)
-        if self.world.traitor:
-            event = f"{given_name(NAMES[3 - self.world.traitor])} {'disobeys' if breaks else 'obeys'} a loyal C"
-        else:
-            event = f"the loyal lieutenants {'split' if breaks else 'agree'}"
-        verdict = Line(f"In this world {event}, so your law {'breaks' if breaks else 'holds'}.", "gold")
-        for number, world in enumerate(self.struck, 1):
-            if world.breaks(self.law):
-                verdict = Line(f"Your law fails at × in world {number} ({world.words()}).", "lie")
-                break
-        return Prose((Line(self.rows[cursor].why), verdict, _TERMS) if cursor else ())
+            honest = Road(1, 2, Label("true reports", "true", "muted"), arrow=False)
+            return Map(tuple(camps), (Road(0, 2, first, "lie"), Road(0, 1, second, "lie"), honest))
+        lie = Road(3 - world.traitor, world.traitor, second, "lie")
+        return Map(tuple(camps), (Road(0, 1, first), Road(0, 2, first), lie))
 
     def start(self) -> Place | None:
-        return (self.broken[0], 0) if self.broken else WHO if self.rows else None
+        return WHO if WHO in self.rows else super().start()
+
+    def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
+        """Up and down stay in their half, so that aiming at the world never selects the law."""
+        places = [at for at in self.rows if dx or (at < WHO) == (cursor < WHO)]
+        return nearest(self.draw(RenderContext(80, 16, cursor=cursor)), places, cursor, dx, dy)
+
+    def ticks(self, before: Scene) -> int:
+        return self.TICKS if isinstance(before, Forge) and len(before.struck) < len(self.struck) else 0
+
+
+def _contradiction(drawn: Draft) -> tuple[int, str]:
+    """The cell in which the last world contradicts the earlier ones, and a sentence that says so."""
+    *earlier, last = drawn.now.struck
+    cell = _cells_used(last)[-1]
+
+    def sides(worlds: Iterable[LawWorld]) -> set[Order]:
+        return {law[cell] for law in surviving_laws(frozenset(worlds))}
+
+    numbers = [str(n) for n, world in enumerate(earlier, 1) if len(sides(set(earlier) - {world})) > 1]
+    need = f"Worlds {join_names(numbers)} need" if numbers[1:] else f"World {numbers[0]} needs"
+    order, (other,) = drawn.law[cell], set(ORDERS) - {drawn.law[cell]}
+    return cell, f"{need} {shown(order)} in the marked cell, but world {len(earlier) + 1} needs {shown(other)}."
 
 
 def build_scene(snapshot: Snapshot, task: LawDesign) -> Scene:
-    drafted, covers = draft(snapshot, task), ("law", "world", "field")
-    law, struck, settled = drafted.law, drafted.now.struck, task.fixed(drafted.now)
-    rows = {
-        (row.place, 0): row
-        for each in (panel(drafted), world_panel(drafted))
-        for row in each.body.choices().values()
-        if row.place is not None
-    }
-    broken = [cell for world in struck if world.breaks(law) for cell in _cells_used(world)]
-    headline = f"All {len(LAWS)} laws fell in {plural(len(struck), 'world')}: none can save three generals."
+    drafted, broken, headline = draft(snapshot, task), [], ""
+    law, earlier = drafted.law, drafted.earlier
+    panels = [panel(drafted)] if earlier else [panel(drafted), world_panel(drafted)]
+    rows = (row for each in panels for row in each.body.choices().values())
+    if not drafted.left:
+        cell, headline = _contradiction(drafted)
+        broken = [cell]
+    elif earlier and drafted.revealed:
+        broken = _cells_used(earlier)
     return Forge(
         law,
-        drafted.world,
-        struck,
-        tuple(cell for cell in broken if rows and settled.get(cell) != law[cell]),
-        rows=rows,
-        headline="" if drafted.left else headline,
-        covers=covers,
+        earlier or drafted.world,
+        drafted.now.struck,
+        tuple(broken),
+        bool(earlier) or drafted.revealed,
+        rows={(row.place, 0): row for row in rows if row.place is not None},
+        headline=headline,
+        cause=_conflict(drafted) if snapshot.tried_out else "",
+        story=status(drafted),
+        covers=("law", "world", "field"),
     )

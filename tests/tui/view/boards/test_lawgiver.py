@@ -1,6 +1,10 @@
 """The lawgiver's board: the law, the chosen world and the laws already broken."""
 
+from itertools import permutations
+
+from engine.orders import ATTACK, RETREAT
 from levels.session.level_session import LevelSession
+from levels.tasks.law import cell, fewest_worlds, law_labels, surviving_laws
 from tests.tui.view.boards.reading import cells, events, grid, ids, opened, panel, rows, table
 from tui.view.game_board import board_of
 from tui.view.panels.field import Field
@@ -19,18 +23,27 @@ def test_the_forge_before_the_first_strike() -> None:
     match = opened("rule-forge")
     made = board_of(match)
     assert ids(made) == ["law", "world", "fallen", "goal", "field", "timeline", "chronicle"]
-    assert grid(made, "law").columns == ("other says", "L1 does", "L2 does")
+    assert grid(made, "law").columns == ("other's report", "L1 will", "L2 will")
     assert table(made, "law") == ["A A A A", "A R R R", "R A R R", "R R R R"]
     assert [cell.place for row in grid(made, "law").rows for cell in row.cells] == [
         None, 0, 4, None, 1, 5, None, 2, 6, None, 3, 7,
     ]  # fmt: skip
-    assert made.header.spent == "standing 256 of 256"
-    assert made.act == ""  # this world breaks nothing yet: enter would be refused
-    assert made.status == "This law survives that world. Change the world until the law breaks."
+    assert made.header.spent == "worlds 0"
 
 
-def test_forge_after_one_strike_matches_the_mockup() -> None:
+def test_no_panel_gives_the_verdict_before_enter() -> None:
     match = opened("rule-forge")
+    for traitor, second in (("L2", "A"), ("L2", "R"), ("C", "R")):
+        strike(match, "ARRRARRR", traitor, "A", second)
+        made = board_of(match)
+        assert (made.act, made.status, made.scene.cause, made.scene.revealed) == ("strike", "", "", False)
+        assert rows(made, "world").below == ()
+        assert set(panel(made, "timeline").body.decisions) == {""}
+
+
+def test_forge_after_one_strike_with_the_forecast() -> None:
+    match = opened("rule-forge")
+    match.update_position(oracle_on=True)
     strike(match, "ARRRARRR", "L2", "A", "R")
     assert cells(board_of(match), "world") == [
         ("traitor", "L2"),
@@ -38,10 +51,10 @@ def test_forge_after_one_strike_matches_the_mockup() -> None:
         ("he says C said", "RETREAT"),
     ]
     outcome = [line.text for line in rows(board_of(match), "world").below]
-    assert outcome == ["L1 sees A, R: retreats.", "L1 disobeys C: this breaks it."]
+    assert outcome == ["L1 retreats, although a loyal C ordered ATTACK."]
     match.dispatch()
-    assert board_of(match).header.spent == "standing 128 of 256"
-    assert board_of(match).status == "World 1 already breaks this law. Change the law so that it survives."
+    assert board_of(match).header.spent == "worlds 1"
+    assert board_of(match).status.startswith("World 1 breaks your law: L1 retreats, although")
     assert table(board_of(match), "law")[1] == "A R R× R"
     strike(match, "AARRAARR", "C", "A", "R")
     made = board_of(match)
@@ -51,16 +64,14 @@ def test_forge_after_one_strike_matches_the_mockup() -> None:
         "! settled by world 1.",
     ]
     outcome = [line.text for line in rows(made, "world").below]
-    assert outcome == ["L1 sees A, R: attacks.", "L2 sees R, A: retreats.", "They split: this breaks it."]
-    assert cells(made, "fallen") == [
-        ("world 1", "L2 lies: order A, he says R", "majority, ties retreat", "128"),
-        ("world 2", "C lies: A to L1, R to L2", "not used yet", "?"),
+    assert outcome == ["L1 attacks but L2 retreats."]
+    assert [line.text for line in panel(made, "fallen").body.lines] == [
+        "World 1: C orders ATTACK, and the traitor L2 reports RETREAT. 128 laws fell."
     ]
-    assert rows(made, "fallen").meter == (128, 256)
     free, fixed = grid(made, "law").rows[2].cells[2], grid(made, "law").rows[1].cells[1]
-    assert free.why == "If C says RETREAT and L1 says ATTACK, L2 retreats. Space changes that."
-    assert fixed.why == "If C says ATTACK and L2 says RETREAT, L1 attacks. World 1 requires ATTACK."
-    assert made.status == "Enter strikes down every law that this world breaks."
+    assert free.why == "If C orders RETREAT and L1 reports ATTACK, L2 retreats."
+    assert fixed.why == "If C orders ATTACK and L2 reports RETREAT, L1 attacks. World 1 requires ATTACK."
+    assert made.status == "That world breaks this law: L1 attacks but L2 retreats."
 
 
 def test_three_worlds_break_every_law_and_end_the_level() -> None:
@@ -73,18 +84,34 @@ def test_three_worlds_break_every_law_and_end_the_level() -> None:
     match.dispatch()
     assert match.status == "won"
     made = board_of(match)
-    assert rows(made, "fallen").meter == (256, 256)
-    assert [row[-1] for row in cells(made, "fallen")] == ["128", "64", "64"]
     assert events(made) == [
-        "world 1: L2 lies: order A, he says R. 128 laws fell.",
-        "world 2: C lies: A to L1, R to L2. 64 laws fell.",
-        "world 3: L1 lies: order R, he says A. 64 laws fell.",
+        "World 1: C orders ATTACK, and the traitor L2 reports RETREAT. 128 laws fell.",
+        "World 2: the traitor C sends ATTACK to L1 and RETREAT to L2. 64 laws fell.",
+        "World 3: C orders RETREAT, and the traitor L1 reports ATTACK. 64 laws fell.",
     ]
+    assert made.scene.broken == (cell(2, RETREAT, ATTACK),)
+    assert made.scene.headline == "Worlds 1 and 2 need ATTACK in the marked cell, but world 3 needs RETREAT."
     assert made.letters == ()
+
+
+def test_the_marked_cell_is_contradictory_whichever_world_comes_last() -> None:
+    for worlds in permutations(fewest_worlds()[1][0]):
+        match = opened("rule-forge")
+        for world in worlds:
+            for place, label in law_labels(match.run, world).items():
+                match.set(place, label)
+            match.dispatch()
+        scene = board_of(match).scene
+        (marked,) = scene.broken
+        (needed,) = {law[marked] for law in surviving_laws(frozenset(worlds[:-1]))}
+        flipped = [*scene.law[:marked], ATTACK if needed == RETREAT else RETREAT, *scene.law[marked + 1 :]]
+        assert not worlds[-1].breaks(tuple(flipped))
+        assert f"{needed.upper()} in the marked cell" in scene.headline
 
 
 def test_chosen_world_is_shown_on_the_map_under_the_drafted_law() -> None:
     match = opened("rule-forge")
+    match.update_position(oracle_on=True)
     strike(match, "AARRAARR", "C", "A", "R")
     field = panel(board_of(match), "field").body
     assert isinstance(field, Field)

@@ -1,7 +1,6 @@
 """Panel drawings compared with the expected text, without running an app."""
 
 import itertools
-from dataclasses import replace
 
 import pytest
 from rich.cells import cell_len
@@ -122,8 +121,9 @@ def test_all_answers_move_below_if_one_row_does_not_fit():
 
 
 def test_long_cells_wrap_and_a_meter_shows_its_number():
-    fallen = body("rule-forge", "fallen")
-    assert text(replace(fallen, meter=(128, 256)), 74, 5)[1:] == [
+    cells = ("world 1", "C says A to L1, A to L2", "not used yet", "?")
+    fallen = Rows(("", "the world", "the law it broke", "fell"), (Row(cells),), meter=(128, 256))
+    assert text(fallen, 74, 5)[1:] == [
         "world 1   C says A to L1, A to L2   not used yet       ?",
         "",
         "[━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━───────────────────────────────] 128 of 256",
@@ -153,21 +153,21 @@ def test_notes_are_abbreviated_before_they_wrap():
 
 def test_the_scribes_table_and_its_cursor():
     lines = text(body("columns-of-truth", "table"), 74, 12, (7, 0))
-    assert lines[1] == "L1 says   .    x    x    x    x    x     anything: x rewrites it"
+    assert lines[1] == "L1 says   .    any    any    any    any    any     traitor"
     assert lines[-2:] == [
-        "majority  _    A    _    A   (R)   A     (R) his own order",
+        "majority  _    A      _      A     (R)     A       (R) his own order",
         "he does  [_]",
     ]
 
 
 def test_the_law_marks_the_cell_that_failed():
     law = panel(after("rule-forge", Draft(8, "L2"), Draft(10, "retreat"), Dispatch()), "law").body
-    assert text(law, 38, 8, (3, 2))[:5] == [
-        "told  other says  L1 does  L2 does",
-        "A     A           A        A",
-        "A     R           R×       R",
-        "R     A           R        R",
-        "R     R           R       [R]",
+    assert text(law, 44, 8, (3, 2))[:5] == [
+        "C's order  other's report L1 will L2 will",
+        "A          A              A       A",
+        "A          R              R×      R",
+        "R          A              R       R",
+        "R          R              R      [R]",
     ]
 
 

@@ -6,7 +6,7 @@ import pytest
 
 from levels.format import campaign
 from levels.session.level_session import LevelSession
-from levels.session.moves import Dispatch, Draft, NextStage
+from levels.session.moves import Dispatch, Draft, NextStage, TryOut
 from levels.war_room import Sandbox, Setting
 from tests.levels.stages import at_stage
 from tests.tui.view.scenes.look import boards, picture
@@ -173,14 +173,15 @@ def test_stranger_responds_only_to_the_letters_shown():
     assert send(session, "yes", "yes").headline == "The stranger is convinced: Caesar is a traitor."
 
 
-def test_a_strike_knocks_out_bricks_and_selects_the_broken_cell():
+def test_a_strike_knocks_out_bricks_and_shows_its_world_until_the_law_is_repaired():
     session = start("rule-forge")
     before = board_of(session).scene
     after = send(session, "L2", "attack", "retreat", first=8)
     assert "256 of 256" in picture(after.frame(before, 0))
     assert picture(after).count("■") == 128
-    assert "‹RETREAT›×" in picture(after, cursor=after.start())
-    assert "L1 retreats. World 1 requires ATTACK." in picture(after.detail_pane(after.start()))
+    assert (after.world, after.broken, len(after.rows)) == (after.struck[0], (), 8)
+    assert "RETREAT×" in picture(board_of(session.play(TryOut())).scene)
+    assert len(board_of(session.play(Draft(1, "attack"))).scene.rows) == 11
 
 
 def test_arrows_reach_every_part_of_the_law_and_the_world():
@@ -191,6 +192,8 @@ def test_arrows_reach_every_part_of_the_law_and_the_world():
         for at in found:
             found += {scene.step(at, *way) for way in ((1, 0), (-1, 0), (0, 1), (0, -1))} - {None, *found}
         assert len(found) == 11
+        assert [scene.step((8, 0), 0, 1)[0] > 8, scene.step((9, 0), 0, -1)] == [True, (8, 0)]
+        assert traitor == "C" or scene.step((8, 0), 0, 1) == (9, 0)
 
 
 def test_tents_can_be_clicked():
