@@ -5,17 +5,13 @@ from tests.tui.stories.reference_keys import routes
 
 
 async def test_enter_skips_an_animation_and_also_acts(tmp_path):
-    async with player(tmp_path, start="keep-them-guessing") as you:
+    async with player(tmp_path, start="the-pedlar") as you:
         you.screen.animator.manual = True
-        await you.press("x")
+        await you.press("cc")
         assert you.screen.animator.running
-        await you.press("space")
-        assert not you.screen.animator.running
-        await you.press("u x")
-        assert you.screen.animator.running
-        assert you.match.status == "playing"
+        picks = you.match.run.picks
         await you.press("enter")
-        assert you.match.status != "playing"
+        assert len(you.match.run.picks) > len(picks)
 
 
 async def test_space_offers_the_opposite_order_first_and_arrows_change_nothing(tmp_path):
