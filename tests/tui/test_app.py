@@ -135,7 +135,7 @@ async def test_letter_keys_set_the_selected_value_and_enter_dispatches(small_app
     async with app.run_test(size=SMALL) as pilot:
         await pilot.press("enter", "3", "r")
         assert match_of(app).drafts == {1: "retreat"}
-        assert "C told me RETREAT † lie" in Player(app, pilot).shown()
+        assert "‹RETREAT›" in Player(app, pilot).shown()
         await pilot.press("enter")
         await settled(app, pilot)
         assert app.screen.result.debrief

@@ -27,9 +27,9 @@ async def test_home_and_end_jump_to_the_ends_of_every_list(tmp_path: Path) -> No
         await someone.press("escape")
 
         await someone.play("seven-tents")
-        for key, tent in (("end", "‹L6 Sextus›"), ("home", "‹C Caesar›")):
+        for key, cursor in (("end", max(someone.panel.choices)), ("home", min(someone.panel.choices))):
             await someone.press(key)
-            assert tent in someone.shown()
+            assert someone.panel.cursor == cursor
 
 
 async def test_footer_shows_the_same_keys_as_the_dialog(tmp_path: Path) -> None:

@@ -8,6 +8,7 @@ from levels.classroom.pack import open_pack
 from levels.format import campaign
 from levels.tasks.exam import Exam
 from tests.tui.stories.player import BriefingScreen, CampaignScreen, Player, PlayScreen, player
+from tests.tui.stories.reference_keys import choose
 from tests.tui.stories.test_plain import typed
 
 
@@ -22,16 +23,9 @@ def asks(student: Player) -> tuple[tuple[int, int], ...]:
 async def answer(student: Player, rightly: bool = True) -> None:
     """Answer the question on the screen."""
     wanted = [(right if rightly else (right + 1) % count) for right, count in asks(student)]
-    if len(wanted) == 1:
-        done = len(student.match.answers)
-        await student.press(f"home down*{wanted[0]} enter")
-        if len(student.match.answers) == done:
-            # Until then the line was not marked.
-            await student.press("enter")
-    else:
-        for place in wanted:
-            await student.press(f"right*{place + 1} down")
-        await student.press("enter")
+    for place, option in enumerate(wanted):
+        await choose(student, place, student.match.batch[place].options[option].label)
+    await student.press("enter")
 
 
 @pytest.mark.soak

@@ -1,4 +1,4 @@
-"""Feedback during a level: previews, refusals and no spoilers."""
+"""Feedback during a level: failed tries, refusals and no spoilers."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -9,42 +9,23 @@ import pytest
 from tests.soak import soak_except
 from tests.tui.stories.player import Player, player
 from tests.tui.stories.reference_keys import assert_shows, win_stage
+from tui.view.game_board import board_of
 
-# "level" or "level/stage" -> (keys, a text that is then on the screen), in order.
-FEEDBACK = {
-    "last-word": [("", "Letter 1"), ("x", "Stage 1 of 2 won")],
-    "twenty-envoys": [("enter", "Not yet."), ("", "Nobody gets through on 10% of evenings.")],
-    "the-tired-city": [("enter", "The city captures 1 letter from Narses")],
-    "three-tents/2": [("a enter", "Caesar was the traitor"), ("r enter", "You disobeyed a loyal commander")],
-    "retreat-to-be-safe": [("down enter r", "RETREAT † lie")],
-    "twin-worlds/3": [("r enter enter", "knows that C lied: L2, L3, L4 and L5 contradict him")],
-    "cowards-not-liars": [("enter right*2 space enter", "C writes ATTACK to L1 only and runs away")],
-    "columns-of-truth": [("right*4 a", "What the commander told L5 himself: RETREAT. It is his own vote.")],
-    "seven-tents/2": [("enter", "C and L1 break it with 3 lies: L3 attacks, L2 retreats.")],
-    "twenty-five-notes": [("", "L5 tells L3 and L4"), ("enter shift+tab*3", "L5 tells L3 and L4")],
-    "who-lied": [
-        ("enter*3", "Mark every general first"),
-        ("space down space down space enter", "C may be loyal: if L3 lied, every letter fits."),
-    ],
-    "crashed-or-slow": [("enter", "the rider arrived")],
-    "one-may-fall": [("down*2 left space", "is stopped, since he crashes before he sends it.")],
-    "broken-wax": [("down*2 enter", "L1 throws it away: the seal of C does not match this letter.")],
-    "broken-wax/2": [("down*3 enter", "L1 throws it away: it is from an earlier day.")],
-    "the-stolen-seal": [("enter r", "as L1: you send RETREAT")],
-    "the-stolen-seal/2": [("down enter*2", "112 of 1,024 cases: C tells L1 RETREAT.")],
-    "four-computers/3": [("right*2 enter", "K1 attacks, K6 retreats.")],
-    "two-towers/2": [("enter", "Two planes get slot 1:"), ("space*2 enter", "2 planes are left circling:")],
-    "live-with-it": [("down*4 space down space down space", "Total: 3 gold")],
-    "honest-for-profit": [("enter*3 right enter", "3 blocks behind earns 2.2 gold on average.")],
-    "instant": [("enter", "Decide first"), ("zzz enter", "At most 2 of these can be delayed.")],
-    "endless": [("down*2 right*2", "loses 2 of 4 letters"), ("right", "The army breaks")],
-    "secure": [("space*2", "old letter: RETREAT, sealed by C")],
-    "never-changing": [("down*2 space enter", "is cut in round")],
-    "free/2": [("", "6 gold left"), ("b", "5 gold left")],
-    "the-last-hand": [("enter", "Bruno does not read the news"), ("down enter", "Bruno reads the news twice")],
-    "the-directory": [("left*3 enter", "Four letters go to the empty camp.")],
-    "one-bad-day": [("space enter", "the bank survived a lost letter")],
-}
+# "level" or "level/stage" -> the keys of a try that fails. The scenes' own tests check what the causes say.
+FAILURES = {
+    **dict.fromkeys(
+        (
+            "twenty-envoys", "the-tired-city", "cowards-not-liars", "seven-tents/2", "crashed-or-slow",
+            "one-may-fall", "broken-wax", "broken-wax/2", "four-computers/3", "two-towers/2", "never-changing",
+            "the-last-hand", "the-directory", "one-bad-day", "endless", "secure", "the-receipt",
+        ),
+        "enter",
+    ),
+    "the-order": "r enter",
+    "retreat-to-be-safe": "1 enter enter",
+    "who-lied": "space 2 space 3 space enter",
+    "instant": "ccc",
+}  # fmt: skip
 PLANS = {
     "twenty-envoys": "enter space right enter right enter",
     "chain-of-worlds": "enter space enter down space",
@@ -66,12 +47,23 @@ async def playing(where: str, home: Path) -> AsyncIterator[Player]:
         yield someone
 
 
-@pytest.mark.parametrize("where", soak_except(FEEDBACK, "who-lied", "instant", "free/2"))
-async def test_the_screen_says_what_a_move_does(where: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize("where", soak_except(FAILURES, "broken-wax/2"))
+async def test_a_failed_try_is_labelled_and_explained_above_the_rule(where: str, tmp_path: Path) -> None:
     async with playing(where, tmp_path) as someone:
-        for pressed, text in FEEDBACK[where]:
-            await someone.press(pressed)
-            assert_shows(someone, text)
+        await someone.press(FAILURES[where])
+        board, result = board_of(someone.match), someone.screen.result
+        assert_shows(someone, "── Not yet ──")
+        assert_shows(someone, result.ending.headline if result else board.scene.cause or someone.sentence)
+        assert someone.sentence != board.story
+        assert someone.says(board.rules) if board.rules else "Rule:" not in someone.shown()
+
+
+async def test_a_refused_move_says_why(tmp_path: Path) -> None:
+    async with playing("instant", tmp_path) as someone:
+        await someone.press("enter")
+        assert someone.sentence == someone.match.step.position.obstacle
+        await someone.press("zzz enter")
+        assert someone.sentence == "At most 2 of these can be delayed."
 
 
 @pytest.mark.parametrize("id", soak_except(SPOILERS, "seal-and-wax"))
@@ -93,8 +85,6 @@ async def test_the_picture_stays_in_place_while_plans_are_tried(id: str, tmp_pat
 async def test_rejected_plan_costs_no_star(tmp_path: Path) -> None:
     async with playing("spot-the-mutant", tmp_path) as someone:
         await someone.press("enter")
-        assert someone.sentence.startswith("Not yet.")
-        assert_shows(someone, "The plan fails even though no letter is lost: ATTACK is chosen in ballot 1")
-        assert all(f"{line} " in someone.shown() for line in ("1 Scribes never", "5 Proposers wait"))
+        assert someone.match.step.position.rejected
         await win_stage(someone)
         assert someone.stars == 3

@@ -29,14 +29,14 @@ async def test_each_symbol_is_explained_only_on_first_sight(tmp_path: Path) -> N
     async with player(tmp_path, WIDE, **options) as newcomer:
         await newcomer.play("last-word")
         await newcomer.press("enter")
-        for key in ("3", "6", "enter"):
-            await newcomer.press(key)
+        for step in ("knowledge", "timeline", "enter"):
+            await (newcomer.press if step == "enter" else newcomer.open)(step)
             told += explained(newcomer)
     async with player(tmp_path, WIDE, **options) as newcomer:
         # The next day he goes on.
         await newcomer.press("enter")
-        for key in ("3", "6", "u", "u"):
-            await newcomer.press(key)
+        for step in ("knowledge", "timeline", "u", "u"):
+            await (newcomer.open if step[1:] else newcomer.press)(step)
             told += explained(newcomer)
     assert told[0] == ("common knowledge", "both know that both know, and so on")
     assert len(set(told)) == len(told) == 7

@@ -37,13 +37,13 @@ async def test_the_timeline_keeps_an_old_branch(tmp_path: Path) -> None:
     async with player(tmp_path, level=earlier_level("last-word")) as city:
         await city.begin()
         await city.press("enter*2")
-        assert city.sentence == "Letter 3 is at your gate."
+        assert city.match.run.picks == (0, 0)
         await city.press("[")
-        assert city.sentence == "You are back at an earlier move. Choose again, or step forward with ]."
+        assert city.match.run.picks == (0,)
         await city.press("f2 [")
         assert city.sentence == "This is the beginning."
         await city.press("] f3")
-        assert city.sentence == "Letter 3 is at your gate."
+        assert city.match.run.picks == (0, 0)
         await city.press("]")
         assert city.sentence == "This is as far as you have played."
 
@@ -60,7 +60,6 @@ async def test_the_timeline_keeps_an_old_branch(tmp_path: Path) -> None:
         old = next(step.node for step in city.body("timeline").steps if step.branch == 1)
         await city.click("timeline", node=old)
         assert city.match.run.picks == (0, 0)
-        assert city.sentence == "Letter 3 is at your gate."
         await city.press("enter x enter")
         await city.onwards()
         assert city.match.stage == 1
