@@ -83,7 +83,7 @@ def test_every_challenge_plays_round_by_round(name):
     )
     assert [bool(scene.headline) for scene in scenes] == [False] * challenge.rounds + [True]
     for film in (Animation(*scenes[:2]), Animation(*scenes[-2:])):
-        assert len({str(film.at(tick).draw(RenderContext(80, 15)).lines) for tick in range(film.ticks)}) > 2
+        assert len({str(film.at(tick).draw(RenderContext(80, 22)).lines) for tick in range(film.ticks)}) > 2
     assert ("No program can pass" in text_of(slides[-1])) == bool(challenge.impossible)
 
 

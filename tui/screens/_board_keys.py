@@ -65,7 +65,8 @@ def footer(screen: "BoardScreen") -> list[tuple[str, str]]:
         letters = {ids[each.key]: each for each in screen.letters() if each.key in ids}
         # A letter key that does the same as enter is omitted.
         words |= {id: each.words * (each.words != words["act"]) for id, each in letters.items()}
-        words["up"] = "choose" * bool(view.focused_panel and len(view.focused_panel.choices) > 1)
+        arrows = "move" if words["act"] == "choose" else "choose"
+        words["up"] = arrows * bool(view.focused_panel and len(view.focused_panel.choices) > 1)
         words["act"] = words["act"] or "submit"
         asks = "consult" if "hint" in screen.unsupported_commands() else "hint"
         editing = _editing_keys(letters, view.selection.row, "cycle" not in idle)

@@ -17,14 +17,14 @@ FAILURES = {
         (
             "twenty-envoys", "the-tired-city", "cowards-not-liars", "seven-tents/2", "crashed-or-slow",
             "one-may-fall", "broken-wax", "broken-wax/2", "four-computers/3", "two-towers/2", "never-changing",
-            "the-last-hand", "the-directory", "one-bad-day", "endless", "secure", "the-receipt",
+            "the-last-hand", "the-directory", "one-bad-day", "endless", "the-receipt",
         ),
         "enter",
     ),
     "the-order": "r enter",
     "retreat-to-be-safe": "1 enter enter",
     "who-lied": "space 2 space 3 space enter",
-    "instant": "ccc",
+    "secure": "enter enter",
 }  # fmt: skip
 PLANS = {
     "twenty-envoys": "enter space right enter right enter",

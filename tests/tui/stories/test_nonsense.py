@@ -9,7 +9,7 @@ from levels.format import campaign
 from levels.player_data.transcript import read_transcript
 from levels.session.opening import replay
 from tests.tui.stories.player import NAMES, CampaignScreen, Player, PlayScreen, player
-from tui.input.keymap import scope_commands, shown
+from tui.input.keymap import LETTERS, scope_commands, shown
 from tui.screens.dialogs import Argue
 from tui.widgets.status import StatusLine
 
@@ -19,7 +19,7 @@ OTHERS = ["space", "tab", "shift+tab", "up", "down", "left", "right", "home", "e
           "insert", "delete", "backspace", "é", "ß", "א", "ctrl+p", "ctrl+t", "alt+x"]  # fmt: skip
 EVERY = [*SIGNS, *FUNCTION, *OTHERS]
 
-OVER = {"?", "f1", "f4", "f5", "f6", "/", "h", "d", "ctrl+p"}
+OVER = {"?", "f1", "f4", "f5", "f6", "/", "h", "v", "d", "ctrl+p"}
 """Keys that open a window over any screen."""
 
 
@@ -96,7 +96,8 @@ async def test_stray_keys_at_every_step_of_a_claim(tmp_path: Path) -> None:
         await traitor.press("enter")
         assert traitor.match.status == "lost"
         before = moves(traitor)
-        await lean(traitor, but="u R t q [ f2 i")
+        # The keys that edit a board go back to it.
+        await lean(traitor, but=f"u R t q [ f2 i h space up down left right {' '.join(LETTERS.values())}")
         assert traitor.is_over
         assert moves(traitor) == before
         await traitor.press("u 5 r 6 r 7 r enter")

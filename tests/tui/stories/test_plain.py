@@ -79,7 +79,7 @@ async def test_long_numeric_range_is_printed_on_one_line(tmp_path: Path) -> None
     async with player(tmp_path / "screen", start="twenty-envoys") as planner:
         await planner.press("space right*2 down right*2 down right enter")
         assert planner.stars == 3
-    out = typed(tmp_path / "pipe", "twenty-envoys", lines="1 2\n1\n2\n2\n3 21\n3 1\nsubmit\n")
+    out = typed(tmp_path / "pipe", "twenty-envoys", lines="1 2\n2\n2\n3 21\n3 1\nsubmit\n")
     assert "  1  messengers on road 1: 0 to 20 (now 20)\n" in out
     assert "Type a number from 0 to 20." in out
     assert out.count("\nstar: ") == 3
