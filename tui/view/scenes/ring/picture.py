@@ -153,7 +153,9 @@ class Picture:
                 line = next((each for each in wordings if width_of(each) <= width), wordings[-1][:-1])
                 lines.append((index, crop(line, width, room.glyphs)))
         lines += [(None, self._caption(sheet, tent, each, width - 3 * tent.marked)) for each in tent.captions]
-        if len(lines) + len(tent.evidence) <= most:
+        # Among tents that each get many letters, only the selected one lists its senders.
+        busy = len(letters) > MAX_AT_TENT and tent.evidence[1:] and (room.cursor or (-1,))[0] != process
+        if not busy and len(lines) + len(tent.evidence) <= most:
             lines[:0] = [(None, self._caption(sheet, tent, each, width)) for each in tent.evidence]
         if tent.marked and lines and width_of(last := lines[-1][1]) <= width - 2:
             rule = room.glyphs.rule * max(0, (width - width_of(last)) // 2 - 2) + " "
@@ -183,9 +185,9 @@ class Picture:
         cities = (g.city_large, g.city, g.city_small) if width > 20 else (g.city_small,)
         walls = next((walls for walls in cities if len(walls) + 2 * (len(walls) - 3) * 2 <= free), ())
         walls *= self.army
-        # The battle and its caption are left out if they would touch the card.
-        battle = not card or free > len(walls)
-        above = len(walls) + (1 + bool(card and battle) if walls else 0)
+        # Soldiers appear only if there is a line for the caption that explains them.
+        battle = free > len(walls)
+        above = len(walls) + battle + bool(card) if walls else 0
         y = gap.start + max(0, len(gap) - len(card) - above) // 2
         for down, line in enumerate(card, y + above):
             assert tent is not None
@@ -194,7 +196,7 @@ class Picture:
         if not walls:
             return range(0)
         sheet.fortress((x, y + len(walls) // 2), walls, self.united and self.march > 0.7)
-        if self.march > 0.7 and y + len(walls) < gap.stop and width > 20 and battle:
+        if self.march > 0.7 and width > 20 and battle:
             sheet.label(x, y + len(walls), self._battle(), "muted")
         return range(y, y + len(walls) * battle)
 
@@ -245,7 +247,8 @@ class Picture:
             count = sum((x >= middle) == (side > 0) for x in doors)
             for y in city[:0:-1][:count]:
                 path = sheet.path((middle + _ARMY_REACH * side, y), (middle, y), 2)
-                paths.append([(x, y) for x, _ in path if sheet.is_clear(x + 2 * side, y, 2)])
+                near = [line for line in city if abs(line - y) < 2]
+                paths.append([(x, y) for x, _ in path if all(sheet.is_clear(x + 2 * side, n, 2) for n in near)])
         return paths
 
     def _columns(self, context: RenderContext) -> Drawing:

@@ -68,10 +68,10 @@ class Seals(Account):
         return {chain.order for chain in self.now.states[process].held}
 
     def _holds(self, process: int) -> str:
-        orders = list(self._orders(process))
-        return "holds " + (
-            "both orders" if orders[1:] else f"only {shown(orders[0])}" if orders else "no order"
-        )
+        orders = list(map(shown, self._orders(process)))
+        if len(orders) == 1:
+            return f"holds only {orders[0]}"
+        return "holds both orders" if orders else "holds no order"
 
     def _rejected(self, process: int) -> dict[str, str]:
         """The orders that a tent lacks because it refused the player's letter, each with the reason."""
