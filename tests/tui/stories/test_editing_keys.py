@@ -4,12 +4,14 @@ from tests.tui.stories.player import player
 from tests.tui.stories.reference_keys import routes
 
 
-async def test_enter_skips_an_animation_and_also_acts(tmp_path):
+async def test_a_second_enter_only_skips_the_animation_and_a_third_sends_the_next_round(tmp_path):
     async with player(tmp_path, start="the-pedlar") as you:
         you.screen.animator.manual = True
-        await you.press("cc")
+        await you.press("enter")
         assert you.screen.animator.running
         picks = you.match.run.picks
+        await you.press("enter")
+        assert (you.match.run.picks, you.screen.animator.running) == (picks, False)
         await you.press("enter")
         assert len(you.match.run.picks) > len(picks)
 
