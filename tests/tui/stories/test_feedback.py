@@ -34,7 +34,7 @@ PLANS = {
     "the-price": "enter right left*2",
     "the-long-road": "enter space enter down space",
 }
-SPOILERS = {"the-price": "156", "seal-and-wax": "L1 attacks"}
+SPOILERS = {"the-price": "3,609", "seal-and-wax": "L1 attacks"}
 
 
 @asynccontextmanager
