@@ -27,7 +27,7 @@ theorem = "The engine has computed every answer."
 [text]
 before = """
 {before}"""
-rules = "A submitted answer is final, and there are no hints."
+rules = "Submitted answers are final, and there are no hints."
 won = """
 To get the same questions again: strategikon exam --seed {seed}"""
 

@@ -37,7 +37,7 @@ before = """
 Everybody gets this question today. Everything you need is on the screen.
 
 You can answer once. There are no hints."""
-rules = "A submitted answer is final, and there are no hints."
+rules = "Submitted answers are final, and there are no hints."
 won = """
 The next question comes at midnight."""
 

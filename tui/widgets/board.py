@@ -169,7 +169,8 @@ class BoardView(Widget):
         """The space available to `show_detail_text`."""
         size = self._available_size
         height = size.height - 1 if full else text_height(size)
-        width = size.width - 2 - drawer_width(size) * is_large(size)
+        beside = is_large(size) and bool(self.drawer.visible(large=True))
+        width = size.width - 2 - drawer_width(size) * beside
         return RenderContext(max(NARROW, width), max(DETAIL_HEIGHT, height), self.glyphs)
 
     def show_pending(self, value: str | None) -> None:
@@ -232,7 +233,7 @@ class BoardView(Widget):
         visible, side = drawer.visible(is_large(size)), drawer_width(size)
         for id in visible:
             body = self._fill_part(id, drawer.pages[id])
-            if len(visible) > 1:
+            if is_large(size):
                 lines = body.natural_height(RenderContext(side - FRAME_X, 0, self.glyphs))
                 self._heights[id, side] = max(lines, self._heights.get((id, side), 0))
         self._fill_part("#index", _part("index", drawer.index(self._focused, visible) if visible else _BLANK))
@@ -249,7 +250,7 @@ class BoardView(Widget):
                 self._reserved.pop(room.width, None)
         self._needs = SpaceRequest(
             rules=self._fill_part("#rules", _part("rules", self._rules)).natural_height(room),
-            pages={id: self._heights[id, side] + FRAME_Y if visible[1:] else size.height for id in visible},
+            pages={id: self._heights[id, side] + FRAME_Y if is_large(size) else size.height for id in visible},
             scene_width=self._scene_width,
             page_width=self._width_of(drawer.pages[self._focused].body) + FRAME_X if self.in_drawer else 0,
         )

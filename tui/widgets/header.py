@@ -29,8 +29,8 @@ def draw(header: Header, width: int, glyphs: Glyphs, goal: Goal | None = None) -
     if width_of((*you, *left, *spent, *part(gap + par, ""))) > width:
         par = par.replace("best possible", "best")
     target = part(par and gap + par, "muted")
-    # A target to match matters more than the role, which the picture also shows.
-    if width_of(you + left + (spent + target if par else ())) <= width:
+    # Where there is a target, the amount spent matters more than the role, which the picture also shows.
+    if width_of(you + left + (spent if par else ())) <= width:
         left = you + left
     clock, _, moment = header.clock.partition(": ")
     # By importance, each with its position in the line.

@@ -58,6 +58,8 @@ def board(scene: Snapshot, task: Plan) -> Board:
     outcome = task.outcome(current) if live or submitted else None
     run = None if outcome is None else task.example(current)
     result, roads = _outcome_panel(task, outcome, submitted), _roads(task, current)
+    if scene.claimed:
+        result = replace(result, title="Outcome", body=Prose((Line("No plan reaches this goal.", "loyal"),)))
     knobs = _knobs(scene, task, current)
     if outcome is not None and outcome.holds and not scene.over:
         scene = replace(scene, why=f"{task.judge_.verdicts[True]}, so submit it")
