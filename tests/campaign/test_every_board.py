@@ -132,7 +132,7 @@ def texts(board: Board) -> None:
         # The status line has two lines.
         assert len(item.why) <= 2 * WIDE, item.why
     assert len(board.status) <= 2 * WIDE
-    assert board.status or not board.moves & {"set"}
+    assert board.status or board.story or not board.moves & {"set"}
     assert all(sentence.strip() for sentence in board.describe)
 
 

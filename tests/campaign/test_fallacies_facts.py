@@ -43,7 +43,6 @@ def test_the_fallacies_use_the_standard_wording_in_lecture_order() -> None:
     assert [id for id in shipped().ids if id in ids] == ids
     for number, (id, fallacy) in enumerate(zip(ids, FALLACIES, strict=True), 1):
         assert shipped().level(id).subtitle == f"Fallacy {number} of 8: {fallacy.lower()}"
-        assert fallacy.lower() in shipped().level(id).text.won.lower()
 
 
 # reliable

@@ -163,7 +163,7 @@ CLAIMS = [
     Claim("spot-the-mutant", 1, WON, "Nobody missed line 4", plan("line 4")),
     Claim("echo-ready", 1, WON, "The other is still waiting", why("has delivered an order, and L. never does")),
     # These questions assume that the attack changed nothing, or that a certain trick was not used.
-    Claim("retreat-to-be-safe", 1, LOST, "which tent you take", same_decision),
+    Claim("retreat-to-be-safe", 1, LOST, "votes can you change", same_decision),
     Claim("the-fourth-general", 1, LOST, "votes can you change", same_decision),
     Claim("seven-tents", 1, LOST, "differently in two tents", same_decision),
     Claim("seven-tents", 3, LOST, "survive the check", same_decision),

@@ -66,6 +66,7 @@ fifo = {fifo}
 agent = "oracle"
 """
 
+PREVIEW = "\n[board]\npreview = true\n"
 BESIDE = """\
 format = 1
 id = "beside"
@@ -286,7 +287,7 @@ def test_precomputing_uses_the_same_state_limit_as_replay(monkeypatch: pytest.Mo
 
 
 def test_previews_do_not_reveal_the_oracles_moves() -> None:
-    match = LevelSession(loads(BESIDE.format(mine=0, his=6), "beside.toml"))
+    match = LevelSession(loads(BESIDE.format(mine=0, his=6) + PREVIEW, "beside.toml"))
     for place in range(3):
         match.set(place, "retreat")
     seen = match.snapshot.preview
@@ -439,7 +440,7 @@ def test_cancelling_while_opening_leaves_the_game_unchanged(tmp_path: Path) -> N
 
 def test_a_preview_never_starts_a_search(monkeypatch: pytest.MonkeyPatch) -> None:
     """An ally moves between the player's two seats. The preview neither shows nor computes that move."""
-    match = LevelSession(loads(BETWEEN, "between.toml"))
+    match = LevelSession(loads(BETWEEN + PREVIEW, "between.toml"))
     monkeypatch.setattr(Oracle, "pick", never)
     match.set(0, "retreat")
     assert match.snapshot.preview is not None

@@ -62,7 +62,7 @@ def test_display_keys_are_shown_and_leave_the_play_digest_alone():
     assert (board_of(game).header.subtitle, panels(game)["goal"].body.sentence) == ("Quorums", "Split them")
     follow(game)
     assert ending(game.step).headline == game.debrief.headline == "They split."
-    assert (ending(game.step).title, ending(game.step).paragraphs[0].splitlines()[0]) == ("Victory", "Quorums.")
+    assert (ending(game.step).title, ending(game.step).paragraphs[0]) == ("Victory", "Quorums. Done.")
     lost = LevelSession(level)
     while lost.status == "playing":
         lost.dispatch()

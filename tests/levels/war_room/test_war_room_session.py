@@ -89,11 +89,11 @@ def test_one_key_delivers_a_letter_and_one_key_undoes_it() -> None:
 def test_crash_and_timeout_keys_name_the_process_of_their_row() -> None:
     match = ben_or()
     board = board_of(match)
-    assert [(letter.key, letter.by_row) for letter in board.letters] == [("x", True)]
-    labels = {dict(row.keys)["x"] for row in rows(board, "dispatches").rows}
+    assert [(letter.key, letter.by_row) for letter in board.letters] == [("k", True)]
+    labels = {dict(row.keys)["k"] for row in rows(board, "dispatches").rows}
     assert labels == {"crash 0", "crash 1", "crash 2"}
     row = rows(board, "dispatches").rows[0]
-    crash = dict(row.keys)["x"]
+    crash = dict(row.keys)["k"]
     match.set(0, crash)
     match.dispatch()
     assert match.run.now.crashed == (int(crash.removeprefix("crash ")),)

@@ -32,7 +32,7 @@ EXPLANATIONS: Final = {
     KEEP_MINING: "Mine for one more block.",
     GIVE_UP: "Your blocks earn nothing, and the payment stands.",
     PUBLISH: "Your chain is longer, so everybody will switch to it.",
-    LEAVE: "",
+    LEAVE: "The race is over.",
 }
 STRATEGY_COUNT: Final = 5
 _TICKS: Final = 5
