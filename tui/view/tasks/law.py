@@ -202,7 +202,7 @@ def world_panel(drawn: Draft) -> Panel:
         texts = ("traitor", "C tells both", "he says C said")
     values = (NAMES[world.traitor], world.first, world.second)
     whys = (
-        "",
+        "Choose the traitor.",
         "The order that C sends to L1." if world.traitor == 0 else "The order that C sends to both.",
         "The order that C sends to L2."
         if world.traitor == 0
