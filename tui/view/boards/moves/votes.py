@@ -91,8 +91,9 @@ def _so_far(sight: Visibility) -> Panel:
     machine, scene = sight.model.machine, sight.scene
     told = {(m.sender, m.receiver): (m.order, m.lie) for m in sight.visible_messages if len(m.path) < 2}
     for place, choice in enumerate(scene.batch):
-        about, label = choice.subject, sight.drafted(place)
+        about = choice.subject
         if about.kind == "word" and about.round <= 2:
+            label = sight.drafted(place)
             told[about.process, about.receiver] = label, label != choice.options[choice.honest].label
     lieutenants = [p for p in sight.loyal if p]
     if not told or not lieutenants:
