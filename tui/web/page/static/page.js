@@ -4,6 +4,8 @@
 
 const BUSY_MS = 3000;
 const RESTORE_MS = 60_000;
+/** Making a snapshot takes a core, so it waits until the first screen has been drawn. */
+const SNAPSHOT_DELAY_MS = 3000;
 const MAX_FILE_BYTES = 64e6;
 const DOWNLOAD_SHARE = 0.4;
 const HOMEWORK = "/home/player/homework/";
@@ -116,7 +118,7 @@ const handlers = {
     if (state.needsId) askForId();
     rememberChoice(state.name);
     if (first) openLinkedFile();
-    if (libraries && !storage.failing) makeSnapshot();
+    setTimeout(makeSnapshot, SNAPSHOT_DELAY_MS);
   },
 };
 
@@ -165,6 +167,7 @@ async function startWorker({ useSnapshot = true } = {}) {
 
 /** Make the snapshot for the next visit, in the background. If that fails, the next visit starts normally. */
 function makeSnapshot() {
+  if (!libraries || storage.failing) return;
   // A phone may kill and reload a tab that needs too much memory. The mark then stays, so that this does not repeat.
   const mark = `${DATABASE} making a snapshot`;
   const unmark = () => sessionStorage.removeItem(mark);

@@ -5,6 +5,22 @@ const GAME = "/game";
 const ENV = { STRATEGIKON_HOME: HOME, TEXTUAL_COLOR_SYSTEM: "truecolor", COLORTERM: "truecolor", TERM: "xterm-256color", LANG: "C.UTF-8" };
 /** Imported in steps behind the progress bar. */
 const MODULES = ["rich.console", "textual.app", "tui.app"];
+const LIBRARIES = `${GAME}/libraries.zip`;
+/** Most of the libraries' files are never used, so they stay zipped. Only the native one has to be extracted. */
+const SET_UP = `
+import gc, sys, zipfile, zipimport
+
+def get_filename(self, name):
+    """The original compiles the module to find its file, so every import compiles twice."""
+    suffix = "/__init__.py" if self.is_package(name) else ".py"
+    return f"{self.archive}/{self.prefix}{name.rpartition('.')[2]}{suffix}"
+
+gc.disable()
+zipimport.zipimporter.get_filename = get_filename
+with zipfile.ZipFile("${LIBRARIES}") as archive:
+    archive.extractall("${GAME}", [name for name in archive.namelist() if name.startswith("pydantic_core/")])
+sys.path[:0] = ["${GAME}", "${LIBRARIES}"]
+`;
 
 const post = (...message) => postMessage(message);
 const load = (blob) => import(URL.createObjectURL(blob));
@@ -75,8 +91,10 @@ async function startPython(base, site, assets, libraries = [], options = {}) {
 }
 
 async function unpackGame(site, assets) {
-  for (const bundle of site.bundles) python.unpackArchive(await assets[bundle].arrayBuffer(), "zip", { extractDir: GAME });
-  python.runPython(`import gc, sys; gc.disable(); sys.path.insert(0, "${GAME}")`);
+  const [libraries, game] = await Promise.all(site.bundles.map((bundle) => assets[bundle].arrayBuffer()));
+  write([{ path: LIBRARIES, content: new Uint8Array(libraries) }]);
+  python.runPython(SET_UP);
+  python.unpackArchive(game, "zip", { extractDir: GAME });
 }
 
 async function startFromSource(base, site, assets) {
