@@ -1,6 +1,7 @@
 """Plays the game in a browser tab."""
 
 import os
+import time
 from pathlib import Path
 
 from playwright.sync_api import Page, TimeoutError
@@ -73,17 +74,15 @@ class Tab:
         self.sees(then)
 
     def swipe(self, pixels: int) -> None:
-        """Put a finger on the middle of the terminal, and move it down."""
+        """Flick a finger down across the middle of the terminal. Timestamps make it fast on any machine."""
         box = self.page.locator(".xterm-screen").bounding_box()
         x, y = box["x"] + box["width"] / 2, box["y"] + box["height"] / 2 - pixels / 2
         devtools = self.page.context.new_cdp_session(self.page)
-        for step in range(11):
-            points = [{"x": x, "y": y + pixels * step / 10}]
-            devtools.send(
-                "Input.dispatchTouchEvent",
-                {"type": "touchMove" if step else "touchStart", "touchPoints": points},
-            )
-        devtools.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
+        began = time.time()
+        for step, kind in enumerate(["touchStart", *["touchMove"] * 10, "touchEnd"]):
+            points = [] if kind == "touchEnd" else [{"x": x, "y": y + pixels * step / 10}]
+            event = {"type": kind, "touchPoints": points, "timestamp": began + step * 0.008}
+            devtools.send("Input.dispatchTouchEvent", event)
 
     def make_a_move(self) -> None:
         """From a list whose first level is last-word, win its first stage."""

@@ -42,6 +42,9 @@ function scrollOnSwipe(terminal) {
     cell = [((clientX - left) / width) * terminal.cols, ((clientY - top) / height) * terminal.rows].map(Math.ceil);
     lastY = clientY;
   });
+  // Otherwise Chromium starts a fling that scrolls nothing, and the next tap only stops the fling.
+  // It has to be the first move: the later ones can no longer be cancelled.
+  screen.addEventListener("touchmove", (event) => event.touches.length === 1 && event.preventDefault(), { passive: false });
   screen.addEventListener("pointermove", ({ pointerType, isPrimary, clientY }) => {
     if (pointerType !== "touch" || !isPrimary) return;
     const step = (LINES_PER_STEP * screen.clientHeight) / terminal.rows;
