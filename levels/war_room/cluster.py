@@ -74,6 +74,7 @@ class ClusterGame(WarRoomGame):
         player = tuple(owner for owner in setting.mine if owner.role not in ("scheduler", "network"))
         self.clock = Clock(self.model, scenario.seed, table.latency, player=player, cast=self._turns.cast)
         self._turns = self._timed = _TimedTurns(self.clock)
+        self._last_span: tuple[Moment, Moment] | None = None
 
     def never(self) -> frozenset[MoveKind]:
         return super().never().union(super().kinds).difference(self.kinds)
@@ -107,12 +108,20 @@ class ClusterGame(WarRoomGame):
         before = moment_of(position)
         if time < before.time:
             raise Refused("The clock only runs forward. Undo to go back.")
-        after = run_script(self.clock, before, min(time, before.time // MARK * MARK + MARK), self.script)
+        after = self._simulate(before, min(time, before.time // MARK * MARK + MARK))
         known = position.tree.next
         if known and known.title == PASSES and isinstance(known.run, _TimedRun) and known.run.moment == after:
             # After a rewind, the run only branches where it differs.
             return visit(position, known)
         return advance(position, self._timed.at(after), PASSES)
+
+    def _simulate(self, start: Moment, time: int) -> Moment:
+        """A screen asks for one frame after another from the same start, so each continues the last."""
+        last_start, last_end = self._last_span or (start, start)
+        resumes = last_start is start and last_end.time < time and last_end.violations == start.violations
+        end = run_script(self.clock, last_end if resumes else start, time, self.script)
+        self._last_span = start, end
+        return end
 
     def _poke(self, position: Position, label: str) -> Step:
         names = self.model.machine.names

@@ -13,6 +13,7 @@ from levels.player_data.home import Home
 from levels.player_data.transcript import read_transcript
 from levels.session import moves
 from levels.session.move_rules import Refused
+from levels.session.play import play
 from levels.war_room import InvalidSetting, Sandbox, cluster_moves, open_war_room, ready_made, resume_war_room
 from levels.war_room.cluster import is_waiting, moment_of
 from levels.war_room.recorded import watch_war_room
@@ -74,6 +75,12 @@ def test_the_run_depends_on_the_seed_but_not_on_the_pauses():
     for session, piece in zip(runs, (1_000, 7, 1_000), strict=True):
         wait(session, 400, piece)
     assert now(runs[0]) == now(runs[1]) != now(runs[2])
+
+
+def test_a_frame_does_not_depend_on_the_frames_before_it():
+    start = Sandbox(RAFT).step.position
+    for move in map(moves.RunTo, (30, 30, 190, 90, 200)):
+        assert moment_of(play(start, move).position) == moment_of(Sandbox(RAFT).play(move).position)
 
 
 def test_a_rewound_run_branches_only_where_it_differs():
@@ -139,7 +146,9 @@ def test_the_clock_stops_at_a_violation():
     session = Sandbox(replace(RAFT, scenario=scenario, clock={"script": script}))
     while not now(session).violations:
         assert now(session).time < 3_000
+        before = session.step.position
         session.play(moves.RunTo(MAX_TIME))
+    assert moment_of(play(before, moves.RunTo(MAX_TIME)).position) == now(session)
     assert now(session).just_broken.name == "leader-append-only"
     assert board_of(session).status.startswith("Safety is broken (leader-append-only). S1 erased")
 
