@@ -86,6 +86,17 @@ def test_headless_commands_import_no_screen(arguments: list[str], tmp_path: Path
     assert done.stdout
 
 
+def test_plain_works_without_a_command_but_not_before_one(tmp_path: Path) -> None:
+    done = strategikon("--plain", home=tmp_path, stdin="quit\n")
+    assert (done.returncode, done.stdout) == (
+        0,
+        strategikon("play", "--plain", home=tmp_path, stdin="quit\n").stdout,
+    )
+    done = strategikon("--plain", "play", home=tmp_path)
+    assert done.returncode == 2
+    assert "put --plain after the command" in done.stderr
+
+
 def test_plain_mode_is_automatic_without_a_terminal(tmp_path: Path) -> None:
     check = "assert not {'textual'} & set(sys.modules)"
     done = strategikon("play", "last-word", home=tmp_path, stdin="")

@@ -37,13 +37,16 @@ _port = click.option("--port", type=click.IntRange(1, 65535), help="The port tha
     context_settings={"help_option_names": ["-h", "--help"]},
 )
 @click.version_option(None, "--version", package_name=NAME, prog_name=NAME)
+@_plain
 @click.pass_context
-def commands(context: click.Context) -> int:
+def commands(context: click.Context, plain: bool = False) -> int:
     """A game about consensus among generals who cannot trust each other, or the roads between them.
 
     Run it without a command to start the game.
     """
-    return 0 if context.invoked_subcommand else play_game()
+    if plain and context.invoked_subcommand:
+        raise click.UsageError(f"put --plain after the command, as in: {NAME} play --plain")
+    return 0 if context.invoked_subcommand else play_game(plain=plain)
 
 
 @commands.command()
