@@ -10,7 +10,7 @@ from levels.io.file_errors import file_error
 from levels.phrases import count
 
 _BROWSER: Final = """\
-**In a browser:** open {page} and drop your file on it.
+**In a browser:** open {page} and choose "Open file".
 Progress stays in that browser. On a shared computer, use "Sign out"."""
 
 _TERMINAL: Final = """\

@@ -29,7 +29,7 @@ class RealTime:
     Its timer runs only while time passes. Without a terminal there is none, and tests call `advance`.
 
     Attributes:
-        running: whether the player wants time to pass. It stands still anyway if the cluster is idle.
+        running: whether the player wants time to pass. Even then, the clock stops while the cluster is idle.
     """
 
     def __init__(

@@ -193,7 +193,7 @@ class ClusterScreen(GameScreen):
     def do_lie(self) -> None:
         self.clock.pause()
         if not self.view.open_page(LIES):
-            self.say("Only a traitor can lie, and only with a message that he has not sent yet.", "gold")
+            self.say("You can lie only as a traitor, and only with a message that you have not sent.", "gold")
 
     def do_send(self) -> None:
         row = self.view.selection.row
