@@ -88,10 +88,8 @@ def test_headless_commands_import_no_screen(arguments: list[str], tmp_path: Path
 
 def test_plain_works_without_a_command_but_not_before_one(tmp_path: Path) -> None:
     done = strategikon("--plain", home=tmp_path, stdin="quit\n")
-    assert (done.returncode, done.stdout) == (
-        0,
-        strategikon("play", "--plain", home=tmp_path, stdin="quit\n").stdout,
-    )
+    assert done.returncode == 0
+    assert done.stdout == strategikon("play", "--plain", home=tmp_path, stdin="quit\n").stdout
     done = strategikon("--plain", "play", home=tmp_path)
     assert done.returncode == 2
     assert "put --plain after the command" in done.stderr
