@@ -10,6 +10,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
@@ -23,6 +24,9 @@ from levels.player_data.home import Home
 from levels.session import moves
 from levels.session.move_rules import Refused
 from levels.session.opening import open_match
+from levels.stage.solution import batch_along
+from levels.war_room import ready_made
+from levels.war_room.cluster import moment_of
 from levels.war_room.examples import FOLDER, example
 from levels.war_room.opening import open_war_room
 from tests.levels.classroom.grading.plays import win
@@ -31,8 +35,9 @@ PACK = """\
 format = 1
 id = "week-3"
 title = "Week 3"
-order = ["seven-tents", "written-in-pencil", "my-level"]
-due = 2099-01-15T23:59:00+01:00
+order = ["seven-tents", "written-in-pencil", "the-fourth-general", "my-level"]
+due = 2099-01-15T23:59:00
+time_zone = "Europe/Berlin"
 
 [points]
 solved = 4
@@ -43,6 +48,7 @@ id,name,email
 ada,Ada Lovelace,ada@example.org
 bob,Bob Kahn,bob@example.org
 cleo,Cleo Özdemir,cleo@example.org
+dan,Dan Ngata,dan@example.org
 fin,Fin Lee,fin@example.org
 """
 COURSE = ["--levels", "week-3.pack", "--roster", "students.csv", "--key-file", "course.key"]
@@ -82,12 +88,54 @@ def record_war_room(out, scratch):
             out.mkdir(exist_ok=True)
             shutil.copy(file, out / f"{protocol}.jsonl")
             outcomes[protocol] = outcome(session)
+    write_outcomes(out, outcomes)
+
+
+def record_clusters(out, scratch):
+    """Ten simulated seconds of each running cluster, with a random poke about once a second."""
+    out.mkdir()
+    outcomes = {}
+    for id in ready_made.IDS:
+        setting, rng = ready_made.situation(id).setting, random.Random(id)
+        if setting.checked.clock is None:
+            continue
+        session = open_war_room(setting, home=Home(scratch / id))
+        for _ in range(50):
+            while session.batch:
+                session.play(moves.Draft(0, rng.choice(session.batch[0].options).label))
+                session.play(moves.Dispatch())
+            poke = rng.choice(
+                ["request 0", "request 1", "crash 2", "restart 2", "timeout 1", "split 0", "heal"]
+            )
+            with suppress(Refused):
+                if rng.random() < 0.2:
+                    session.play(moves.Interfere(poke))
+                session.play(moves.RunTo(moment_of(session.step.position).time + 200))
+        shutil.copy(next((scratch / id).glob("transcripts/*")), out / f"{id}.jsonl")
+        outcomes[id] = outcome(session)
+    write_outcomes(out, outcomes)
+
+
+def write_outcomes(out, outcomes):
     lines = ",\n".join(f" {json.dumps(name)}: {json.dumps(value)}" for name, value in outcomes.items())
     (out / "outcomes.json").write_text(f"{{\n{lines}\n}}\n", encoding="utf-8")
 
 
+def play_one_stage(session):
+    """Win the first stage, and stop."""
+    solution = session.solution_of(session.stage)
+    while session.status == "playing" and solution.run is not None:
+        for place, label in enumerate(batch_along(session.playing, session.run, solution.run)):
+            session.play(moves.Draft(place, label))
+        session.play(moves.Dispatch())
+
+
 def record_course(out, scratch):
-    """A homework from its pack to its marks. Bob submits a copy of Ada's work, and Fin submits nothing."""
+    """A homework from its pack to its marks.
+
+    Bob submits a copy of Ada's work. Cleo first tries each level with hints. Dan wins only first stages.
+    Fin submits nothing.
+    """
 
     def run(*arguments, cwd=out, home="lecturer"):
         env = {**os.environ, "STRATEGIKON_HOME": str(scratch / home)}
@@ -103,12 +151,16 @@ def record_course(out, scratch):
     run("assign", "week-3.pack", *COURSE[2:], "-o", "out")
     # The mail merge table has absolute paths.
     shutil.rmtree(out / "out/handout")
-    for student in ("ada", "cleo"):
+    for student in ("ada", "cleo", "dan"):
         assignment = open_pack(out / f"out/{student}.assignment")
         home = Home(scratch / student)
         home.pack = assignment.id
         for level in map(assignment.level, assignment.ids):
-            win(open_match(level, student=student, home=home))
+            if student == "cleo":
+                hinted = open_match(level, student=student, home=home)
+                hinted.play(moves.Hint())
+                win(hinted)
+            (play_one_stage if student == "dan" else win)(open_match(level, student=student, home=home))
         run("export", f"out/{student}.assignment", "-o", f"submissions/{student}.jsonl", home=student)
     shutil.copy(out / "submissions/ada.jsonl", out / "submissions/bob.jsonl")
     grade = ["grade", "submissions", *COURSE, "--decisions", "decisions.csv", "--late-penalty", "10%"]
@@ -121,6 +173,9 @@ def record_course(out, scratch):
     shutil.copytree(
         scratch / "autograder", out / "autograder", ignore=shutil.ignore_patterns("*.zip", "*.py", "*.txt")
     )
+    for file in out.rglob("*.applied"):
+        # These name the decisions file by its absolute path.
+        file.write_text(file.read_text(encoding="utf-8").replace(str(out), "/course"), encoding="utf-8")
     (out.parent / "browser-progress.json").write_text(save_backup(scratch / "cleo"), encoding="utf-8")
 
 
@@ -140,5 +195,6 @@ if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as temporary:
         record_wins(folder / "games", Path(temporary, "games"))
         record_war_room(folder / "war-room", Path(temporary, "war-room"))
+        record_clusters(folder / "clusters", Path(temporary, "clusters"))
         record_course(folder / "course", Path(temporary, "course"))
         record_room(folder / "room.json")

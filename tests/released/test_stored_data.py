@@ -1,7 +1,8 @@
-"""The files written by release 7db26e8c (see `record.py`) still give the same results."""
+"""The files written by each release (see `record.py`) still give the same results."""
 
 import csv
 import json
+import re
 import shutil
 from pathlib import Path
 
@@ -18,18 +19,32 @@ from levels.player_data.transcript import read_transcript
 from levels.session.opening import replay
 from levels.war_room.opening import replay_war_room
 from tests.released.record import COURSE, outcome
-from tests.soak import soak_except
 from tui.cli.entry import run
 
-DATA = Path(__file__).with_name("data-7db26e8c")
-LEVELS = sorted(file.stem.removesuffix("-0001") for file in (DATA / "games").iterdir())
-OUTCOMES = json.loads((DATA / "war-room/outcomes.json").read_text(encoding="utf-8"))
+FOLDERS = {folder.name.removeprefix("data-"): folder for folder in sorted(Path(__file__).parent.glob("data-*"))}
+QUICK = ("last-word", "seven-tents", "written-in-pencil")
+GAMES = [
+    pytest.param(file, id=f"{release}-{file.stem}", marks=() if file.stem[:-5] in QUICK else pytest.mark.soak)
+    for release, folder in FOLDERS.items()
+    for file in sorted(folder.glob("games/*.jsonl"))
+]
+WAR_ROOM = [
+    pytest.param(file.with_name(f"{name}.jsonl"), expected, id=f"{release}-{file.parent.name}-{name}")
+    for release, folder in FOLDERS.items()
+    for file in sorted(folder.glob("*/outcomes.json"))
+    for name, expected in json.loads(file.read_text(encoding="utf-8")).items()
+]
+
+
+@pytest.fixture(params=FOLDERS)
+def data(request):
+    return FOLDERS[request.param]
 
 
 @pytest.fixture
-def course(tmp_path, monkeypatch):
+def course(data, tmp_path, monkeypatch):
     monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
-    monkeypatch.chdir(shutil.copytree(DATA / "course", tmp_path / "course"))
+    monkeypatch.chdir(shutil.copytree(data / "course", tmp_path / "course"))
 
 
 def marks(path):
@@ -38,26 +53,28 @@ def marks(path):
         return [[row[field] for field in fields] for row in csv.DictReader(file)]
 
 
-@pytest.mark.parametrize("id", soak_except(LEVELS, "last-word", "seven-tents", "written-in-pencil"))
-def test_a_saved_win_keeps_its_stars(id):
-    transcript = read_transcript(DATA / f"games/{id}-0001.jsonl")
-    found = replay(transcript, shipped().level(id))
+@pytest.mark.parametrize("file", GAMES)
+def test_a_saved_win_keeps_its_stars(file):
+    transcript = read_transcript(file)
+    found = replay(transcript, shipped().level(transcript.header.level))
     assert (found.reason, found.won, found.stars) == ("", True, transcript.moves[-1]["stars"])
 
 
-@pytest.mark.parametrize("protocol", OUTCOMES)
-def test_a_war_room_game_replays_to_the_same_position(protocol):
-    found = replay_war_room(read_transcript(DATA / f"war-room/{protocol}.jsonl"))
-    assert (found.reason, outcome(found.match)) == ("", OUTCOMES[protocol])
+@pytest.mark.parametrize(("file", "expected"), WAR_ROOM)
+def test_a_war_room_game_replays_to_the_same_position(file, expected):
+    found = replay_war_room(read_transcript(file))
+    assert (found.reason, outcome(found.match)) == ("", expected)
 
 
 @pytest.mark.parametrize("levels", ["week-3.pack", "week-3"])
 def test_a_course_gets_the_same_marks_and_feedback(course, levels):
+    feedback = Path("feedback/cleo.txt")
+    total = re.search(r"\d+ of [34]0", feedback.read_text(encoding="utf-8")).group()
     options = ["--decisions", "decisions.csv", "--late-penalty", "10%", "--feedback", "feedback"]
     command = ["grade", "submissions", "--levels", levels, *COURSE[2:], *options, "--format", "csv"]
     assert run([*command, "-o", "new.csv"]) == 0
     assert marks("new.csv") == marks("marks.csv")
-    assert "27 of 30" in Path("feedback/cleo.txt").read_text(encoding="utf-8")
+    assert total in feedback.read_text(encoding="utf-8")
 
 
 def test_old_feedback_is_not_rewritten_without_its_decisions(course, capsys):
@@ -65,28 +82,29 @@ def test_old_feedback_is_not_rewritten_without_its_decisions(course, capsys):
     assert "would undo earlier decisions" in capsys.readouterr().err
 
 
-def test_a_saved_room_keeps_its_players_and_armies(tmp_path):
-    room = restore(Path(shutil.copy(DATA / "room.json", tmp_path)))
+def test_a_saved_room_keeps_its_players_and_armies(data, tmp_path):
+    room = restore(Path(shutil.copy(data / "room.json", tmp_path)))
     assert (len(room.players), len(room.armies)) == (7, 3)
 
 
-def test_the_browsers_progress_file_loads(tmp_path):
-    assert load_backup(tmp_path, "progress.json", (DATA / "browser-progress.json").read_bytes()) == 3
-    assert Home(tmp_path).count_plays() == {"cleo": 3}
+def test_the_browsers_progress_file_loads(data, tmp_path):
+    games = {"data-7db26e8c": 3, "data-e05eec07": 8}[data.name]
+    assert load_backup(tmp_path, "progress.json", (data / "browser-progress.json").read_bytes()) == games
+    assert Home(tmp_path).count_plays() == {"cleo": games}
 
 
 @pytest.mark.parametrize("levels", ["week-3.pack", "week-3"])
-def test_a_student_can_join_the_course_late(course, levels):
+def test_a_student_can_join_the_course_late(data, course, levels):
     with open("students.csv", "a", encoding="utf-8") as roster:
         roster.write("gus,Gus Late,gus@example.org\n")
     assert run(["assign", levels, *COURSE[2:], "-o", "out"]) == 0
-    for file in (DATA / "course/out").iterdir():
+    for file in (data / "course/out").glob("*.assignment"):
         assert read_assignment(f"out/{file.name}") == read_assignment(file)
     assert read_assignment("out/gus.assignment").pack_digest == read_assignment(file).pack_digest
 
 
-def test_the_autograders_table_still_knows_the_students_and_their_variants():
-    folder = DATA / "course/autograder"
+def test_the_autograders_table_still_knows_the_students_and_their_variants(data):
+    folder = data / "course/autograder"
     homework = homework_of(folder / "homework.pack")
     roster, variants = read_table((folder / "students.json").read_text(encoding="utf-8"), homework)
     assert roster.find("gus") is None
@@ -94,5 +112,5 @@ def test_the_autograders_table_still_knows_the_students_and_their_variants():
         row = roster.find(student).id
         given = [variants(level, row).play_digest for level in homework.pack.levels]
         assert given == [
-            level.play_digest for level in open_pack(DATA / f"course/out/{student}.assignment").levels
+            level.play_digest for level in open_pack(data / f"course/out/{student}.assignment").levels
         ]
