@@ -9,6 +9,8 @@ from typing import Any
 
 from strategikon.released.modules import Finder
 from strategikon.released.modules import keep_old_names as keep_old_names
+from strategikon.released.moved import MOVED as MOVED
+from strategikon.released.moved import RENAMED as RENAMED
 
 find_spec = Finder.find_spec
 
@@ -16,3 +18,6 @@ find_spec = Finder.find_spec
 def find_name(module: str, name: str) -> Any:
     """Look up an old name in a module. Like `find_spec`, this was how earlier releases called the hook."""
     return getattr(import_module(module), name)
+
+
+keep_old_names(__name__)

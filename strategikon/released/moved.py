@@ -1040,6 +1040,7 @@ RENAMED = {
     "levels.session.moments": {"short": "strategikon.released.plays:short"},
     "levels.session.move_rules": {"refusal": "strategikon.released.plays:refusal_at"},
     "levels.session.session": {"Thought": "strategikon.released.sessions:Thought"},
+    "strategikon.released": {"OldModule": "strategikon.released.loader:OldModule"},
     "tui": {"OldNames": "strategikon.released.modules:Finder"},
     "engine.network": {"Networked": "Rounds", "THROUGH": "engine.timing._links:THROUGH"},
     "engine.oracle.trail": {"Trail": "BestPaths"},

@@ -89,10 +89,11 @@ def respelled(value: Any, arguments: str) -> str:
     return arguments
 
 
-def constructor(value: Any) -> Any:
-    """The function that receives a class's old arguments (see `OLD_CONSTRUCTORS`), or else the value itself."""
-    home = OLD_CONSTRUCTORS.get(value.__module__, {}).get(value.__name__) if inspect.isclass(value) else None
-    return resolve_name(f"strategikon.released.{home}:{value.__name__}._convert_arguments") if home else value
+def accepted_arguments(value: Any) -> Iterator[str]:
+    """The arguments that a callable takes. A class in `OLD_CONSTRUCTORS` also takes its old ones."""
+    yield arguments_of(value)
+    if inspect.isclass(value) and (home := OLD_CONSTRUCTORS.get(value.__module__, {}).get(value.__name__)):
+        yield arguments_of(resolve_name(f"strategikon.released.{home}:{value.__name__}._convert_arguments"))
 
 
 def complaints(lines: list[str]) -> Iterator[str]:
@@ -129,7 +130,9 @@ def complaints(lines: list[str]) -> Iterator[str]:
                 yield f"{where} {name}: cannot assign to {', '.join(lost)}"
         elif kind_of(value) != kind:
             yield f"{where} {name}: was a {kind}, is a {kind_of(value)}"
-        elif kind != "value" and refused(respelled(value, arguments), arguments_of(constructor(value))):
+        elif kind != "value" and all(
+            refused(respelled(value, arguments), now) for now in accepted_arguments(value)
+        ):
             yield f"{where} {name}: was called with ({arguments}), takes ({arguments_of(value)})"
 
 

@@ -10,15 +10,16 @@ import ast
 import dis
 import inspect
 import sys
+import warnings
 from collections.abc import Iterator
 from enum import Enum, EnumType
 from functools import cache
 from importlib import import_module
 from pathlib import Path
-from types import ModuleType
+from types import MethodType, ModuleType
 from typing import Any
 
-FLOORS = ("engine", "levels", "tui")
+PACKAGES = ("engine", "levels", "tui", "strategikon")
 
 
 def kind_of(value: Any) -> str:
@@ -42,8 +43,10 @@ def arguments_of(value: Any) -> str:
         return "*args"
     kinds = {each.kind for each in signature.parameters.values()}
     if inspect.isclass(value) and kinds == {inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD}:
-        # It hands on what the class before it takes.
-        return arguments_of(value.__mro__[1])
+        # The constructor forwards its arguments: to the one that it wraps (e05eec07), or to the base class.
+        wrapper = value.__init__
+        wrapped = inspect.isfunction(wrapper) and inspect.getclosurevars(wrapper).nonlocals.get("init")
+        return arguments_of(MethodType(wrapped, value) if wrapped else value.__mro__[1])
     bare = [
         each.replace(annotation=each.empty, default=each.empty if each.default is each.empty else 0)
         for each in signature.parameters.values()
@@ -54,7 +57,7 @@ def arguments_of(value: Any) -> str:
 @cache
 def attributes_of(kind: type) -> set[str]:
     """The fields of a class, and what its instances are given when they are made."""
-    ours = [each for each in kind.__mro__ if each.__module__.partition(".")[0] in (*FLOORS, "strategikon")]
+    ours = [each for each in kind.__mro__ if each.__module__.partition(".")[0] in PACKAGES]
     names = {name for each in ours for name in inspect.get_annotations(each)}
     for each in ours:
         code = getattr(vars(each).get("__init__"), "__code__", None)
@@ -93,7 +96,7 @@ def members(kind: type) -> Iterator[tuple[str, str, str]]:
     """What is public in a class, including message handlers, but not what it inherits from a library."""
     owners = {name: each for each in reversed(kind.__mro__) for name in vars(each)}
     for name in sorted({*owners, *attributes_of(kind)}):
-        ours = name not in owners or owners[name].__module__.partition(".")[0] in (*FLOORS, "strategikon")
+        ours = name not in owners or owners[name].__module__.partition(".")[0] in PACKAGES
         if not ours or name.startswith(("_", "model_")):
             continue
         value = getattr(kind, name, None)
@@ -103,9 +106,15 @@ def members(kind: type) -> Iterator[tuple[str, str, str]]:
 
 def bases_of(kind: type) -> list[str]:
     """The public base classes that callers test for or catch: ours, built-in ones and Textual's screens."""
-    names = [f"{each.__module__}:{each.__name__}" for each in kind.__mro__[1:-1]]
+    names = [
+        f"{each.__module__}:{each.__name__}"
+        for each in kind.__mro__[1:-1]
+        if "<locals>" not in each.__qualname__
+    ]
     return [
-        name for name in names if name.startswith((*FLOORS, "builtins", "textual.screen")) and ":_" not in name
+        name
+        for name in names
+        if name.startswith((*PACKAGES, "builtins", "textual.screen")) and ":_" not in name
     ]
 
 
@@ -118,12 +127,16 @@ def names_in(module: ModuleType) -> list[str]:
         if isinstance(line, ast.Assign | ast.AnnAssign):
             targets = line.targets if isinstance(line, ast.Assign) else [line.target]
             names |= {each.id for target in targets for each in ast.walk(target) if isinstance(each, ast.Name)}
+        elif isinstance(line, ast.ImportFrom) and module.__name__ == "strategikon.released":
+            # This package exports the names that it imports from its own modules.
+            names |= {each.asname or each.name for each in line.names if module.__name__ in str(line.module)}
     return sorted({*vars(module).get("__all__", ()), *(name for name in names if not name.startswith("_"))})
 
 
 def main() -> None:
     sys.path.insert(0, "")
-    files = sorted(file for floor in FLOORS for file in Path(floor).rglob("*.py"))
+    warnings.simplefilter("ignore", DeprecationWarning)  # Listing a class reads its old members too.
+    files = sorted(file for package in PACKAGES for file in Path(package).rglob("*.py"))
     for file in files:
         module = import_module(".".join(file.with_suffix("").parts).removesuffix(".__init__"))
         assert Path(str(module.__file__)).samefile(file), f"{module} is from another checkout"
