@@ -1,7 +1,7 @@
 """Holds the current step of a game and records its moves. The rules are in `play`."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from operator import attrgetter
 from threading import RLock
 from typing import Any, Generic, TypeVar, cast
@@ -24,6 +24,13 @@ from levels.stage.turns import Turns
 
 Record = Mapping[str, Any]
 _T = TypeVar("_T")
+
+
+@dataclass(frozen=True)
+class CompoundStep(Step):
+    """The result of a move that stands for several others. It has no `record`: a session saves its `parts`."""
+
+    parts: tuple[Step, ...] = ()
 
 
 class Shorthand(Generic[_T]):
@@ -80,6 +87,9 @@ class Session:
 
     def commit(self, step: Step) -> None:
         """Make a step the current one, and save its record."""
+        if isinstance(step, CompoundStep):
+            for part in step.parts:
+                self.commit(part)
         self.step = step
         if step.record is not None and self._record is not None:
             self._record(step.record)

@@ -1541,6 +1541,7 @@ INTERCEPTED = {"tui.screens.board_screen": {"BoardScreen": ("screen_members", "d
 
 
 FALLBACKS = {
+    "levels.session.level_game": {"LevelGame": ("number_claims", "apply", "You have not claimed anything.")},
     "levels.session.session": {"Session": ("sessions", "compute_step", "There is no bet in this level.")},
 }
 """Module -> class -> (module of this package, method, text of an error). If the method raises that error, the
