@@ -12,7 +12,7 @@ import pytest
 
 ROOT = Path(__file__).parents[1]
 LAYERS = ("engine", "levels", "tui")
-HOOK = {f"strategikon.released{part}" for part in ("", "._warn", ".members", ".modules", ".moved")}
+HOOK = {f"strategikon.released{part}" for part in ("", "._warn", ".members", ".mocking", ".modules", ".moved")}
 
 
 @pytest.fixture(scope="module")

@@ -7,6 +7,7 @@ the tables in `moved`. The other modules hold code that the game no longer needs
 from importlib import import_module
 from typing import Any
 
+from strategikon.released.mocking import adapt_mock
 from strategikon.released.modules import Finder
 from strategikon.released.modules import keep_old_names as keep_old_names
 from strategikon.released.moved import MOVED as MOVED
@@ -21,3 +22,4 @@ def find_name(module: str, name: str) -> Any:
 
 
 keep_old_names(__name__)
+adapt_mock()

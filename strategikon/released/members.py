@@ -18,6 +18,8 @@ from strategikon.released.moved import (
     REMOVED,
 )
 
+_ABSENT = object()
+
 
 def restore_members(module: ModuleType) -> None:
     """Apply the tables to the classes of a module that has just been imported."""
@@ -72,6 +74,9 @@ class _Alias:
         warn(f"{self.cls.__name__}.{self.old} is now {self.new}", quiet_inside=True)
         object.__setattr__(instance, self.new, value)
 
+    def __delete__(self, instance: Any) -> None:
+        object.__delattr__(instance, self.new)
+
     def __del__(self) -> None:
         if not isinstance(vars(self.cls).get(self.old, self), _Alias):
             self._watch()
@@ -82,21 +87,26 @@ class _Alias:
         Only a metaclass could intercept those. But a program either reads the member first, or its assignment
         frees this object. Starting no earlier keeps the game's own calls direct.
         """
-        member = getattr_static(self.cls, self.new, None)
+        member = getattr_static(self.cls, self.new, _ABSENT)
         writable = member.fset if isinstance(member, property) else hasattr(member, "__set__")
-        if member is not None and not writable and not isinstance(vars(self.cls).get(self.new), _Watching):
-            setattr(self.cls, self.new, _Watching(self.cls, self.old, member))
+        if member is not _ABSENT and not writable:
+            if not isinstance(vars(self.cls).get(self.new), _Watching):
+                setattr(self.cls, self.new, _Watching(self.cls, self.new))
+            vars(self.cls)[self.new].old_names.add(self.old)
 
 
 class _Watching:
-    """A renamed member that gives way to whatever is assigned to its old name on the class."""
+    """A renamed member that gives way to whatever is assigned to one of its old names on the class."""
 
-    def __init__(self, cls: type, old: str, member: Any) -> None:
-        self.cls, self.old, self.member = cls, old, member
+    def __init__(self, cls: Any, new: str) -> None:
+        self.cls, self.new, self.member = cls, new, vars(cls).get(new, _ABSENT)
+        self.old_names: set[str] = set()
 
     def __get__(self, instance: Any, owner: type) -> Any:
-        assigned = vars(self.cls)[self.old]
-        member = self.member if isinstance(assigned, _Alias) else assigned
+        assigned = (vars(self.cls)[old] for old in self.old_names if old in vars(self.cls))
+        member = next((each for each in assigned if not isinstance(each, _Alias)), self.member)
+        if member is _ABSENT:
+            return getattr(super(self.cls, owner if instance is None else instance), self.new)
         return member.__get__(instance, owner) if hasattr(member, "__get__") else member
 
 
@@ -145,6 +155,15 @@ class _Removed:
             member.__set__(instance, value)
         else:
             vars(instance)[self.name] = value
+
+    def __delete__(self, instance: Any) -> None:
+        member = _load(self.cls, self.home)[self.name]
+        if hasattr(member, "__delete__"):
+            member.__delete__(instance)
+        elif self.name in vars(instance):
+            del vars(instance)[self.name]
+        else:
+            raise AttributeError(self.name)
 
 
 @cache

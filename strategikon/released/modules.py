@@ -1,12 +1,14 @@
 """The redirect hook: finds modules, and the names in them, under the names that earlier releases used."""
 
 import sys
-from collections.abc import Iterator
-from importlib import import_module
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field
+from importlib import import_module, reload
 from importlib.machinery import ModuleSpec, PathFinder
 from importlib.util import find_spec
 from types import ModuleType
 from typing import Any
+from weakref import WeakKeyDictionary
 
 from strategikon.released._warn import warn
 from strategikon.released.members import restore_members
@@ -38,34 +40,136 @@ def _is_child(package: ModuleType, name: str, value: object) -> bool:
     return isinstance(value, ModuleType) and value.__name__ == f"{package.__name__}.{name}"
 
 
+@dataclass
+class _Changes:
+    """What a program has done to a module's names since the module last ran."""
+
+    deleted: dict[str, bool] = field(default_factory=dict)
+    """Name -> whether it was the module's own, rather than an old name."""
+    replaced: dict[str, tuple[Any, Any]] = field(default_factory=dict)
+    """Old name -> its original value, and the one that was assigned last."""
+
+
+_changes: WeakKeyDictionary[ModuleType, _Changes] = WeakKeyDictionary()
+
+
+def _changes_of(module: ModuleType) -> _Changes:
+    return _changes.setdefault(module, _Changes())
+
+
 class _Module(ModuleType):
-    """A module whose old variable names can still be read and assigned."""
+    """A module whose old names behave like its other attributes.
+
+    Assigning to an old name assigns to the new one, so that the game uses the value too. Deleting an old name
+    hides it, and gives the new one its original value back.
+    """
+
+    @property
+    def __all__(self) -> list[str]:
+        """What `from module import *` imports, under old spellings too."""
+        exported = vars(self).get("__all__")
+        return _with_old_names(self, _public_names(self) if exported is None else exported)
+
+    @__all__.setter
+    def __all__(self, names: list[str]) -> None:
+        vars(self)["__all__"] = names
 
     def __getattr__(self, name: str) -> Any:
-        if name == "__all__":
-            return _star_names(self)
-        if found := _locate(self, name):
-            # Importing an old module has already listed its renamed names.
-            if not any(name in RENAMED.get(old, ()) for old in _former_names.get(self.__name__, ())):
-                warn(f"{self.__name__}.{name} is now {found[0].__name__}.{found[1]}")
-            return getattr(*found)
-        raise AttributeError(f"module {self.__name__!r} has no attribute {name!r}", name=name, obj=self)
+        found = _require(self, name)
+        # Importing an old module has already listed its renamed names.
+        if not any(name in RENAMED.get(old, ()) for old in _former_names.get(self.__name__, ())):
+            warn(f"{self.__name__}.{name} is now {found[0].__name__}.{found[1]}")
+        return getattr(*found)
 
     def __setattr__(self, name: str, value: Any) -> None:
         # The import system assigns each module to its package once it has run.
         if _is_child(self, name, value):
             _adopt(value)
-        elif isinstance(value, ModuleType) and _is_old_module(self, name) and name in vars(self):
-            # Keep a function that has the same name as an old module.
-            return
-        elif not isinstance(value, ModuleType) and name not in vars(self) and (found := _locate(self, name)):
-            setattr(*found, value)
+        caller = sys._getframe(1).f_globals.get("__name__")
+        if caller == "importlib" and name == "__spec__":
+            _prepare_reload(self, value)
+        elif caller == "importlib._bootstrap":
+            if _is_old_module(self, name) and name in vars(self):
+                return  # Keep a function that has the same name as an old module.
+        elif not _changes_of(self).deleted.pop(name, name in vars(self)) and (found := _locate(self, name)):
+            _assign(self, name, found, value)
             return
         super().__setattr__(name, value)
+
+    def __delattr__(self, name: str) -> None:
+        if own := name in vars(self):
+            del vars(self)[name]
+        else:
+            _require(self, name)
+            _restore(self, name)
+        _changes_of(self).deleted[name] = own
+
+    def __dir__(self) -> list[str]:
+        return sorted({*super().__dir__(), *_with_old_names(self, _public_names(self))})
+
+
+def _require(module: ModuleType, name: str) -> tuple[ModuleType, str]:
+    """`_locate`, but raises `AttributeError` if there is no such old name, or it has been deleted."""
+    if name not in _changes_of(module).deleted and (found := _locate(module, name)):
+        return found
+    raise AttributeError(f"module {module.__name__!r} has no attribute {name!r}", name=name, obj=module)
+
+
+def _assign(module: ModuleType, name: str, found: tuple[ModuleType, str], value: Any) -> None:
+    replaced = _changes_of(module).replaced
+    original = replaced.pop(name)[0] if name in replaced else _peek(*found, default=value)
+    if value is not original:
+        replaced[name] = original, value
+    setattr(*found, value)
+
+
+def _restore(module: ModuleType, name: str) -> None:
+    """Undo the assignments to an old name, unless its new name has been assigned to since."""
+    if (values := _changes_of(module).replaced.pop(name, None)) and (found := _locate(module, name)):
+        original, assigned = values
+        if _peek(*found, default=original) is assigned:
+            setattr(*found, original)
+
+
+def _peek(module: ModuleType, name: str, default: Any) -> Any:
+    """`getattr` without the warning."""
+    if name in vars(module):
+        return vars(module)[name]
+    return _peek(*found, default) if (found := _locate(module, name)) else default
+
+
+def _prepare_reload(module: ModuleType, spec: ModuleSpec | None) -> None:
+    """`importlib.reload` is about to run a module again. Its old names and members must start afresh too."""
+    for name in list(_changes_of(module).replaced):
+        _restore(module, name)
+    del _changes[module]
+    loader: Any = spec and spec.loader
+    if isinstance(loader, _Redirect):
+        reload(import_module(loader.target))
+    elif hasattr(loader, "exec_module"):
+        after_exec(loader, restore_members)
+
+
+def after_exec(loader: Any, callback: Callable[[ModuleType], None]) -> None:
+    """Call `callback` with the next module that a loader runs."""
+
+    def exec_module(module: ModuleType) -> None:
+        del loader.exec_module
+        loader.exec_module(module)
+        callback(module)
+
+    loader.exec_module = exec_module
 
 
 def _is_old_module(package: ModuleType, name: str) -> bool:
     return f"{package.__name__}.{name}" in MOVED
+
+
+def is_old_name(module: object, name: str) -> bool:
+    """Whether a module has this attribute only as an old name."""
+    if not isinstance(module, _Module) or name in vars(module) or name in _changes_of(module).deleted:
+        return False
+    return _locate(module, name) is not None
 
 
 def _names_of(module: ModuleType) -> list[str]:
@@ -99,12 +203,17 @@ def _locate(module: ModuleType, name: str) -> tuple[ModuleType, str] | None:
     return None
 
 
-def _star_names(module: ModuleType) -> list[str]:
-    """What `from module import *` imports: the public names, under their old spellings too."""
-    names = {name for each in _parts(module) for name in vars(each) if not name.startswith("_")}
-    names |= {name.replace("MAX_", "MOST_") for name in names}
+def _public_names(module: ModuleType) -> list[str]:
+    return sorted({name for each in _parts(module) for name in vars(each) if not name.startswith("_")})
+
+
+def _with_old_names(module: ModuleType, current: Sequence[str]) -> list[str]:
+    """These names of a module, followed by their old spellings and the names that it has lost."""
+    names = {*current, *(name.replace("MAX_", "MOST_") for name in current)}
     names |= {old for old, new in RESPELLED.items() if names.intersection(new.split())}
-    return sorted(names.union(*(RENAMED.get(old, ()) for old in _names_of(module))))
+    names.update(*(RENAMED.get(old, ()) for old in _names_of(module)))
+    deleted = _changes_of(module).deleted.keys() - vars(module).keys()
+    return [name for name in (*current, *sorted(names.difference(current))) if name not in deleted]
 
 
 def _import(name: str) -> ModuleType:
