@@ -5,16 +5,15 @@ from contextlib import suppress
 
 import pytest
 
-from levels.format.campaign import shipped
-from levels.format.earlier_versions import released_versions
 from levels.session.move_rules import Refused
 from levels.session.opening import open_match
+from tests.released.versions import released_level
 from tui.plain import Ended, PlainGame
 
 
 def piped(id, script):
     """The game, the result of `play` (None if it asked for more input) and the output."""
-    *_, level = released_versions(shipped().level(id))
+    level = released_level(id, "7db26e8c")
     match, out, ended = open_match(level), io.StringIO(), None
     with suppress(Ended):
         ended = PlainGame(io.StringIO(script.replace(";", "\n") + "\n"), out, Refused).play(match)

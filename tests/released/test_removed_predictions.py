@@ -26,6 +26,7 @@ from levels.io.toml_text import toml_text
 from levels.player_data.home import Home
 from levels.player_data.transcript import read_transcripts
 from levels.session.opening import replay, resume
+from tests.released.versions import released_level
 from tests.soak import soak_except
 
 DATA = Path(__file__).with_name("predictions-7db26e8c")
@@ -107,7 +108,7 @@ def test_a_released_level_has_the_same_variants(id):
 @pytest.mark.parametrize("id", ["twenty-five-notes", "the-order"])
 def test_a_late_student_gets_the_variant_from_before_a_rewording(id, tmp_path, monkeypatch):
     pack, students = open_pack(week(tmp_path, [id])), ("ada", "bob", "cleo", "dan", "eve")
-    (pack._loaded[id],) = released_versions(pack.level(id))
+    pack._loaded[id] = released_level(id, "7db26e8c")
     pack.digest = digest_of(pack.id, pack.levels)
     (tmp_path / "out").mkdir()
     for student in students[:-1]:

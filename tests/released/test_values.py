@@ -4,9 +4,9 @@ import pytest
 
 from levels.certification.reference_play import follow
 from levels.format.campaign import shipped
-from levels.format.earlier_versions import released_versions
 from levels.session import moves
 from levels.session.level_session import LevelSession
+from tests.released.versions import released_level
 
 
 @pytest.mark.parametrize(
@@ -20,7 +20,7 @@ def test_stars_keep_their_names(id, name, title):
 
 
 def test_the_small_star_keeps_its_name():
-    *_, level = released_versions(shipped().level("the-pedlar"))
+    level = released_level("the-pedlar", "7db26e8c")
     match = LevelSession(level)
     for label in ("let through", "capture"):
         match.set(0, label)
