@@ -1,6 +1,6 @@
 """Checks what a level file claims: whether it is winnable, its par, its reference and its claim's number."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import chain, islice
 from typing import Any
@@ -11,16 +11,15 @@ from engine.scripted_agents import ScriptError
 from levels.advice.solver import solve
 from levels.advice.solver_cache import SolverCache
 from levels.certification.limits import REFERENCE, Limits
-from levels.certification.random_plays import PLAYS, RandomPlayout
+from levels.certification.random_plays import GIVES_UP, PLAYS, RandomPlayout
 from levels.certification.reference_play import NoReference, follow
-from levels.format.level import Level
+from levels.format.level import Level, Stage
 from levels.io.problems import join_words
 from levels.session.level_cache import LevelCache
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from levels.session.position import Position
 from levels.stage.measures import measure_problem
-from levels.stage.picks import CannotBePlayed, split_dispatches
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution
 from levels.stage.task import Task
@@ -33,6 +32,11 @@ MAX_FINDINGS = 3
 
 DEFAULT_REMEDY = "Fewer generals or rounds help, or more --seconds and --states"
 """The advice for a search that stopped without naming a limit."""
+
+FIX_REMEDY = "Run `strategikon check --fix` to correct it"
+"""The advice for a par, a claim's number or a reference, which the oracle can write."""
+
+_UNUSED_REMEDY = "Correct or remove it"
 
 _REMEDIES = {
     "time": "Raise --seconds, or use fewer generals or rounds",
@@ -85,7 +89,7 @@ def check_rules(
     try:
         earned = _play(level, plays, verdicts, findings, limits or Limits(), at_start, along_reference, cache)
     except ScriptError as reason:
-        findings.append(Finding(("cast",), f"a script cannot be followed: {reason}"))
+        findings.append(Finding(("cast",), _advise(f"a script cannot be followed: {reason}", _UNUSED_REMEDY)))
     except (AttributeError, KeyError, TypeError) as wrong:
         number = min(len(verdicts), len(level.stages) - 1)
         task = level.stages[number].task
@@ -94,8 +98,13 @@ def check_rules(
         # The valid values in a plan's tables depend on its judge, so they are only checked when it reads them.
         text = f"{str(wrong)[:1].lower()}{str(wrong)[1:]}"
         message = f"the judge of this plan cannot read a value in “enemy”, “price”, “worlds” or a knob: {text}"
-        findings.append(Finding((*_stage_path(level, number), "task"), message))
+        remedy = "Compare them with a built-in level that has the same judge"
+        findings.append(Finding((*_stage_path(level, number), "task"), _advise(message, remedy)))
     return Certificate(tuple(findings), tuple(verdicts), earned)
+
+
+def _advise(problem: str, remedy: str) -> str:
+    return f"{problem.removesuffix('.')}. {remedy}"
 
 
 def _play(
@@ -131,7 +140,7 @@ def _play(
         if uncounted is not None:
             findings.append(Finding((*_stage_path(level, number), *uncounted.path), uncounted.message))
         else:
-            findings += _goal_findings(number, stage.goal, solution, (*_stage_path(level, number), "goal"))
+            findings += _goal_findings(number, stage, solution, (*_stage_path(level, number), "goal"))
         if timed_out:
             # Any other check of this stage would time out too.
             continue
@@ -151,10 +160,14 @@ def _play(
         undecided = verdicts[session.stage].verdict == "unknown"
         if session.status != "won" and not undecided and (*top, "reference", "number") not in numbered:
             text = session.feedback or session.playing.judge(session.run).why
-            findings.append(Finding((*top, "reference"), f"the reference does not win: {text}"))
+            findings.append(
+                Finding((*top, "reference"), _advise(f"the reference does not win: {text}", FIX_REMEDY))
+            )
         elif session.status == "won" and earned < 3:
             missing = next(star for star in session.stars if not star.earned)
-            findings.append(Finding((*top, "reference"), f"the reference misses a star: {missing.why}"))
+            findings.append(
+                Finding((*top, "reference"), _advise(f"the reference misses a star: {missing.why}", FIX_REMEDY))
+            )
     except Stopped:
         message = f"the reference was not played to its end: {limits.sentence} {_REMEDIES['time']}"
         findings.append(Finding((*_stage_path(level, session.stage), "reference"), message))
@@ -163,7 +176,7 @@ def _play(
         findings.append(Finding((*_stage_path(level, session.stage), "reference"), str(reason)))
     except Refused as reason:
         path = (*_stage_path(level, session.stage), "reference")
-        findings.append(Finding(path, f"the reference cannot be played: {reason}"))
+        findings.append(Finding(path, _advise(f"the reference cannot be played: {reason}", FIX_REMEDY)))
     findings += along_reference(positions)
     for number, run in dict(visited).items():
         findings += _unused_findings(session.playing_of(number), run, _stage_path(level, number))
@@ -177,12 +190,18 @@ def _play(
                 walk = RandomPlayout(stage, patience, session.playing_of(number))
                 error = chain(walk.along(run for at, run in visited if at == number), walk.problems(plays))
                 for message in islice(dict.fromkeys(error), MAX_FINDINGS):
-                    messages.append(message)
+                    messages.append(_advise(message, _playout_remedy(message)))
         except Stopped:
             known = f"stage {number + 1} is {verdicts[number].verdict}"
             messages.append(f"{known}, but not all of it was checked: {limits.sentence} {_REMEDIES['time']}")
         findings += (Finding((*_stage_path(level, number), "goal"), message) for message in messages)
     return earned
+
+
+def _playout_remedy(problem: str) -> str:
+    if problem.startswith(GIVES_UP):
+        return DEFAULT_REMEDY
+    return "This may be a bug in Strategikon: please report it with this file, and try another goal or scenario"
 
 
 def _solve_in_place(playing: PlayableStage, limits: SearchLimits) -> Solution:
@@ -233,11 +252,22 @@ def _carry_problems(session: LevelSession, number: int, limits: SearchLimits) ->
 def _hall_findings(playing: PlayableStage, top: tuple[str | int, ...]) -> Iterator[Finding]:
     """The options for a lecture hall that cannot be played."""
     for number, option in enumerate(playing.stage.hall.options if playing.stage.hall is not None else ()):
-        try:
-            split_dispatches(playing, playing.begin(), option.picks)
-        except CannotBePlayed as label:
-            message = f"no choice has the label “{label}” at that moment"
-            yield Finding((*top, "hall", "options", number, "picks"), message)
+        if problem := _unplayable(playing, option.picks):
+            yield Finding((*top, "hall", "options", number, "picks"), problem)
+
+
+def _unplayable(playing: PlayableStage, labels: Sequence[str]) -> str:
+    """The first label that cannot be played, and what could replace it; "" if there is none."""
+    run = playing.begin()
+    while labels:
+        batch = playing.batch(run)
+        for choice, label in zip(batch or (None,), labels, strict=False):
+            if choice is None or choice.index(label) is None:
+                offered = join_words([f"“{each.label}”" for each in choice.options], "or") if choice else ""
+                remedy = f"Use {offered}" if offered else "The stage is over by then: remove it"
+                return _advise(f"no choice has the label “{label}” at that moment", remedy)
+        run, labels = playing.dispatch(run, dict(enumerate(labels[: len(batch)]))), labels[len(batch) :]
+    return ""
 
 
 def _unused_findings(playing: PlayableStage, run: Run[Any], top: tuple[str | int, ...]) -> Iterator[Finding]:
@@ -247,7 +277,7 @@ def _unused_findings(playing: PlayableStage, run: Run[Any], top: tuple[str | int
     reference = playing.stage.reference
     if reference is not None and reference.claim is None:
         for problem in unused_lines(reference, run):
-            yield Finding((*top, "reference", *problem.path), problem.message)
+            yield Finding((*top, "reference", *problem.path), _advise(problem.message, _UNUSED_REMEDY))
     scripts = {owner: entry for owner, entry in playing.stage.cast.items() if entry.agent == "script"}
     honest = playing.continue_run(playing.begin()) if scripts else run
     for owner, entry in scripts.items() if honest.over else ():
@@ -255,16 +285,18 @@ def _unused_findings(playing: PlayableStage, run: Run[Any], top: tuple[str | int
         useless = set(unused_lines(entry, honest))
         for problem in unused_lines(entry, run):
             if problem in useless:
-                yield Finding((*top, "cast", owner, *problem.path), problem.message)
+                yield Finding((*top, "cast", owner, *problem.path), _advise(problem.message, _UNUSED_REMEDY))
 
 
 def _stage_path(level: Level, stage: int) -> tuple[str | int, ...]:
     return ("stage", stage) if "stage" in level.data else ()
 
 
-def _goal_findings(number: int, goal: Any, solution: Solution, path: tuple[str | int, ...]) -> list[Finding]:
+def _goal_findings(number: int, stage: Stage, solution: Solution, path: tuple[str | int, ...]) -> list[Finding]:
+    goal = stage.goal
     if solution.verdict == "vacuous":
-        return [Finding(path, "this goal makes no sense here: " + solution.because.text)]
+        remedy = "Name another property in [goal], or change the scenario"
+        return [Finding(path, _advise(f"this goal makes no sense here: {solution.because.text}", remedy))]
     if solution.verdict == "unknown":
         because = solution.because
         remedy = _REMEDIES.get(because.limit or "", DEFAULT_REMEDY)
@@ -274,12 +306,29 @@ def _goal_findings(number: int, goal: Any, solution: Solution, path: tuple[str |
         return [Finding(path, text)]
     if solution.verdict != goal.expect:
         message = f"this goal is {solution.verdict}: {solution.because.text}"
-        return [Finding((*path, "expect"), message)]
+        return [Finding((*path, "expect"), _advise(message, _expect_remedy(stage)))]
     if solution.par != goal.par:
         said = "“par” is missing" if goal.par is None else f"par is not {goal.par}"
         message = f"{said}: the oracle proves {solution.par}"
-        return [Finding((*path, "par"), message, solution.par)]
+        return [
+            Finding(
+                (*path, "par"),
+                _advise(message, FIX_REMEDY if solution.par is not None else "Remove it"),
+                solution.par,
+            )
+        ]
     return []
+
+
+def _expect_remedy(stage: Stage) -> str:
+    """`--fix` leaves `expect` alone: only the author knows whether the goal or the scenario is wrong."""
+    if stage.goal.expect == "impossible":
+        steps = ['write expect = "winnable" in [goal]']
+    else:
+        steps = ['write expect = "impossible" in [goal]']
+        steps += ["remove “par”"] * (stage.goal.par is not None)
+        steps += ["add a [claim] table"] * (stage.claim is None)
+    return f"Change the scenario or the goal, or {join_words([*steps, 'run `strategikon check --fix`'])}"
 
 
 def _number(level: Level, stage: int, path: tuple[str | int, ...]) -> list[Finding]:
@@ -288,5 +337,6 @@ def _number(level: Level, stage: int, path: tuple[str | int, ...]) -> list[Findi
     assert reference is not None
     right = LevelCache(level).number(stage, claim)
     if reference.number != right:
-        return [Finding(path, f"the answer to the claim's question is {right}, not {reference.number}", right)]
+        message = f"the answer to the claim's question is {right}, not {reference.number}"
+        return [Finding(path, _advise(message, FIX_REMEDY), right)]
     return []

@@ -23,6 +23,9 @@ from levels.stage.solution import Solution, batch_along
 from levels.stage.task import Task
 from levels.stage.turns import Stopped
 
+GIVES_UP: Final = "the oracle gives up"
+"""The start of the problem that higher limits can solve."""
+
 PLAYS: Final = 200
 MAX_MOVES: Final = 12
 """The maximum number of dispatches in a playout, since some never end."""
@@ -146,7 +149,7 @@ class RandomPlayout:
         self._checked.add(here)
         now = self.ask(run)
         if now.verdict == "unknown":
-            yield f"the oracle gives up after {len(run.picks)} choices: {now.because.text}"
+            yield f"{GIVES_UP} after {len(run.picks)} choices: {now.because.text}"
             return
         asked = HintContext(
             self.playing,

@@ -163,7 +163,10 @@ def test_check_reports_vacuous_pars_and_references(here: Path) -> None:
     text = CITY.replace("capture = [4]", "capture = [4, 99]")
     (here / "city.toml").write_text(text, encoding="utf-8")
     code, _, err = said(check_paths, ["city.toml"])
-    assert (code, err) == (1, "city.toml:21:15: there is no letter 99: this run has 4 letters\n")
+    assert (code, err) == (
+        1,
+        "city.toml:21:15: there is no letter 99: this run has 4 letters. Correct or remove it\n",
+    )
     (here / "city.toml").write_text(CITY.replace('"captures"', '"lies"'), encoding="utf-8")
     code, _, err = said(check_paths, ["city.toml"])
     assert (code, err) == (

@@ -172,7 +172,7 @@ async def test_failed_checks_are_reported_during_the_game(
     app = WatchingApp(str(file), home=Home(tmp_path / "home"), pack=shipped())
     async with app.run_test(size=SMALL) as pilot:
         await settled(app, pilot)
-    assert said == ["line 25: par is not 5: the oracle proves 3"]
+    assert said == ["line 25: par is not 5: the oracle proves 3. Run `strategikon check --fix` to correct it"]
 
 
 @pytest.mark.parametrize("arguments", [["last-word"], [], ["mine.toml"]])

@@ -40,7 +40,8 @@ def _long_predictions(level: Level) -> Iterator[Finding]:
             RenderContext(prompts.WIDTH, 0, UNICODE)
         )
         if needed > prompts.LINES:
-            message = f"the question and its options take {needed} lines: a small screen has {prompts.LINES}"
+            size = f"take {needed} lines: a small screen has {prompts.LINES}"
+            message = f"the question and its options {size}. Shorten them"
             yield Finding(("predict", at, "question"), message)
 
 
@@ -56,7 +57,8 @@ def _bet_panel_problems(level: Level, start: Position) -> Iterator[Finding]:
     needed = lines_needed(level.text.before, panel, bet.question, bet.options)
     if needed > LINES:
         together = "“before”, this panel, the question and its options"
-        yield Finding(("bet", "shows"), f"{together} take {needed} lines: a small screen has {LINES}")
+        message = f"{together} take {needed} lines: a small screen has {LINES}. Shorten them"
+        yield Finding(("bet", "shows"), message)
 
 
 def _unknown_panels(level: Level, positions: list[Position]) -> Iterator[Finding]:

@@ -90,4 +90,4 @@ def test_file_is_unchanged_if_the_oracle_cannot_prove_it(here: Path) -> None:
     code, _, err = said(check_paths, [str(file)], fix=True)
     assert (code, file.read_text(encoding="utf-8")) == (2, text)
     assert "this goal makes no sense here" in err
-    assert len(err.splitlines()) == 1, "the reference would be mended if the goal were right"
+    assert "reference" not in err.replace(str(file), ""), "the reference would be fixed if the goal were right"

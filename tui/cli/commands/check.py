@@ -1,6 +1,7 @@
 """`strategikon check`: validates level files and, with `--fix`, fills in the oracle's results."""
 
 import gc
+import re
 from collections.abc import Iterable, Sequence
 from concurrent.futures import ProcessPoolExecutor
 from dataclasses import replace
@@ -36,6 +37,10 @@ METADATA_FILES = (CHAPTER_FILE, DIGESTS_FILE, RELEASED_FILE)
 """The TOML files in a level folder that hold metadata rather than levels."""
 
 MIN_PARALLEL_FILES = 4
+
+_FIX_ADVICE = re.compile(r"[.:] (Run )?`strategikon check --fix`.*")
+_BY_HAND = ". --fix cannot write one that passes: write the [reference] yourself, or make the level smaller"
+"""Replaces the advice to run `--fix` once that has failed."""
 
 
 def check_paths(
@@ -124,6 +129,10 @@ def _check_file(
     if fix and others:
         # `--fix` writes the references once the other errors are fixed, so don't report them.
         findings, reference_errors, code = others, (), 2 if stale else code
+    elif fix and code == 0:
+        findings = tuple(
+            replace(each, message=_FIX_ADVICE.sub("", each.message) + _BY_HAND) for each in findings
+        )
     for reference_error in reference_errors:
         code = 2
         _print_error(style, reference_error, out, err)
@@ -131,6 +140,8 @@ def _check_file(
         code = max(code, 1)
         for invalid in source.errors([Problem(finding.path, finding.message, key=True)]):
             _print_error(style, replace(invalid, source_line=""), out, err)
+    if fix and others and style == "text":
+        print(f"{clean(file)}: not changed: --fix writes nothing until your corrections are made", file=err)
     if not certificate.findings:
         guessing = guessability(level, limits, cache) if needs_solution else None
         _print_success(style, str(file), level, certificate, guessing, out)
