@@ -3,15 +3,18 @@
 A level can define the question in `[hall]`. Otherwise it is generated from the player's first choice.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
+from itertools import combinations
 from typing import Any, Final
 
+from engine.actions import Capture
 from engine.configuration import Choice
 from engine.orders import ATTACK, ORDERS, RETREAT
 from engine.run import Run
 from levels.option_text import option_text
-from levels.phrases import format_sentence, number_word, shown
+from levels.phrases import format_sentence, join_names, number_word, shown
+from levels.stage.build_model import build
 from levels.stage.picks import split_dispatches
 from levels.stage.playable import PlayableStage
 from levels.stage.task import Task
@@ -28,10 +31,14 @@ _ASKS: Final = {
 
 @dataclass(frozen=True, slots=True)
 class Option:
-    """An option in a vote: its caption, and for each dispatch that it plays, index in the batch -> label."""
+    """An option in a vote: its caption, and for each dispatch that it plays, index in the batch -> label.
+
+    If several moves fit the caption, `variants` lists them all. The option loses only if they all do.
+    """
 
     says: str
     picks: tuple[Mapping[int, str], ...] = ()
+    variants: tuple["Option", ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +62,7 @@ def ballot_of(playing: PlayableStage) -> Ballot | None:
         if choice.subject.kind == "fate":
             return _capture_ballot(playing, start)
         return _choice_ballot(playing, place, choice)
-    return _lie_count_ballot(free)
+    return _lie_count_ballot(playing, free)
 
 
 def _choice_ballot(playing: PlayableStage, place: int, choice: Choice) -> Ballot | None:
@@ -75,8 +82,8 @@ def _choice_ballot(playing: PlayableStage, place: int, choice: Choice) -> Ballot
     )
 
 
-def _lie_count_ballot(free: Mapping[int, Choice]) -> Ballot | None:
-    """A vote on how many receivers to lie to, if an honest sender would give them all the same order."""
+def _lie_count_ballot(playing: PlayableStage, free: Mapping[int, Choice]) -> Ballot | None:
+    """A vote on how many messages to lie in, if an honest sender would put the same order in them all."""
     honest_labels = {choice.options[choice.honest].label for choice in free.values()}
     if (
         len(honest_labels) != 1
@@ -87,38 +94,41 @@ def _lie_count_ballot(free: Mapping[int, Choice]) -> Ballot | None:
     (honest,) = honest_labels
     if honest not in ORDERS or any(c.index(other(honest)) is None for c in free.values()):
         return None
-    places, lie = list(free), other(honest)
+    lie = other(honest)
+    # A task, such as "blame", has the processes of its scenario too.
+    name = build(playing.stage.scenario, playing.stage.player, playing.stage.cast).name
+    receivers = {place: name(choice.subject.receiver) for place, choice in free.items()}
+    one_each = len(set(receivers.values())) == len(free)
+
+    def variant(lies: tuple[int, ...]) -> Option:
+        says = f"goes to {join_names(list(dict.fromkeys(receivers[place] for place in sorted(lies))))}"
+        return Option(f"{shown(lie)} {says}", ({place: lie if place in lies else honest for place in free},))
+
     options = []
-    for liars in range(len(places) + 1):
-        picks = {place: lie if place in places[len(places) - liars :] else honest for place in places}
-        says = f"{shown(lie)} to {number_word(liars)}" if liars else f"{shown(honest)} to all"
-        options.append(Option(says, (picks,)))
-    question = f"You speak to {number_word(len(places))}, and should say {shown(honest)}. What do you say?"
-    return Ballot(question, tuple(options[: MAX_OPTIONS + 1]))
+    for lies in range(len(free) + 1):
+        variants = tuple(map(variant, combinations(reversed(list(free)), lies)))
+        order, amount = (lie, number_word(lies)) if lies else (honest, "all")
+        says = f"{shown(order)} {'to' if one_each else 'in'} {amount}"
+        options.append(Option(says, variants[0].picks, variants if len(variants) > 1 else ()))
+    question = f"Your {number_word(len(free))} messages should say {shown(honest)}."
+    return Ballot(f"{question} How many say {shown(lie)} instead?", tuple(options))
 
 
 def other(order: str) -> str:
     return RETREAT if order == ATTACK else ATTACK
 
 
-def _capture_ballot(playing: PlayableStage, start: Run[Any]) -> Ballot | None:
-    """A vote on which letter to capture, if the letters are sent one at a time."""
-    fates = list(_message_fates(playing, start))
-    if not 1 < len(fates) < MAX_OPTIONS:
+def _capture_ballot(playing: PlayableStage, run: Run[Any]) -> Ballot | None:
+    """A vote on which letter to capture, if the letters are sent one at a time and can only be captured."""
+    options: list[Option] = []
+    through: tuple[Mapping[int, str], ...] = ()
+    while batch := playing.batch(run):
+        fates = batch[0].options
+        if len(batch) > 1 or len(fates) != 2 or fates[1].action != Capture() or len(options) + 1 == MAX_OPTIONS:
+            return None
+        options.append(Option(f"letter {len(options) + 1}", (*through, {0: fates[1].label})))
+        through = (*through, {0: fates[0].label})
+        run = playing.dispatch(run, {0: fates[0].label})
+    if len(options) < 2:
         return None
-    options = []
-    for number, taken in enumerate(fates, 1):
-        through = tuple({0: each[0]} for each in fates[: number - 1])
-        options.append(Option(f"letter {number}", (*through, {0: taken[-1]})))
-    options.append(Option("none", tuple({0: each[0]} for each in fates)))
-    return Ballot("Which letter do you capture?", tuple(options))
-
-
-def _message_fates(playing: PlayableStage, run: Run[Any]) -> Iterator[tuple[str, ...]]:
-    """The options for each letter, assuming that the earlier ones are delivered."""
-    for _ in range(MAX_OPTIONS + 1):
-        batch = playing.batch(run)
-        if len(batch) != 1 or batch[0].subject.kind != "fate":
-            return
-        yield tuple(option.label for option in batch[0].options)
-        run = playing.dispatch(run, {0: batch[0].options[0].label})
+    return Ballot("Which letter do you capture?", (*options, Option("none", through)))

@@ -1,7 +1,7 @@
 """The outcome of a group's choice. The engine plays it, and the oracle evaluates unfinished runs."""
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from engine.model import Model
@@ -36,7 +36,26 @@ class Outcome:
 
 
 def outcome(playing: PlayableStage, option: Option, patience: SearchLimits = DEFAULT_LIMITS) -> Outcome:
-    """Play an option from the start of its stage. Raises `Stopped` if cancelled."""
+    """Play an option from the start of its stage. Raises `Stopped` if cancelled.
+
+    An option with variants gets the outcome of the first one that does not lose, if there is one.
+    """
+    if not option.variants:
+        return _play(playing, option, patience)
+    lost: list[Outcome] = []
+    for variant in option.variants:
+        result = _play(playing, variant, patience)
+        if result.reached is not False:
+            return _as_example(result, variant)
+        lost.append(result)
+    return lost[0] if len(set(lost)) == 1 else _as_example(lost[0], option.variants[0])
+
+
+def _as_example(result: Outcome, variant: Option) -> Outcome:
+    return replace(result, why=(*result.why, f"In this example, {variant.says}."))
+
+
+def _play(playing: PlayableStage, option: Option, patience: SearchLimits) -> Outcome:
     run = playing.begin()
     for drafts in option.picks:
         run = playing.dispatch(run, dict(drafts))
@@ -88,6 +107,6 @@ def _unfinished(playing: PlayableStage, run: Run[Any], limits: SearchLimits) -> 
         case "winnable":
             return Outcome("can still do it", (), None)
         case "impossible":
-            return Outcome("can no longer do it", (format_sentence(solution.because.text),), False)
+            return Outcome("cannot do it", (format_sentence(solution.because.text),), False)
         case _:
             return Outcome("may still do it", ("The oracle does not know.",), None)

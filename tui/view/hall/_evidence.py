@@ -1,24 +1,29 @@
-"""The information an audience needs to vote: the messages received and the stage's rules."""
+"""What an audience needs to follow a stage: its goal, its rules and the facts on its first board."""
 
 from collections.abc import Iterator
 from dataclasses import replace
+from itertools import pairwise
 from textwrap import wrap
 from typing import Final
 
 from engine.model import Model
 from levels.format.level import Level
-from levels.phrases import columns, join_names, received_text
+from levels.phrases import columns, format_sentence, join_names, received_text
 from levels.session.play import start
-from levels.session.position import Step
+from levels.session.position import Position
+from levels.stage.playable import PlayableStage
 from levels.stage.snapshot import Snapshot
+from levels.tasks.cases import Cases
+from levels.tasks.day import FaultInjectionTask
 from levels.tasks.plan import Plan
 from tui.view.board import Panel
 from tui.view.boards.as_text import body_lines
 from tui.view.boards.visibility import run_visibility
 from tui.view.game_board import board_of
-from tui.view.hall.pages import Page
+from tui.view.hall.pages import Page, for_audience
 from tui.view.panels.body import Body
-from tui.view.panels.grid import Grid
+from tui.view.panels.drawing import Line
+from tui.view.panels.grid import Cell, Grid
 from tui.view.panels.rows import Rows
 from tui.view.tasks.judges import known_facts
 
@@ -29,23 +34,121 @@ _PROSE_WIDTH: Final = 56
 _OPTION_WIDTH: Final = 48
 
 
+def first_position(level: Level, number: int) -> Position:
+    """The start of a game that has only this stage."""
+    return start(replace(level, stages=(level.stages[number],), bet=None, predictions=()))
+
+
+def playable(position: Position) -> PlayableStage:
+    assert isinstance(position.turns, PlayableStage)
+    return position.turns
+
+
 def stage_evidence(level: Level, number: int) -> tuple[str, ...]:
     """Return the lines shown with a stage's vote. They reveal nothing that a player would not see."""
-    stage = level.stages[number]
-    position = start(replace(level, stages=(stage,), bet=None))
-    snapshot, letters = position.visible_snapshot, list[str]()
+    position = first_position(level, number)
+    facts = situation(position, voted=True)
     # A question written for the hall needs the space.
-    rules = [] if stage.hall else snapshot.rules.splitlines()
-    if stage.player.role == "general":
-        inbox = next((panel for panel in board_of(Step(position)).panels if panel.id == "inbox"), None)
-        letters = _inbox_lines(inbox) if inbox else _delivered(snapshot)
-    elif isinstance(snapshot.model, Plan) and not stage.hall:
-        letters = known_facts(snapshot.model.judge_)
-    return _wrapped([*letters, *(rule for rule in rules if rule not in letters)])
+    rules = [] if level.stages[number].hall else position.visible_snapshot.rules.splitlines()
+    return (*facts, *_wrapped([rule for rule in map(for_audience, rules) if rule not in facts]))
+
+
+def situation(position: Position, voted: bool) -> tuple[str, ...]:
+    """The player's part and goal, and the facts on the board. A stage that is `voted` on omits its controls."""
+    board, playing = board_of(position), playable(position)
+    role = playing.stage.player.role
+    part = [f"You are {board.header.seat.removeprefix('you: ')}."] if role in ("general", "traitor") else []
+    # A general's question is the goal, and the level's wording may ask for several tries.
+    if not (voted and role == "general"):
+        part.append(f"Goal: {format_sentence(for_audience(playing.stage.goal.do or playing.sentence))}")
+    return _wrapped([" ".join(part), *_facts(position, voted)])
+
+
+def _facts(position: Position, voted: bool) -> list[str]:
+    playing, snapshot = playable(position), position.visible_snapshot
+    model, role = playing.model, playing.stage.player.role
+    panels = {panel.id: panel for panel in board_of(position).panels}
+    main = main_panel(position)
+    inbox = _inbox_lines(panels["inbox"]) if "inbox" in panels else []
+    if isinstance(model, Cases | FaultInjectionTask):
+        # The solution shows each case, or the day as it went.
+        return []
+    if isinstance(model, Plan):
+        roads = [f"Roads: {line}" for line in body_lines(panels["roads"].body)] if "roads" in panels else []
+        if voted:
+            return [*roads, *known_facts(model.judge_)]
+        return [*roads, *_without_controls(main, "The choices, before any change:")]
+    if role == "general":
+        return inbox or (_delivered(snapshot) if isinstance(model, Model) else _without_controls(main))
+    if role == "city" and voted:
+        honest = playing.continue_run(position.run)
+        return [format_sentence(choice.subject.text) for choice in honest.choices if playing.mine(choice)]
+    if role == "traitor" and main.id in ("dispatches", "seat"):
+        return _traitor_facts(position, panels)
+    return [*inbox, *_without_controls(main)]
+
+
+def _traitor_facts(position: Position, panels: dict[str, Panel]) -> list[str]:
+    """The letters that a traitor can choose from, or the votes that others have already settled."""
+    subjects, body = [choice.subject for choice in position.batch], main_panel(position).body
+    if len(subjects) == 1 and subjects[0].kind == "word" and isinstance(body, Rows):
+        letters = [" ".join(row.cells) for row in body.rows if row.sets]
+        if letters:
+            return ["You can send:", *(f"- {letter}" for letter in letters)]
+    if "votes" in panels and any(subject.path for subject in subjects):
+        return ["The votes, if you tell the truth:", *body_lines(panels["votes"].body, _WIDTH)]
+    return []
+
+
+def main_panel(position: Position) -> Panel:
+    return next(panel for panel in board_of(position).panels if panel.slot == "main")
+
+
+def _without_controls(panel: Panel, caption: str = "") -> list[str]:
+    """A panel's text without its buttons, check boxes and advice on keys. `caption` goes above its table."""
+    body = panel.body
+    if isinstance(body, Rows | Grid):
+        above = [*(line.text for line in body.above), caption]
+        below = [line.text for line in body.below]
+        first, last = (tuple(Line(for_audience(text)) for text in part) for part in (above, below))
+        body = replace(body, above=first, below=last)
+    if isinstance(body, Rows):
+        rows = (row for row in body.rows if not row.sets)
+        body = replace(body, rows=tuple(replace(row, cells=_unboxed(row.cells)) for row in rows))
+    elif isinstance(body, Grid):
+        # Marking each lie would make a table of votes too wide.
+        lines = (replace(row, cells=tuple(map(_unmarked, row.cells))) for row in body.rows)
+        body = replace(body, rows=tuple(lines))
+    return body_lines(body, _WIDTH)
+
+
+def _unboxed(cells: tuple[str, ...]) -> tuple[str, ...]:
+    return tuple(cell.replace("[ ]", "").strip() for cell in cells)
+
+
+def _unmarked(cell: Cell) -> Cell:
+    return replace(cell, mark="") if cell.mark == "lie" else cell
 
 
 def panel_evidence(body: Body) -> tuple[str, ...]:
     return _wrapped(body_lines(body))
+
+
+def board_facts(position: Position) -> tuple[str, ...]:
+    """The facts in the main panel. Those of a case are followed by its story, which asks the question."""
+    task, body = position.turns.model, main_panel(position).body
+    if isinstance(task, Cases) and isinstance(body, Rows):
+        lines = [*(line.text for line in body.above), task.case(position.run.now).story]
+        return _wrapped(list(map(for_audience, lines)))
+    if isinstance(task, FaultInjectionTask) and isinstance(body, Rows):
+        return _wrapped([_event(*row.cells) for row in body.rows])
+    return _wrapped(_without_controls(main_panel(position)))
+
+
+def _event(number: str, sender: str, receiver: str, text: str, fate: str) -> str:
+    """A letter or an action of a day. As columns, these would be too wide."""
+    who = f"{sender} to {receiver}" if receiver else sender
+    return f"{number:>2} {who}: {text}" + ("" if fate in ("", "arrives", "guarded") else f" - {fate.upper()}")
 
 
 def with_evidence(vote: Page, lines: tuple[str, ...]) -> Iterator[Page]:
@@ -53,17 +156,24 @@ def with_evidence(vote: Page, lines: tuple[str, ...]) -> Iterator[Page]:
     assert vote.ballot is not None
     question = vote.ballot.question
     # Each sentence of the question starts a new line.
-    needed = len(wrap(question, _PROSE_WIDTH)) + sum(map(question.count, ".?!"))
+    needed = len(wrap(question, _PROSE_WIDTH)) + sum(map(question.count, ".?!")) + bool(vote.head)
     needed += sum(len(wrap(option.says, _OPTION_WIDTH)) for option in vote.ballot.options)
     if len(lines) + needed <= _HEIGHT:
         yield replace(vote, table=lines)
+    elif len(lines) + needed == _HEIGHT + 1 and lines[0].endswith("."):
+        # The facts matter more during the vote than the sentence that introduces them.
+        yield Page("text", lines=lines[:1])
+        yield replace(vote, table=lines[1:])
     else:
         yield from evidence_pages(lines)
         yield vote
 
 
-def evidence_pages(lines: tuple[str, ...]) -> list[Page]:
-    return [Page("text", table=lines[start : start + _HEIGHT]) for start in range(0, len(lines), _HEIGHT)]
+def evidence_pages(lines: tuple[str, ...], head: str = "") -> list[Page]:
+    """Spread `lines` evenly over as few pages as possible."""
+    pages = -(-len(lines) // (_HEIGHT - bool(head)))
+    ends = [len(lines) * page // (pages or 1) for page in range(pages + 1)]
+    return [Page("text", head, table=lines[first:last]) for first, last in pairwise(ends)]
 
 
 def _inbox_lines(inbox: Panel) -> list[str]:

@@ -8,9 +8,12 @@ from typing import Literal
 from levels.classroom.hall.ballot import Ballot
 from levels.classroom.hall.outcome import Outcome
 from levels.io.problems import join_words
-from levels.key_text import fill_keys
+from levels.key_text import fill_keys, template
 
 Kind = Literal["title", "text", "vote", "answer", "end"]
+
+_SENTENCE_END = re.compile(r"(?:(?<=[.?!])|(?<=[.?!]”))\s+")
+_COMMAND = re.compile(r"\bstrategikon [a-z-]")
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,8 +42,14 @@ class Page:
     table: tuple[str, ...] = ()
 
 
+def for_audience(text: str) -> str:
+    """The text on one line, without the sentences that name a player's key or a command."""
+    sentences = _SENTENCE_END.split(" ".join(template(text).split()))
+    return " ".join(each for each in sentences if fill_keys(each) == each and not _COMMAND.search(each))
+
+
 def paragraphs(text: str | None, head: str = "") -> list[Page]:
-    parts = [" ".join(part.split()) for part in fill_keys(text or "").strip().split("\n\n")]
+    parts = map(for_audience, template(text or "").strip().split("\n\n"))
     return [Page("text", head, lines=(part,)) for part in parts if part]
 
 
@@ -63,7 +72,10 @@ def answers(ballot: Ballot, counts: Sequence[int | None], outcomes: Sequence[Out
         each = outcomes[example]
         chosen = join_words((ballot.options[place].says for place in places), "or")
         right = each.reached if each.right is None else each.right
-        pages.append(tally(chosen, size(places), total, each.deed, each.why, right))
+        why = each.why
+        if any(outcomes[place].why != why for place in places):
+            why = (f"With “{ballot.options[example].says}”:", *why)
+        pages.append(tally(chosen, size(places), total, each.deed, why, right))
     return pages
 
 

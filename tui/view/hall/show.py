@@ -4,18 +4,17 @@ The counts and the current page are saved as a short string, so a presentation c
 """
 
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Final
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.classroom.hall.ballot import Ballot, Option, ballot_of
 from levels.classroom.hall.outcome import Outcome, outcome
 from levels.classroom.hall.phone_votes import PhoneVotes
-from levels.format.campaign import shipped
-from levels.format.earlier_versions import released_versions
+from levels.classroom.hall.predictions import audience_predictions, stage_of
 from levels.format.level import Bet, Level, Prediction
 from levels.format.placeholders import fill_outcome
-from levels.phrases import format_sentence, shown
+from levels.phrases import format_sentence
 from levels.player_data.home import Home
 from levels.session.level_cache import LevelCache
 from levels.session.play import start
@@ -23,7 +22,15 @@ from levels.stage.picks import CannotBePlayed
 from levels.stage.solution import Solution
 from levels.stage.turns import Stopped
 from tui.view.game_board import bet_panel
-from tui.view.hall._evidence import evidence_pages, panel_evidence, stage_evidence, with_evidence
+from tui.view.hall._evidence import (
+    evidence_pages,
+    first_position,
+    panel_evidence,
+    situation,
+    stage_evidence,
+    with_evidence,
+)
+from tui.view.hall._solution import solution_pages
 from tui.view.hall.pages import Page, answers, paragraphs, tally
 
 BET: Final = "bet"
@@ -31,7 +38,9 @@ BET: Final = "bet"
 
 MAX_COUNT: Final = 9_999
 
-_MAX_SOLUTION_MOVES: Final = 4
+_GUESS: Final = "What do you think?"
+_BRIEF: Final = 2
+"""A situation of at most this many lines shares a page with the rules."""
 
 
 class NothingToVoteOn(ValueError):
@@ -42,20 +51,8 @@ class NothingToVoteOn(ValueError):
 class _StageResults:
     outcomes: list[Outcome] = field(default_factory=list)
     solution: Solution | None = None
-
-
-def _audience_predictions(level: Level) -> tuple[Prediction, ...]:
-    """A level's predictions. A campaign level also asks those of its releases that it no longer asks a player.
-
-    They interrupt a player, but an audience votes before it sees anything, and many levels have no other vote.
-    """
-    if not shipped().has(level.id) or shipped().level(level.id).digest != level.digest:
-        return level.predictions
-    versions = (*released_versions(level), level)
-    latest = {each.after: each for version in versions for each in version.predictions}
-    # A question may have moved to another stage.
-    moved = {each.question for each in level.predictions}
-    return tuple(each for each in latest.values() if each in level.predictions or each.question not in moved)
+    pages: tuple[Page, ...] = ()
+    """The pages that show `solution`."""
 
 
 class Show:
@@ -73,13 +70,17 @@ class Show:
         self._results = [_StageResults() for _ in level.stages]
         self._ballots = [None if level.exam else self._ballot(number) for number in self._stages]
         self._guesses: dict[str, Bet | Prediction] = {BET: level.bet} if level.bet else {}
-        self._guesses |= {f"p{at}": each for at, each in enumerate(_audience_predictions(level))}
+        predictions = audience_predictions(level, has_ballot=any(self._ballots))
+        self._guesses |= {f"p{at}": each for at, each in enumerate(predictions)}
         if level.exam or (not self._guesses and not any(self._ballots)):
             raise NothingToVoteOn(
                 f"{level.title} has no bet and no single decision that a class could vote on."
             )
         self._table = self._bet_evidence()
         self._evidence = {n: stage_evidence(level, n) for n in self._stages if self._ballots[n]}
+        positions = [first_position(level, number) for number in self._stages]
+        self._rules = [position.visible_snapshot.rules for position in positions]
+        self._situations = [situation(each, bool(self._ballots[n])) for n, each in enumerate(positions)]
         self._counts: dict[str, list[int | None]] = {}
         self.phones = PhoneVotes()
         self.place = self.field = 0
@@ -143,39 +144,59 @@ class Show:
         yield from paragraphs(level.text.before)
         if level.bet is not None:
             yield from evidence_pages(self._table)
-            yield Page("vote", "What do you think?", vote=BET, ballot=self._guess(BET))
-        for number, stage in enumerate(level.stages):
-            # Stage titles are omitted because some are spoilers.
-            if number or level.intro:
-                yield from paragraphs(stage.text.before if stage.text else None)
-            # Other votes show the rules above the question.
-            if level.intro and (self._ballots[number] is None or stage.hall):
-                yield from paragraphs(
-                    (stage.text and stage.text.rules) or (None if number else level.text.rules)
-                )
-            # The audience gets only one try, so ask for predictions first.
-            yield from self._predictions(number) if number else self._predictions("first-change", "first-try")
-            ballot, results = self._ballots[number], self._results[number]
-            if ballot is not None:
-                yield from with_evidence(Page("vote", vote=str(number), ballot=ballot), self._evidence[number])
+            yield Page("vote", _GUESS, vote=BET, ballot=self._guess(BET))
+        for number in self._stages:
+            yield from self._question_pages(number)
             if self.needs_results(number):
                 return
-            if ballot is not None:
-                yield from answers(ballot, self.combined_counts(str(number), ballot), results.outcomes)
-            if results.solution is not None:
-                yield from self._solution_pages(number, results.solution)
-            yield from paragraphs(self._victory_text(number, stage.text.won if stage.text else None))
-        yield from map(self._guess_result, self._guesses)
+            yield from self._result_pages(number)
+        if level.bet is not None:
+            yield self._guess_result(BET)
         yield from paragraphs(self._victory_text(self._stages[-1], level.text.won), "What it means")
         if level.idea.rstrip(".").lower() not in " ".join(level.text.won.split()).lower():
-            yield Page("text", "What it means", lines=(level.idea,))
+            yield from paragraphs(level.idea, "What it means")
         yield Page("end", big="Questions?")
 
+    def _question_pages(self, number: int) -> Iterator[Page]:
+        """A stage's story, rules and situation, and then its votes. Titles are omitted: some are spoilers."""
+        stage, ballot, predictions = self.level.stages[number], self._ballots[number], self._predictions(number)
+        if number or self.level.intro:
+            yield from paragraphs(stage.text.before if stage.text else None)
+        facts, is_new = self._situations[number], self._rules[number] not in self._rules[number - 1 : number]
+        # A generated question has the rules above it.
+        rules_first = is_new and (ballot is None or predictions or stage.hall)
+        rules = paragraphs(self._rules[number]) if rules_first else []
+        if ballot is None and not predictions:
+            if rules and len(facts) <= _BRIEF:
+                rules[-1], facts = replace(rules[-1], table=facts), ()
+            rules += evidence_pages(facts)
+        yield from rules
+        # The audience gets only one try, so ask for predictions first.
+        for vote in predictions:
+            yield from with_evidence(Page("vote", _GUESS, vote=vote, ballot=self._guess(vote)), facts)
+        if ballot is not None:
+            pages = list(with_evidence(Page("vote", vote=str(number), ballot=ballot), self._evidence[number]))
+            yield from pages[-1:] if predictions else pages
+
+    def _result_pages(self, number: int) -> Iterator[Page]:
+        """A stage's outcomes, solution and lesson. Its predictions are answered before the next stage."""
+        stage, ballot, results = self.level.stages[number], self._ballots[number], self._results[number]
+        if ballot is not None:
+            yield from answers(ballot, self.combined_counts(str(number), ballot), results.outcomes)
+        yield from results.pages
+        yield from map(self._guess_result, self._predictions(number))
+        yield from paragraphs(self._victory_text(number, stage.text.won if stage.text else None))
+
     def _victory_text(self, number: int, text: str | None) -> str:
-        """Fill in a victory text with the outcome of the oracle's solution, or of the first winning option."""
+        """Fill in a victory text with the outcome of the oracle's solution, or of the first winning option.
+
+        It is empty if the oracle found neither a solution nor a proof, since the audience has seen no win.
+        """
         results = self._results[number]
         if results.solution is None:
             why = next(each.why[0] for each in results.outcomes if each.reached)
+        elif results.solution.verdict not in ("winnable", "impossible"):
+            return ""
         elif results.solution.run is None:
             why = results.solution.because.text
         else:
@@ -186,10 +207,10 @@ class Show:
         asked = self._guesses[vote]
         return Ballot(asked.question, tuple(map(Option, asked.options)))
 
-    def _predictions(self, *moments: int | str) -> Iterator[Page]:
-        for vote, asked in self._guesses.items():
-            if isinstance(asked, Prediction) and asked.after in moments:
-                yield Page("vote", "What do you think?", vote=vote, ballot=self._guess(vote))
+    def _predictions(self, number: int) -> list[str]:
+        """The IDs of the predictions about a stage."""
+        asked = self._guesses.items()
+        return [vote for vote, each in asked if isinstance(each, Prediction) and stage_of(each) == number]
 
     def _guess_result(self, vote: str) -> Page:
         bet = self._guesses[vote]
@@ -199,23 +220,6 @@ class Show:
         return tally(
             f"“{bet.answer}”", right, total, "got it right", (bet.question, format_sentence(bet.answer)), True
         )
-
-    def _solution_pages(self, number: int, solution: Solution) -> Iterator[Page]:
-        """The oracle's solution or proof, for a stage that none of the options wins."""
-        if solution.verdict == "impossible":
-            why = format_sentence(solution.because.text)
-            already_shown = any(why in each.why for each in self._results[number].outcomes)
-            yield Page("answer", big="Impossible", lines=() if already_shown else (why,))
-        elif solution.verdict == "winnable" and solution.run is not None:
-            playing = self._cache.playing(number, DEFAULT_LIMITS)
-            line = [
-                f"{format_sentence(pick.subject).rstrip('.')}: {pick.text or shown(pick.pick)}"
-                for pick in solution.line
-            ]
-            if len(line) > _MAX_SOLUTION_MOVES:
-                line = [*line[: _MAX_SOLUTION_MOVES - 1], f"and {len(line) - _MAX_SOLUTION_MOVES + 1} more"]
-            why = playing.judge(solution.run).why
-            yield Page("text", "This is how it is done", lines=(*line, format_sentence(why)), right=True)
 
     # Computing results.
 
@@ -246,6 +250,7 @@ class Show:
             solution = self._cache.oracle(number).ask(playing.begin(), patience)
             if patience.stopped:
                 raise Stopped
+            results.pages = tuple(solution_pages(self.level, number, solution, results.outcomes))
             results.solution = solution
 
     def refresh_pages(self) -> None:

@@ -2,11 +2,12 @@
 
 import pytest
 
+from levels.classroom.hall.predictions import audience_predictions
 from levels.format import campaign
 from levels.format.load import loads
 from tests.levels.samples import LEVEL
 from tui.view.hall.pages import Page
-from tui.view.hall.show import NothingToVoteOn, Show, _audience_predictions
+from tui.view.hall.show import NothingToVoteOn, Show
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
@@ -74,7 +75,7 @@ def test_without_counts_the_page_addresses_each_choice() -> None:
     ("level", "question", "options"),
     [
         ("last-word", "Which letter do you capture?", 3),
-        ("seven-tents", "You speak to six, and should say ATTACK. What do you say?", 7),
+        ("seven-tents", "Your six messages should say ATTACK. How many say RETREAT instead?", 7),
         ("the-order", "What do you decide?", 2),
         ("the-fourth-general", "Which general will you play?", 4),
     ],
@@ -146,4 +147,4 @@ def test_every_level_is_shown_to_its_end(level: str) -> None:
 
 
 def test_a_prediction_that_has_moved_to_another_stage_is_asked_once() -> None:
-    assert len(_audience_predictions(PACK.level("four-computers"))) == 1
+    assert len(audience_predictions(PACK.level("four-computers"), has_ballot=True)) == 1
