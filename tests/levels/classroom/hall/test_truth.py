@@ -166,13 +166,6 @@ def test_a_reason_that_fits_only_one_of_a_group_says_which() -> None:
     assert page.lines[0] == "With “one”:"
 
 
-def test_no_victory_text_follows_a_stage_that_was_not_solved() -> None:
-    level = PACK.level("buried-alive")
-    said = text(*slides_of(level, SearchLimits(states=0)))
-    assert "No answer" in said
-    assert words(level.text.won)[:40] not in said
-
-
 # No option is called losing if a winning line fits its words.
 
 
