@@ -116,14 +116,14 @@ async def test_briefing_board_and_help_show_rebound_keys(tmp_path, level, screen
             assert "{" not in shown
 
 
-def test_plain_mode_names_commands_and_presenter_names_default_keys():
+def test_plain_mode_names_commands_and_a_presentation_names_no_keys():
     level, out = earlier_level("one-bad-day"), io.StringIO()
     with pytest.raises(Ended):
         PlainGame(io.StringIO("1\nhelp\n"), out, opening.Refused).play(opening.open_match(level))
     printed = " ".join(out.getvalue().split())
     assert '"go" lets them strike' in printed
     assert '"go" submits the plan' in printed
-    assert "Enter lets them strike" in paragraphs(level.text.before)[-1].lines[0]
+    assert "lets them strike" not in paragraphs(level.text.before)[-1].lines[0]
 
 
 def test_a_refusal_keeps_its_placeholders():
