@@ -76,7 +76,8 @@ def test_fix_is_recommended_where_it_helps(tmp_path: Path, text: str) -> None:
 
 def test_fix_does_not_recommend_itself_after_failing(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(solved_reference, "MAX_PICKS", 1)
-    code, said = checked(tmp_path, WITHOUT_REFERENCE, fix=True)
+    code, said = checked(tmp_path, WITHOUT_REFERENCE.replace(", par = 1", ""), fix=True)
     assert code == 1
     assert "write the [reference] yourself" in said
+    assert "write this number yourself" in said
     assert "strategikon check --fix" not in said

@@ -10,7 +10,7 @@ from io import StringIO
 from pathlib import Path
 from typing import TextIO
 
-from levels.certification.certificate import Certificate
+from levels.certification.certificate import Certificate, Finding
 from levels.certification.limits import Limits
 from levels.classroom.archive import is_archive
 from levels.classroom.pack import PACK_FILE
@@ -39,8 +39,6 @@ METADATA_FILES = (CHAPTER_FILE, DIGESTS_FILE, RELEASED_FILE)
 MIN_PARALLEL_FILES = 4
 
 _FIX_ADVICE = re.compile(r"[.:] (Run )?`strategikon check --fix`.*")
-_BY_HAND = ". --fix cannot write one that passes: write the [reference] yourself, or make the level smaller"
-"""Replaces the advice to run `--fix` once that has failed."""
 
 
 def check_paths(
@@ -126,13 +124,12 @@ def _check_file(
         code = 2
     findings, reference_errors = certificate.findings, stale if certificate.findings else ()
     others = tuple(finding for finding in findings if "reference" not in finding.path)
-    if fix and others:
+    needs_author = fix and any(finding.par is None for finding in others)
+    if needs_author:
         # `--fix` writes the references once the other errors are fixed, so don't report them.
         findings, reference_errors, code = others, (), 2 if stale else code
     elif fix and code == 0:
-        findings = tuple(
-            replace(each, message=_FIX_ADVICE.sub("", each.message) + _BY_HAND) for each in findings
-        )
+        findings = tuple(map(_after_failed_fix, findings))
     for reference_error in reference_errors:
         code = 2
         _print_error(style, reference_error, out, err)
@@ -140,7 +137,7 @@ def _check_file(
         code = max(code, 1)
         for invalid in source.errors([Problem(finding.path, finding.message, key=True)]):
             _print_error(style, replace(invalid, source_line=""), out, err)
-    if fix and others and style == "text":
+    if needs_author and style == "text":
         print(f"{clean(file)}: not changed: --fix writes nothing until your corrections are made", file=err)
     if not certificate.findings:
         guessing = guessability(level, limits, cache) if needs_solution else None
@@ -148,6 +145,14 @@ def _check_file(
         for warning in guessing.warnings if guessing else ():
             _print_warning(style, str(file), warning, out)
     return code
+
+
+def _after_failed_fix(finding: Finding) -> Finding:
+    """Replace the advice to run `--fix`, which found no reference that passes and so wrote nothing."""
+    remedy = "write the [reference] yourself, or make the level smaller"
+    if finding.par is not None:
+        remedy = "write this number yourself"
+    return replace(finding, message=f"{_FIX_ADVICE.sub('', finding.message)}. --fix could not finish: {remedy}")
 
 
 def _is_withheld(level: Level, path: tuple[str | int, ...]) -> bool:
