@@ -12,6 +12,7 @@ from levels.classroom.identity import same_id
 from levels.classroom.pack import ASSIGNMENT_FILE, PACK_FILE, Pack, digest_of
 from levels.classroom.variants import VERSION, variant, variants
 from levels.format.level import Level
+from levels.io.sanitize import without_joiners
 from levels.io.toml_text import toml_text
 
 SUFFIX: Final = ".assignment"
@@ -31,7 +32,7 @@ def assigned_level(pack: Pack, id: str, key: bytes, student: str, version: int =
 def variants_in(pack: Pack, id: str) -> tuple[Level, ...]:
     """Every variant of a pack's level that a student can get."""
     level = pack.level(id)
-    return (level,) if id in pack.alike else variants(level)
+    return (level,) if id in pack.alike else tuple(map(pack.under_own_rules, variants(level)))
 
 
 def assignment_of(pack: Pack, key: bytes, student: str, name: str = "") -> bytes:
@@ -39,7 +40,7 @@ def assignment_of(pack: Pack, key: bytes, student: str, name: str = "") -> bytes
     levels = [assigned_level(pack, id, key, student) for id in pack.ids]
     about: dict[str, Any] = {"format": 1, "student": student}
     if name:
-        about["name"] = name
+        about["name"] = name if pack.format > 1 else without_joiners(name)
     about |= {"pack": pack.id, "pack_digest": pack.digest, "version": VERSION}
     about["digest"] = digest_of(pack.id, levels)
     files = {f"{level.id}.toml": toml_text(without_solution(level)) for level in levels}

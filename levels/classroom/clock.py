@@ -47,6 +47,11 @@ def local_deadline(due: datetime, zone: ZoneInfo) -> datetime:
     return local
 
 
+def end_of_minute(deadline: datetime) -> datetime:
+    """Students see a deadline without its seconds, so it runs to the end of its minute."""
+    return deadline.replace(second=59, microsecond=999_999)
+
+
 def deadline_text(due: datetime) -> str:
     """A deadline for `pack.toml`. A needless offset would contradict a later change to the zone's rules."""
     repeated = due.replace(fold=0).utcoffset() != due.replace(fold=1).utcoffset()

@@ -1,8 +1,9 @@
-"""Exports a student's best attempt at each level of a pack. `grading` reads the result."""
+"""Exports a student's attempts at the levels of a pack. `grading` reads the result."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import Final
 
 from levels.classroom.assignment import submission_name
 from levels.classroom.pack import Pack
@@ -18,6 +19,10 @@ from levels.player_data.students import same_student
 from levels.player_data.transcript import Transcript, TranscriptError, read_transcript, read_transcripts
 from levels.session.move_rules import Refused
 from levels.session.opening import replay
+from levels.session.stars import stars_so_far
+
+MAX_ATTEMPTS: Final = 20
+"""How many of the latest attempts at a level are exported besides the best, so that grading stays quick."""
 
 
 class NothingPlayed(Exception):
@@ -50,6 +55,7 @@ class Attempt:
         won, stars: its real result.
         reached: the stage that was reached, and the number of moves, to compare attempts that did not win.
         right: how many answers are right, if the level is an exam.
+        stages, stage_stars: in a pack of format 2, the number of stages, and the stars after each that was won.
     """
 
     transcript: Transcript
@@ -58,6 +64,8 @@ class Attempt:
     reached: tuple[int, int]
     ended: bool
     right: int | None = None
+    stages: int = 0
+    stage_stars: tuple[int, ...] = ()
 
     @property
     def told(self) -> str:
@@ -65,6 +73,8 @@ class Attempt:
             return f"{self.right} of {QUESTIONS} answers right{'' if self.won else ' so far'}"
         if self.won:
             return f"solved, {self.stars} of 3 stars"
+        if self.stage_stars:
+            return f"{len(self.stage_stars)} of {self.stages} stages won"
         return "not solved" if self.ended else "not finished"
 
     def text(self, student: str) -> bytes:
@@ -78,6 +88,8 @@ class Attempt:
 def write_submission(pack: Pack, home: Home, output: str | None = None) -> ExportResult:
     """Write the student's best attempt at each level of a pack to one file, whether or not it won.
 
+    With a pack of format 2, the file has the other attempts too, except at an exam.
+
     Args:
         home: the student's saved games, with this pack selected.
         output: the file to write; None to name it after the pack and the student, in the current folder.
@@ -87,10 +99,12 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
         NothingPlayed: there is nothing to submit.
         NotWritten: the file cannot be written, or exists already.
     """
-    attempts = best_attempts(pack, home)
-    started = [attempt for attempt in attempts.values() if attempt is not None]
+    plays = home.plays()
+    replayed = {level.id: _attempts(level, plays) for level in pack.levels}
+    attempts = {level.id: _best(level, replayed[level.id]) for level in pack.levels}
+    started = [each for id, best in attempts.items() if best for each in _to_export(pack, best, replayed[id])]
     by_student = f" by {home.student}" if home.student else ""
-    earlier = {play.header.level for play in home.plays().values() if play.moves}
+    earlier = {play.header.level for play in plays.values() if play.moves}
     if not started and earlier & attempts.keys():
         raise NothingPlayed(f"“{pack.title}” has changed since it was played{by_student}")
     if not started:
@@ -117,6 +131,13 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
     return ExportResult(file, results, message, attempts)
 
 
+def _to_export(pack: Pack, best: Attempt, every: Sequence[Attempt]) -> Sequence[Attempt]:
+    if pack.format == 1 or best.right is not None:
+        return [best]
+    richest = max(every, key=lambda each: pack.share(each.stage_stars, each.stages))
+    return [each for at, each in enumerate(every) if each in (best, richest) or at >= len(every) - MAX_ATTEMPTS]
+
+
 def _is_earlier_export(file: Path, pack: Pack, student: str) -> bool:
     try:
         headers = [play.header for play in read_transcripts(file)]
@@ -139,16 +160,17 @@ def best_attempt(level: Level, plays: Mapping[Path, GameSummary]) -> Attempt | N
 
     For an exam, the first completed attempt counts, because it reveals the answers.
     """
-    best = None
-    for file, play in plays.items():
-        if play.header.level == level.id and play.moves:
-            attempt = _attempt(file, level)
-            if attempt is None or (best is not None and _rank(attempt) < _rank(best)):
-                continue
-            if level.exam and attempt.won:
-                return attempt
-            best = attempt
-    return best
+    return _best(level, _attempts(level, plays))
+
+
+def _attempts(level: Level, plays: Mapping[Path, GameSummary]) -> list[Attempt]:
+    files = (file for file, play in plays.items() if play.header.level == level.id and play.moves)
+    return [attempt for file in files if (attempt := _attempt(file, level))]
+
+
+def _best(level: Level, attempts: Sequence[Attempt]) -> Attempt | None:
+    first = next((each for each in attempts if level.exam and each.won), None)
+    return first or max(reversed(attempts), key=_rank, default=None)
 
 
 def _attempt(file: Path, level: Level) -> Attempt | None:
@@ -163,8 +185,12 @@ def _attempt(file: Path, level: Level) -> Attempt | None:
     ended = bool(transcript.moves) and transcript.moves[-1]["move"] == "end"
     answers = getattr(replayed.match, "answers", ())
     right = sum(each.right for each in answers) if level.exam else None
-    return Attempt(transcript, won, replayed.stars if won else 0, reached, ended, right)
+    played = replayed.match.step.position.origin.level
+    assert played is not None
+    stars = tuple(stars_so_far(played, score) for score in replayed.scores if played.deal and not played.exam)
+    stages = len(played.stages) if played.deal else 0
+    return Attempt(transcript, won, replayed.stars if won else 0, reached, ended, right, stages, stars)
 
 
-def _rank(attempt: Attempt) -> tuple[bool, int, tuple[int, int]]:
-    return attempt.won, attempt.stars, (0, 0) if attempt.won else attempt.reached
+def _rank(attempt: Attempt) -> tuple[bool, int, int, tuple[int, int]]:
+    return attempt.won, attempt.stars, len(attempt.stage_stars), (0, 0) if attempt.won else attempt.reached

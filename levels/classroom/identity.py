@@ -11,6 +11,8 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Final, Literal, NamedTuple
 
+from levels.io.sanitize import without_joiners
+
 IdType = Literal["canvas", "participant", "number", "login", "email", "id", "group", "name"]
 """“id” is a login, student number or email address whose type is unknown, such as a roster's own ID column."""
 
@@ -43,7 +45,7 @@ class Match(NamedTuple):
 
 def same_id(text: str) -> str:
     """Normalize an ID, ignoring case and surrounding spaces."""
-    return unicodedata.normalize("NFKC", text).strip().casefold()
+    return unicodedata.normalize("NFKC", without_joiners(text)).strip().casefold()
 
 
 def plain_words(text: str) -> str:

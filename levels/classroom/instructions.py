@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from levels.classroom.assignment import SUFFIX, file_names, submission_name
-from levels.classroom.pack import Pack
+from levels.classroom.pack import Pack, round_points
 from levels.io.file_errors import file_error
 from levels.phrases import count
 
@@ -30,6 +30,14 @@ Every move is saved. Your best attempt counts; in an exam, your first.
 **Submit:** press `e` in the level list to save `{submission}`.
 Upload that file to your course, unchanged. The game sends nothing itself.
 Late uploads may lose points. Your best upload counts, unless you replace it."""
+
+_STARS: Final = "The stars are for the goal, for the best possible solution, and for using no help."
+_SHARES: Final = (
+    "Each stage that you win earns its share, even if you do not finish the level.\n"
+    "Your cases are dealt for you, so a friend's answers may not fit."
+)
+_ALL_ATTEMPTS: Final = "Help counts across attempts: playing a level again does not bring that star back."
+_WHOLE_LEVELS: Final = "Only whole levels count: you must win every stage."
 
 # No character that a shell interprets inside double quotes, or that ends a Markdown link.
 _TEXT: Final = r'[^\s\x00-\x1f"`$!<>\\]+'
@@ -65,7 +73,28 @@ def course_instructions(pack: Pack, access: Access, student: str = "YOUR-ID", fi
         _BROWSER.format(page=f"<{access.page}>") if access.page else "",
         _terminal(access.install, file) if access.install or not access.page else "",
         _PLAY.format(submission=submission_name(pack.id, student)),
+        _points(pack),
     )
+
+
+def _points(pack: Pack) -> str:
+    """How this pack's points are earned."""
+    solved = pack.points(0, True)
+    per_star = round_points(pack.points(1, True) - solved)
+    parts = [f"{_amount(solved)} for solving it"] if solved else []
+    parts += [f"{_amount(per_star)} for each of its 3 stars"] if per_star else []
+    lines = []
+    if parts and not all(level.exam for level in pack.levels):
+        lines += [f"A level gives {' and '.join(parts)}.", _STARS if per_star else ""]
+        lines += [_SHARES, _ALL_ATTEMPTS if per_star else ""] if pack.format > 1 else [_WHOLE_LEVELS]
+        lines += ["" if pack.move_hints else "Hints never give the move."]
+    if any(level.exam for level in pack.levels):
+        lines.append(f"An exam gives {_amount(pack.points(0, True, 1))} for each right answer.")
+    return "**Points:** " + "\n".join(filter(None, lines)) if lines else ""
+
+
+def _amount(points: float) -> str:
+    return f"{points:g} point{'' if points == 1 else 's'}"
 
 
 def general_instructions() -> str:

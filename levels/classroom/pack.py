@@ -6,13 +6,16 @@ A pack is a folder with a `pack.toml` and level files, or the same files in a zi
 import hashlib
 import json
 import os
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from copy import copy
+from dataclasses import replace
 from datetime import datetime
 from typing import Annotated, Any, Final, Literal
 from zoneinfo import ZoneInfo
 
 from pydantic import Field, PlainValidator, ValidationInfo, model_validator
 
+from engine.machine import RULES
 from levels.classroom.archive import is_archive, text_files
 from levels.classroom.clock import END_OF_DAY, ISO_TIME, deadline_text, local_deadline, zone_named
 from levels.classroom.file_names import misnamed_levels
@@ -29,6 +32,7 @@ from levels.io.problems import Problem
 from levels.io.text_file import TextFile
 from levels.io.toml_source import Source, source_of
 from levels.player_data.students import STUDENT
+from levels.session.homework import deal_of
 
 PACK_FILE: Final = "pack.toml"
 ASSIGNMENT_FILE: Final = "assignment.toml"
@@ -85,7 +89,7 @@ class Points(Table):
 class PackTables(Table):
     """`pack.toml`."""
 
-    format: Literal[1] = Field(description="Always 1.")
+    format: Literal[1, 2] = Field(description="2 for new homework. Format 1 is graded as it was before.")
     id: Id = Field(description="Lower-case words joined by hyphens.")
     title: Title
     order: tuple[Label, ...] | None = Field(
@@ -102,6 +106,11 @@ class PackTables(Table):
     )
     points: Points = Field(Points(per_star=1), description="The marking scheme. Default: 1 point per star.")
     alike: tuple[Label, ...] = Field((), max_length=MAX_LEVELS, description="IDs of levels with no variants.")
+    move_hints: bool = Field(True, description="Whether hints may give a move away.")
+    rules: dict[Label, tuple[Annotated[int, Field(ge=3, le=RULES)], ...]] = Field(
+        default_factory=dict, description="Written by `pack`: the rules version of each stage, by level."
+    )
+    upgraded: bool = Field(False, description="Written by `pack`: the pack was made from one of format 1.")
 
 
 class Assignment(Table):
@@ -124,7 +133,7 @@ class Pack(campaign.Pack):
 
     Attributes:
         file: the name of the folder or file, as the caller gave it.
-        id, title, due, alike: as in `pack.toml`.
+        id, title, due, alike, format, upgraded, move_hints: as in `pack.toml`.
         assignment: the content of `assignment.toml`; None for a pack that is not personalized.
         digest: the SHA-256 of what affects play in its levels, in hexadecimal. It ignores their order, texts,
             points and dates.
@@ -144,12 +153,36 @@ class Pack(campaign.Pack):
     ) -> None:
         sources = tuple(TextFile(f"{level.id}.toml", texts[name]) for name, level in levels.items())
         super().__init__((campaign.Chapter(1, tables.title, "", "", sources),))
-        self._loaded = {level.id: level for level in levels.values()}
         self.file, self.texts, self.assignment = file, texts, assignment
         self.id, self.title, self.due = tables.id, tables.title, tables.due
         self.alike = frozenset(tables.alike)
         self._points = tables.points
+        self.format, self.upgraded, self.move_hints = tables.format, tables.upgraded, tables.move_hints
+        self._loaded = {
+            level.id: self._for_play(level.with_stage_rules(tables.rules.get(level.id, level.stage_rules)))
+            for level in levels.values()
+        }
         self.digest = digest_of(self.id, levels.values())
+
+    def _for_play(self, level: Level) -> Level:
+        dealer = self.id if self.format > 1 else ""
+        if (dealer, self.move_hints) == (level.dealer, level.move_hints):
+            return level
+        deal = deal_of(dealer, self.student) if dealer and self.student else 0
+        return replace(level.with_deal(deal), dealer=dealer, move_hints=self.move_hints)
+
+    def in_format(self, format: Literal[1, 2], *, move_hints: bool = True) -> "Pack":
+        """The same levels in this format. `move_hints` can only switch those hints off."""
+        other = copy(self)
+        other.upgraded = format > 1 and (self.upgraded or self.format == 1)
+        other.format, other.move_hints = format, self.move_hints and move_hints
+        other._loaded = {id: other._for_play(level) for id, level in self._loaded.items()}
+        return other
+
+    def under_own_rules(self, variant: Level) -> Level:
+        """A variant of one of the levels, under that level's rules. It has no reference to tell them by."""
+        rules = self.level(variant.id).stage_rules
+        return variant.with_stage_rules(rules) if len(rules) == len(variant.stages) else variant
 
     @property
     def levels(self) -> tuple[Level, ...]:
@@ -167,13 +200,20 @@ class Pack(campaign.Pack):
         if self.due is not None and isinstance(self.due.tzinfo, ZoneInfo):
             due["time_zone"] = self.due.tzinfo.key
         points = {name: round_points(value) for name, value in self._points}
+        # Older releases reject the keys that they do not know, so format 1 gets only those that it needs.
+        rules = {
+            level.id: level.stage_rules for level in self.levels if self.format > 1 or _needs_record(level)
+        }
         return {
-            "format": 1,
+            "format": self.format,
             "id": self.id,
             "title": self.title,
             "order": list(self.ids),
             **due,
+            **({} if self.move_hints else {"move_hints": False}),
+            **({"upgraded": True} if self.upgraded else {}),
             "points": points,
+            **({"rules": rules} if rules else {}),
         }
 
     def points(self, stars: int, solved: bool, answers: int | None = None) -> int | float:
@@ -183,12 +223,22 @@ class Pack(campaign.Pack):
             return round_points(given.per_answer * answers)
         return round_points(given.solved + given.per_star * stars if solved else 0)
 
+    def share(self, stars: Sequence[int], stages: int) -> int | float:
+        """The points for the stages won so far, given the stars after each. Playing on never lowers them."""
+        shares = (self.points(each, True) * won / stages for won, each in enumerate(stars, 1))
+        return round_points(round(max(shares, default=0), 2))
+
     @property
     def max_points(self) -> int | float:
         return round_points(sum(self.max_points_of(id) for id in self.ids))
 
     def max_points_of(self, id: str) -> int | float:
         return self.points(3, True, QUESTIONS if self.level(id).exam else None)
+
+
+def _needs_record(level: Level) -> bool:
+    """Whether a level would get other rules without its references."""
+    return any(stage.rules_in_doubt and stage.scenario.rules < RULES for stage in level.stages)
 
 
 def digest_of(id: str, levels: Iterable[Level]) -> str:
@@ -225,7 +275,7 @@ def open_pack(path: str | os.PathLike[str]) -> Pack:
     except LevelErrors as failure:
         raise _explained(failure) from None
     source = source_of(files[PACK_FILE], f"{file}/{PACK_FILE}", dates=True)
-    tables = tables_of(PackTables, source)
+    tables = tables_of(PackTables, source, newest=2)
     assignment = None
     if ASSIGNMENT_FILE in files:
         assignment = tables_of(Assignment, source_of(files[ASSIGNMENT_FILE], f"{file}/{ASSIGNMENT_FILE}"))
@@ -249,16 +299,23 @@ def open_pack(path: str | os.PathLike[str]) -> Pack:
         for i, id in enumerate(tables.alike)
         if id not in ids
     ]
+    unknown += _wrong_rules(tables, levels.values())
     if errors or unknown:
         raise LevelErrors([*source.errors(unknown), *errors])
     return Pack(file, tables, levels, texts, assignment)
+
+
+def _wrong_rules(tables: PackTables, levels: Iterable[Level]) -> Iterator[Problem]:
+    for level in levels:
+        if len(tables.rules.get(level.id, level.stages)) != len(level.stages):
+            yield Problem(("rules", level.id), "needs one version for each stage: delete this line")
 
 
 def _explained(failure: LevelErrors) -> LevelErrors:
     error = failure.errors[0]
     if error.message != f"there is no {PACK_FILE} in it":
         return failure
-    lines = 'format = 1, id = "week-1" and title = "Week 1"'
+    lines = 'format = 2, id = "week-1" and title = "Week 1"'
     return file_error(error.file, f"{error.message}: write one with the lines {lines}")
 
 

@@ -21,7 +21,7 @@ from levels.classroom.roster_columns import NUMBERED, Kind, Table, table_of
 from levels.classroom.sheet import Row, read_sheets
 from levels.io.errors import LevelError, LevelErrors
 from levels.io.file_errors import file_error
-from levels.io.sanitize import clean
+from levels.io.sanitize import clean, without_joiners
 from levels.player_data.students import STUDENT
 
 _ID_COLUMNS: Final[Mapping[Kind, Sequence[str]]] = {
@@ -43,6 +43,8 @@ LATE_STATUS: Final = re.compile(
     r" - [^-]*\b(late|spät|später|verspätet|retard|tard|tarde|después|ritardo|atrasado|laat)\b", re.IGNORECASE
 )
 """Moodle's status for a late submission: “Submitted for grading - 2 hours late”."""
+_NAME_SUFFIX: Final = re.compile(r"(?i:jn?r|sn?r|esq|ph\.? ?d|[bm]\.? ?sc)\.?|II|III|IV|M\.?D\.?|MBA")
+"""What follows a comma without being a given name."""
 STATUS_HEADERS: Final = ("status", "statut", "estado", "estat", "stato")
 
 
@@ -232,7 +234,7 @@ def _cells(table: Table, row: Row) -> dict[str, str]:
 def _student(table: Table, row: Row, id_column: str) -> Student:
     cells = _cells(table, row)
     name = _name(cells)
-    id = name if id_column in ("name", "first", "last") else cells.get(id_column, "")
+    id = without_joiners(name if id_column in ("name", "first", "last") else cells.get(id_column, ""))
     if "@" in id:
         id = id.lower()
     identifiers = tuple(dict.fromkeys(each for each in _identifiers(table, cells) if each.value))
@@ -265,8 +267,10 @@ def _name(cells: Mapping[str, str]) -> str:
     # Beside a first name, a column called “Name” often holds only the last name.
     if not full or (first and not last and not set(name_key(first).split()) & set(name_key(full).split())):
         return f"{first} {last or full}".strip()
-    family, comma, given = full.partition(",")
-    return f"{given.strip()} {family.strip()}" if comma and given.strip() else full
+    parts = [part.strip() for part in full.split(",") if part.strip()]
+    suffixes = [part for part in parts[1:] if _NAME_SUFFIX.fullmatch(part)]
+    family, *given = [part for part in parts if part not in suffixes] or [""]
+    return ", ".join([f"{', '.join(given)} {family}", *suffixes]) if given else full
 
 
 def _problem(student: Student, earlier: Student | None, header: str) -> str:

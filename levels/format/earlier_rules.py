@@ -18,6 +18,11 @@ def current_parameters(parameters: Mapping[str, Any], rules: int) -> dict[str, A
     return dict(parameters)
 
 
+def leaves_rules_open(scenario: "Scenario") -> bool:
+    """Whether versions 3 and 4 play a scenario differently, and its file does not say which it is for."""
+    return scenario.table.parameter(VERSION.name) is not None and VERSION.name not in scenario.given
+
+
 def as_written(
     scenario: "Scenario", cast: "Cast", goal: "Goal | None" = None, reference: "Reference | None" = None
 ) -> "Scenario":
@@ -26,7 +31,7 @@ def as_written(
     Version 4 cancels and restarts timers. That changes which timer a scripted `timeout` means, what a seeded
     scheduler draws, how many steps a run takes, and in Raft who calls the next election.
     """
-    if scenario.table.parameter(VERSION.name) is None or VERSION.name in scenario.given:
+    if not leaves_rules_open(scenario):
         return scenario
     scripts = [script for script in (*cast.values(), reference) if script is not None]
     depends = (

@@ -4,18 +4,19 @@ A file has `[[stage]]` tables. If there is only one stage, its tables may be at 
 Either form is read into a `Level`.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Literal
 
-from pydantic import Field, TypeAdapter, field_validator, model_validator
+from pydantic import Field, PrivateAttr, TypeAdapter, field_validator, model_validator
 
-from engine.machine import RULES
+from engine.machine import RULES, Timing
 from levels.format.board import BoardTable
 from levels.format.cast import Cast
-from levels.format.earlier_rules import as_written
+from levels.format.earlier_rules import as_written, leaves_rules_open
 from levels.format.field_types import Id, Label, Prose, Sentence, Table, Title
 from levels.format.parameter_values import one_of_message
+from levels.format.reference_rules import as_picked
 from levels.format.repair import Repair
 from levels.format.scenario import Scenario
 from levels.format.stage_checks import stage_problems
@@ -131,6 +132,7 @@ class StageTables(Table):
     def _cross_check(self) -> "StageTables":
         report(stage_problems(self))
         scenario = as_written(self.scenario, self.cast, self.goal, None if self.task else self.reference)
+        scenario = as_picked(scenario, self)
         # Tables are frozen, but nobody has seen this one yet.
         self.__dict__["scenario"] = scenario.called(self.names) if self.names else scenario
         return self
@@ -148,6 +150,28 @@ class Stage(StageTables):
     title: Title | None = None
     text: StageText | None = None
     carry: bool = Field(False, description="Use the plan submitted in the previous stage in this scenario.")
+    _deal: int = PrivateAttr(default=0)
+
+    @property
+    def deal(self) -> int:
+        """See `Level.deal`."""
+        return self._deal
+
+    @property
+    def oldest_rules(self) -> int:
+        """The oldest version of the rules that plays this stage as it is played now."""
+        if self.scenario.machine.timing is Timing.ROUNDS:
+            return 2
+        has_timers = self.scenario.table.parameter("rules") is not None
+        return RULES if self.task else self.scenario.rules if has_timers else 3
+
+    @property
+    def rules_in_doubt(self) -> bool:
+        """Whether its rules depend on its `[reference]`, which students' copies leave out."""
+        latest = self.scenario.with_rules_at_most(RULES)
+        return (
+            not self.task and leaves_rules_open(latest) and as_written(latest, self.cast, self.goal).rules > 3
+        )
 
     @property
     def uses_oracle(self) -> bool:
@@ -251,6 +275,9 @@ class Level:
         predictions: the `[[predict]]` tables.
         free: `free` of `[score]`.
         seat_groups: in a released version, the seats that its variants exchange; None if the texts decide.
+        dealer: the id of the pack, if it deals each student their own cases.
+        deal: selects the series of cases; 0 for those of the campaign. It is not part of the digests.
+        move_hints: whether hints may give a move away.
     """
 
     id: str
@@ -275,6 +302,9 @@ class Level:
     predictions: tuple[Prediction, ...] = ()
     free: bool | Literal["except-decisions"] = False
     seat_groups: tuple[tuple[int, ...], ...] | None = None
+    dealer: str = ""
+    deal: int = 0
+    move_hints: bool = True
 
     @property
     def exam(self) -> bool:
@@ -309,6 +339,29 @@ class Level:
             stage.model_copy(update={"scenario": stage.scenario.with_rules(version)}) for stage in self.stages
         )
         return replace(self, stages=tuple(earlier))
+
+    @property
+    def stage_rules(self) -> tuple[int, ...]:
+        """The version of the rules that applies in each stage."""
+        return tuple(stage.scenario.rules for stage in self.stages)
+
+    def with_stage_rules(self, versions: Sequence[int]) -> "Level":
+        """The level with these `stage_rules`, whatever its references suggest."""
+        if tuple(versions) == self.stage_rules:
+            return self
+        stages = (
+            stage.model_copy(update={"scenario": stage.scenario.with_rules_at_most(version)})
+            for stage, version in zip(self.stages, versions, strict=True)
+        )
+        return replace(self, stages=tuple(stages))
+
+    def with_deal(self, deal: int) -> "Level":
+        if deal == self.deal:
+            return self
+        stages = tuple(stage.model_copy() for stage in self.stages)
+        for stage in stages:
+            stage._deal = deal
+        return replace(self, stages=stages, deal=deal)
 
     def hints_for(self, stage: int) -> tuple[Hint, ...]:
         """The author's hints for a stage, in order. `stage` counts from 0 here."""

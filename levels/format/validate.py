@@ -35,13 +35,14 @@ def digest(source: Source) -> str:
     return hashlib.sha256(canonical(source).encode()).hexdigest()
 
 
-def tables_of(model: type[T], source: Source) -> T:
-    """Validate a source against a model, or raise `LevelErrors`."""
+def tables_of(model: type[T], source: Source, newest: int = 1) -> T:
+    """Validate a source against a model, or raise `LevelErrors`. `newest` is its highest `format`."""
     if not source.data and not source.syntax_problems:
         raise file_error(source.file, "this file is empty")
-    if "format" in model.model_fields and is_newer(source.data):
+    if "format" in model.model_fields and is_newer(source.data) and source.data["format"] > newest:
         # Its other keys may be valid in that format.
-        message = f"“format” must be 1, not {source.data['format']}; this file {NEEDS_UPGRADE}"
+        known = " or ".join(map(str, range(1, newest + 1)))
+        message = f"“format” must be {known}, not {source.data['format']}; this file {NEEDS_UPGRADE}"
         raise LevelErrors(source.errors([Problem(("format",), message)]))
     problems = list(source.problems)
     broken = [*source.unreadable, *(problem.path for problem in problems)]

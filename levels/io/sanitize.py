@@ -23,13 +23,17 @@ _HARMLESS: Final = re.compile("[ -~\u00a1-\u00ac\u00ae-\u02ff\u2010-\u2027\u2190
 _BLANKS: Final = frozenset("\u034f\u115f\u1160\u17b4\u17b5\u2800\u3164\uffa0")
 """Invisible characters that Unicode does not classify as format characters."""
 
+_JOINER: Final = re.compile("(?<=[\u0620-\u06d3\u0900-\u0dff])[\u200c\u200d](?=[\u0620-\u06d3\u0900-\u0dff])")
+"""A zero-width joiner or non-joiner inside an Arabic or Indic word."""
+
 
 def clean(text: str, limit: int = LIMIT, *, lines: bool = False) -> str:
     r"""Remove characters that are unsafe to display, and normalize to Unicode NFC.
 
     Control characters (C0, C1, DEL) and format characters (bidirectional overrides, zero-width joiners, tags,
     variation selectors) are removed. Each tab or other white space becomes a space. Characters that cannot be
-    shown (lone surrogates, private and unassigned characters) become U+FFFD.
+    shown (lone surrogates, private and unassigned characters) become U+FFFD. A joiner stays inside a word
+    in the Arabic or an Indic script, where it is part of the spelling.
 
     Args:
         limit: the maximum length of the result, in characters. Longer text is truncated with an ellipsis.
@@ -41,11 +45,21 @@ def clean(text: str, limit: int = LIMIT, *, lines: bool = False) -> str:
         text = text.replace("\r\n", "\n").replace("\r", "\n")
     # This prefix is enough to fill the limit, unless nearly all of it is removed.
     text = text[: 8 * limit + 64]
-    kept = "".join(_displayable(character, lines) for character in text)
+    joiners = {
+        found.start()
+        for found in _JOINER.finditer(text)
+        if all(unicodedata.category(text[found.start() + side])[0] in "LM" for side in (-1, 1))
+    }
+    kept = "".join(each if at in joiners else _displayable(each, lines) for at, each in enumerate(text))
     kept = unicodedata.normalize("NFC", _limit_marks(unicodedata.normalize("NFC", kept)))
     if len(kept) <= limit:
         return kept
-    return kept[: max(limit - 1, 0)] + _ELLIPSIS[:limit]
+    return kept[: max(limit - 1, 0)].rstrip("\u200c\u200d") + _ELLIPSIS[:limit]
+
+
+def without_joiners(text: str) -> str:
+    """Remove the invisible joiners that `clean` keeps, for IDs and to compare names."""
+    return text.replace("\u200c", "").replace("\u200d", "")
 
 
 def is_clean(text: str, limit: int = LIMIT, *, lines: bool = False) -> bool:

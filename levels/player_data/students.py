@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Final
 
-from levels.io.sanitize import clean
+from levels.io.sanitize import clean, without_joiners
 
 if TYPE_CHECKING:
     from levels.player_data.transcript import Header
@@ -48,7 +48,7 @@ class Students:
 
 def clean_id(id: str) -> str:
     """Strip surrounding spaces and unprintable characters from a student ID."""
-    return " ".join(clean(id, STUDENT).split())
+    return " ".join(without_joiners(clean(id, STUDENT)).split())
 
 
 def same_student(one: str, other: str) -> bool:

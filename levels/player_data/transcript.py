@@ -26,6 +26,8 @@ MAX_HEADER: Final = 64 * 2**10
 MAX_MOVES: Final = 50_000
 """Limits: bytes per file, per line and for the header line, and moves per game."""
 
+MAX_DEAL: Final = 10**9
+
 SANDBOX: Final = "war-room"
 """The level ID of war room games."""
 
@@ -51,6 +53,7 @@ _SHAPES: Final[Mapping[str, Mapping[str, type]]] = {
     "redo": {},
     "goto": {"node": int},
     "hint": {},
+    "helped": {},
     "consult": {},
     "bet": {"option": int},
     "predict": {"option": int},
@@ -93,6 +96,7 @@ class Header:
         play: 32 random hexadecimal digits, unique to each game; "" in games from the first release.
         began: when the game began, by the player's clock, in UTC (`2026-12-24T18:30:00Z`); "" if not known.
         pack: the ID of the pack that the level is from; "" for shipped levels and level files.
+        deal: which cases the student was dealt; 0 unless the pack has format 2.
     """
 
     level: str
@@ -104,6 +108,7 @@ class Header:
     play: str = ""
     began: str = ""
     pack: str = ""
+    deal: int = 0
 
     @property
     def began_at(self) -> int | None:
@@ -119,7 +124,7 @@ class Header:
                 "digest": self.digest,
                 "seed": self.seed,
                 "student": clean(self.student, STUDENT),
-                **{name: value for name in ("play", "began", "pack") if (value := getattr(self, name))},
+                **{name: value for name in ("play", "began", "pack", "deal") if (value := getattr(self, name))},
                 **({} if self.setting is None else {"setting": dict(self.setting)}),
             }
         )
@@ -280,7 +285,7 @@ def _header_error(header: object) -> str:
     if header["format"] != FORMAT or type(header["format"]) is not int:
         return f"the format is not {FORMAT}: another version of the game wrote it"
     kinds = {"format": int, "engine": int, "level": str, "digest": str, "seed": int, "student": str}
-    wrong = set(header) - {"setting", "play", "began", "pack"} != set(kinds)
+    wrong = set(header) - {"setting", "play", "began", "pack", "deal"} != set(kinds)
     if wrong or any(type(header[name]) is not kind for name, kind in kinds.items()):
         return f"a header needs the keys {', '.join(kinds)}"
     if not _ID.match(header["level"]) or len(header["level"]) > 40:
@@ -289,6 +294,8 @@ def _header_error(header: object) -> str:
         return "“digest” is not a SHA-256 digest"
     if not 0 <= header["seed"] <= 2**63 or not 0 <= header["engine"] <= 10**6:
         return "a number is out of range"
+    if type(deal := header.get("deal", 0)) is not int or not 0 <= deal <= MAX_DEAL:
+        return f"“deal” is not a number from 0 to {MAX_DEAL:,}"
     if not isinstance(header.get("setting", {}), Mapping):
         return "“setting” is not a table"
     play, began, pack = (header.get(name, "") for name in ("play", "began", "pack"))
@@ -312,6 +319,7 @@ def _header(record: Mapping[str, Any]) -> Header:
         play=record.get("play", ""),
         began=record.get("began", ""),
         pack=record.get("pack", ""),
+        deal=record.get("deal", 0),
     )
 
 

@@ -23,10 +23,13 @@ MAX_PLAYS: Final = 1_000
 
 
 class LevelCache:
-    """The playable stages of a level, each with its oracle. All are created on first use."""
+    """The playable stages of a level, each with its oracle. All are created on first use.
 
-    def __init__(self, level: Level, seed: int = 0) -> None:
-        self.level, self._seed = level, seed
+    `undealt` is the cache of the same level without its deal. It serves the stages that deal no cases.
+    """
+
+    def __init__(self, level: Level, seed: int = 0, undealt: "LevelCache | None" = None) -> None:
+        self.level, self._seed, self._undealt = level, seed, undealt
         self._stages: dict[int, PlayableStage] = {}
         self._oracles: dict[int, Oracle] = {}
         self._numbers: dict[int, int] = {}
@@ -36,8 +39,14 @@ class LevelCache:
         """A new playable form of a stage, with agents of its own."""
         return PlayableStage(self.level.stages[stage], self._seed)
 
+    def _shared(self, stage: int) -> "LevelCache | None":
+        task = self.level.stages[stage].task
+        return None if task is not None and task.kind == "cases" else self._undealt
+
     def playing(self, stage: int, patience: SearchLimits) -> PlayableStage:
         """The playable form of a stage. `patience` limits its agents if it is not cached yet."""
+        if shared := self._shared(stage):
+            return shared.playing(stage, patience)
         if stage not in self._stages:
             self._stages[stage] = self.make(stage)
             self._stages[stage].set_limits(patience)
@@ -47,9 +56,13 @@ class LevelCache:
         """Set new limits for the agents of all cached stages."""
         for playing in self._stages.values():
             playing.set_limits(patience)
+        if self._undealt:
+            self._undealt.set_limits(patience)
 
     def oracle(self, stage: int) -> Oracle:
         """The oracle of a stage. It works on a copy of the stage, so it can run in any thread."""
+        if shared := self._shared(stage):
+            return shared.oracle(stage)
         if stage not in self._oracles:
             self._oracles[stage] = SolverCache(lambda: self.make(stage), solve)
         return self._oracles[stage]
@@ -76,10 +89,12 @@ class SharedLevelCache:
     """
 
     def __init__(self) -> None:
-        self._caches: dict[tuple[str, int, int], tuple[LevelCache, int]] = {}
+        self._caches: dict[tuple[str, tuple[int, ...], int], tuple[LevelCache, int]] = {}
 
     def __call__(self, level: Level, seed: int) -> LevelCache:
-        key = level.digest, level.stages[0].scenario.rules, seed
+        if level.deal:
+            return LevelCache(level, seed, self(level.with_deal(0), seed))
+        key = level.digest, level.stage_rules, seed
         workings, used = self._caches.pop(key, (None, 0))
         if workings is None or used >= MAX_PLAYS:
             workings, used = LevelCache(level, seed), 0

@@ -40,6 +40,8 @@ MAX_ARGUED = 1_000_000
 FORECAST_HINT: Final = 2
 """The hint of a stage that turns the forecast on."""
 
+NO_MOVE_HINT: Final = "There are no more hints: in this homework, you have to find the move yourself."
+
 CAPTURE_FIRST: Final = KeyText("Decide first: {letter-x} captures, {letter-c} lets through.")
 _FATE_FIRST: Final = KeyText(
     "Decide first: {cycle} changes what happens to a letter, {letter-c} lets it through."
@@ -168,6 +170,8 @@ class LevelGame(Game):
             case moves.Hint():
                 after = self.oracle.count_hint(position).updated(feedback="")
                 return Step(after, move.record, hints=self._hints(after, limits) if answers else ())
+            case moves.Helped():
+                after = position.updated(score=replace(position.score, helped_before=True))
             case moves.AskHints():
                 return Step(position, hints=self._hints(position, limits))
             case moves.TryOut() if conflict := position.hidden_conflict:
@@ -231,7 +235,7 @@ class LevelGame(Game):
             return position.updated(feedback=f"{text} {solution.because.text}")
         return position.updated(
             score=replace(position.score, false_claims=position.score.false_claims + 1),
-            refutation=solution.run,
+            refutation=solution.run if self.level.move_hints else None,
             feedback=f"It can be done{claims.scope(self.turns(position.stage), ', from one of the tents')}.",
         )
 
@@ -243,7 +247,8 @@ class LevelGame(Game):
     # Queries.
 
     def _hints(self, position: Position, limits: SearchLimits) -> tuple[str, ...]:
-        return tuple(hint.text for hint in self.oracle.hints_taken(position, limits))
+        taken = self.oracle.hints_taken(position, limits)
+        return tuple(hint.text if self.level.move_hints or hint.tier < 3 else NO_MOVE_HINT for hint in taken)
 
     def ask_verdict(self, position: Position, limits: SearchLimits) -> Position:
         stage, runs = position.stage, (position.beginning, position.run)

@@ -134,6 +134,11 @@ class Hint(Move, kind="hint"):
 
 
 @dataclass(frozen=True)
+class Helped(Move, kind="hint", name="helped"):
+    """Carry over the help that the student had in another attempt at the same homework."""
+
+
+@dataclass(frozen=True)
 class ToggleOracle(Move, kind="consult"):
     """Turn the oracle's verdicts on or off."""
 

@@ -2,7 +2,7 @@
 
 import os
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Final, TypeVar
 
 from engine.machine import RULES
@@ -13,10 +13,13 @@ from levels.format.play_digest import play_digest
 from levels.player_data.home import Home
 from levels.player_data.recorder import Recorder
 from levels.player_data.transcript import Header, Transcript
+from levels.session.homework import deal_of, had_help
 from levels.session.level_cache import LevelCache
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
+from levels.session.moves import Helped
 from levels.session.session import Session
+from levels.session.stars import Score
 from levels.stage.turns import Stopped
 
 C = TypeVar("C", bound=Session)
@@ -39,8 +42,24 @@ def open_match(
     """
     if home is None:
         return LevelSession(level, seed, chapter, patience=patience)
-    recorder = home.begin(Header(level.id, level.play_digest or level.digest, seed, student))
-    return recording_session(lambda record: LevelSession(level, seed, chapter, record, patience), recorder)
+    header = Header(level.id, level.play_digest or level.digest, seed, student or home.student)
+    if home.pack:
+        # The lecturer may grade with an older release, which refuses newer rules.
+        header = replace(header, rules=max(stage.oldest_rules for stage in level.stages))
+    if level.dealer:
+        number = os.urandom(16).hex()
+        deal = deal_of(level.dealer, header.student or number)
+        header, level = replace(header, play=number, pack=level.dealer, deal=deal), level.with_deal(deal)
+    recorder = home.begin(header)
+    session = recording_session(lambda record: LevelSession(level, seed, chapter, record, patience), recorder)
+    _carry_help(session, home)
+    return session
+
+
+def _carry_help(session: LevelSession, home: Home) -> None:
+    position = session.step.position
+    if session.level.deal and not position.over and position.asking_costs and had_help(home, session.level.id):
+        session.play(Helped())
 
 
 def resume(
@@ -64,6 +83,8 @@ def resume(
     transcript, recorder = home.resume(path)
     try:
         form, seed = level_for_transcript(transcript.header, level), transcript.header.seed
+        if transcript.header.pack and any(stage.rules_in_doubt for stage in form.stages):
+            form = form.with_stage_rules(_replay_as_played(transcript, form, LevelCache)[1].stage_rules)
         session = recording_session(
             lambda record: LevelSession(form, seed, chapter, record, patience), recorder, transcript.moves
         )
@@ -73,6 +94,7 @@ def resume(
     # Other predictions are not worth a notice.
     if play_digest(form.data, form.bet) != play_digest(level.data, level.bet):
         session.update_position(feedback=EARLIER)
+    _carry_help(session, home)
     return session
 
 
@@ -128,7 +150,7 @@ def level_for_transcript(header: Header, level: Level) -> Level:
     form = played_version(level, header.digest)
     if form is None:
         raise Refused("The level has changed since this was played.")
-    return form.with_rules(header.rules)
+    return form.with_rules(header.rules).with_deal(header.deal)
 
 
 def mismatch_reason(header: Header, level: Level) -> str:
@@ -150,6 +172,7 @@ class Replayed:
         reason: what is wrong with it, in one sentence; "" if nothing is.
         won, stars: the real result.
         whole: whether all moves could be made.
+        scores: the score at the moment when each stage was won.
     """
 
     match: Session
@@ -158,6 +181,7 @@ class Replayed:
     won: bool
     stars: int
     whole: bool = True
+    scores: tuple[Score, ...] = ()
 
 
 def replay(
@@ -167,13 +191,36 @@ def replay(
 
     To replay many in sequence, pass a `SharedLevelCache` as `workings`.
     """
-    form, seed = level_for_transcript(transcript.header, level), transcript.header.seed
-    return replay_session(transcript, LevelSession(form, seed, workings=workings(form, seed)))
+    return _replay_as_played(transcript, level_for_transcript(transcript.header, level), workings)[0]
+
+
+def _replay_as_played(
+    transcript: Transcript, level: Level, workings: Callable[[Level, int], LevelCache]
+) -> tuple[Replayed, Level]:
+    """Replay a transcript under the rules that fit it, and return the level with those rules.
+
+    Release 0.2.0 stamped every game with version 4, but played a stage under version 3 if the player's copy had
+    a certain kind of reference. So if the replay fails in such a stage, the other version is tried.
+    """
+    seed = transcript.header.seed
+    found = replay_session(transcript, LevelSession(level, seed, workings=workings(level, seed)))
+    while found.line and transcript.header.rules == 4:
+        stage, rules = found.match.step.position.stage, list(level.stage_rules)
+        if not level.stages[stage].rules_in_doubt:
+            break
+        rules[stage] = 3 if rules[stage] == 4 else 4
+        other = level.with_stage_rules(rules)
+        again = replay_session(transcript, LevelSession(other, seed, workings=workings(other, seed)))
+        if 0 < again.line <= found.line:
+            break
+        found, level = again, other
+    return found, level
 
 
 def replay_session(transcript: Transcript, match: Session) -> Replayed:
     """Replay a transcript in a new session, and compare the results."""
     line, why, whole = 0, "", True
+    scores: list[Score] = []
     for number, move in enumerate(transcript.moves, 2):
         try:
             match.move(move)
@@ -182,6 +229,8 @@ def replay_session(transcript: Transcript, match: Session) -> Replayed:
             if not line:
                 line, why = number, str(refused)
             break
+        if len((score := match.step.position.score).spent) > len(scores):
+            scores.append(score)
         if move["move"] == "end" and not line:
             stated = (bool(move["won"]), int(move["stars"]))
             end = _end_of(match)
@@ -189,7 +238,7 @@ def replay_session(transcript: Transcript, match: Session) -> Replayed:
             if stated != actual:
                 line, why = number, f"The file says {_end(*stated)}, but the result is {_end(*actual)}."
     end = _end_of(match)
-    return Replayed(match, line, why, bool(end["won"]), int(end["stars"]), whole)
+    return Replayed(match, line, why, bool(end["won"]), int(end["stars"]), whole, tuple(scores))
 
 
 def _end(won: bool, earned: int) -> str:

@@ -293,8 +293,7 @@ class Position:
     @property
     def asking_costs(self) -> bool:
         """Whether the next hint or verdict would cost a star."""
-        helped = self.score.hints or self.score.consulted or self.score.shown_line
-        return self.level is not None and not self.viewing and not helped
+        return self.level is not None and not self.viewing and not self.score.helped
 
     @property
     def hints_taken(self) -> int:

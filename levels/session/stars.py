@@ -1,6 +1,6 @@
 """The three stars of a won level: for the goal, for par, and for playing without help."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Final
 
 from levels.format.level import Level
@@ -9,6 +9,8 @@ from levels.stage.task import Answered
 
 ORACLE_WARNING: Final = "It costs a star. You pay once: after that, all help in this level is free."
 """The warning shown before the first question to the oracle."""
+
+HELPED_BEFORE: Final = "you had help in an earlier attempt"
 
 MIN_QUESTIONS: Final = 5
 SKIPPED_PREDICTION: Final = "prediction skipped"
@@ -44,6 +46,7 @@ class Score:
         consulted: whether the oracle was ever on.
         shown_line: whether the player watched the winning line after a false claim.
         answers: the questions with their answers, if this was an exam.
+        helped_before: whether the player had help in another attempt at the same homework.
     """
 
     spent: tuple[int | None, ...]
@@ -55,12 +58,22 @@ class Score:
     consulted: bool = False
     shown_line: bool = False
     answers: tuple[Answered, ...] = ()
+    helped_before: bool = False
+
+    @property
+    def helped(self) -> bool:
+        return bool(self.hints or self.consulted or self.shown_line or self.helped_before)
 
 
 def stars(level: Level, score: Score) -> tuple[Star, ...]:
     if score.answers:
         return _for_answers(sum(each.right for each in score.answers), len(score.answers))
     return (_goal(level), _par(level, score), _unaided_star(level, score))
+
+
+def stars_so_far(level: Level, score: Score) -> int:
+    """The stars that the level would give if it ended after the stages that have been won."""
+    return sum(star.earned for star in stars(replace(level, stages=level.stages[: len(score.spent)]), score))
 
 
 def _for_answers(right: int, of: int) -> tuple[Star, ...]:
@@ -119,6 +132,8 @@ def _unaided_star(level: Level, score: Score) -> Star:
         return Star("on your own", False, "you asked whether you could still win")
     if score.shown_line:
         return Star("on your own", False, "you watched the solution")
+    if score.helped_before:
+        return Star("on your own", False, HELPED_BEFORE)
     if level.bet is not None and score.bet != level.bet.answer:
         return Star("on your own", False, "you lost the bet")
     return Star("on your own", True, "no hint" + (", and you won the bet" if level.bet else ""))

@@ -10,11 +10,11 @@ from engine.play_out import play as play_out
 from engine.play_out import with_script
 from engine.properties import find_property
 from engine.run import Run
+from levels.format.build_model import build
 from levels.format.cast import Cast
 from levels.format.level import Stage
 from levels.format.task_tables import task_form
 from levels.stage.agents import agents
-from levels.stage.build_model import build
 from levels.stage.solution import amount
 from levels.stage.task import Judgement, Task
 from levels.stage.turns import RandomAgent, Turns

@@ -23,12 +23,12 @@ from engine.oracle.epistemic.possible_traitors import (
 )
 from engine.oracle.question import Explanation, SearchLimits
 from engine.run import Run
+from levels.format.build_model import build
 from levels.format.level import Stage, StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.io.problems import Problem
 from levels.phrases import number_word, shown
-from levels.stage.build_model import build
 from levels.stage.solution import Solution, line_of
 from levels.stage.task import Hint, Judgement, Task, Tier
 from levels.stage.turns import Turns

@@ -10,6 +10,7 @@ from typing import Any, ClassVar, Final, Literal, Self
 
 from pydantic import Field
 
+from engine.cached import cached_property
 from engine.configuration import Choice, Option, Subject
 from engine.grammar import join_names
 from engine.journal import Entry
@@ -34,6 +35,7 @@ TICKS: Final = ("no", "yes")
 NEXT: Final = "next case"
 _CACHED_CASES: Final = 32
 _SERIES_AHEAD: Final = 5
+_DEALS_AHEAD: Final = 24
 
 
 class CasesTask(TaskTables):
@@ -134,7 +136,19 @@ class Cases(Task[CasesState]):
     # The transition relation.
 
     def initial(self) -> CasesState:
-        return CasesState()
+        return CasesState(self._first_series)
+
+    @cached_property
+    def _first_series(self) -> int:
+        """0, or the first series from the student's deal on whose cases have as many targets as series 0."""
+        deal = self.argument.stage.deal
+        if not deal:
+            return 0
+
+        def sizes(series: int) -> list[int]:
+            return [len(self._deal(series, number).targets) for number in range(self.length)]
+
+        return next((series for series in range(deal, deal + _DEALS_AHEAD) if sizes(series) == sizes(0)), deal)
 
     def batch(self, configuration: CasesState, owners: Collection[str] | None = None) -> tuple[Choice, ...]:
         if self._won(configuration) or (owners is not None and PLAYER not in owners):

@@ -22,6 +22,7 @@ from engine.oracle.explore import explore
 from engine.owner import Owner
 from engine.protocols.raft.machine import Raft
 from engine.run import Run
+from levels.format.build_model import build
 from levels.format.field_types import Label
 from levels.format.level import Stage, StageTables
 from levels.format.poke_text import parse_poke
@@ -30,7 +31,6 @@ from levels.format.task_tables import TaskTables
 from levels.io.problems import Problem
 from levels.key_text import KeyText
 from levels.phrases import format_sentence
-from levels.stage.build_model import build
 from levels.stage.cluster_goals import RESULTS, Progress, Standing, verdict
 from levels.stage.task import Hint, Judgement, Repaired, Task, Tier
 

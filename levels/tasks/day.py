@@ -28,13 +28,13 @@ from engine.owner import SCHEDULER
 from engine.properties import find_property
 from engine.protocols.middleware.group.messages import ordinal
 from engine.run import Run
+from levels.format.build_model import build
 from levels.format.field_types import Process
 from levels.format.level import Stage, StageTables
 from levels.format.scenario import Scenario
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.io.problems import Problem, join_words
-from levels.stage.build_model import build
 from levels.stage.playable import stage_agents
 from levels.stage.solution import Pick, Solution
 from levels.stage.task import Hint, Judgement, Repaired, Task, Tier

@@ -22,6 +22,7 @@ from engine.play_out import play
 from engine.properties import find_property
 from engine.protocols import PROTOCOLS
 from engine.run import Run
+from levels.format.build_model import build
 from levels.format.earlier_rules import current_parameters
 from levels.format.level import Stage, StageTables
 from levels.format.network import KNOBS, keys_of
@@ -30,7 +31,6 @@ from levels.format.stage_tables import Reference
 from levels.io.problems import Problem, join_words
 from levels.phrases import amount, shown
 from levels.stage.agents import agents
-from levels.stage.build_model import build
 from levels.stage.solution import Pick, Solution
 from levels.stage.task import AudienceResult, Hint, Judgement, PendingJudgement, Rejection, Repaired, Task, Tier
 from levels.stage.turns import Turns

@@ -17,11 +17,11 @@ from engine.properties import find_property
 from engine.protocols.asynchronous.double_spend_odds import Theft, theft
 from engine.protocols.asynchronous.longest_chain import ATTACKER, KEEP_MINING, PUBLISH, LongestChain, Race
 from engine.run import Run
+from levels.format.build_model import build
 from levels.format.level import Stage, StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.io.problems import Problem
-from levels.stage.build_model import build
 from levels.stage.task import Hint, Judgement, Task, Tier
 
 Picks = tuple[int, ...]

@@ -12,6 +12,7 @@ from engine.owner import Owner
 from engine.play_out import with_script
 from engine.run import Run
 from levels.advice.solver_cache import SolverCache
+from levels.format.build_model import build
 from levels.format.cast import CastEntry
 from levels.format.stage_tables import Player
 from levels.key_text import KeyText
@@ -22,7 +23,6 @@ from levels.session.move_rules import Refused, Status, history_refusal
 from levels.session.position import Position, Step
 from levels.session.run_moves import advance
 from levels.stage.agents import agent, oracle
-from levels.stage.build_model import build
 from levels.stage.preview import preview_run
 from levels.stage.snapshot import MoveKind, Part, Snapshot
 from levels.stage.turns import RandomAgent, Turns

@@ -16,11 +16,11 @@ from engine.oracle.plans.plan import Plan, count_traffic
 from engine.orders import ATTACK, RETREAT
 from engine.protocols.synchronous.phase_king import NOTHING, PhaseKing, PhaseKingState, Voice
 from engine.run import Run
+from levels.format.build_model import build
 from levels.format.campaign import shipped
 from levels.format.scenario import Scenario
 from levels.player_data.transcript import Header
 from levels.session.opening import level_for_transcript
-from levels.stage.build_model import build
 from levels.stage.playable import PlayableStage
 from tests.campaign.test_lesson_facts import table
 from tests.campaign.test_machines_facts import holding, plan

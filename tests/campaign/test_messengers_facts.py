@@ -8,10 +8,10 @@ import pytest
 from engine.day import Fault, day
 from engine.properties import find_property
 from engine.run import Run
+from levels.format.build_model import build
 from levels.format.campaign import shipped
 from levels.session.level_session import LevelSession
 from levels.session.moves import Dispatch, Draft, NextStage
-from levels.stage.build_model import build
 from levels.tasks.day import DayState, FaultInjectionTask
 from levels.tasks.judges.offices import inject_fault
 from tests.campaign.test_machines_facts import holding, plan

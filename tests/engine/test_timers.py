@@ -19,9 +19,9 @@ from engine.protocols.raft.state import Appended, AppendEntries, LogEntry, Reque
 from engine.run import Run
 from engine.scripted_agents import Script, ScriptError, Step
 from engine.timing.asynchronous import Asynchronous
+from levels.format.build_model import build
 from levels.format.scenario import Scenario
 from levels.format.scenario_file import read_scenario
-from levels.stage.build_model import build
 from tests.soak import scaled
 
 ROOT = Path(__file__).parents[2]

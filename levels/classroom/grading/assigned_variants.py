@@ -9,6 +9,7 @@ import secrets
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
+from itertools import product
 from typing import Any, Final, Protocol
 
 from levels.classroom.grading.homework import Homework
@@ -47,10 +48,19 @@ class ByKey:
 
 @dataclass(frozen=True)
 class ByTable:
-    """Looks up variants in `rows`: student -> level -> play digest."""
+    """Looks up variants in `rows`: student -> level -> play digest.
+
+    `others` has the digests that the student got from earlier versions of a level, or under another ID.
+    """
 
     homework: Homework
     rows: Sequence[Mapping[str, str]]
+    others: Sequence[Mapping[str, Sequence[str]]] = ()
+
+    def accepts(self, played: Level, student: str) -> bool:
+        """Whether `others` lists this variant for the student in row `student`."""
+        row = self.others[int(student)] if student.isdigit() and int(student) < len(self.others) else {}
+        return played.play_digest in row.get(played.id, ())
 
     def __call__(self, level: Level, student: str, said: str = "") -> Level:
         """See `VariantLookup`. `student` is a row number. For anything else, returns the level itself."""
@@ -99,18 +109,26 @@ def table_of(
     rows: dict[str, int] = {}
     numbers = {digest: rows.setdefault(id, len(rows)) for digest, id in hashes}
     variants: list[dict[str, str]] = [{} for _ in rows]
+    others: list[dict[str, list[str]]] = []
     if key is not None and homework.pack is not None:
         given = ByKey(homework, key)
         variants = [{level.id: given(level, id).play_digest for level in homework.pack.levels} for id in rows]
+        every = {level.id: list(versions(level)) for level in homework.pack.levels}
+        for id, own in zip(rows, variants, strict=True):
+            digests = {
+                level: {given(*each).play_digest for each in product(every[level], roster.by_id[id].ids)}
+                for level in every
+            }
+            others.append({level: sorted(digests[level] - {own[level]}) for level in every})
     table = {"format": 2, "salt": salt, "cost": cost, "students": numbers, "variants": variants}
-    return json.dumps(table, indent=1) + "\n"
+    return json.dumps({**table, "others": others}, indent=1) + "\n"
 
 
 def read_table(text: str, homework: Homework) -> tuple[HashedRoster, ByTable]:
     """The students and variants in a table that `table_of` has written."""
     table = json.loads(text)
     roster = HashedRoster(table["students"], table.get("salt", ""), table.get("cost", 0))
-    return roster, ByTable(homework, tuple(table["variants"]))
+    return roster, ByTable(homework, tuple(table["variants"]), tuple(table.get("others", ())))
 
 
 @lru_cache(maxsize=256)

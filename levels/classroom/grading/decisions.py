@@ -8,7 +8,7 @@ from datetime import datetime, time, timedelta
 from hashlib import sha256
 from typing import Final
 
-from levels.classroom.clock import END_OF_DAY, ISO_TIME
+from levels.classroom.clock import END_OF_DAY, ISO_TIME, end_of_minute
 from levels.classroom.grading.decisions_file import DecisionsFile
 from levels.classroom.grading.homework import Homework
 from levels.classroom.roster import Roster
@@ -181,7 +181,7 @@ def _extension(text: str, homework: Homework) -> timedelta:
     if until.tzinfo and abs(until.year - due.year) < 2:
         until = until.astimezone(due.tzinfo)
     # The difference on the clock, which `days_begun` expects.
-    extension = until.replace(tzinfo=None) - due.replace(tzinfo=None)
+    extension = end_of_minute(until).replace(tzinfo=None) - due.replace(tzinfo=None)
     if not 0 <= extension.days < 365:
         raise ValueError(
             f"“{text}” is not in the year after the deadline, {due:%Y-%m-%d %H:%M}: correct the date"

@@ -10,7 +10,7 @@ from typing import Any, Final, Literal
 
 from levels.classroom.grading._downloads import parse_path
 from levels.classroom.grading._owners import Owners, Source, owners_of, player_id
-from levels.classroom.grading.assigned_variants import VariantLookup
+from levels.classroom.grading.assigned_variants import ByTable, VariantLookup
 from levels.classroom.grading.attempt_analysis import AttemptAnalysis, analyze_attempt
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.submissions import Submission
@@ -22,10 +22,12 @@ from levels.format.earlier_versions import played_version
 from levels.format.exam_file import QUESTIONS
 from levels.format.level import Level
 from levels.player_data.transcript import Header, Move, Transcript, TranscriptError, transcripts_in
+from levels.session.homework import has_own_deal
 from levels.session.level_cache import SharedLevelCache
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from levels.session.opening import Replayed, replay
+from levels.session.stars import stars_so_far
 
 Verdict = Literal["ok", "other-student", "other-level", "edited", "unfinished", "missing", "unreadable"]
 
@@ -33,6 +35,8 @@ MIN_IDENTICAL_TIMES: Final = 10
 """The number of identical move times that rules out a coincidence."""
 
 UNCHECKED: Final = "the variant's owner was not checked, because no key was given"
+
+FORMAT_1: Final = "played from a pack of format 1, and graded as such"
 
 SEED: Final = 0
 """The seed the game always uses. Any other would change the random draws."""
@@ -54,6 +58,8 @@ class Attempt:
         course: its tries and losing moves, if requested.
         player: the ID that determined its variant, which in a group or under blind marking is not the owner's.
         fingerprint: a hash of its content, whichever file it is in.
+        stages: how many stages its level has; 0 unless it is from a pack of format 2.
+        stage_stars, unaided: the stars after each stage that was won, and how many of those had the third star.
     """
 
     level: str
@@ -72,6 +78,9 @@ class Attempt:
     course: AttemptAnalysis | None = None
     player: str = ""
     fingerprint: str = field(default="", compare=False)
+    stages: int = 0
+    stage_stars: tuple[int, ...] = ()
+    unaided: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -217,7 +226,8 @@ class Grader:
             return replace(attempt, verdict="other-level", reason=changed)
         level, expected, played = found
         try:
-            replayed = replay(play, played, self._level_cache)
+            form = self.homework.pack.under_own_rules(played) if header.deal and self.homework.pack else played
+            replayed = replay(play, form, self._level_cache)
         except Refused as refused:
             return replace(attempt, verdict="other-level", reason=_as_clause(str(refused)))
         attempt = self._with_result(attempt, replayed, play.moves)
@@ -234,6 +244,13 @@ class Grader:
             if header.student and not owner and header.student != student:
                 whose += f"; it names “{header.student}”, who is not in the roster"
             return _rejected(attempt, "other-student", f"it was played on {whose}")
+        if header.deal and not has_own_deal(header):
+            return _rejected(attempt, "other-student", "it was dealt for another student")
+        if not header.deal and (pack := self.homework.pack) and pack.format > 1:
+            if not pack.upgraded or header.pack != pack.id:
+                reason = "it was not played from this pack or from an assignment of it"
+                return _rejected(attempt, "other-level", reason)
+            attempt = replace(attempt, reason=f"{attempt.reason}; {FORMAT_1}")
         if header.seed != SEED:
             reason = f"the game plays levels with the seed {SEED}, not {header.seed}"
             return _rejected(attempt, "edited", reason)
@@ -260,10 +277,13 @@ class Grader:
             if digest in (expected.play_digest, expected.digest):
                 return version, expected, expected
             every = variants(version) if varies else (version,)
-            # A table of variants covers one version, and says nothing about the others.
-            if any(each.digest == expected.digest for each in every):
-                played = (each for each in every if digest in (each.play_digest, each.digest))
-                found = found or next(((version, expected, each) for each in played), None)
+            played = next((each for each in every if digest in (each.play_digest, each.digest)), None)
+            if played and isinstance(self.given, ByTable) and self.given.accepts(played, student):
+                return version, played, played
+            # An older table of variants covers one version, and says nothing about the others.
+            covered = bool(getattr(self.given, "others", ())) or any(e.digest == expected.digest for e in every)
+            if played and covered:
+                found = found or (version, expected, played)
         return found
 
     def _describe_owner(self, level: Level, played: Level) -> str:
@@ -288,6 +308,12 @@ class Grader:
         assert isinstance(play, LevelSession)
         solved = replayed.won and replayed.whole
         lost = not solved and play.status == "lost"
+        level = play.level
+        if level.deal and not level.exam:
+            stars = tuple(stars_so_far(level, score) for score in replayed.scores)
+            right_bet = level.bet is None or play.bet_made == level.bet.answer
+            unaided = sum(right_bet and not score.helped for score in replayed.scores)
+            attempt = replace(attempt, stages=len(level.stages), stage_stars=stars, unaided=unaided)
         return replace(
             attempt,
             verdict="ok" if solved or lost else "unfinished",
@@ -297,7 +323,7 @@ class Grader:
             counts=True,
             right=sum(each.right for each in play.answers) if play.level.exam else None,
             bet=_guessed_right(play),
-            help=play.hints_used + play.consulted,
+            help=play.hints_used + play.consulted + bool(attempt.stages and play.shown_line),
             course=analyze_attempt(play, moves) if self.courses else None,
         )
 
@@ -340,6 +366,8 @@ def _result(play: LevelSession, solved: bool) -> str:
         return f"{3 - len(missing)} of 3 stars: {'; '.join(missing)}" if missing else "all three stars"
     stages = len(play.level.stages)
     where = f"in stage {play.stage + 1} of {stages}" if stages > 1 else ""
+    if play.level.deal and (won := len(play.spent_by_stage)):
+        return f"{won} of {stages} stages won"
     if play.status == "lost":
         return f"lost {where}".strip()
     return "not played to the end" + (f": it stops {where}" if where else "")

@@ -4,13 +4,17 @@ import os
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
+from levels.classroom.clock import end_of_minute
 from levels.classroom.pack import Pack, is_pack, open_pack
 from levels.format import campaign
 from levels.format.exam_file import QUESTIONS
 from levels.format.level import Level
 from levels.format.load import load
+
+if TYPE_CHECKING:
+    from levels.classroom.grading.grader import Attempt
 
 
 @dataclass(frozen=True)
@@ -56,6 +60,13 @@ class Homework:
             return self.pack.points(stars, solved, answers)
         return stars if answers is None else answers
 
+    def points_of(self, attempt: "Attempt") -> int | float:
+        """The points for an attempt, with the share that its won stages earn."""
+        points = self.points(attempt.stars, attempt.solved, attempt.right)
+        if self.pack is None or not attempt.stage_stars:
+            return points
+        return max(points, self.pack.share(attempt.stage_stars[: attempt.stages - 1], attempt.stages))
+
     @property
     def max_points(self) -> int | float:
         return sum(self.max_points_of(id) for id in self.expected)
@@ -71,7 +82,8 @@ class Homework:
 
     @property
     def due(self) -> datetime | None:
-        return None if self.pack is None else self.pack.due
+        """The last moment that is on time."""
+        return end_of_minute(self.pack.due) if self.pack and self.pack.due else None
 
 
 def homework_of(path: str | os.PathLike[str] | None, student: str = "") -> Homework:

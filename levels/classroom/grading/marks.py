@@ -12,6 +12,7 @@ from typing import Final, NamedTuple
 
 from levels.classroom.grading._downloads import parse_path
 from levels.classroom.grading._owners import Source
+from levels.classroom.grading.earlier_help import after_earlier_help
 from levels.classroom.grading.grader import Attempt, Graded, Verdict
 from levels.classroom.grading.homework import Homework
 from levels.classroom.identity import Identifier, same_id
@@ -135,6 +136,10 @@ class Marks:
                 for trait in attempt.traits:
                     self._players.setdefault(trait, set()).add(person.id)
                 person.entries.append(_Entry(attempt, graded, number, when))
+            attempts = [each.attempt for each in person.entries]
+            person.entries = [
+                each._replace(attempt=after_earlier_help(each.attempt, attempts)) for each in person.entries
+            ]
 
     def _file_rows(self, graded: Graded) -> Iterator[Mark]:
         """The rows for problems with a file as a whole."""
@@ -170,7 +175,7 @@ class Marks:
         )
 
     def _points(self, attempt: Attempt) -> int | float:
-        return self.homework.points(attempt.stars, attempt.solved, attempt.right) if attempt.counts else 0
+        return self.homework.points_of(attempt) if attempt.counts else 0
 
     # The rows.
 
@@ -254,7 +259,7 @@ class Marks:
             tuple(same),
             attempt.began,
             attempt.seconds,
-            attempt.help,
+            _total_help(person, attempt) if attempt.stages else attempt.help,
             graded.file,
             graded.source,
         )
@@ -267,6 +272,15 @@ class Marks:
         if due is None or not attempt.began:
             return ""
         return "late, as reported" if _start_time(attempt) + (attempt.seconds or 0) > due.timestamp() else ""
+
+
+def _total_help(person: _Person, attempt: Attempt) -> int:
+    """The help in all attempts at a level. One that was submitted again, perhaps longer, counts once."""
+    help: Counter[object] = Counter()
+    for each, *_ in person.entries:
+        if each.level == attempt.level:
+            help[each.traits[:1]] = max(help[each.traits[:1]], each.help or 0)
+    return help.total()
 
 
 def _missing_row(person: _Person, name: str, level: str, files: Sequence[tuple[int, Mark]]) -> Mark:

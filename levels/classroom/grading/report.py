@@ -129,7 +129,7 @@ def _level(homework: Homework, level: Insight, picture: str | None) -> Iterator[
         f"{len(level.solved)} solved it, {len(level.stuck)} did not, {len(level.missing)} submitted nothing."
     ]
     if level.tries is not None:
-        facts.append(f"Median number of completed attempts: {level.tries:g}.")
+        facts.append(f"Median number of completed attempts in the submitted games: {level.tries:g}.")
     if level.right + level.wrong:
         facts.append(f"{level.right} of {level.right + level.wrong} predicted correctly.")
     yield f"<p>{' '.join(facts)}</p>"

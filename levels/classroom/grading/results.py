@@ -282,7 +282,7 @@ def _apply_decisions(row: Mark, cases: Sequence[Case], decisions: Decisions, hom
             return replace(row, points=0)
     for code, about, attempt in cases:
         if decisions.ruling(code) == "accepted" and attempt is not None and attempt.level == row.level:
-            points = homework.points(attempt.stars, attempt.solved, attempt.right)
+            points = homework.points_of(attempt)
             if points > row.points:
                 row = replace(
                     row,

@@ -7,8 +7,8 @@ from typing import Final
 
 from engine.cached import cached_property
 from engine.run import Run
+from levels.format.build_model import build
 from levels.format.level import StageTables
-from levels.stage.build_model import build
 from levels.tasks.arguments import Argument, Case, Marks
 
 VILLAGES: Final = ("Ash", "Birch", "Cedar", "Elm", "Holly", "Oak")

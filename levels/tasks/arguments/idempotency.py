@@ -9,8 +9,8 @@ from typing import Final, NamedTuple
 from engine.owner import NETWORK
 from engine.protocols.middleware.remote_call import SERVER, Server
 from engine.run import Run
+from levels.format.build_model import build
 from levels.format.level import StageTables
-from levels.stage.build_model import build
 from levels.tasks.arguments import Argument, Case, Marks
 
 Operations = Mapping[str, Callable[[int], int]]

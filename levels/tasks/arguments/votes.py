@@ -21,9 +21,9 @@ from engine.orders import ORDERS
 from engine.protocols.oral.eig_tree import Path
 from engine.run import Run
 from engine.timing.synchronous import Rounds
+from levels.format.build_model import inputs_of
 from levels.format.level import Stage, StageTables
 from levels.phrases import number_word, shown
-from levels.stage.build_model import inputs_of
 from levels.stage.playable import stage_agents
 from levels.tasks.arguments import Argument, Case, Marks
 

@@ -14,9 +14,9 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.oracle.two_generals.world_chain import Link, chain
 from engine.orders import ATTACK, RETREAT
 from engine.run import Run, View
+from levels.format.build_model import build
 from levels.format.plan_tables import Knob, KnobChoice
 from levels.phrases import join_names, upper
-from levels.stage.build_model import build
 from levels.tasks.judges import Judge, Outcome, Setting
 
 MARCH, STAY = "march", "stay"

@@ -9,10 +9,10 @@ from engine.grammar import join_names
 from engine.model import Model
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.properties import find_property
+from levels.format.build_model import build
 from levels.format.level import Stage
 from levels.format.plan_tables import PlanTask
 from levels.format.scenario import Scenario
-from levels.stage.build_model import build
 from levels.tasks.judges import Judge, Outcome, Setting
 
 PROMISE: Final = "promise"

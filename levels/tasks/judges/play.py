@@ -7,9 +7,9 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.play_out import play
 from engine.properties import find_property
 from engine.run import Run
+from levels.format.build_model import build
 from levels.phrases import upper
 from levels.stage.agents import agents
-from levels.stage.build_model import build
 from levels.tasks.judges import Judge, Outcome, Setting
 
 

@@ -10,9 +10,9 @@ from typing import Any
 from engine.events import Receive
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.run import Run
+from levels.format.build_model import build
 from levels.format.scenario import Scenario
 from levels.phrases import amount
-from levels.stage.build_model import build
 from levels.tasks.judges import Judge, Outcome, Setting
 
 HOURS = 8

@@ -6,9 +6,9 @@ from random import Random
 from engine.cluster.clock import Clock, without_limits
 from engine.cluster.moment import LEADER, Poke, TimedPoke
 from engine.cluster.pokes import run_script
+from levels.format.build_model import build
 from levels.format.poke_text import parse_poke
 from levels.format.scenario import Scenario
-from levels.stage.build_model import build
 from levels.war_room import Setting, ready_made
 
 

@@ -52,7 +52,7 @@ def assign(tmp_path, monkeypatch, capsys):
 def test_the_students_page_is_current_and_fits_one_screen():
     page = (Path(__file__).parents[3] / "docs/students.md").read_text(encoding="utf-8")
     assert page == general_instructions()
-    assert len(page.splitlines()) < 24
+    assert len(page.splitlines()) < 30
     assert max(map(len, page.splitlines())) <= 80
 
 

@@ -11,11 +11,11 @@ from engine.scripted_agents import ScriptError
 from levels.classroom.exchange import Exchange
 from levels.classroom.proof import answers
 from levels.classroom.seat_tables import NotExchangeable
+from levels.format.build_model import build
 from levels.format.level import Level
 from levels.format.load import loads
 from levels.io.errors import LevelErrors
 from levels.io.toml_text import toml_text
-from levels.stage.build_model import build
 from levels.stage.playable import stage_agents
 
 HEAD = {"format": 1, "id": "a", "title": "A", "source": "s", "idea": "i", "theorem": "t"}

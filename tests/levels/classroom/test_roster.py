@@ -209,3 +209,27 @@ def test_an_exact_id_beats_one_without_leading_zeros(tmp_path):
 def test_a_roster_can_be_sent_to_a_worker_after_a_lookup(tmp_path):
     roster = _read(tmp_path, CANVAS)
     assert roster.find("S-1") == pickle.loads(pickle.dumps(roster)).find("S-1") == roster.students[0]
+
+
+@pytest.mark.parametrize(
+    ("cell", "name"),
+    [
+        ("Rufus Okonkwo, Jr.", "Rufus Okonkwo, Jr."),
+        ("Okonkwo, Rufus, III", "Rufus Okonkwo, III"),
+        ("Okonkwo, Sr., Rufus", "Rufus Okonkwo, Sr."),
+        ("Okonkwo Jr., Rufus", "Rufus Okonkwo Jr."),
+        ("Ada King, Ph.D.", "Ada King, Ph.D."),
+        ("Rahman, Md", "Md Rahman"),
+        ("علی\u200cرضا کریمی", "علی\u200cرضا کریمی"),
+        ("Ada\u200c King", "Ada King"),
+    ],
+)
+def test_a_name_keeps_its_suffix_and_its_spelling(tmp_path, cell, name):
+    roster = _read(tmp_path, f'id,name\nx,"{cell}"\n')
+    assert roster.students[0].name == name
+    assert roster.find(name.replace("\u200c", "")) is roster.students[0]
+
+
+def test_an_id_that_an_earlier_release_made_from_a_name_still_finds_the_student(tmp_path):
+    roster = _read(tmp_path, 'name\n"Rufus Okonkwo, Jr."\nعلی\u200cرضا\n')
+    assert [roster.find(id) for id in ("Jr. Rufus Okonkwo", "علیرضا")] == list(roster.students)

@@ -10,10 +10,10 @@ from levels.advice.solver import solve_within_limits
 from levels.classroom.exchange import Exchange
 from levels.classroom.variants import variant, variants, why_no_variants
 from levels.format import campaign
+from levels.format.build_model import build
 from levels.format.level import Level, Stage
 from levels.format.load import loads
 from levels.io.toml_text import toml_text
-from levels.stage.build_model import build
 from levels.stage.playable import PlayableStage, stage_agents
 from tests.earlier_levels import earlier_level
 from tests.levels.classroom.samples import SEVEN

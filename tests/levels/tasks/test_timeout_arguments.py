@@ -6,8 +6,8 @@ from itertools import pairwise, product
 
 from engine.protocols.asynchronous.heartbeats import DEAD
 from engine.run import Run
+from levels.format.build_model import build
 from levels.format.campaign import shipped
-from levels.stage.build_model import build
 from levels.tasks.arguments.delays import NONE_SAFE, Delays
 from levels.tasks.arguments.timeouts import CRASH, Timeouts
 from levels.tasks.judges.watch import HOURS, Watch

@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import TextIO
 
 from levels.classroom.assignment import SUFFIX, variants_in
-from levels.classroom.assignment_folder import AssignmentFolder, StudentFile, as_assigned
+from levels.classroom.assignment_folder import AssignmentFolder, StudentFile, as_assigned, in_assigned_format
 from levels.classroom.course_key import make_key, read_key
 from levels.classroom.instructions import Access
 from levels.classroom.pack import Pack, open_pack
@@ -47,6 +47,7 @@ def assign(
     if same_file(roster, str(folder / "handout" / MAIL_MERGE)):
         raise file_error(roster, "is replaced on every run: copy it elsewhere to use it as the roster")
     key = _read_or_create_key(key_file, folder, err)
+    pack = in_assigned_format(pack, None if replace else folder)
     current, pack = pack, pack if replace else as_assigned(pack, folder, key)
     levels = [_variant_report(pack, id) for id in pack.ids]
     plan = AssignmentFolder(folder, pack, key, students)

@@ -14,6 +14,7 @@ from levels.io.errors import LevelErrors
 from levels.io.file_errors import file_error, write_file
 from levels.io.problems import join_words
 from levels.io.sanitize import clean
+from levels.io.toml_text import toml_text
 from levels.phrases import count
 from tui.cli.commands.check import check_paths
 from tui.cli.commands.output import print_json
@@ -29,6 +30,7 @@ def write_pack(
     as_json: bool = False,
     seconds: float | None = None,
     states: int | None = None,
+    move_hints: bool = True,
     out: TextIO,
     err: TextIO | None = None,
 ) -> int:
@@ -54,8 +56,16 @@ def write_pack(
     measured = {level.id: guessability(level, Limits(seconds, states)) for level in pack.levels}
     guessing = {id: each for id, each in measured.items() if each}
     warnings = _warnings(pack) + [f"{id}: {text}" for id, each in guessing.items() for text in each.warnings]
-    write_file(file, archive_of(pack.texts))
     left = _left_out(pack)
+    # The file that is being replaced may have been handed out, and its marks must not change.
+    if pack.format == 1 and _format_of(file, pack.id) == 1:
+        warnings.append(f"{clean(str(file))} keeps format 1. For new homework, write format = 2 in {PACK_FILE}")
+        pack = pack.in_format(1, move_hints=move_hints)
+    else:
+        pack = pack.in_format(2, move_hints=move_hints)
+    names = [name.removesuffix(".toml") for name in pack.texts if name != PACK_FILE]
+    head = toml_text({**pack.head, "order": names, "alike": sorted(pack.alike)})
+    write_file(file, archive_of({**pack.texts, PACK_FILE: head}))
     if as_json:
         record = {
             "file": str(file),
@@ -76,6 +86,15 @@ def write_pack(
     for warning in warnings:
         print(f"warning: {warning}", file=out)
     return 0
+
+
+def _format_of(file: Path, id: str) -> int | None:
+    """The format of the pack in this file; None if it holds no pack with this ID."""
+    try:
+        pack = open_pack(file)
+    except LevelErrors:
+        return None
+    return pack.format if pack.id == id else None
 
 
 def _is_packed(file: Path) -> bool:
@@ -101,7 +120,7 @@ def _warnings(pack: Pack) -> list[str]:
     for level in pack.levels:
         if keys := placeholder_keys(level):
             warnings.append(f"{level.id} contains placeholder text; still to write: {join_words(keys)}")
-        if any(stage.reference is None for stage in level.stages):
+        if not level.once and any(stage.reference is None for stage in level.stages):
             warnings.append(f"{level.id} has no [reference], so it was checked without a solution")
     return warnings
 

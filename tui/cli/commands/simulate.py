@@ -11,13 +11,13 @@ from engine.owner import Owner
 from engine.play_out import with_script
 from engine.run import Run
 from engine.scripted_agents import Script, ScriptError
+from levels.format.build_model import build
 from levels.format.campaign import file_of
 from levels.format.scenario_file import ScenarioFile, read_scenario
 from levels.io.errors import LevelErrors
 from levels.io.problems import Problem
 from levels.io.toml_source import read_source
 from levels.stage.agents import agents, nature_seed
-from levels.stage.build_model import build
 from levels.stage.unused_lines import unused_lines
 from tui.cli.commands.output import print_json
 from tui.cli.commands.run_report import Record, record, report_text

@@ -38,6 +38,8 @@ def score_summary(pack: "Homework", progress: "Progress", key: str) -> str:
         return f"{len(solved)} of {len(pack.ids)} done. {key} saves your submission."
     points = sum(pack.points(progress.stars(id), True) for id in solved)
     score = f"{points} of {pack.max_points} points"
+    if pack.format > 1 and any(progress.tried(id) and not progress.won(id) for id in pack.ids):
+        return f"{score}, plus a share for each stage won. {key} saves your submission."
     if not solved:
         order = "Nothing is locked: play in any order. " if len(pack.ids) > 1 else ""
         return f"{order}You can earn {pack.max_points} points."

@@ -5,10 +5,10 @@ from dataclasses import replace
 from typing import Any
 
 from engine.run import Run
+from levels.format.build_model import build
 from levels.format.plan_tables import TICK, Knob
 from levels.key_text import KeyText
 from levels.phrases import amount, format_sentence, shown, upper
-from levels.stage.build_model import build
 from levels.stage.snapshot import Snapshot
 from levels.tasks.judges import Outcome
 from levels.tasks.plan import Plan, PlanState

@@ -4,11 +4,11 @@ import pytest
 
 from engine.day import Fault, day
 from levels.format import campaign
+from levels.format.build_model import build
 from levels.format.load import load
 from levels.format.scenario import Scenario
 from levels.session.level_session import LevelSession
 from levels.session.moves import Dispatch, Draft, NextStage
-from levels.stage.build_model import build
 from levels.tasks.judges.offices import inject_fault
 from tests.earlier_levels import earlier_file
 from tests.tui.snapshots.states import solved

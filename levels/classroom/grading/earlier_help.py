@@ -1,0 +1,33 @@
+"""Counts help across a student's attempts at a level, in packs of format 2.
+
+The game carries help over by itself, but only among the attempts in one data folder.
+"""
+
+from collections.abc import Iterable
+from dataclasses import replace
+from datetime import datetime
+
+from levels.classroom.grading.grader import Attempt
+from levels.session.stars import HELPED_BEFORE
+
+
+def after_earlier_help(attempt: Attempt, others: Iterable[Attempt]) -> Attempt:
+    """The attempt without its third star, if one that had help ended before it began."""
+    if not attempt.unaided or not attempt.began:
+        return attempt
+    helped = (
+        each for each in others if each.level == attempt.level and each.counts and each.help and each.began
+    )
+    if all(_began(each) + (each.seconds or 0) >= _began(attempt) for each in helped):
+        return attempt
+    stars = tuple(each - (stage < attempt.unaided) for stage, each in enumerate(attempt.stage_stars))
+    attempt = replace(attempt, stage_stars=stars, unaided=0)
+    if not attempt.solved or stars[-1] == attempt.stars:
+        return attempt
+    _, _, missing = attempt.reason.partition(" of 3 stars: ")
+    reason = f"{stars[-1]} of 3 stars: {'; '.join(filter(None, (HELPED_BEFORE, missing)))}"
+    return replace(attempt, stars=stars[-1], reason=reason if attempt.verdict == "ok" else attempt.reason)
+
+
+def _began(attempt: Attempt) -> float:
+    return datetime.fromisoformat(attempt.began).timestamp()

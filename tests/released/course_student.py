@@ -1,0 +1,45 @@
+"""A student who wins every level of a homework and exports it: `course_student.py FILE ID SUBMISSION`.
+
+It uses only what release d6e8fee8 had, so it runs on every release with packs.
+"""
+
+import subprocess
+import sys
+
+from levels.classroom.homework import look_at, open_homework
+from levels.player_data.home import Home
+from levels.session.opening import open_match
+from levels.stage.solution import batch_along
+
+
+def win(game):
+    if game.level.bet is not None:
+        game.bet(game.level.bet.options.index(game.level.bet.answer))
+    while game.status == "playing":
+        claim = game.tables.claim
+        if claim is not None and game.solution_of(game.stage).verdict == "impossible":
+            game.claim()
+            if claim.asks:
+                game.argue(game.workings.number(game.stage, claim))
+        else:
+            if getattr(game.tables.task, "kind", "") == "cases":
+                answers = game.playing.model.reference_answers(None, 0, game.run)
+            else:
+                answers = dict(enumerate(batch_along(game.playing, game.run, game.solution_of(game.stage).run)))
+            for place, label in answers.items():
+                game.set(place, label)
+            game.dispatch()
+        if game.status == "between":
+            game.next_stage()
+    assert game.status == "won", game.level.id
+
+
+if __name__ == "__main__":
+    file, student, submission = sys.argv[1:]
+    home, homework = Home.default(), open_homework(file)
+    home.student = student
+    look_at(home, homework)
+    for level in homework.levels:
+        win(open_match(level, student=student, home=home))
+    command = [sys.executable, "-m", "strategikon"]
+    subprocess.run([*command, "export", file, "--student", student, "-o", submission], check=True)
