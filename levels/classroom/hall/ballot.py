@@ -12,9 +12,9 @@ from engine.actions import Capture
 from engine.configuration import Choice
 from engine.orders import ATTACK, ORDERS, RETREAT
 from engine.run import Run
+from levels.format.build_model import build
 from levels.option_text import option_text
 from levels.phrases import format_sentence, join_names, number_word, shown
-from levels.stage.build_model import build
 from levels.stage.picks import split_dispatches
 from levels.stage.playable import PlayableStage
 from levels.stage.task import Task

@@ -10,6 +10,17 @@ def stage_of(prediction: Prediction) -> int:
     return prediction.after if isinstance(prediction.after, int) else 0
 
 
+def answered_in(level: Level, prediction: Prediction) -> int:
+    """The index of the stage after which a prediction is answered.
+
+    A general's stages show one night each, so the answer waits until the audience has seen them all.
+    """
+    stage = stage_of(prediction)
+    while [each.player.role for each in level.stages[stage : stage + 2]] == ["general", "general"]:
+        stage += 1
+    return stage
+
+
 def audience_predictions(level: Level, *, has_ballot: bool) -> tuple[Prediction, ...]:
     """A level's predictions. A campaign level also asks those of its releases that it no longer asks a player.
 

@@ -11,7 +11,7 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.classroom.hall.ballot import Ballot, Option, ballot_of
 from levels.classroom.hall.outcome import Outcome, outcome
 from levels.classroom.hall.phone_votes import PhoneVotes
-from levels.classroom.hall.predictions import audience_predictions, stage_of
+from levels.classroom.hall.predictions import answered_in, audience_predictions, stage_of
 from levels.format.level import Bet, Level, Prediction
 from levels.format.placeholders import fill_outcome
 from levels.phrases import format_sentence
@@ -179,12 +179,14 @@ class Show:
             yield from pages[-1:] if predictions else pages
 
     def _result_pages(self, number: int) -> Iterator[Page]:
-        """A stage's outcomes, solution and lesson. Its predictions are answered before the next stage."""
+        """A stage's outcomes, solution and lesson, and the answers to the predictions that it settles."""
         stage, ballot, results = self.level.stages[number], self._ballots[number], self._results[number]
         if ballot is not None:
             yield from answers(ballot, self.combined_counts(str(number), ballot), results.outcomes)
         yield from results.pages
-        yield from map(self._guess_result, self._predictions(number))
+        for vote, each in self._guesses.items():
+            if isinstance(each, Prediction) and answered_in(self.level, each) == number:
+                yield self._guess_result(vote)
         yield from paragraphs(self._victory_text(number, stage.text.won if stage.text else None))
 
     def _victory_text(self, number: int, text: str | None) -> str:

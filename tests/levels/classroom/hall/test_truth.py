@@ -161,6 +161,16 @@ def test_a_prediction_is_answered_before_the_next_stage_contradicts_it() -> None
     assert said.index("got it right") < said.index("Receipts: 4")
 
 
+def test_a_generals_prediction_is_answered_after_the_night_that_shows_why() -> None:
+    said = text(*slides("hold-the-line"))
+    assert said.index("Tonight you can tell who it is") < said.index("got it right")
+
+
+def test_the_evenings_are_listed_before_the_audience_is_asked_about_them() -> None:
+    said = text(*slides("chain-of-worlds"))
+    assert said.index("Evening 2: letter 3 is taken") < said.index("How many more changes")
+
+
 def test_a_reason_that_fits_only_one_of_a_group_says_which() -> None:
     (page,) = [page for page in slides("endless") if page.head == "Those who chose one or two"]
     assert page.lines[0] == "With “one”:"

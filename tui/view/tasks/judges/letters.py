@@ -164,3 +164,7 @@ def result(trial: Trial, outcome: Outcome) -> Body:
         cells = (str(number + 1), world.title, *actions, "WRONG" if number in wrong else "right")
         rows.append(Row(cells, state="settled" if number in wrong else "waiting", why=why))
     return Rows(("", "evening", name(0), name(1), ""), tuple(rows))
+
+
+def facts(judge: Letters) -> list[str]:
+    return [f"Evening {number}: {world.title}." for number, world in enumerate(judge.worlds, 1)]
