@@ -77,7 +77,9 @@ def _facts(position: Position, voted: bool) -> list[str]:
         roads = [f"Roads: {line}" for line in body_lines(panels["roads"].body)] if "roads" in panels else []
         if voted:
             return [*roads, *known_facts(model.judge_)]
-        return [*roads, *_without_controls(main, "The choices, before any change:")]
+        table = _without_controls(main, "The choices, before any change:")
+        listed = " ".join(" ".join(table).split())
+        return [*roads, *(fact for fact in known_facts(model.judge_) if fact not in listed), *table]
     if role == "general":
         return inbox or (_delivered(snapshot) if isinstance(model, Model) else _without_controls(main))
     if role == "city" and voted:
