@@ -1,24 +1,28 @@
 """Hints for the current position, made from the oracle's answer.
 
-Tier 1 names a general, tier 2 the round that matters, and tier 3 an optimal move. If the goal can no
-longer be reached, the hints say so, and which move lost it. If it never could be, they lead to the proof.
-`strategikon check` compares the data in each hint with the oracle.
+Tier 1 names a general, tier 2 the round that matters, and tier 3 the next step of an optimal line, given the
+drafts. If the goal can no longer be reached, the hints say so, and which move lost it. If it never could be,
+they lead to the proof. `strategikon check` compares the data in each hint with the oracle.
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
-from typing import Any
+from dataclasses import dataclass, replace
+from typing import Any, Final
 
 from engine.configuration import Choice
+from engine.grammar import upper
 from engine.machine import Machine
 from engine.model import Model
 from engine.run import Run
 from levels.key_text import KeyText
 from levels.option_text import option_text
 from levels.phrases import round_text
+from levels.stage.move_hint import Change, move_hint
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution, batch_along
 from levels.stage.task import TIERS, Hint, Task, Tier
+
+_HONESTY_WINS: Final = "From here, you win just by playing honestly."
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,7 +30,7 @@ class HintContext:
     """The position for which a hint is made, and what the oracle says about it.
 
     Attributes:
-        drafts: index in the batch -> label, for choices that are set but not yet sent. Used by tasks.
+        drafts: index in the batch -> label, for choices that are set but not yet sent.
         now: the oracle's answer for this position.
         first: the oracle's answer for the start of the stage.
         back: the name of the step that lost the goal; "" if there is none, or it is not known.
@@ -44,9 +48,24 @@ class HintContext:
     returns: bool = True
 
 
+def is_lost(playing: PlayableStage, run: Run[Any], now: Solution, first: Solution) -> bool:
+    """Whether the stage could be won at its start, but not after `run`."""
+    failed = not playing.judge(run).reached if run.over else now.verdict == "impossible"
+    return failed and first.verdict == "winnable"
+
+
+def hint_count(authored: int) -> int:
+    """The number of hints in a stage with this many of the author's. The last is always the oracle's."""
+    return max(len(TIERS), authored + 1)
+
+
 def hint(asked: HintContext, tier: Tier) -> Hint:
-    if isinstance(asked.playing.model, Task):
-        return asked.playing.model.hint(asked.run, asked.drafts, tier)
+    if isinstance(task := asked.playing.model, Task):
+        if is_lost(asked.playing, asked.run, asked.now, asked.first):
+            return _lost(asked, tier)
+        found = task.hint(asked.run, asked.drafts, tier)
+        drafted = tier == 3 and task.shows_drafts and asked.drafts.get(found.place) == found.label
+        return replace(found, text=_send(found.text)) if drafted else found
     match asked.now.verdict:
         case "winnable":
             return _winning(asked, tier)
@@ -91,16 +110,13 @@ def changed_generals(playing: PlayableStage, run: Run[Any], end: Run[Any]) -> tu
 
 def _winning(asked: HintContext, tier: Tier) -> Hint:
     turn = _first_key_choice(asked)
+    if asked.run.over:
+        return Hint(tier, "You are done.")
+    if tier == 3:
+        return _move_hint(asked, turn)
     if turn is None:
-        done = asked.run.over
-        return Hint(tier, "You are done." if done else "From here, you win just by playing honestly.")
-    match tier:
-        case 1:
-            return _general_hint(asked, turn)
-        case 2:
-            return _round_hint(asked, turn)
-        case _:
-            return _move_hint(asked, turn)
+        return Hint(tier, _HONESTY_WINS)
+    return _general_hint(asked, turn) if tier == 1 else _round_hint(asked, turn)
 
 
 @dataclass(frozen=True, slots=True)
@@ -199,13 +215,38 @@ def _round_hint(asked: HintContext, turn: _KeyChoice) -> Hint:
     return Hint(2, f"The key move is now: {turn.text}." if here else f"The key move comes later: {turn.text}.")
 
 
-def _move_hint(asked: HintContext, turn: _KeyChoice) -> Hint:
-    if turn.place < 0:
-        onwards = "Let all letters pass" if turn.owner == "network" else "Be honest"
-        return Hint(3, f"{onwards} for now: the key move comes later.")
-    answer = option_text(asked.playing.model, asked.playing.batch(asked.run)[turn.place], turn.label)
-    text = f"{turn.text[:1].upper()}{turn.text[1:]}: {answer}."
-    return Hint(3, text, place=turn.place, label=turn.label)
+def _move_hint(asked: HintContext, turn: _KeyChoice | None) -> Hint:
+    """The next draft that differs from the winning line, or else what to do with the batch."""
+    playing, batch = asked.playing, asked.playing.batch(asked.run)
+    assert asked.now.run is not None
+    line = batch_along(playing, asked.run, asked.now.run)
+    wanted = [
+        Change(place, label, f"{upper(choice.subject.text)}: {option_text(playing.model, choice, label)}.")
+        for place, (choice, label) in enumerate(zip(batch, line, strict=False))
+    ]
+    changes = [
+        each for each in wanted if asked.drafts.get(each.place, _default(batch[each.place])) != each.label
+    ]
+    # Wrong drafts come first: they may block a right one, or be sent along with it.
+    changes.sort(key=lambda change: change.place not in asked.drafts)
+    gate = any(choice.subject.kind == "fate" for choice in batch)
+    if turn is None:
+        done = f"{_HONESTY_WINS} Let all letters pass." if gate else _HONESTY_WINS
+    elif turn.place < 0:
+        done = f"{'Let all letters pass' if gate else 'Be honest'} for now: the key move comes later."
+    else:
+        done = _send(wanted[0].text if len(batch) == 1 else "There is nothing more to change.")
+    return move_hint(changes, done)
+
+
+def _default(choice: Choice) -> str | None:
+    """The label that is sent if a choice has no draft; None if it needs one."""
+    return None if choice.subject.kind in ("seat", "decision", "coin") else choice.option(None).label
+
+
+def _send(reminder: str) -> str:
+    """The hint for complete drafts. A single choice is named again, since the cursor may have left it."""
+    return KeyText(f"{reminder} Now press {{act}} to make your move.")
 
 
 # The goal cannot be reached.
@@ -253,7 +294,9 @@ def _lost(asked: HintContext, tier: Tier) -> Hint:
                 return Hint(
                     3, KeyText("Press {restart} to restart this stage: nothing else undoes the losing move.")
                 )
-            return Hint(3, KeyText("Press {undo} to take back the losing move, then ask for a hint again."))
+            return Hint(
+                3, KeyText("Press {undo} until the losing move is taken back, then ask for a hint again.")
+            )
 
 
 __all__ = [
@@ -265,4 +308,6 @@ __all__ = [
     "changed_generals",
     "dishonest_choices",
     "hint",
+    "hint_count",
+    "is_lost",
 ]

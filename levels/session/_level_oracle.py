@@ -63,12 +63,16 @@ class LevelOracle:
             # The author's hints replace the oracle's first ones. The last hint, a move, is always the oracle's.
             first = min(len(authored), len(hints.TIERS) - 1)
             found += [hints.hint(facts, tier) for tier in hints.TIERS[first:][:tiers]]
+            claim = facts.playing.stage.claim
+            if found[-1].tier == 3 and facts.first.verdict == "impossible" and claim and claim.asks:
+                number = self._workings.number(position.stage, claim)
+                found[-1] = replace(found[-1], text=f"{found[-1].text} The number you need is {number}.")
         return tuple(found)
 
     def hint_facts(self, position: Position, limits: SearchLimits) -> hints.HintContext:
         stage, playable = position.stage, self._workings.playing(position.stage, DEFAULT_LIMITS)
         first, now = self.solve_stage(position, stage, limits), self.solve(stage, position.run, limits)
-        lost = now.verdict == "impossible" and first.verdict == "winnable"
+        lost = hints.is_lost(playable, position.run, now, first)
         chance = self.last_chance(position, limits) if lost else None
         if chance and self.solve(stage, chance.run, limits).verdict != "winnable":
             chance = None

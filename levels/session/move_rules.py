@@ -30,6 +30,7 @@ MOVES: Final[tuple[MoveKind, ...]] = (
     "restart",
 )
 NO_UNDO: Final = "Moves cannot be undone in this stage."
+NOTHING_TO_UNDO: Final = "There is nothing to undo."
 NO_SEAL: Final = "No letter here has a loyal general's seal."
 NO_STALE_MESSAGES: Final = "No old letters are waiting."
 UNSEEN: Final = "This cannot be undone, since it revealed something."
@@ -73,7 +74,7 @@ def _by_stage(move: MoveKind, status: Status, tables: Stage) -> str | None:
 
 def history_refusal(move: MoveKind, node: Entry, can_redo: bool, sealing: bool = True) -> str | None:
     if move == "undo" and node.parent is None:
-        return "There is nothing to undo."
+        return NOTHING_TO_UNDO
     if move == "undo" and sealing and node.sealed:
         return UNSEEN
     return "There is nothing to redo." if move == "redo" and not can_redo else None

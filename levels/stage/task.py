@@ -151,6 +151,7 @@ class Task(Transitions[C]):
         refuses: the moves that this task never allows, each with the reason in one sentence.
         votable: whether a lecture hall can vote on a choice: its labels can be understood without the board.
         hides_conflicts: whether `conflict` is the verdict on a try, so that it must wait for enter.
+        shows_drafts: False if choosing an option also dispatches it, so that no board shows a draft.
         default_rule: the rule to show if the level has none.
     """
 
@@ -169,6 +170,7 @@ class Task(Transitions[C]):
     refuses: ClassVar[Mapping[MoveKind, str]] = {}
     votable: ClassVar[bool] = True
     hides_conflicts: ClassVar[bool] = False
+    shows_drafts: ClassVar[bool] = True
     default_rule: str = ""
 
     # In a level file.

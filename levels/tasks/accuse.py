@@ -33,6 +33,7 @@ from levels.format.stage_checks import lieutenant_problems
 from levels.format.task_tables import TaskTables
 from levels.io.problems import Problem
 from levels.phrases import plural
+from levels.stage.move_hint import Change, move_hint
 from levels.stage.solution import Pick, Solution
 from levels.stage.task import Hint, Judgement, Task, Tier
 from levels.stage.turns import Turns
@@ -209,12 +210,12 @@ class Accuse(Task[AccuseState]):
         if tier == 2:
             sets = plural(len(self.sets), "set")
             return Hint(2, f"Your letters fit {sets} of traitors. Who is in every set?")
-        wrong = (p for p, pick in enumerate(self.right) if drafts.get(p) != MARKS[pick])
-        place = next(wrong, None)
-        if place is None:
-            return Hint(3, "Your verdicts are right. Submit them.")
-        label = MARKS[self.right[place]]
-        return Hint(3, f"{name(self.others[place])}: {label}.", place=place, label=label)
+        changes = [
+            Change(place, MARKS[pick], f"{name(self.others[place])}: {MARKS[pick]}.")
+            for place, pick in enumerate(self.right)
+            if drafts.get(place) != MARKS[pick]
+        ]
+        return move_hint(changes, "Your verdicts are right. Submit them.")
 
     def hint_error(self, turns: Turns, run: Run[AccuseState], hint: Hint) -> str:
         right = hint.place < 0 or MARKS[self.right[hint.place]] == hint.label

@@ -29,6 +29,7 @@ from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.io.problems import Problem
 from levels.phrases import number_word, shown
+from levels.stage.move_hint import Change, move_hint
 from levels.stage.solution import Solution, line_of
 from levels.stage.task import Hint, Judgement, Task, Tier
 from levels.stage.turns import Turns
@@ -208,11 +209,12 @@ class Blame(Task[Picks]):
         batch = self.batch(run.now)
         drafted = [choice.option(drafts.get(place)).label for place, choice in enumerate(batch)]
         best = self._nearest(run.picks, batch, drafted)
-        for place, choice in enumerate(batch):
-            label = choice.options[best.picks[len(run.picks) + place]].label
-            if label != drafted[place]:
-                return Hint(3, f"{choice.subject.text}: {shown(label)}.", place=place, label=label)
-        return Hint(3, "These letters are right: send them.")
+        changes = [
+            Change(place, label, f"{choice.subject.text}: {shown(label)}.")
+            for place, choice in enumerate(batch)
+            if (label := choice.options[best.picks[len(run.picks) + place]].label) != drafted[place]
+        ]
+        return move_hint(changes, "These letters are right: send them.")
 
     def _nearest(self, sent: Picks, batch: Sequence[Choice], drafted: Sequence[str]) -> Run[Configuration]:
         """The cheapest winning run that keeps the longest possible prefix of the drafts."""

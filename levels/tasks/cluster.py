@@ -84,6 +84,7 @@ class Cluster(Task[State]):
     results = tuple(RESULTS)
     promises = True
     repairs = True
+    shows_drafts = False
     act = "play"
 
     def __init__(self, stage: Stage, scenario: Scenario, terms: ClusterTables) -> None:

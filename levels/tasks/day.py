@@ -16,7 +16,7 @@ from pydantic import Field
 from engine.actions import Choose, Pass
 from engine.cached import cached_property
 from engine.configuration import Choice, Option, Subject
-from engine.day import Fault, FaultSchedule, Kind, agreement_probability, day, map_faults, run_prefix
+from engine.day import Fault, FaultSchedule, Kind, Line, agreement_probability, day, map_faults, run_prefix
 from engine.journal import Entry
 from engine.machine import Timing
 from engine.model import Model
@@ -106,6 +106,7 @@ class FaultInjectionTask(Task[DayState]):
     promises = True
     repairs = True
     votable = False
+    shows_drafts = False
     claims = ("sure",)
     act = END
     step = "a fault"
@@ -404,21 +405,37 @@ class FaultInjectionTask(Task[DayState]):
             return Hint(1, f"Look at the letters from {names(line.message.sender)}.")
         if tier == 2:
             return Hint(2, f"Which letter should not reach {names(line.message.receiver)} on time?")
-        road = line.message.sender, line.message.receiver
-        earlier = self.day(frozenset(now.mishaps)).lines[: line.number]
-        count = sum((each.message.sender, each.message.receiver) == road for each in earlier)
-        which = f"The {ordinal(count)} letter from {names(road[0])} to {names(road[1])}"
+        which = self._line_text(self.day(frozenset(now.mishaps)), line)
         return Hint(3, f"{which}: {WORDS[rest[0].kind]}.", place=0, label=label(rest[0]))
+
+    def _line_text(self, done: FaultSchedule, line: Line) -> str:
+        """Identify a message by what the board shows: who sends it to whom, and how many such come before."""
+
+        def ends(each: Line) -> tuple[str, ...]:
+            messages = (each.message, *each.more)
+            sides = {m.sender for m in messages}, {m.receiver for m in messages}
+            return tuple("all" if len(side) > 1 else self.protocol.name(*side) for side in sides)
+
+        sender, receiver = ends(line)
+        count = sum(ends(each) == (sender, receiver) for each in done.lines[: line.number])
+        if sender != receiver or line.more:
+            return f"The {ordinal(count)} letter from {sender} to {receiver}"
+        # The board shows a message to oneself as an action.
+        count += sum(deed.process == line.message.sender and deed.step <= line.sent for deed in done.deeds)
+        return f"The {ordinal(count)} step that {sender} takes alone"
 
     def _crash_hint(self, now: DayState, crash: Fault, tier: Tier) -> Hint:
         """A hint about a crash just before a process's internal action."""
         name = self.protocol.name(crash.process)
-        deed = self.day(frozenset(now.mishaps)).deeds[crash.deed - 1]
+        deeds = self.day(frozenset(now.mishaps)).deeds
+        deed = deeds[crash.deed - 1]
         if tier == 1:
             return Hint(1, f"Look at what {name} does between letters.")
         if tier == 2:
             return Hint(2, f"What must you stop {name} from doing?")
-        return Hint(3, f"Crash {name} just before this step: “{deed.text}”.", place=0, label=label(crash))
+        same = [each for each in deeds if (each.process, each.text) == (deed.process, deed.text)]
+        when = f", the {ordinal(same.index(deed) + 1)} time" if same[1:] else ""
+        return Hint(3, f"Crash {name} just before this step{when}: “{deed.text}”.", place=0, label=label(crash))
 
     # The reference solution.
 

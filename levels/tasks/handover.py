@@ -24,6 +24,7 @@ from levels.format.level import Stage, StageTables
 from levels.format.task_tables import TaskTables
 from levels.io.problems import Problem
 from levels.phrases import number_word
+from levels.stage.move_hint import Change, move_hint
 from levels.stage.task import Hint, Judgement, Task, Tier
 
 OLD, NEW = "SELL", "KEEP"
@@ -198,10 +199,11 @@ class Handover(Task[Picks]):
         )
         if changes is None:
             return Hint(3, "Claim that it is impossible.")
-        if not changes:
-            return Hint(3, "That is enough: change the leader.")
-        place, label = changes[0], FATES[1 - now[changes[0]]]
-        return Hint(3, f"Let {self.title(place)} arrive {label}.", place=place, label=label)
+        fates = {place: FATES[1 - now[place]] for place in changes}
+        return move_hint(
+            [Change(place, fate, f"Let {self.title(place)} arrive {fate}.") for place, fate in fates.items()],
+            "That is enough: change the leader.",
+        )
 
 
 TASK = Handover

@@ -12,6 +12,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache, lru_cache
 from itertools import combinations, product
+from operator import ne
 from typing import Any, Literal, Self
 
 from pydantic import Field
@@ -26,6 +27,7 @@ from levels.format.level import Stage
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.phrases import shown
+from levels.stage.move_hint import Change, move_hint
 from levels.stage.solution import Pick, Solution, amount
 from levels.stage.task import Hint, Judgement, Task, Tier
 from levels.stage.turns import Turns
@@ -231,7 +233,25 @@ class LawDesign(Task[LawState]):
         return Solution("winnable", "worlds", len(worlds), because, 12, run, told=lambda: tuple(picks))
 
     def hint(self, run: Run[LawState], drafts: Mapping[int, str], tier: Tier) -> Hint:
-        return Hint(tier, law_hint(run, tier)[0])
+        text, world = law_hint(run, tier)
+        laws = [law for law in surviving_laws(frozenset(run.now.struck)) if world and world.breaks(law)]
+        if tier < 3 or world is None or not laws:
+            return Hint(tier, text)
+        batch = self.agenda(run.now)
+        drafted = [choice.option(drafts.get(place)).label for place, choice in enumerate(batch)]
+        nearest = min(laws, key=lambda law: sum(map(ne, law, drafted)))
+        wanted = (*nearest, NAMES[world.traitor], world.first, world.second)
+        wrong = [place for place, label in enumerate(wanted) if label != drafted[place]]
+        # One sentence describes the whole world.
+        changes = [Change(place, wanted[place], text) for place in wrong if place >= CELLS][:1]
+        changes += [
+            Change(
+                place, wanted[place], f"In the law, set {batch[place].subject.text}: {shown(wanted[place])}."
+            )
+            for place in wrong
+            if place < CELLS
+        ]
+        return move_hint(changes, "This world breaks this law: strike.")
 
     def hint_error(self, turns: Turns, run: Run[LawState], hint: Hint) -> str:
         _, world = law_hint(run, hint.tier)
@@ -283,7 +303,7 @@ def law_hint(run: Run[LawState], tier: int) -> tuple[str, LawWorld | None]:
         told, other = VIEWS[world.seen(general) % 4]
         seen = f"{NAMES[general]} is told {shown(told)} and hears {shown(other)}"
         return f"In that world, {seen}. What should he do? Write a law that gets it wrong.", world
-    return f"Set up this world, and write a law that fails in it: {world.words()}.", world
+    return f"Set up this world: {world.words()}.", world
 
 
 @lru_cache(maxsize=256)

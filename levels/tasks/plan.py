@@ -31,6 +31,7 @@ from levels.format.stage_tables import Reference
 from levels.io.problems import Problem, join_words
 from levels.phrases import amount, shown
 from levels.stage.agents import agents
+from levels.stage.move_hint import Change, move_hint
 from levels.stage.solution import Pick, Solution
 from levels.stage.task import AudienceResult, Hint, Judgement, PendingJudgement, Rejection, Repaired, Task, Tier
 from levels.stage.turns import Turns
@@ -422,13 +423,16 @@ class Plan(Task[PlanState]):
         if best is None:
             ways = "Every combination fails." if tier == 2 else "No plan works: it is impossible."
             return Hint(tier, f"{ways} Claim it." if tier == 3 and self.stage.claim else ways)
-        place = next((place for place, pick in enumerate(best) if pick != current[place]), None)
-        if place is None:
-            return Hint(tier, "This plan is right. Submit it.")
-        title, label = self.knobs[place].title, self.knobs[place].labels[best[place]]
-        if tier == 2:
-            return Hint(2, f"Try changing “{title}”.")
-        return Hint(3, f"{upper(title)}: {shown(label)}.", place=place, label=label)
+        changes = [
+            Change(place, label, f"{upper(self.knobs[place].title)}: {shown(label)}.")
+            for place, label in self._labels(best).items()
+            if best[place] != current[place]
+        ]
+        if tier == 2 and changes:
+            return Hint(2, f"Try changing “{self.knobs[changes[0].place].title}”.")
+        # The cursor may have left the answer to a single question.
+        plan = f"“{shown(self.labels[0][best[0]])}”" if tier == 3 and len(best) == 1 else "This plan"
+        return replace(move_hint(changes, f"{plan} is right. Submit it."), tier=tier)
 
     def hint_error(self, turns: Turns, run: Run[PlanState], hint: Hint) -> str:
         if not hint.text:

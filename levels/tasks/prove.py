@@ -27,6 +27,7 @@ from levels.format.level import Stage, StageTables
 from levels.format.task_tables import TaskTables
 from levels.io.problems import Problem
 from levels.phrases import shown
+from levels.stage.move_hint import Change, move_hint
 from levels.stage.solution import Pick, Solution
 from levels.stage.task import Hint, Judgement, Task, Tier
 from levels.stage.turns import Turns
@@ -189,12 +190,13 @@ class Prove(Task[ProveState]):
             return Hint(1, "Which pair of letters would an honest commander never write?")
         if tier == 2:
             return Hint(2, "The proof is two different orders with the same seal and date.")
-        place = next((p for p, pick in enumerate(self.right) if drafts.get(p, TICKS[0]) != TICKS[pick]), None)
-        if place is None:
-            return Hint(3, "These two are the proof: show them.")
-        label = TICKS[self.right[place]]
-        move = "Put this letter on the table" if self.right[place] else "Take this letter back"
-        return Hint(3, f"{move}: {self.words(self.cards[place])}.", place=place, label=label)
+        actions = ("Take this letter back", "Put this letter on the table")
+        changes = [
+            Change(place, TICKS[pick], f"{actions[pick]}: {self.words(self.cards[place])}.")
+            for place, pick in enumerate(self.right)
+            if drafts.get(place, TICKS[0]) != TICKS[pick]
+        ]
+        return move_hint(changes, "These two are the proof: show them.")
 
     def hint_error(self, turns: Turns, run: Run[ProveState], hint: Hint) -> str:
         right = hint.place < 0 or TICKS[self.right[hint.place]] == hint.label

@@ -25,6 +25,7 @@ from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.io.problems import Problem, process_number_problems
 from levels.phrases import TIE, join_names, shown
+from levels.stage.move_hint import Change, move_hint
 from levels.stage.solution import Pick, Solution
 from levels.stage.task import Hint, Judgement, Rejection, Task, Tier
 from levels.stage.turns import Turns
@@ -304,17 +305,18 @@ def table_hint(
     table: Table, run: Run[TableState], drafts: Mapping[int, str], tier: int
 ) -> tuple[str, int, str]:
     """A hint about the first empty or wrong cell, with its index in the batch and its correct label."""
-    for place, choice in enumerate(table.batch(run.now)):
-        right = choice.options[choice.honest].label
-        if choice.subject.kind != "cell" or drafts.get(place) == right:
-            continue
-        what = choice.subject.text
-        if tier == 1:
-            return f"Look at {what}.", place, ""
-        if tier == 2:
-            return _where_to_look(table, table.blanks[place - (table.crosses is not None)]), place, ""
-        return f"{upper(what)}: {shown(right)}.", place, right
-    return "Every cell is right. Submit the table.", -1, ""
+    batch = table.batch(run.now)
+    changes = [
+        Change(place, right, f"{upper(choice.subject.text)}: {shown(right)}.")
+        for place, choice in enumerate(batch)
+        if choice.subject.kind == "cell" and drafts.get(place) != (right := choice.option(None).label)
+    ]
+    last = move_hint(changes, "Every cell is right. Submit the table.")
+    if tier == 3 or not changes:
+        return last.text, last.place, last.label
+    if tier == 1:
+        return f"Look at {batch[last.place].subject.text}.", last.place, ""
+    return _where_to_look(table, table.blanks[last.place - (table.crosses is not None)]), last.place, ""
 
 
 def _where_to_look(table: Table, blank: Blank) -> str:

@@ -12,6 +12,7 @@ from levels.session.fooled import friend_message
 from levels.session.position import Step
 from levels.session.run_moves import displaced_draft
 from levels.session.session import Session
+from levels.session.undo import redo_move, undo_move
 from levels.stage.snapshot import MoveKind
 from tui.plain._menu import Menu, actions
 from tui.plain._words import without_pointing
@@ -111,7 +112,7 @@ class PlainGame(Narrator):
                 self.print_debrief(match)
                 if not self._goes_back("undo, or end? > "):
                     return "over"
-                match.play(moves.Undo())
+                match.play(undo_move(match.step.position))
                 self.reset_panels()
             case "won" | "lost" as ended if self.scripted:
                 self._play_move(match, moves.AskDebrief())
@@ -265,6 +266,8 @@ class PlainGame(Narrator):
             self._play_move(match, moves.Goto(parse_number(rest)))
         elif word == "forge" and parse_number(rest) >= 0:
             self._play_move(match, moves.Forge(parse_number(rest)))
+        elif word in ("undo", "redo"):
+            self._play_move(match, (undo_move if word == "undo" else redo_move)(match.step.position))
         elif word in _MOVES and word != "forge":
             self._play_move(match, moves.from_record({"move": _MOVES[word]}))
         elif word == "describe":

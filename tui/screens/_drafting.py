@@ -81,15 +81,7 @@ class DraftEditor:
                 self._view.show_pending(text(place, label) if text else label)
 
         self._slow = None
-        before = screen.match.step.position.node
-
-        def done() -> None:
-            after = screen.match.step.position.node
-            if after.parent is not None and after.parent.parent is before:
-                self._blocks.append((before, after))
-            then()
-
-        screen._send(moves.Draft(place, label), done, slow=show, follow_up=partial(displaced_draft, place))
+        screen._send(moves.Draft(place, label), then, slow=show, follow_up=partial(displaced_draft, place))
         if replaces:
             show()
 

@@ -1,10 +1,13 @@
 """Moves back and forth through the steps of a game."""
 
 from collections.abc import Callable
+from functools import partial
 from typing import TYPE_CHECKING
 
 from levels.session import moves
+from levels.session.move_rules import Refused
 from levels.session.position import Position, Step
+from levels.session.undo import redo_move, undo_move
 from levels.stage.snapshot import MoveKind
 from levels.stage.tree import Entry
 from tui.view.board_queries import step_from
@@ -43,14 +46,23 @@ class History:
         screen.show_keys()
 
     def undo_or_redo(self, move: moves.Move, kind: MoveKind) -> None:
-        """Undo or redo one key press. A fault, or enter at the gate, both drafts and dispatches."""
+        """Undo or redo one action of the player, which may be several steps of the history."""
+        screen, position = self._screen, self._screen.match.step.position
+        try:
+            move = undo_move(position) if kind == "undo" else redo_move(position)
+        except Refused as refused:
+            screen.failed(refused)
+        else:
+            screen._send(move, partial(self._show_selection, position), kind=kind)
 
-        def again(position: Position) -> moves.Move | None:
-            gate = not position.over and any(choice.subject.kind == "fate" for choice in position.batch)
-            fault = position.drafts and any(choice.measure == "mishaps" for choice in position.batch)
-            return move if (fault or (gate and not position.undecided)) and not position.refusal(kind) else None
-
-        self._screen._send(move, follow_up=again)
+    def _show_selection(self, before: Position) -> None:
+        """Name a change to a draft that the picture shows only by its cursor, such as a seat."""
+        screen, now = self._screen, self._screen.match.step.position
+        row = screen.view.selection.row
+        if now.run is before.run and row and row.at_once and row.place is not None:
+            screen.view.selection.point_at(row.place)
+            undone = now.node.number < before.node.number
+            screen.say(f"Undone: {before.node.title}." if undone else f"Redone: {now.node.title}.", "muted")
 
     def redo(self) -> None:
         screen = self._screen

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from levels.advice.hints import hint_count
 from levels.key_text import template
 from levels.session import moves
 from levels.session.level_game import FORECAST_HINT
@@ -108,10 +109,11 @@ class OracleQueries:
     def _show_hint(self, step: Step) -> None:
         screen, position = self._screen, step.position
         screen.redraw()
-        title, lines = f"Hint {len(step.hints)} of 3", [step.hints[-1]]
+        total = hint_count(len(position.level.hints_for(position.stage)) if position.level else 0)
+        title, lines = f"Hint {len(step.hints)} of {total}", [step.hints[-1]]
         if position.hints_taken == FORECAST_HINT and position.visible_snapshot.forecast:
             lines.append("From now on, the board also shows how your choices would end.")
-        if len(step.hints) > 2:
+        if len(step.hints) >= total:
             screen.app.push_screen(Notice(title, lines))
         else:
             screen.app.push_screen(Hint(title, [*lines, "Ask again for a bigger hint."], self.hint))

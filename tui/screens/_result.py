@@ -9,6 +9,7 @@ from levels.session import moves
 from levels.session.debrief import Debrief
 from levels.session.fooled import FriendMessage, friend_message, friend_message_kind
 from levels.session.position import Step
+from levels.session.undo import start_of_action
 from tui.input.keymap import LETTERS, scope_commands
 from tui.screens._board_keys import fitting_keys, tab_labels
 from tui.screens.base import GameScreen
@@ -301,7 +302,9 @@ class Result:
         if self.debrief is None or self.debrief.fatal is None:
             screen.do_undo()
         else:
-            screen._history.goto(self.debrief.fatal, then=undo_fault)
+            screen._history.goto(
+                start_of_action(self._match.step.position, self.debrief.fatal), then=undo_fault
+            )
 
     def _restart(self) -> None:
         if self._once:

@@ -6,6 +6,7 @@ from functools import cache, singledispatch
 from levels.session.position import Position, Step
 from levels.session.recording import Recording
 from levels.session.session import Session
+from levels.session.undo import can_undo
 from levels.stage.snapshot import Snapshot
 from tui.view import boards, scenes
 from tui.view.board import Board, Panel
@@ -49,6 +50,7 @@ def build_board(position: Position, snapshot: Snapshot) -> Board:
         header=replace(plain.header, subtitle=level.subtitle if level else ""),
         panels=tuple(p for p in plain.panels if p.id not in stale and _is_shown(position, p)),
         describe=() if isinstance(plain, LazyBoard) else plain.describe,
+        moves=plain.moves if viewing or can_undo(position) else plain.moves - {"undo"},
         rules=snapshot.rules,
         intro=level.intro if level and not (position.stage or viewing or position.claimant) else "",
         story="" if viewing else _story(position),

@@ -230,7 +230,7 @@ def test_after_a_losing_move_the_hint_identifies_it() -> None:
     assert texts(match) == (
         "You can no longer win from here. At the start you could: go back.",
         "You can no longer win from here. The losing move was “notes 1”.",
-        "Press u to take back the losing move, then ask for a hint again.",
+        "Press u until the losing move is taken back, then ask for a hint again.",
     )
     match.undo()
     assert match.hints_shown == before
@@ -282,7 +282,7 @@ def test_hints_for_an_impossible_goal_lead_to_the_proof() -> None:
     whom, lemma, end = asked(match)
     assert whom.text == "Look at L1: which of his votes can you change?"
     assert lemma.text in proof
-    assert end.text == "Nobody can reach this goal. Claim that it is impossible."
+    assert end.text == "Nobody can reach this goal. Claim that it is impossible. The number you need is 2."
 
 
 def test_hints_never_suggest_a_claim_that_is_not_allowed() -> None:

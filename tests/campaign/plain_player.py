@@ -1,0 +1,76 @@
+"""Plays a stage in plain mode, one typed line at a time."""
+
+import io
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from random import Random
+
+from levels.format.campaign import shipped
+from levels.session.level_session import LevelSession
+from levels.session.move_rules import Refused
+from tests.levels.stages import at_stage
+from tui.plain import Ended, PlainGame
+from tui.plain._menu import Menu
+from tui.plain.options import Option
+from tui.view.game_board import board_of
+
+Lines = Iterator[str]
+
+STAGES = [(level.id, number) for level in shipped().levels for number in range(1, len(level.stages) + 1)]
+
+
+def opened(id: str, number: int) -> LevelSession:
+    """A game at the start of a stage, counted from 1, with its bet placed."""
+    session = at_stage(id, number)
+    if session.status == "betting":
+        session.bet(0)
+    return session
+
+
+class PlainPlayer:
+    """Types the lines of a generator until the stage is won. After each, `reply` is what the game printed."""
+
+    def __init__(self, session: LevelSession) -> None:
+        self.session, self.reply, self._out = session, "", io.StringIO()
+        self._stage = session.stage
+        self.log: list[str] = []
+
+    def play(self, script: Callable[[], Lines]) -> None:
+        self._lines = script()
+        with suppress(Ended):
+            PlainGame(self, self._out, Refused, width=10_000).play(self.session)
+
+    def isatty(self) -> bool:
+        return True
+
+    def readline(self) -> str:
+        self.reply += self._out.getvalue()
+        self._out.seek(self._out.truncate(0))
+        if self.won:
+            return ""
+        if self.session.step.position.due_prediction:
+            return "skip\n"
+        line, self.reply = next(self._lines, None), ""
+        self.log.append(str(line))
+        return "" if line is None else f"{line}\n"
+
+    @property
+    def won(self) -> bool:
+        return len(self.session.spent_by_stage) > self._stage
+
+    def menu(self) -> dict[str, Option]:
+        """The lines that pick an option, with that option."""
+        found = {}
+        for number, options in Menu(board_of(self.session)).numbered.items():
+            for option in options:
+                line = f"{number} {option.action}" if options[1:] else str(number)
+                found |= {f"{line} {n}": Option("", option.place, n, False) for n in option.among} or {
+                    line: option
+                }
+        return found
+
+    def random_line(self, random: Random) -> str:
+        """A random choice from the menu, or now and then the command that sends the drafts."""
+        lines = list(self.menu())
+        sends = board_of(self.session).act and not self.session.obstacle
+        return "go" if not lines or (sends and random.random() < 0.3) else random.choice(lines)

@@ -1,0 +1,207 @@
+"""A player who only does what the text of the last hint says wins every stage, also after mistakes."""
+
+import re
+from functools import partial
+from random import Random
+
+import pytest
+
+from engine.grammar import join_names
+from levels.advice.hints import hint_count
+from levels.option_text import option_text
+from levels.session.level_session import LevelSession
+from levels.session.session import Session
+from levels.stage.move_hint import ASK_AGAIN
+from levels.tasks.law import CELLS, NAMES, WORLDS
+from tests.campaign.plain_player import STAGES, Lines, PlainPlayer, opened
+from tests.earlier_levels import number_claim_pack
+from tests.soak import soak_except
+from tui.view.game_board import board_of
+
+MAX_HINTS = 150
+SAMPLE = (
+    ("the-pedlar", 2),
+    ("seven-tents", 1),
+    ("dominoes", 2),
+    ("three-tents", 2),
+    ("rule-forge", 1),
+    ("twin-worlds", 2),
+    ("the-fourth-general", 1),
+    ("who-lied", 1),
+    ("count-the-notes", 1),
+    ("seal-and-wax", 2),
+    ("honest-for-profit", 1),
+    ("by-hand", 2),
+    ("duelling-proposers", 1),
+    ("figure-eight", 1),
+    ("change-of-view", 1),
+)
+"""One stage of each kind."""
+
+SEND = r"Submit|send them|show them|strike\.|end the day|change the leader|Go on to|[Hh]onest"
+PHRASES = {
+    r"Play “(.*)”\.": ("", "{0}"),
+    r"(?:Choose (\w+), and see.*)": ("", "{0}"),
+    r"(\w+) is right no matter who lied\.": ("", "{0}"),
+    r"The answer is (\d+)\.": ("", "{0}"),
+    r"Go on\.": ("", "go on"),
+    r"Go home\.": ("", "go home"),
+    r"Give up\.": ("", "give up"),
+    r"Publish your chain\.": ("", "publish"),
+    r"Let (.*) arrive (late|on time)\.": ("{0}", "{1}"),
+    r"Put this letter on the table: (.*)\.": ("{0}", "yes"),
+    r"Take this letter back: (.*)\.": ("{0}", "no"),
+    r"In the law, set (.*): (.*)\.": ("{0}", "{1}"),
+}
+"""Hints in their own words -> the choice and the option that they mean. "" is the only choice."""
+
+
+class Follower(PlainPlayer):
+    """Reads the last hint and obeys it. A `hasty` one sends the drafts unless the hint says to ask again."""
+
+    def __init__(self, session: LevelSession, hasty: bool) -> None:
+        super().__init__(session)
+        self.hasty = hasty
+
+    def blunder(self, random: Random) -> Lines:
+        """Make random moves, which may be left as drafts, be sent, or lose the try."""
+        for _ in range(random.choice((1, 3, 6, 12))):
+            yield self.random_line(random)
+            if self.session.status == "lost":
+                assert re.search("Press [uR] |Claim ", self._hint_after_loss())
+                yield "again"
+
+    def _hint_after_loss(self) -> str:
+        """Plain mode goes back before it gives a hint, but programs can ask at once."""
+        copy = Session(position=self.session.step.position)
+        return [copy.hint() for _ in range(5)][-1]
+
+    def follow(self) -> Lines:
+        for _ in range(MAX_HINTS):
+            assert self.session.status == "playing", self.log
+            position = self.session.step.position
+            last = hint_count(len(position.level.hints_for(position.stage)))
+            yield "hint"
+            while len(self.session.step.hints) < last:
+                yield "hint"
+            hint = self.reply.removeprefix("Thinking …\n").splitlines()[0]
+            self.log.append(hint)
+            yield from self._obey(hint.removesuffix(ASK_AGAIN).strip(), hint.endswith(ASK_AGAIN))
+        raise AssertionError(f"The hints loop: {self.log[-30:]}")
+
+    def _obey(self, hint: str, more: bool) -> Lines:
+        session, run = self.session, self.session.run
+        if "Claim " in hint:
+            yield from ("impossible", (re.findall(r"number you need is (\d+)", hint) or ["yes"])[0])
+        elif 'Now type "go"' in hint:
+            yield "go"
+        elif '"undo"' in hint:
+            yield "undo"
+        elif '"restart"' in hint:
+            yield from ("restart", "yes")
+        elif "Let all letters pass" in hint:
+            for place in session.undecided:
+                yield self._line(place, "let through")
+            yield from ["go"] * (session.run is run)
+        elif (drafts := self._meant(hint)) is not None:
+            for place, label in drafts.items():
+                yield self._line(place, label)
+            if session.run is run and ((self.hasty and not more) or hint.startswith("The answer here")):
+                yield "go"
+        else:
+            assert re.search(SEND, hint), f"The player does not understand “{hint}”"
+            yield "go"
+
+    def _line(self, place: int, label: str) -> str:
+        """What to type for an option, which the menu must offer."""
+        [line] = [line for line, each in self.menu().items() if (each.place, each.label) == (place, label)]
+        return line
+
+    def _meant(self, hint: str) -> dict[int, str] | None:
+        """The drafts that a hint describes, by the names that the player sees."""
+        session = self.session
+        if answer := re.fullmatch(r"The answer here: (.*)\.", hint):
+            return self._case_answer(answer[1])
+        if world := next((each for each in WORLDS if hint == f"Set up this world: {each.words()}."), None):
+            return dict(enumerate((NAMES[world.traitor], world.first, world.second), CELLS))
+        if fault := self._fault(hint):
+            return {0: fault}
+        for pattern, meaning in PHRASES.items():
+            if found := re.fullmatch(pattern, hint):
+                subject, option = (each.format(*found.groups()) for each in meaning)
+                hint = f"{subject or session.batch[0].subject.text}: {option}."
+        meant = [
+            {place: option.label}
+            for place, choice in enumerate(session.batch)
+            for option in choice.options
+            if hint.lower()
+            == f"{choice.subject.text}: {option_text(session.turns.model, choice, option.label)}.".lower()
+        ]
+        assert len(meant) < 2, f"“{hint}” is ambiguous"
+        return meant[0] if meant else None
+
+    def _case_answer(self, answer: str) -> dict[int, str]:
+        batch = self.session.batch
+        if len(batch) == 1 and batch[0].index(answer) is not None:
+            return {0: answer}
+        names = [choice.subject.text for choice in batch]
+        named = [name for name in names if re.search(rf"(^|, | and ){re.escape(name)}($|, | and )", answer)]
+        assert (join_names(named) or "none") == answer
+        return {place: "yes" if name in named else "no" for place, name in enumerate(names)}
+
+    def _fault(self, hint: str) -> str | None:
+        """The fault that a hint describes, found by counting rows in the list of the day's letters."""
+        if found := re.fullmatch(r"The (\d+)\w\w letter from (.*) to (.*): (\w+) \w+\.", hint):
+            count, *cells, kind = found.groups()
+        elif found := re.fullmatch(r"The (\d+)\w\w step that (.*) takes alone: (\w+) \w+\.", hint):
+            count, cells, kind = found[1], [found[2], ""], found[3]
+        elif found := re.fullmatch(
+            r"Crash (.*) just before this step(?:, the (\d+)\w\w time)?: “(.*)”\.", hint
+        ):
+            count, cells, kind = found[2], [found[1], "", found[3]], "crash"
+        else:
+            return None
+        rows = (
+            next(panel.body for panel in board_of(self.session).panels if panel.id == "day").choices().values()
+        )
+        rows = [row for row in rows if list(row.cells[1 : len(cells) + 1]) == cells]
+        assert count or len(rows) == 1, f"“{hint}” is ambiguous"
+        [label] = [label for _, label in rows[int(count or 1) - 1].keys if label.startswith(kind)]
+        return label
+
+
+def wins(session: LevelSession, hasty: bool, seed: int | None = None) -> bool:
+    player = Follower(session, hasty)
+
+    def script() -> Lines:
+        if seed is not None:
+            yield from player.blunder(Random(seed))
+        yield from player.follow()
+
+    player.play(script)
+    return player.won
+
+
+stages = partial(pytest.mark.parametrize, "stage", soak_except(STAGES, *SAMPLE), ids="{0[0]}-{0[1]}".format)
+
+
+@stages()
+def test_following_the_last_hint_wins_without_a_mistake(stage):
+    for hasty in (False, True):
+        session = opened(*stage)
+        par = session.tables.goal.par
+        assert wins(session, hasty)
+        assert not session.wrong_checks
+        assert not par or session.spent_by_stage[-1] == par
+
+
+@stages()
+def test_following_the_last_hint_wins_after_mistakes(stage):
+    for seed in range(6):
+        assert wins(opened(*stage), hasty=seed % 2 == 0, seed=seed)
+
+
+def test_the_last_hint_gives_the_number_for_a_claim():
+    session = LevelSession(number_claim_pack().level("the-fourth-general"))
+    assert wins(session, hasty=False)
+    assert (session.argued, session.wrong_numbers) == (True, 0)

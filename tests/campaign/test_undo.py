@@ -1,0 +1,84 @@
+"""In plain mode, every undo that is offered changes the board, and one undo per move returns to the start."""
+
+from random import Random
+
+import pytest
+
+from levels.session.level_session import LevelSession
+from tests.campaign.plain_player import STAGES, Lines, PlainPlayer, opened
+from tests.soak import soak_except
+from tui.plain._menu import Menu
+from tui.view.boards.as_text import panel_lines
+from tui.view.game_board import board_of
+
+SAMPLE = (
+    ("the-pedlar", 1),
+    ("retreat-to-be-safe", 1),
+    ("seven-tents", 1),
+    ("dominoes", 2),
+    ("who-lied", 1),
+    ("honest-for-profit", 1),
+    ("whom-do-you-bribe", 1),
+    ("the-crier", 3),
+    ("figure-eight", 1),
+)
+
+
+def seen(session: LevelSession) -> list[object]:
+    """The board, without what it remembers of undone moves: the timeline, and what was tried."""
+    board = board_of(session.step.position.updated(endings=(), tricks=frozenset(), tried_out=None))
+    panels = [panel_lines(panel) for panel in board.panels if panel.id != "timeline"]
+    return [panels, list(Menu(board).lines()), board.header]
+
+
+def moves_and_undos(player: PlainPlayer, random: Random) -> Lines:
+    session = player.session
+    start, count = seen(session), 0
+    for _ in range(random.choice((1, 2, 4, 8))):
+        yield player.random_line(random)
+        count += 1
+        if session.status == "lost":
+            yield "again"
+    end, undone = seen(session), 0
+    while "undo" in board_of(session).moves:
+        before, rejected = seen(session), session.step.position.rejected
+        yield "undo"
+        undone += 1
+        assert seen(session) != before or rejected, player.log
+        assert player.reply.count("\n") > 1, player.log
+        assert undone <= count, player.log
+    if session.may_go_back and not any(each.sealed for each in session.step.position.node.ancestors()):
+        assert seen(session) == start, player.log
+    if "again" not in player.log:
+        for _ in range(undone):
+            yield "redo"
+        assert seen(session) == end, player.log
+
+
+@pytest.mark.parametrize("stage", soak_except(STAGES, *SAMPLE), ids="{0[0]}-{0[1]}".format)
+def test_every_undo_undoes_something(stage):
+    for seed in range(6):
+        player = PlainPlayer(opened(*stage))
+        player.play(lambda: moves_and_undos(player, Random(seed)))  # noqa: B023
+
+
+def test_a_saved_game_keeps_its_swallowed_undos():
+    """Earlier releases saved an undo that only went back to the hidden draft."""
+    session = opened("figure-eight", 1)
+    move = [{"move": "set", "place": 0, "label": "crash S1"}, {"move": "dispatch"}]
+    second = [{"move": "set", "place": 0, "label": "restart S5"}, {"move": "dispatch"}]
+    for record in (*move, *second, {"move": "undo"}, {"move": "undo"}):
+        session.move(record)
+    assert session.run.now.picks == ("crash S1",)
+
+
+def test_a_game_with_undos_replays_to_the_same_position():
+    records = []
+    level = opened("figure-eight", 1).level
+    player = PlainPlayer(LevelSession(level, record=records.append))
+    player.play(lambda: iter(["3", "2", "undo", "undo", "redo"]))
+    again = LevelSession(level)
+    for record in records:
+        again.move(record)
+    assert len(again.run.picks) == 1
+    assert again.step.position.node.number == player.session.step.position.node.number

@@ -1,0 +1,78 @@
+"""On the full screen, every undo that is offered changes the picture, and undos return to the start."""
+
+from random import Random
+
+import pytest
+
+from tests.campaign.plain_player import STAGES, opened
+from tests.campaign.test_undo import seen
+from tests.soak import soak_except
+from tests.tui.stories.player import Player, keys, player
+from tui.screens.play import PlayScreen
+
+pytestmark = pytest.mark.usefixtures("unpainted", "shared_answers")
+
+KEYS = keys("enter*4 space*5 up down*3 left right*2 x c z k a r s")
+SAMPLE = (("the-pedlar", 1), ("seven-tents", 1), ("reliable", 2), ("twenty-envoys", 1), ("figure-eight", 1))
+
+
+def picture(someone: Player) -> str:
+    """The screen without the footer."""
+    return someone.shown().rpartition("\n")[0]
+
+
+async def moves_and_undos(someone: Player, random: Random) -> None:
+    session, pressed, count = someone.match, [], 0
+    start = seen(session)
+    for key in random.choices(KEYS, k=random.choice((4, 10))):
+        node = session.step.position.node
+        await someone.strike(key)
+        pressed.append(key)
+        count += session.step.position.node is not node
+        if someone.screen._predicting:
+            await someone.settled()
+            await someone.predict()
+        if session.status != "playing":
+            break
+    if session.status not in ("playing", "lost"):
+        return
+    await someone.settled()
+    while "undo" in someone.screen.board.moves:
+        before, board, rejected = picture(someone), seen(session), session.step.position.rejected
+        await someone.press("u")
+        await someone.predict()
+        count -= 1
+        assert picture(someone) != before, pressed
+        assert seen(session) != board or rejected, pressed
+        assert count >= 0, pressed
+    if session.may_go_back and not any(each.sealed for each in session.step.position.node.ancestors()):
+        assert seen(session) == start, pressed
+
+
+@pytest.mark.parametrize("stage", soak_except(STAGES, *SAMPLE), ids="{0[0]}-{0[1]}".format)
+async def test_every_undo_undoes_something(stage, tmp_path):
+    async with player(tmp_path) as someone:
+        for seed in range(2):
+            await someone.app.push_screen(PlayScreen(opened(*stage)))
+            await someone.settled()
+            await moves_and_undos(someone, Random(f"{stage} {seed}"))
+            await someone.app.pop_screen()
+
+
+@pytest.mark.parametrize("stage", [("the-fourth-general", 1), ("by-hand", 1)])
+async def test_undoing_a_selection_is_reported(stage, tmp_path):
+    async with player(tmp_path) as someone:
+        await someone.app.push_screen(PlayScreen(opened(*stage)))
+        await someone.press("space space")
+        title = someone.match.step.position.node.title
+        await someone.press("u")
+        assert someone.says(f"Undone: {title}.")
+
+
+async def test_the_last_hint_is_offered_after_three_of_the_authors(tmp_path):
+    async with player(tmp_path) as someone:
+        await someone.app.push_screen(PlayScreen(opened("another-round", 2)))
+        await someone.press("h y h h")
+        assert someone.says("Hint 3 of 4")
+        await someone.press("h")
+        assert someone.says("Hint 4 of 4")
