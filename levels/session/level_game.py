@@ -40,7 +40,7 @@ MAX_ARGUED = 1_000_000
 FORECAST_HINT: Final = 2
 """The hint of a stage that turns the forecast on."""
 
-NO_MOVE_HINT: Final = "There are no more hints: in this homework, you have to find the move yourself."
+NO_MOVE_HINT: Final = "In this homework, no hint gives the move. You have to find it yourself."
 
 CAPTURE_FIRST: Final = KeyText("Decide first: {letter-x} captures, {letter-c} lets through.")
 _FATE_FIRST: Final = KeyText(
