@@ -4,6 +4,7 @@ import asyncio
 import gc
 import io
 import json
+import re
 import time
 import traceback
 from collections.abc import Callable
@@ -179,7 +180,9 @@ def _checked_name(file: str) -> str:
             homework = open_homework(file)
         except LevelErrors as errors:
             advice = "Choose an .assignment, .pack or level file, or download yours again."
-            raise CommandError(f"{file} cannot be played. {advice}\n{errors.errors[0]}") from None
+            # The error's own advice may be a shell command.
+            cause = re.sub(r"[;:][^;:]*`strategikon .*", "", str(errors.errors[0]))
+            raise CommandError(f"{file} cannot be played. {advice}\n{cause}") from None
         if not homework.single:
             # A student's assignment has the same file name every week.
             suffix = ".assignment" if homework.student else ".pack"

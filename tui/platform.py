@@ -1,6 +1,7 @@
 """Adapts to the browser, which has no command line, and where background jobs share the only thread."""
 
 import asyncio
+import re
 import sys
 from collections.abc import Callable
 from time import monotonic
@@ -13,11 +14,17 @@ if TYPE_CHECKING:
 IN_BROWSER = sys.platform == "emscripten"
 SET_ID = "Click Student ID" if IN_BROWSER else "strategikon whoami ID"
 
+_SUGGESTED_COMMAND = re.compile(r"^[^.:\n]+: strategikon [a-z].*$", re.MULTILINE)
 _SLICE_SECONDS = 0.04
 _PAUSE_SECONDS = 0.008
 _one_job = asyncio.Lock()
 """A paused job may hold a thread lock. A second job that waited for it would block the only thread."""
 _resumed_at = 0.0
+
+
+def without_shell_commands(text: str) -> str:
+    """In a browser, remove each line that only suggests a command, as in "Try it: strategikon exam"."""
+    return _SUGGESTED_COMMAND.sub("", text) if IN_BROWSER else text
 
 
 def run_job(owner: "DOMNode", work: Callable[[], object], **options: Any) -> "Worker[Any]":

@@ -13,6 +13,7 @@ from levels.io.files import reason
 from levels.phrases import format_sentence
 from levels.session.fooled import FriendMessage, open_sent
 from tui.look.rich_text import keys_line, prose
+from tui.platform import IN_BROWSER
 from tui.screens.dialogs import Notice
 from tui.screens.window import Dialog
 from tui.screens.worker import Wait, Worker
@@ -35,11 +36,12 @@ class ToFriend(Notice):
         written = ""
         try:
             if sent.kind != "result":
-                written = f"It is also in the file {sent.save()}, in the current folder."
+                folder = "your downloads" if IN_BROWSER else "the current folder"
+                written = f"It is also in the file {sent.save()}, in {folder}."
         except OSError as error:
             written = f"Could not save the file: {reason(error)}. The line is enough."
         line = Content.styled(sent.line, "$gold bold")
-        copied = "Copied to the clipboard, if your terminal allows it."
+        copied = f"Copied to the clipboard, if your {'browser' if IN_BROWSER else 'terminal'} allows it."
         self._lines = (_INSTRUCTIONS[sent.kind], "", line, "", *filter(None, (copied, written)))
         yield from super().compose()
 

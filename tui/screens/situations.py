@@ -11,6 +11,7 @@ from textual.widgets import Static
 from levels.war_room import ready_made
 from tui.input.keymap import bindings
 from tui.look.rich_text import prose
+from tui.platform import without_shell_commands
 from tui.screens.war_room_base import Lines, WarRoomBase
 from tui.view.campaign.codex_entry import entry_named
 from tui.widgets.clickable_footer import KeyLine
@@ -54,7 +55,7 @@ class SituationsScreen(WarRoomBase):
             lines = (prose(f"  {line}", "$muted") for line in wrap(text, self.game.room.width - 5))
             entry.update(Content("\n").join((head, *lines)))
         hint = "" if self.selected == _OWN else f"From the command line: strategikon play {self.selected}"
-        self.say(self._notice or hint, "gold" if self._notice else "muted")
+        self.say(self._notice or without_shell_commands(hint), "gold" if self._notice else "muted")
         self.show_keys()
         self.after_refresh_if_open(lambda: self.query_one(".-selected").scroll_visible(animate=False))
 

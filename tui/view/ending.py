@@ -7,6 +7,7 @@ from levels.session.debrief import CLAIM_CONFIRMED, as_sentence, closing_text, i
 from levels.session.position import Step
 from levels.session.stars import Star
 from levels.stage.playable import PlayableStage
+from tui.platform import without_shell_commands
 from tui.view.game_board import board_of
 from tui.view.panels.goal import Goal
 
@@ -63,7 +64,8 @@ def ending(step: Step) -> Ending:
         texts.append(closing_text(level, stage, won))
         if won and level.subtitle:
             texts[-1] = f"{level.subtitle}. {texts[-1]}"
-    parts = (part.strip("\n") for text in texts for part in fill_outcome(text, why).split("\n\n"))
+    texts = [without_shell_commands(fill_outcome(text, why)) for text in texts]
+    parts = (part.strip("\n") for text in texts for part in text.split("\n\n"))
     paragraphs = tuple(filter(None, (step.feedback, *parts)))
     return Ending(
         title, None if position.answers else won, headline, paragraphs, position.stars, position.small_star

@@ -1,7 +1,6 @@
 """Steps that bring the app into a state. Each takes a `Studio`."""
 
 from collections.abc import Callable
-from datetime import datetime
 from pathlib import Path
 from unittest.mock import patch
 
@@ -228,9 +227,7 @@ def file_errors(studio: Studio) -> None:
 
 def homework(folder: Path) -> dict[str, object]:
     """The app's arguments for a student who has solved one level of an assignment."""
-    # Noon local time, so that the screen is the same in every time zone.
-    due = datetime(2099, 1, 15, 12).astimezone().isoformat()
-    (folder / "pack.toml").write_text(HOMEWORK.format(due=due), encoding="utf-8")
+    (folder / "pack.toml").write_text(HOMEWORK.format(due="2099-01-15T12:00:00+01:00"), encoding="utf-8")
     for id, title in (("seven-men", "Seven men"), ("who-lied", "Who lied?")):
         (folder / f"{id}.toml").write_text(level_text(id, title), encoding="utf-8")
     file = folder / "ada.assignment"

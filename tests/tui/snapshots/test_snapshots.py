@@ -182,6 +182,7 @@ async def test_screen(name, compare, tmp_path, monkeypatch, request):
         monkeypatch.delattr(StrategikonApp, "get_default_screen")
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr("levels.session.fooled.randbelow", lambda _: 99)
+    monkeypatch.setattr("tui.view.campaign.homework._local", lambda when: when)  # In every time zone.
     if not shot.colour:
         monkeypatch.setattr("tui.capture.screenshots.StrategikonApp", without_colour)
     async with studio(shot.size, **shot.setup(tmp_path)) as game:

@@ -16,17 +16,34 @@ def homework_of(pack: "Pack") -> "Homework | None":
     return cast("Homework", pack) if pack.title else None
 
 
+def _local(when: datetime) -> datetime:
+    try:
+        return when.astimezone()
+    except (OverflowError, ValueError, OSError):
+        # A date such as 9999-12-31, which stands for "never".
+        return when
+
+
 def local_time(when: datetime) -> str:
     """Format a datetime in local time, as in "Thu 24 Dec 2026, 23:59"."""
-    local = when.astimezone()
+    local = _local(when)
     return f"{local:%a} {local.day} {local:%b %Y, %H:%M}"
+
+
+def _deadline(due: datetime) -> str:
+    """A deadline in local time, with that time's zone, as in "Thu 24 Dec 2026, 23:59 UTC+1"."""
+    # Zone abbreviations are ambiguous, and a browser or Windows has none.
+    offset = f"{_local(due):%z}"
+    hours, minutes = offset[1:3].removeprefix("0"), offset[3:5]
+    shift = f"{offset[0]}{hours}:{minutes}".removesuffix(":00").removesuffix("+0")
+    return f"{local_time(due)} UTC{shift}"
 
 
 def heading(pack: "Homework", student: str) -> tuple[str, ...]:
     """Return the student's name and the due date, with the more important one last."""
     name = pack.assignment.name if pack.assignment is not None else None
     owner = name or student or ("" if pack.single else f"Who are you? {SET_ID}")
-    due = "" if pack.due is None else f"due {local_time(pack.due)}"
+    due = "" if pack.due is None else f"due {_deadline(pack.due)}"
     return tuple(part for part in (owner, due) if part)
 
 
