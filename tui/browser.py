@@ -22,7 +22,7 @@ from tui.app import StrategikonApp
 from tui.cli.common import CommandError
 from tui.cli.launch import load_setting, open_friend_code, open_game
 from tui.view.campaign.homework import homework_of
-from tui.web.page.buttons import Buttons, buttons_of
+from tui.web.page.buttons import Buttons, buttons_of, disabled_keys
 from tui.web.page.driver import PageDriver
 
 
@@ -37,7 +37,7 @@ class Page:
         """The file being played; "" for the campaign."""
         self._size = 80, 24
         self._driver: PageDriver | None = None
-        self._buttons: Buttons | None = None
+        self._buttons: tuple[Buttons, list[str]] | None = None
         self._running: tuple[StrategikonApp, asyncio.Task[None]] | None = None
 
     async def handle(self, request: str, *arguments: Any) -> None:
@@ -136,9 +136,9 @@ class Page:
 
     def _show_frame(self, app: StrategikonApp, text: str) -> None:
         self._show(text)
-        if (buttons := buttons_of(app)) and buttons != self._buttons:
-            self._buttons = buttons
-            self._send("buttons", *buttons)
+        if (buttons := buttons_of(app)) and (buttons, disabled := disabled_keys(app)) != self._buttons:
+            self._buttons = buttons, disabled
+            self._send("buttons", *buttons, disabled)
 
     async def _stop(self) -> None:
         if self._running is not None:

@@ -1,5 +1,7 @@
 """The page on phones and tablets, with browser zoom, and with the browser's own keys."""
 
+from operator import ge
+
 import pytest
 
 from tests.browser.course import CLASS, grade
@@ -8,19 +10,37 @@ from tests.browser.tab import TEXT, Tab
 
 def touch(width, height):
     device = {"viewport": {"width": width, "height": height}, "has_touch": True, "is_mobile": True}
-    return pytest.param(device, id=f"{width}x{height}")
+    return pytest.param(device | {"timezone_id": "Asia/Kolkata"}, id=f"{width}x{height}")
+
+
+PROBLEMS = """[...document.querySelectorAll("button")].flatMap(button => {
+    if (!button.checkVisibility()) return [];
+    const {left, top, right, bottom, width, height} = button.getBoundingClientRect();
+    const corners = [[left + 3, top + 3], [right - 3, bottom - 3]];
+    const visible = corners.every(([x, y]) => document.elementFromPoint(x, y) === button);
+    const whole = button.scrollWidth <= button.clientWidth && button.scrollHeight <= button.clientHeight;
+    return visible && whole && Math.min(width, height) >= 44 ? [] : [button.innerText];
+})"""
+"""The labels of the buttons that are too small, covered, or cut off."""
 
 
 def assert_usable(tab):
-    """The text is readable, and each button is large enough and on the screen."""
-    font, columns, rows = tab.page.evaluate("[terminal.options.fontSize, terminal.cols, terminal.rows]")
-    assert (font >= 13, columns >= 80, rows >= 24) == (True, True, True), (font, columns, rows)
-    size = tab.page.viewport_size
-    for button in tab.page.locator("button:visible").all():
-        box = button.bounding_box()
-        assert min(box["width"], box["height"]) >= 44, button.inner_text()
-        assert box["x"] + box["width"] <= size["width"], button.inner_text()
-        assert box["y"] + box["height"] <= size["height"], button.inner_text()
+    """The text is readable, and all buttons are large enough and fully visible at once."""
+    size = tab.page.evaluate("[terminal.options.fontSize, terminal.cols, terminal.rows]")
+    least = (10, 60, 24) if tab.page.viewport_size["width"] < 500 else (13, 80, 24)
+    assert all(map(ge, size, least)), size
+    assert tab.page.evaluate(PROBLEMS) == []
+    assert tab.page.locator("#actions button:not(:visible)").all_text_contents() == []
+
+
+def compose(tab, text, **replaced):
+    """Change the word that is being typed, as an Android keyboard does."""
+    devtools = tab.page.context.new_cdp_session(tab.page)
+    key = {"key": "Unidentified", "windowsVirtualKeyCode": 229}
+    devtools.send("Input.dispatchKeyEvent", {"type": "rawKeyDown", **key})
+    cursor = {"selectionStart": len(text), "selectionEnd": len(text)}
+    devtools.send("Input.imeSetComposition", {"text": text, **cursor, **replaced})
+    devtools.send("Input.dispatchKeyEvent", {"type": "keyUp", **key})
 
 
 @pytest.mark.parametrize("device", [touch(844, 390), touch(820, 1180)])
@@ -58,6 +78,7 @@ def test_an_assignment_is_played_and_submitted_by_touch_alone(browser, course, u
     tab.photograph("victory")
     assert_usable(tab)
     tab.tap("leave", "1 of 2 done")
+    tab.sees("Bob Kahn · due Fri 16 Jan 2099, 04:29 UTC+5:30")
 
     tab.tap_text("Exam ", "Ten questions")
     tab.tap("play", "enter begin")
@@ -100,6 +121,84 @@ def test_a_phone_asks_to_be_turned_and_scrolls_by_swiping(browser, url):
     tab.page.keyboard.insert_text("capt")
     tab.sees("capt ")
     tab.tap_text("Capture  (x)", "‹capture›")
+
+    # On a smaller phone, the buttons that do not fit are on a second page.
+    tab.page.set_viewport_size({"width": 667, "height": 240})
+    tab.sees("other keys")
+    labels = set()
+    for _ in range(2):
+        assert tab.page.evaluate(PROBLEMS) == []
+        labels |= {*tab.page.locator("#actions button:visible").all_text_contents()}
+        tab.photograph(f"page-of-{len(labels)}")
+        tab.tap("other keys", "")
+    assert labels == {*tab.page.locator("#actions button").all_text_contents()}
+
+
+@pytest.mark.parametrize("device", [touch(390, 844)])
+def test_every_action_has_a_visible_button_at_each_size(browser, url):
+    def check(name):
+        for width, height in ((844, 390), (820, 1180), (1180, 820), (390, 844)):
+            tab.page.set_viewport_size({"width": width, "height": height})
+            tab.page.evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))")
+            tab.photograph(name)
+            assert_usable(tab)
+
+    tab = Tab(browser.new_page(), f"{url}?play=echo-ready")
+    tab.sees("impossible")
+    tab.tap("Play upright, with small text", "")
+    check("traitor")
+    tab.tap("impossible", "Your claim")
+    check("claim")
+    tab.tap("play on", "hint")
+    tab.tap("back", "war room")
+    check("campaign")
+
+    tab.tap("war room", "Pick a situation")
+    assert "strategikon play" not in tab.text
+    tab.tap("open", "find a bug")
+    tab.tap("write", "")
+    tab.tap("pause", "paused")
+    assert tab.page.get_by_role("button", name="heal").is_disabled()
+    tab.tap("cut off", "h heal")
+    check("cluster")
+    tab.tap("heal", "p cut off")
+    tab.tap("crash", "x restart")
+    tab.tap("restart", "x crash")
+
+
+@pytest.mark.parametrize("device", [touch(820, 1180)])
+def test_an_on_screen_keyboard_types_and_deletes_letter_by_letter(browser, url):
+    tab = Tab(browser.new_page(), url)
+    keyboard = tab.page.keyboard
+    tab.tap("Not now", "You can earn")
+    tab.tap("codex", "type to search")
+    tab.tap("type", "")
+    for word in ("p", "pa", "pax", "pa"):
+        compose(tab, word)
+        tab.sees(f"Codex   {word}▏")
+    keyboard.insert_text("paxos")
+    tab.sees("Codex   paxos▏")
+    compose(tab, "paxo", replacementStart=0, replacementEnd=5)
+    keyboard.insert_text("paxo")
+    tab.sees("Codex   paxo▏")
+
+    # Keyboards also send some keys as such, and replace whole words.
+    keyboard.press("Backspace")
+    tab.sees("Codex   pax▏")
+    compose(tab, "raft", replacementStart=0, replacementEnd=3)
+    keyboard.insert_text("raft")
+    keyboard.type(" Lo")
+    compose(tab, "´")
+    keyboard.insert_text("é😀")
+    tab.sees("Codex   raft Loé😀")
+    for _ in range(5):
+        keyboard.press("Backspace")
+    tab.sees("Codex   raft▏")
+    copy = "document.oncopy = event => { event.clipboardData.setData('text/plain', ' log'); return false }"
+    tab.page.evaluate(f"() => {{ {copy}; document.execCommand('copy') }}")
+    keyboard.press("Shift+Insert")
+    keyboard.type("s")
+    tab.sees("Codex   raft logs▏")
 
 
 def test_zoom_enlarges_the_text_and_the_browser_keeps_its_keys(browser, url):

@@ -1,7 +1,7 @@
 """The command table: each command's keys, labels, help text and required move.
 
-Bindings, the footer, the help and the palette are all generated from it, so they always agree. A command's
-id is also its binding id, which the settings use to rebind it.
+Bindings, the footer, the help, the palette and the touch buttons are all generated from it, so they always
+agree. A command's id is also its binding id, which the settings use to rebind it.
 """
 
 from __future__ import annotations
@@ -55,6 +55,7 @@ class Command:
         family: commands in one family share a help line, which shows this text for their keys.
         rank: the position in the footer, lowest first. 0 hides the command.
         idle: the message to show when the command is unavailable.
+        button: the label of its touch button, if the footer's would be unclear without the key.
     """
 
     id: str
@@ -68,6 +69,7 @@ class Command:
     family: str = ""
     rank: int = 0
     idle: str = ""
+    button: str = ""
 
     @property
     def letter(self) -> str:
@@ -117,9 +119,11 @@ def _jump(digit: int) -> Command:
     )  # fmt: skip
 
 
-def _cluster(id: str, keys: str, title: str, help: str, group: Group = "Orders", family: str = "") -> Command:
+def _cluster(
+    id: str, keys: str, title: str, help: str, group: Group = "Orders", family: str = "", button: str = ""
+) -> Command:
     """A command of the running cluster, whose screen has its own labels."""
-    return Command(id, tuple(keys.split()), id, title, help, group, ("cluster",), family=family)
+    return Command(id, tuple(keys.split()), id, title, help, group, ("cluster",), family=family, button=button)
 
 
 def _arrow(id: str, key: str, scopes: tuple[Scope, ...]) -> Command:
@@ -145,7 +149,7 @@ _LISTS: tuple[Scope, ...] = (
 
 COMMANDS: tuple[Command, ...] = (
     # Orders: commands that change the game.
-    Command("act", ("enter",), "dispatch", "Run the first action in the footer",
+    Command("act", ("enter",), "submit", "Run the first action in the footer",
             "Sends, decides or submits, as the footer says.",
             "Orders", ("play",), "dispatch", rank=1),
     Command("cycle", ("space",), "change", "Change the selected value",
@@ -196,12 +200,13 @@ COMMANDS: tuple[Command, ...] = (
             "Time", ("play",), "redo", rank=45, idle="There is nothing to redo."),
     Command("earlier", ("left_square_bracket", "f2"), "time", "Step back in time",
             "Steps back and forward in time. A new move starts a new branch.",
-            "Time", ("play", "cluster"), family="[ ]", rank=90),
+            "Time", ("play", "cluster"), family="[ ]", rank=90, button="earlier"),
     Command("later", ("right_square_bracket", "f3"), "time", "Step forward in time",
             "Steps back and forward in time. A new move starts a new branch.",
-            "Time", ("play", "cluster"), family="[ ]"),
+            "Time", ("play", "cluster"), family="[ ]", button="later"),
     Command("restart", ("R",), "again", "Restart this stage",
-            "Restarts the stage.", "Time", ("play", "debrief", "cluster"), "restart", rank=95),
+            "Restarts the stage.", "Time", ("play", "debrief", "cluster"), "restart", rank=95,
+            button="start over"),
     Command("losing-move", ("l",), "losing move", "Go to the losing move",
             "Goes to the last position that could still be won. The next step lost it.",
             "Time", ("play",), rank=56, idle=KeyText("{losing-move} only works in a replay.")),
@@ -307,13 +312,14 @@ COMMANDS: tuple[Command, ...] = (
             "Navigation", ("briefing", "debrief"), rank=30),
     # A running cluster.
     _cluster("request", "w", "Send a client request",
-             "Sends a client's write to the selected process, or to the leader on its side."),
+             "Sends a client's write to the selected process, or to the leader on its side.", button="write"),
     _cluster("crash", "x", "Crash or restart the process",
              "Crashes the selected process, or restarts it."),
     _cluster("timeout", "o", "Let the timer run out",
-             "Lets the timer of the selected process run out now."),
+             "Lets the timer of the selected process run out now.", button="time out"),
     _cluster("split", "p", "Partition the network",
-             "Moves the selected process across the cut. Press again for a side of its own, or to move back."),
+             "Moves the selected process across the cut. Press again for a side of its own, or to move back.",
+             button="cut off"),
     _cluster("heal", "h", "Heal the network", "Ends the partition."),
     _cluster("drop", "m", "Drop a message",
              "Drops the next message to or from the selected process, or the one selected in Messages. "
@@ -322,10 +328,13 @@ COMMANDS: tuple[Command, ...] = (
              "Lists the messages that you can add as the traitor."),
     _cluster("send", "enter", "Send the traitor's messages", "Sends your messages as the traitor."),
     _cluster("find-bug", "b", "Find a bug",
-             "Plants a bug in the protocol. The oracle searches for a run that exposes it, and plays that."),
+             "Plants a bug in the protocol. The oracle searches for a run that exposes it, and plays that.",
+             button="find a bug"),
     _cluster("pause", "space", "Run or pause the clock", "Runs or pauses the clock.", "Time"),
-    _cluster("faster", "plus equals_sign", "Run faster", "Changes the speed of the clock.", "Time", "+ -"),
-    _cluster("slower", "minus", "Run slower", "Changes the speed of the clock.", "Time", "+ -"),
+    _cluster("faster", "plus equals_sign", "Run faster", "Changes the speed of the clock.", "Time", "+ -",
+             button="faster"),
+    _cluster("slower", "minus", "Run slower", "Changes the speed of the clock.", "Time", "+ -",
+             button="slower"),
     _cluster("step", "full_stop", "Go to the next event",
              "Pauses, and goes to the next delivery or timeout.", "Time"),
     _cluster("branch", "t", "Go to another branch",
@@ -343,7 +352,8 @@ COMMANDS: tuple[Command, ...] = (
     Command("help", ("question_mark", "f1"), "help", "Help",
             "Explains this screen and its keys.", "The game", ("everywhere",), rank=99),
     Command("palette", ("ctrl+p", "f5"), "palette", "Search all commands and levels",
-            "Finds a command or a level by name.", "The game", ("everywhere",), rank=92),
+            "Finds a command or a level by name.", "The game", ("everywhere",), rank=92,
+            button="commands"),
     Command("settings", ("f4",), "settings", "Settings", "Colours, plain characters, motion, hjkl, cursor.",
             "The game", ("everywhere",), rank=91),
     Command("leave", ("escape", "q"), "leave", "Return to the campaign",

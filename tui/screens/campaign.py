@@ -142,7 +142,7 @@ class CampaignScreen(GameScreen):
         ascii = self.game.ascii
         rows = campaign_banner.wordmark(ascii)
         if self.size.height >= 34:
-            rows = [*campaign_banner.landscape(ascii), [("", "")], *rows]
+            rows = [*campaign_banner.landscape(ascii, min(81, self.game.room.width)), [("", "")], *rows]
         if self.size.height >= 23:
             rows = [*rows, [("", "")]]
         student = self.game.home.student

@@ -26,7 +26,7 @@ from tui.screens.dialogs import Notice
 from tui.screens.find_bug import FindBug
 from tui.screens.worker import Worker
 from tui.view.board import Board, Panel
-from tui.view.cluster.board import BUTTONS, HELP, LIES
+from tui.view.cluster.board import BUTTONS, HELP, LIES, ClusterScene
 from tui.view.game_board import board_of
 from tui.view.panels.lines import Tone
 from tui.view.panels.prose import Prose
@@ -106,6 +106,17 @@ class ClusterScreen(GameScreen):
 
     def inactive_commands(self) -> set[str]:
         return set() if self.match.part.words else {"lie", "send"}
+
+    def unsupported_commands(self) -> set[str]:
+        return self.inactive_commands()
+
+    def button_labels(self) -> dict[str, str]:
+        """The labels of the touch buttons that depend on the moment; "" if the command does not apply."""
+        scene, labels = self.board.scene, dict.fromkeys(map(str, BUTTONS), "")
+        if isinstance(scene, ClusterScene) and scene.buttons:
+            labels.update(zip(BUTTONS, scene.buttons[self._selected].labels, strict=True))
+        labels["pause"] = "change" if self._waiting else "pause" if self.clock.running else "start"
+        return labels
 
     def footer_keys(self) -> list[tuple[str, str]]:
         """The pokes are not here, but below the picture."""

@@ -1,12 +1,15 @@
 """The buttons that replace the keyboard in a browser."""
 
+from dataclasses import replace
+
 import pytest
 
 from levels.format.campaign import shipped
 from tests.soak import soak_except
 from tests.tui.stories.player import player
+from tui.input import keymap
 from tui.screens.campaign import CampaignScreen
-from tui.web.page.buttons import buttons_of
+from tui.web.page.buttons import buttons_of, disabled_keys
 
 ARROWS = {"arrows", "↑↓", "←→", "↑↓←→"}
 WAYS_IN = (
@@ -14,6 +17,11 @@ WAYS_IN = (
     *("c enter", "f4", "f", "t", "s", "l", "w f tab enter", "w f s", "w enter b"),
 )
 """Keys that lead from the list of levels to each kind of screen."""
+
+
+def enabled(you) -> dict[str, str]:
+    """Label -> key, for the buttons that can be tapped."""
+    return {label: key for key, label in buttons_of(you.app).actions if key not in disabled_keys(you.app)}
 
 
 async def test_the_buttons_are_the_footers_actions(tmp_path):
@@ -44,4 +52,53 @@ async def test_each_key_in_a_boards_footer_has_a_button(tmp_path, id):
         await you.begin()
         back, actions = buttons_of(you.app)
         wanted = {label for key, label in you.screen.footer_keys() if key not in ARROWS}
-        assert wanted <= {back, *dict(actions).values()}
+        # The label of tab names only the first panel.
+        assert {label.partition("/")[0] for label in wanted} <= {back, *enabled(you)}
+        keys = dict(actions)
+        for command in you.screen.available_commands():
+            # Where space does the same as a letter, they share a button.
+            shared = command.letter and keys.get("space") in [each.words for each in you.screen.letters()]
+            if not shared and command.id not in ("leave", "previous-panel", *you.screen.unsupported_commands()):
+                assert command.keys[0] in keys, command.id
+
+
+@pytest.mark.parametrize("width", [60, 62])
+async def test_the_clusters_pokes_have_buttons_that_keep_their_places(tmp_path, width):
+    async with player(tmp_path, size=(width, 24)) as you:
+        await you.press("w enter")
+        places = [*dict(buttons_of(you.app).actions)]
+        assert not {"write", "heal"} & enabled(you).keys()
+        await you.watch("heartbeat", 0.5)
+        taps = {"write": "cut off", "cut off": "heal", "crash": "restart", "pause": "start"}
+        for label, then in taps.items():
+            await you.strike(enabled(you)[label])
+            assert then in enabled(you)
+            assert [*dict(buttons_of(you.app).actions)] == places
+        await you.strike(enabled(you)["restart"])
+        assert you.says("h heal")
+        await you.strike(enabled(you)["heal"])
+        assert not any(you.screen.clock.moment.sides)
+
+
+async def test_a_new_command_gets_a_button(tmp_path, monkeypatch):
+    added = replace(keymap.BY_ID["describe"], id="move-up", keys=("K",), words="move up", group="Orders")
+    monkeypatch.setattr(keymap, "COMMANDS", (*keymap.COMMANDS, added))
+    monkeypatch.setitem(keymap.BY_ID, added.id, added)
+    async with player(tmp_path, start="last-word") as you:
+        assert enabled(you)["move up"] == "K"
+
+
+async def test_undo_keeps_its_place_and_follows_a_rebound_key(tmp_path):
+    async with player(tmp_path, start="last-word", keys={"undo": "f9"}) as you:
+        assert (buttons_of(you.app).actions[0], "undo" in enabled(you)) == (("f9", "undo"), False)
+        await you.press("x")
+        assert (buttons_of(you.app).actions[0], "undo" in enabled(you)) == (("f9", "undo"), True)
+        await you.press("enter")
+        assert buttons_of(you.app).actions[0] == ("f9", "undo")
+
+
+async def test_the_palette_can_be_typed_in_and_confirmed(tmp_path):
+    async with player(tmp_path) as you:
+        await you.strike(enabled(you)["commands"])
+        await you.settled()
+        assert enabled(you) == {"confirm": "enter", "type": "keyboard"}

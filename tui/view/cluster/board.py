@@ -53,7 +53,7 @@ class Buttons(Body):
         for index, (kind, label) in enumerate(zip(BUTTONS, self.labels, strict=True)):
             key = spell(f"{{{kind}}}", room.glyphs)
             width = len(key) + len(label) + 1
-            if label and x + width > room.width:
+            if label and x + width + 2 > room.width:
                 lines, x = [*lines, []], 0
             if label:
                 spans: list[Span] = [(key, "gold bold"), (f" {label}  ", "plain")]

@@ -15,6 +15,7 @@ const BASE = new URL(".", location).href;
 
 const $ = (id) => document.getElementById(id);
 const storage = new PlayerFiles(() => ($("unsaved").hidden = !storage.failing));
+const pager = new ButtonPager($("buttons"), $("actions"), $("more"));
 let terminal, site, assets, worker, playing, watchdog;
 /** While the worker starts from a snapshot, the timer that gives up on it. */
 let restoring;
@@ -31,7 +32,7 @@ const newWorker = () => new Worker(URL.createObjectURL(assets["worker.js"]), { t
 
 function cover(status, { progress, again = false, details = "" } = {}) {
   $("cover").hidden = false;
-  $("keys").disabled = true;
+  $("keys").disabled = $("arrows").disabled = true;
   $("status").textContent = status;
   $("progress").hidden = progress === undefined;
   $("progress").value = progress ?? 0;
@@ -83,10 +84,11 @@ const handlers = {
     fail("The game stopped because of an error.", details);
   },
   store: (changes) => storage.update(changes),
-  buttons(back, actions) {
+  buttons(back, actions, disabled) {
     $("back").textContent = back || "back";
     $("back").disabled = !back;
-    showButtons($("actions"), actions);
+    showButtons($("actions"), actions, disabled);
+    pager.fit();
   },
   heartbeat() {
     clearTimeout(watchdog);
@@ -111,7 +113,7 @@ const handlers = {
     $("games").value = state.name;
     $("student").textContent = state.student ? `Student ID: ${state.student}` : "Student ID";
     $("student").disabled = state.assigned;
-    $("toolbar").disabled = $("keys").disabled = false;
+    $("toolbar").disabled = $("keys").disabled = $("arrows").disabled = false;
     $("cover").hidden = true;
     handlers.heartbeat();
     terminal.focus();
@@ -244,6 +246,7 @@ function connectControls() {
     stop: () => startWorker(),
     again: () => (worker ? send("play", playing.name) : assets ? startWorker() : location.reload()),
     menu: () => $("toolbar").classList.toggle("open"),
+    more: () => pager.turn(),
     upright: () => $("turn").remove(),
   };
   addEventListener("click", ({ target }) => {
@@ -278,6 +281,7 @@ function connectTerminal() {
   terminal.onResize(({ cols, rows }) => send("resize", cols, rows));
   terminal.onData((keys) => $("cover").hidden && send("keys", keys, Date.now() / 1000));
   setKeyboard(terminal, false);
+  followTyping(terminal);
   scrollOnSwipe(terminal);
 }
 

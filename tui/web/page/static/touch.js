@@ -14,16 +14,51 @@ function detectTouch() {
 }
 
 /** Replace the buttons in `element` with these [key, label] pairs. One that stays keeps its element. */
-function showButtons(element, buttons) {
+function showButtons(element, buttons, disabled) {
   const old = new Map([...element.children].map((button) => [button.dataset.key, button]));
   for (const [index, [key, label]] of buttons.entries()) {
     const button = old.get(key) ?? document.createElement("button");
     old.delete(key);
     button.dataset.key = key;
     button.textContent = label;
+    button.disabled = disabled.includes(key);
     if (element.children[index] !== button) element.insertBefore(button, element.children[index] ?? null);
   }
   for (const button of old.values()) button.remove();
+}
+
+/** Splits the buttons in `list` into pages if they overflow `box`. The button `more` then turns the page. */
+class ButtonPager {
+  constructor(box, list, more) {
+    Object.assign(this, { box, list, more, page: 0, keys: "" });
+    // The other buttons in the box come and go too.
+    const observer = new ResizeObserver(() => requestAnimationFrame(() => this.fit()));
+    for (const element of [box, ...box.querySelectorAll(":scope > button")]) observer.observe(element);
+  }
+
+  turn() {
+    this.page++;
+    this.fit();
+  }
+
+  fit() {
+    const all = [...this.list.children];
+    const keys = all.map((button) => button.dataset.key).join();
+    if (keys !== this.keys) Object.assign(this, { keys, page: 0 });
+    const fits = (shown) => {
+      for (const button of all) button.hidden = !shown.includes(button);
+      this.more.hidden = shown.length === all.length;
+      return this.box.scrollHeight <= this.box.clientHeight;
+    };
+    const pages = [];
+    for (let rest = all; rest.length; rest = rest.slice(pages.at(-1).length)) {
+      let count = rest.length;
+      while (count > 1 && !fits(rest.slice(0, count))) count--;
+      pages.push(rest.slice(0, count));
+    }
+    this.page %= pages.length || 1;
+    fits(pages[this.page] ?? []);
+  }
 }
 
 /** Open or close the on-screen keyboard. A tap on the game never opens it, because it would hide the game. */
