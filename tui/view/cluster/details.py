@@ -100,14 +100,32 @@ class Details:
         """What is happening on one side of the partition. Without any, the story is the latest event."""
         return iter(())
 
+    def has_quorum(self, side: tuple[int, ...]) -> bool:
+        """Whether enough processes are running on one side of the partition to make progress."""
+        return True
+
+    def minority_story(self, sides: list[tuple[int, ...]]) -> str:
+        """One sentence for several sides without a quorum, since there is no room for a sentence each."""
+        names = [" + ".join(self.named(self.moment.running(side))) for side in sides]
+        return f"{join_names(names)} each lack a quorum."
+
     def story(self) -> str:
         """What is happening, and why."""
         moment = self.moment
         largest, *others = sorted(moment.groups, key=lambda side: -len(moment.running(side)))
         leader_of = self.model.machine.current_leader
         sides = [largest, *sorted(others, key=lambda side: leader_of(moment.running(side)) is None)]
-        if stories := [story for side in sides for story in self.stories(side)]:
-            return " ".join(stories[:2])
+        sides = [side for side in sides if moment.running(side)]
+        main = [side for side in sides if self.has_quorum(side)] or sides[:1]
+        if len(minorities := [side for side in sides if side not in main]) > 1:
+            stories = [
+                *(story for side in main for story in self.stories(side)),
+                self.minority_story(minorities),
+            ]
+        else:
+            stories = [story for side in sides for story in self.stories(side)]
+        if stories:
+            return " ".join(stories)
         last_event = moment.events[-1][0] if moment.events else -1
         if moment.last_poke and moment.last_poke.time >= last_event:
             return self.poke_story(moment.last_poke.poke)

@@ -42,6 +42,11 @@ class PaxosDetails(Details):
             return f"Chosen: {join_names(chosen)}"
         return f"Nothing is chosen until {self.paxos.majority} acceptors accept the same ballot"
 
+    def has_quorum(self, side: tuple[int, ...]) -> bool:
+        up = self.moment.running(side)
+        sizes = (self.paxos.quorum_size(p) for p in up if p in self.paxos.proposers)
+        return sum(p in self.paxos.acceptors for p in up) >= min(sizes, default=self.paxos.majority)
+
     def stories(self, side: tuple[int, ...]) -> Iterator[str]:
         """What the proposer with the highest unfinished ballot on this side is doing, in a sentence."""
         up = self.moment.running(side)
@@ -54,6 +59,7 @@ class PaxosDetails(Details):
         value, alone = state.value.upper(), len(self.moment.groups) == 1
         if state.phase == "learned" and state.value != state.own and alone:
             yield f"{name} wanted {state.own.upper()}, but a promise reported {value}, so {value} is chosen."
+            yield "A write starts a new ballot."
         elif state.phase == "learned":
             yield f"{name} knows that {value} is chosen." + " A write starts a new ballot." * alone
         elif len(promises) < needed:

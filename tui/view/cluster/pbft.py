@@ -35,6 +35,9 @@ class PbftDetails(Details):
         kind, style = super().badge(payload)
         return f"{kind} {getattr(payload, 'request', '')}".strip(), style
 
+    def has_quorum(self, side: tuple[int, ...]) -> bool:
+        return len(self.moment.running(side)) >= self.pbft.quorum
+
     def stories(self, side: tuple[int, ...]) -> Iterator[str]:
         up, needed = self.moment.running(side), self.pbft.quorum
         if not up:
@@ -42,7 +45,7 @@ class PbftDetails(Details):
         view, leader = max(state.view for state in up.values()), self.pbft.current_leader(up)
         asking = [p for p, state in up.items() if not state.active and state.view == view]
         waiting = {p: requests for p, state in up.items() if (requests := self.pbft.waiting_for(state))}
-        if len(up) < needed:
+        if not self.has_quorum(side):
             yield f"{join_names(self.named(up))} cannot commit anything: that takes {needed} replicas."
         elif asking:
             asks, name = with_verb(self.named(asking), "asks", "ask"), self.model.name(self.pbft.primary(view))

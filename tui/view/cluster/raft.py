@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Any, Final
 
-from engine.cluster.moment import Change
+from engine.cluster.moment import RECENT_POKES, Change, Poke
 from engine.grammar import join_names, with_verb
 from engine.protocols.raft.state import AppendEntries, Log, RequestVote, Vote, term_at
 from tui.view.cluster.details import Details, Look
@@ -77,7 +77,16 @@ class RaftDetails(Details):
     def story(self) -> str:
         if erasures := [c for c in self._erasures() if self.moment.time - c.time < _NEWS]:
             return self._overwritten(erasures[-1])
-        return super().story()
+        recent = [c for c in self._resignations() if self.moment.time - c.time < _NEWS / 3]
+        news = (f"{self.model.name(c.process)} saw term {c.after.term} and stepped down. " for c in recent)
+        return "".join(news) + super().story()
+
+    def _resignations(self) -> list[Change]:
+        """The changes in which a leader stepped down. A restart also ends its role, but in the same term."""
+        changes = self.moment.changes
+        return [
+            c for c in changes if c.before.role == "leader" != c.after.role and c.after.term > c.before.term
+        ]
 
     def _erasures(self, process: int | None = None) -> list[Change]:
         return [c for c in self.moment.changes if process in (None, c.process) and _erased(c)]
@@ -88,10 +97,20 @@ class RaftDetails(Details):
         history = self.moment.now.noted
         if any(record.kind == "committed" and lost[0] in record.log for record in history):
             return f"{name} overwrites the committed {_commands(lost)} with {new}. That must never happen."
+        resigned = any(c.process == change.process for c in self._resignations())
+        reason = "has stepped down for" if resigned else "now follows"
         return (
-            f"{name} overwrites {_commands(lost)} with {new}, because it now follows the leader of term"
+            f"{name} overwrites {_commands(lost)} with {new}, because it {reason} the leader of term"
             f" {change.after.term}. No client was ever told that {_commands(lost)} had been committed."
         )
+
+    def has_quorum(self, side: tuple[int, ...]) -> bool:
+        return len(self.moment.running(side)) > len(self.states) // 2
+
+    def minority_story(self, sides: list[tuple[int, ...]]) -> str:
+        leaders = [p for side in sides for p, own in self.moment.running(side).items() if own.role == "leader"]
+        stale = f" {with_verb(self.named(leaders), 'still acts', 'still act')} as leader." if leaders else ""
+        return super().minority_story(sides) + stale
 
     def stories(self, side: tuple[int, ...]) -> Iterator[str]:
         up, total = self.moment.running(side), len(self.states)
@@ -99,12 +118,12 @@ class RaftDetails(Details):
         candidates = [p for p, state in up.items() if state.role == "candidate"]
         if not up:
             return
-        if len(up) < needed and leader is not None:
+        if not self.has_quorum(side) and leader is not None:
             waiting = up[leader].log[up[leader].commit_index :]
             what = _commands(waiting) if waiting else "anything"
             name = self.model.name(leader)
             yield f"{name} still acts as leader, but cannot commit {what} with {len(up)} of {total} servers."
-        elif len(up) < needed:
+        elif not self.has_quorum(side):
             yield f"{join_names(self.named(up))} cannot elect a leader: {len(up)} of {total} is no majority."
         elif candidates and (leader is None or any(up[p].term > up[leader].term for p in candidates)):
             yield self._election(up, candidates, needed)
@@ -123,7 +142,17 @@ class RaftDetails(Details):
             return f"{name} asks for votes: {tally} so far. {refuse}, because {name}'s log is behind."
         if len(rivals := [p for p in candidates if up[p].term == term]) > 1:
             return f"{join_names(self.named(rivals))} split the votes of term {term}. {name} has {tally}."
-        return f"After hearing no leader in time, {name} asks for votes: {tally} so far."
+        return f"{self._election_cause(best)}{name} asks for votes: {tally} so far."
+
+    def _election_cause(self, candidate: int) -> str:
+        """A candidate's timer has run since its election began. "" if the pokes of that time are forgotten."""
+        pokes = self.moment.pokes
+        began = max((span.start for (p, _), span in self.moment.timers.items() if p == candidate), default=0)
+        if (began, Poke("timeout", candidate)) in pokes:
+            return "After a forced timeout, "
+        return (
+            "" if len(pokes) == RECENT_POKES and pokes[0].time >= began else "After hearing no leader in time, "
+        )
 
     def _leading(self, leader: int, rivals: list[int], needed: int) -> str:
         state, name = self.states[leader], self.model.name(leader)
