@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
+from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from engine.cached import cached_property
@@ -258,8 +259,9 @@ class Position:
         if self.rejected and self.tried_out is not self.node:
             before = self.node.parent
             return before is not None and before.dispatched and before.parent is not None
-        same = (run.model is self.run.model and run.picks == self.run.picks for run in self.endings)
-        return self.status == "lost" and sum(same) > 1
+        model, picks = self.run.model, self.run.picks
+        same = (run for run in reversed(self.endings) if run.model is model and run.picks == picks)
+        return self.status == "lost" and len(list(islice(same, 2))) > 1
 
     # Claims and stars.
 

@@ -1,6 +1,8 @@
 """The rules of the war room with a clock: time passes, and the player pokes the cluster."""
 
+from collections.abc import Mapping
 from dataclasses import replace
+from operator import attrgetter
 from typing import Any, Final
 
 from engine.cluster.clock import Clock, without_limits
@@ -17,6 +19,8 @@ from levels.session.move_rules import Refused, Status, history_refusal
 from levels.session.position import Position, Step
 from levels.session.run_moves import advance, visit
 from levels.stage.snapshot import MoveKind, Part, Snapshot
+from levels.stage.timeline import diverging
+from levels.stage.tree import Entry, Tree
 from levels.stage.turns import Turns
 from levels.war_room._game import WarRoomGame
 from levels.war_room.promises import property_statuses
@@ -30,14 +34,31 @@ PASSES: Final = "time passes"
 
 
 class _TimedRun(Run[Configuration]):
-    """A run at one moment. Its past is in the history, so it keeps no journal."""
+    """A run at one moment. Its past is in the history, so it keeps no journal.
+
+    `last_poke` is the entry of the player's last poke or message on the way here, if there is one.
+    """
 
     moment: Moment
+    last_poke: Entry | None = None
 
 
 def moment_of(position: Position) -> Moment:
     assert isinstance(position.run, _TimedRun)
     return position.run.moment
+
+
+def last_poke(entry: Entry) -> Entry | None:
+    """The player's last poke or message on the way to an entry, which may be that entry itself."""
+    assert isinstance(entry.run, _TimedRun)
+    return entry.run.last_poke
+
+
+def _poked(position: Position) -> Position:
+    """Note on the run that has just been made that the player caused it."""
+    assert isinstance(position.run, _TimedRun)
+    position.run.last_poke = position.node
+    return position.updated(feedback="")
 
 
 class _TimedTurns(Turns):
@@ -75,6 +96,7 @@ class ClusterGame(WarRoomGame):
         self.clock = Clock(self.model, scenario.seed, table.latency, player=player, cast=self._turns.cast)
         self._turns = self._timed = _TimedTurns(self.clock)
         self._last_span: tuple[Moment, Moment] | None = None
+        self._last_leaves: tuple[Entry, dict[Entry, Entry | None]] | None = None
 
     def never(self) -> frozenset[MoveKind]:
         return super().never().union(super().kinds).difference(self.kinds)
@@ -94,7 +116,7 @@ class ClusterGame(WarRoomGame):
         return history_refusal(kind, position.node, position.tree.next is not None, sealing=False)
 
     def after_dispatch(self, position: Position) -> Position:
-        return position.updated(feedback="")
+        return _poked(position)
 
     def apply(self, position: Position, move: moves.Move, limits: SearchLimits, answers: bool) -> Step:
         match move:
@@ -113,7 +135,9 @@ class ClusterGame(WarRoomGame):
         if known and known.title == PASSES and isinstance(known.run, _TimedRun) and known.run.moment == after:
             # After a rewind, the run only branches where it differs.
             return visit(position, known)
-        return advance(position, self._timed.at(after), PASSES)
+        run = self._timed.at(after)
+        run.last_poke = last_poke(position.node)
+        return advance(position, run, PASSES)
 
     def _simulate(self, start: Moment, time: int) -> Moment:
         """A screen asks for one frame after another from the same start, so each continues the last."""
@@ -132,7 +156,19 @@ class ClusterGame(WarRoomGame):
         assert after.last_poke is not None
         made = after.last_poke.poke
         position = advance(position, self._timed.at(after), poke_text(made, names))
-        return Step(position.updated(feedback=""), moves.Interfere(poke_text(made)).record)
+        return Step(_poked(position), moves.Interfere(poke_text(made)).record)
+
+    def leaves(self, tree: Tree) -> Mapping[Entry, Entry | None]:
+        """Each entry without children, oldest first -> its last poke. Only the new entries are visited."""
+        known, leaves = self._last_leaves or (tree.newest, {})
+        added, gone = diverging(tree.newest, known, attrgetter("older"))
+        entries, leaves = (added[::-1], dict(leaves)) if leaves and not gone else (tree.entries(), {})
+        for entry in entries:
+            if entry.parent:
+                leaves.pop(entry.parent, None)
+            leaves[entry] = last_poke(entry)
+        self._last_leaves = tree.newest, leaves
+        return leaves
 
     def part(self, position: Position) -> Part:
         return Part("", words="; ".join(part_name(self._checked.scenario, each) for each in self.clock.player))
@@ -150,6 +186,12 @@ def _game_of(position: Position) -> ClusterGame:
 
 def setting_of(position: Position) -> Setting:
     return _game_of(position).setting
+
+
+def branches(position: Position) -> dict[Entry | None, Entry]:
+    """The last poke of each branch -> its last entry. Branches that differ only in pauses count as one."""
+    leaves = _game_of(position).leaves(position.tree)
+    return dict(zip(leaves.values(), leaves, strict=True))
 
 
 def next_time(position: Position) -> int | None:

@@ -1,11 +1,14 @@
 """Turns what a player asks of a running cluster into moves. The screen and plain mode share it."""
 
+from typing import Final
+
 from engine.cluster.moment import Moment, Poke
 from levels.session import moves
 from levels.session.move_rules import Refused
 from levels.session.position import Position
-from levels.stage.tree import Entry
-from levels.war_room.cluster import MARK, PASSES, moment_of, next_time, setting_of
+from levels.war_room.cluster import MARK, branches, last_poke, moment_of, next_time, setting_of
+
+_NAMED_POKES: Final = 6
 
 
 def change_side(moment: Moment, process: int) -> Poke:
@@ -41,35 +44,27 @@ def to_next_event(position: Position) -> list[moves.Move]:
     return [moves.RunTo(time)] * max(1, (time - 1) // MARK - moment_of(position).time // MARK + 1)
 
 
-def _pokes(entry: Entry) -> list[Entry]:
-    """The player's pokes and messages on the way to an entry, oldest first."""
-    return [each for each in entry.ancestors()[-2::-1] if each.dispatched and each.title != PASSES]
-
-
 def before_last_poke(position: Position) -> moves.Move:
-    if not (pokes := _pokes(position.node)):
+    poke = last_poke(position.node)
+    if poke is None or poke.parent is None:
         raise Refused("You have done nothing that could be undone.")
-    return moves.Goto(pokes[-1].ancestors()[1].number)
-
-
-def _branches(position: Position) -> dict[tuple[Entry, ...], Entry]:
-    """The pokes of each branch -> its last entry. Branches that differ only in their pauses count as one."""
-    entries = position.tree.entries()
-    parents = {entry.parent for entry in entries}
-    return {tuple(_pokes(entry)): entry for entry in entries if entry not in parents}
+    return moves.Goto(poke.parent.number)
 
 
 def next_branch(position: Position) -> moves.Move:
     """Go to the end of the branch after the current one."""
-    branches, here = _branches(position), tuple(_pokes(position.node))
-    if len(branches) < 2:
+    ends, here = branches(position), last_poke(position.node)
+    if len(ends) < 2:
         raise Refused("There is only one branch. Rewind, and do something else, to start another.")
-    at = list(branches).index(here) + 1 if here in branches else 0
-    return moves.Goto(list(branches.values())[at % len(branches)].number)
+    at = list(ends).index(here) + 1 if here in ends else 0
+    return moves.Goto(list(ends.values())[at % len(ends)].number)
 
 
 def branch_text(position: Position) -> str:
     """Describe the branch that ends at this position."""
-    branches, here = list(_branches(position)), tuple(_pokes(position.node))
-    titles = [*["…"] * (len(here) > 6), *(entry.title for entry in here[-6:])]
-    return f"Branch {branches.index(here) + 1} of {len(branches)}: {', '.join(titles) or 'no pokes'}."
+    ends, poke, titles = list(branches(position)), last_poke(position.node), list[str]()
+    number = ends.index(poke) + 1
+    while poke and poke.parent and len(titles) <= _NAMED_POKES:
+        titles.insert(0, poke.title if len(titles) < _NAMED_POKES else "…")
+        poke = last_poke(poke.parent)
+    return f"Branch {number} of {len(ends)}: {', '.join(titles) or 'no pokes'}."

@@ -3,6 +3,7 @@
 import re
 from typing import Final, NoReturn
 
+from engine.model import Model
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.format.clock_table import MAX_TIME
 from levels.option_text import option_text
@@ -13,6 +14,8 @@ from levels.war_room import cluster, cluster_moves, open_war_room
 from levels.war_room.bugs import CORRECT, bugs_of, find_bug
 from tui.plain.console import Console, Ended
 from tui.view.boards.as_text import panel_lines
+from tui.view.cluster import details_of
+from tui.view.cluster.board import story_of
 from tui.view.game_board import board_of
 
 HELP: Final = """\
@@ -95,10 +98,15 @@ class PlainCluster:
         position = self._session.step.position
         return bool(position.refusal("clock") or cluster.moment_of(position).just_broken)
 
+    def _story(self) -> str:
+        position = self._session.step.position
+        assert isinstance(position.turns.model, Model)
+        return story_of(details_of(position.turns.model, cluster.moment_of(position)))
+
     def _until_change(self) -> None:
-        story, end = board_of(self._session).status, self._time + _PATIENCE
+        story, end = self._story(), self._time + _PATIENCE
         self._step()
-        while board_of(self._session).status == story and self._time < end and not self._halted():
+        while self._time < end and not self._halted() and self._story() == story:
             self._step()
 
     def _wait(self, amount: str) -> None:

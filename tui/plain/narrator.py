@@ -14,6 +14,8 @@ from tui.view.board import Board, Panel
 from tui.view.boards.as_text import body_lines, panel_lines
 from tui.view.ending import ending
 from tui.view.game_board import bet_panel, board_of
+from tui.view.panels.body import Body
+from tui.view.panels.chronicle import Chronicle, Event
 from tui.view.panels.first_seen import FirstSeen
 from tui.view.panels.goal import Goal
 from tui.view.panels.lines import tint
@@ -96,9 +98,9 @@ class Narrator(Console):
         self.print_panels(panels)
         # The list of a day's letters already has all its events.
         logs = [] if any(panel.id == "day" for panel in panels) else [p for p in board.panels if p.body.LOG]
-        events = [line for panel in logs for line in body_lines(panel.body)]
+        events = [event for panel in logs for event in _log_entries(panel.body)]
         for event in events[self._events_printed :]:
-            self.say(event)
+            self.say(event if isinstance(event, str) else body_lines(Chronicle((event,)))[0])
         self._events_printed = len(events)
         header = board.header
         facts = ", ".join(filter(None, (header.clock, header.spent, header.par)))
@@ -213,6 +215,11 @@ class Narrator(Console):
         if debrief.par is not None:
             self.say(f"Best possible: {debrief.par}.")
         self.say()
+
+
+def _log_entries(log: Body) -> Sequence[Event | str]:
+    """The events of a log, unformatted if possible, since most of them have been printed already."""
+    return log.events if isinstance(log, Chronicle) else body_lines(log)
 
 
 def _goal_and_rule(board: Board) -> tuple[str, ...]:

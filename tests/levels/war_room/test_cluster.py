@@ -167,3 +167,17 @@ def test_rounds_have_no_clock():
     scenario = {"protocol": "oral-messages", "generals": 4, "depth": 1, "order": "attack"}
     with pytest.raises(InvalidSetting, match="only asynchronous protocols have a clock"):
         Sandbox(replace(RAFT, scenario=scenario, plays={}))
+
+
+def test_branches_are_told_apart_by_their_pokes_and_name_the_last_six():
+    session = Sandbox(RAFT)
+    for poke in ("crash S1", *["heal"] * 5, "crash S2"):
+        session.play(moves.Interfere(poke))
+        wait(session, 300)
+    first = session.step.position
+    session.play(cluster_moves.before_last_poke(first))
+    session.play(moves.Interfere("crash S3"))
+    heals = ", ".join(["heal"] * 5)
+    assert cluster_moves.branch_text(session.step.position) == f"Branch 2 of 2: …, {heals}, crash S3."
+    assert session.play(cluster_moves.next_branch(session.step.position)).position.node is first.node
+    assert cluster_moves.branch_text(first) == f"Branch 1 of 1: …, {heals}, crash S2."

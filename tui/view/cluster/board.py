@@ -92,7 +92,7 @@ class ClusterScene(Scene):
 def board(snapshot: Snapshot, model: Model, moment: Moment) -> Board:
     details, choices = details_of(model, moment), _choices(snapshot, model)
     waits = bool(snapshot.batch) and "clock" not in snapshot.moves and choices is not None
-    story = "The clock waits for you. Choose what each message says." if waits else _story(details)
+    story = "The clock waits for you. Choose what each message says." if waits else story_of(details)
     pages = (panels.messages(details), panels.votes(details), panels.outcome(details, snapshot.promises))
     mine = Panel(LIES, "Your messages", choices, "more", "What you can send.") if choices else None
     broken = len(moment.violations)
@@ -116,7 +116,7 @@ def board(snapshot: Snapshot, model: Model, moment: Moment) -> Board:
     )
 
 
-def _story(details: Details) -> str:
+def story_of(details: Details) -> str:
     """With a planted bug, the story names it and each poke, and blames a violation on it."""
     moment, bug = details.moment, planted_bug(details.model)
     if broken := moment.just_broken:
