@@ -186,7 +186,7 @@ def restart(position: Position) -> Position:
 def entry(position: Position, number: int) -> Entry:
     if not 0 <= number <= position.tree.newest.number:
         raise Refused("There is no such step.")
-    return position.tree.entries()[number]
+    return position.tree.entry(number)
 
 
 def visit(position: Position, target: Entry) -> Position:

@@ -5,16 +5,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from engine.run import Run
-
-
-@dataclass(frozen=True, slots=True)
-class TimelineStep:
-    """A position in the history that the player can go to. Branch 0 is the current one."""
-
-    node: int
-    title: str
-    current: bool = False
-    branch: int = 0
+from levels.stage.timeline import StepCache, diverging
+from levels.stage.timeline import TimelineStep as TimelineStep
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -39,6 +31,17 @@ class Entry:
     dispatched: bool = False
     sealed: bool = False
     older: "Entry | None" = field(default=None, repr=False)
+    _drafted_at: "Entry | None" = field(init=False, repr=False)
+
+    def __post_init__(self) -> None:
+        object.__setattr__(
+            self, "_drafted_at", self.parent.step if self.parent and not self.dispatched else None
+        )
+
+    @property
+    def step(self) -> "Entry":
+        """The last entry at which the run advanced: this one, or the one before its drafts."""
+        return self._drafted_at or self
 
     def ancestors(self) -> list["Entry"]:
         """The path from this entry back to the root."""
@@ -59,6 +62,9 @@ class Tree:
     now: Entry
     newest: Entry
     redo: Mapping[int, Entry]
+    _tip: Entry | None = field(default=None, init=False, repr=False)
+    """Where redo ends, if that is known."""
+    _steps: StepCache = field(default_factory=StepCache, init=False, repr=False)
 
     @classmethod
     def start(cls, run: Run[Any], drafts: Mapping[int, str]) -> "Tree":
@@ -72,10 +78,20 @@ class Tree:
         entry = Entry(
             self.newest.number + 1, self.now, run, dict(drafts), title, dispatched, sealed, self.newest
         )
-        return Tree(self.root, entry, entry, self.redo)
+        return self._moved(entry, entry, self.redo, entry)
 
     def visit(self, target: Entry) -> "Tree":
-        return Tree(self.root, target, self.newest, self.links())
+        up, down = diverging(self.now, target)
+        redo = {**self.redo, **{each.parent.number: each for each in up if each.parent}} if up else self.redo
+        same_branch = all(each.parent and redo.get(each.parent.number) is each for each in down)
+        tip = self._tip if same_branch else None
+        return self._moved(target, self.newest, redo, tip or _end(redo, target))
+
+    def _moved(self, now: Entry, newest: Entry, redo: Mapping[int, Entry], tip: Entry) -> "Tree":
+        tree = Tree(self.root, now, newest, redo)
+        object.__setattr__(tree, "_tip", tip)
+        object.__setattr__(tree, "_steps", self._steps)
+        return tree
 
     def links(self) -> dict[int, Entry]:
         """Entry number -> the child that redo would go to."""
@@ -93,6 +109,19 @@ class Tree:
             found.append(older)
         return found[::-1]
 
+    def entry(self, number: int) -> Entry:
+        """The entry with this number, which must exist."""
+        found = self.now
+        while found.number > number and found.parent:
+            found = found.parent
+        while found.number < number and found.number in self.redo and found.number >= self.now.number:
+            found = self.redo[found.number]
+        if found.number < number:
+            found = self.newest
+        while found.number > number and found.older:
+            found = found.older
+        return found
+
     def dispatch_after(self, entry: Entry) -> Entry | None:
         """The first dispatch that redo would reach from an entry."""
         links = self.links()
@@ -103,32 +132,14 @@ class Tree:
 
     def can_reach(self, target: Entry) -> bool:
         """Whether an entry can be reached without undoing a sealed step."""
-        shared = set(target.ancestors())
-        return not any(each.sealed for each in self.now.ancestors() if each not in shared)
+        return not any(each.sealed for each in diverging(self.now, target)[0])
 
     def steps(self) -> tuple[TimelineStep, ...]:
         """The positions at which the run advanced, for the timeline. Branch 0 is the current one."""
-        mine = {node.number for node in self.now.ancestors()}
-        ahead = self.next
-        while ahead is not None:
-            mine.add(ahead.number)
-            ahead = self.redo.get(ahead.number)
-        here = next(node for node in self.now.ancestors() if node.dispatched)
-        branches: dict[int, int] = {}
-        steps = []
-        count = 0
-        for node in self.entries():
-            if not node.dispatched:
-                continue
-            branch = 0
-            if node.number not in mine:
-                above = node.parent
-                while above is not None and not above.dispatched:
-                    above = above.parent
-                branch = branches.get(above.number, 0) if above is not None else 0
-                if not branch:
-                    count += 1
-                    branch = count
-            branches[node.number] = branch
-            steps.append(TimelineStep(node.number, node.title, node is here, branch))
-        return tuple(steps)
+        return self._steps.steps(self.newest, self._tip or _end(self.redo, self.now), self.now.step)
+
+
+def _end(redo: Mapping[int, Entry], entry: Entry) -> Entry:
+    while entry.number in redo:
+        entry = redo[entry.number]
+    return entry
