@@ -10,6 +10,7 @@ from benchmarks import (
     cluster,
     grading,
     large_army,
+    long_games,
     matches,
     oracle_design,
     oracle_levels,
@@ -42,6 +43,7 @@ PARTS = {
     "grading": (grading,),
     "screens": (large_army, screens),
     "cluster": (cluster,),
+    "long-games": (long_games,),
     "phones": (phones,),
     "page": (page,),
 }
