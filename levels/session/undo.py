@@ -6,7 +6,7 @@ and saved games rely on that. So a longer step is made, and saved, as a `Goto`.
 
 from collections.abc import Iterator
 from dataclasses import replace
-from itertools import pairwise
+from itertools import chain, pairwise
 
 from levels.session import moves, run_moves
 from levels.session.move_rules import NOTHING_TO_UNDO, UNSEEN, Refused
@@ -21,7 +21,7 @@ def undo_move(position: Position) -> moves.Move:
         return moves.Undo()
     target = _previous(position)
     if target is None:
-        raise Refused(UNSEEN if any(each.sealed for each in position.node.ancestors()) else NOTHING_TO_UNDO)
+        raise Refused(UNSEEN if any(each.sealed for each in position.node.back()) else NOTHING_TO_UNDO)
     while target.parent and _look_alike(position, target, target.parent):
         target = target.parent
     return moves.Undo() if run_moves.undo(position).node is target else moves.Goto(target.number)
@@ -36,14 +36,14 @@ def redo_move(position: Position) -> moves.Move:
         path.append(after)
         if after.dispatched and not _look_alike(position, after, path[0]):
             break
-    stops = list(_stops(position, path[::-1]))
+    stops = list(_stops(position, reversed(path)))
     target = next((each for each in reversed(stops) if not _look_alike(position, each, path[0])), path[-1])
     return moves.Redo() if run_moves.redo(position).node is target else moves.Goto(target.number)
 
 
 def start_of_action(position: Position, number: int) -> int:
     """The entry before the player's action that an earlier entry is in the middle of, or else that entry."""
-    return next(each.number for each in _stops(position, position.node.ancestors()) if each.number <= number)
+    return next(each.number for each in _stops(position, position.node.back()) if each.number <= number)
 
 
 def can_undo(position: Position) -> bool:
@@ -57,15 +57,15 @@ def can_undo(position: Position) -> bool:
 def _previous(position: Position) -> Entry | None:
     if not can_undo(position):
         return None
-    stops = _stops(position, position.node.ancestors())
+    stops = _stops(position, position.node.back())
     return next((each for each in stops if not _look_alike(position, each, position.node)), None)
 
 
-def _stops(position: Position, path: list[Entry]) -> Iterator[Entry]:
+def _stops(position: Position, path: Iterator[Entry]) -> Iterator[Entry]:
     """The entries of a path, newest first, except those in the middle of one action."""
-    yield path[0]
-    for after, entry in pairwise(path):
-        sent = entry.run is not path[0].run
+    yield (newest := next(path))
+    for after, entry in pairwise(chain([newest], path)):
+        sent = entry.run is not newest.run
         there = position.updated(tree=replace(position.tree, now=entry))
         if entry.dispatched or not _is_midway(there, after, sent):
             yield entry

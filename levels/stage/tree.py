@@ -1,6 +1,6 @@
 """The undo history of a stage: an immutable tree that keeps all branches and shares its entries."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -45,10 +45,14 @@ class Entry:
 
     def ancestors(self) -> list["Entry"]:
         """The path from this entry back to the root."""
-        path = [self]
-        while (parent := path[-1].parent) is not None:
-            path.append(parent)
-        return path
+        return list(self.back())
+
+    def back(self) -> Iterator["Entry"]:
+        """`ancestors`, for a caller that may stop early."""
+        entry: Entry | None = self
+        while entry is not None:
+            yield entry
+            entry = entry.parent
 
 
 @dataclass(frozen=True, slots=True, eq=False)

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from functools import partial
+from itertools import islice
 from typing import TYPE_CHECKING
 
 from levels.session import moves
@@ -9,6 +10,7 @@ from levels.session.move_rules import Refused
 from levels.session.position import Position, Step
 from levels.session.undo import redo_move, undo_move
 from levels.stage.snapshot import MoveKind
+from levels.stage.timeline import diverging
 from levels.stage.tree import Entry
 from tui.view.board_queries import step_from
 from tui.widgets.board import Bookmark
@@ -35,8 +37,8 @@ class History:
         """After a step through the history, select the choice that was undone, redone or changed last."""
         screen = self._screen
         now = screen.match.step.position
-        redone = before.node in now.node.ancestors()[1:]
-        for entry in now.node.ancestors()[redone:]:
+        redone = now.node is not before.node and not diverging(before.node, now.node)[0]
+        for entry in islice(now.node.back(), redone, None):
             if entry.run is not now.run:
                 break
             if entry in self._cursors:
