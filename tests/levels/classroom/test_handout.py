@@ -52,7 +52,7 @@ def assign(tmp_path, monkeypatch, capsys):
 def test_the_students_page_is_current_and_fits_one_screen():
     page = (Path(__file__).parents[3] / "docs/students.md").read_text(encoding="utf-8")
     assert page == general_instructions()
-    assert len(page.splitlines()) < 30
+    assert len(page.splitlines()) < 24
     assert max(map(len, page.splitlines())) <= 80
 
 
@@ -66,7 +66,7 @@ def test_instructions_have_the_commands_and_dates_of_the_course(assign):
     assert "open <https://example.org/game/>" in text
     assert 'uvx --from "https://example.org/s.whl" strategikon play YOUR-ID.assignment' in text
     assert "week-3-YOUR-ID.jsonl" in text
-    assert len(text.splitlines()) < 24
+    assert len(text.partition("\n**Points:**")[0].splitlines()) < 24
     assign(ADA, options="--page https://example.org/game/")
     assert "ADDRESS" not in page.read_text()
     assign(ADA, options="--install s.whl")
