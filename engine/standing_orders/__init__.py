@@ -1,0 +1,1 @@
+"""Standing orders: protocols that the player assembles from cards, and the enemy that attacks them."""

@@ -1,0 +1,161 @@
+"""Standing orders as an ordinary `Machine`."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
+from typing import Any, Final, NamedTuple
+
+from engine.configuration import Configuration
+from engine.events import CancelTimer, Command, Event, Receive, Restart, RestartTimer, RoundEnd, Send, Start
+from engine.machine import Machine, Timing
+from engine.model import Model
+from engine.properties import Property, Verdict
+from engine.standing_orders.interpreter import Meter, Record, evaluate, execute, items_of, text_of
+from engine.standing_orders.setup import DAWN, RESTART, SEALS, START, TIMER, Block, Goal, Letter, Orders, Setup
+from engine.standing_orders.syntax import CodeError
+
+MAX_TOTAL_WORK: Final = 3_000_000
+"""The most operations that one machine may spend on its cards and goals."""
+
+Variables = tuple[Any, ...]
+"""A process's state: the values of its role's variables, in order."""
+
+
+class LineResult(NamedTuple):
+    """The variables after a line, the commands that it gave, and whether it stopped its block."""
+
+    variables: Variables
+    commands: tuple[Command, ...]
+    stopped: bool
+
+
+class OrdersMachine(Machine):
+    """Runs the block for each event. A process has one timer."""
+
+    id = "standing-orders"
+    timing = Timing.ASYNC
+    verdicts = ()
+
+    def __init__(self, setup: Setup, orders: Orders) -> None:
+        self.setup, self.orders, self.meter = setup, orders, Meter(MAX_TOTAL_WORK)
+        self.names, self.role_ids = tuple(setup.cast), tuple(setup.cast.values())
+        self.processes, self.rounds = len(self.names), setup.rounds
+        self._roles = [setup.roles[role] for role in self.role_ids]
+
+    def begin(self, process: int) -> Variables:
+        names = {**self.setup.constants, "me": self.names[process]}
+        return tuple(evaluate(code, names, self.meter) for code in self._roles[process].variables.values())
+
+    def after_crash(self, process: int, state: Variables) -> Variables:
+        role = self._roles[process]
+        pairs = zip(role.variables, state, self.begin(process), strict=True)
+        return tuple(value if name in role.kept else first for name, value, first in pairs)
+
+    def run_block(
+        self, process: int, state: Variables, event: str, given: Mapping[str, Any]
+    ) -> tuple[LineResult, ...]:
+        """The result of each line that runs. `given` has the round, and a letter's sender and fields."""
+        variables, results = self._roles[process].variables, []
+        names = {**self.setup.constants, **given, "me": self.names[process]}
+        names.update(zip(variables, state, strict=True))
+        for line in self.orders[Block(self.role_ids[process], event)]:
+            code = self.setup.cards[line.card][line.setting]
+            effects = execute(code, names, self.meter)
+            commands: list[Command] = []
+            for receivers, kind, fields in effects.sent:
+                if unknown := [name for name in receivers if name not in self.names]:
+                    message = f"there is no “{text_of(unknown[0])}” to send to: use a name from “cast”"
+                    raise CodeError(message, origin=code.origin)
+                letter = Letter(kind, tuple(fields[name] for name in self.setup.letters[kind]))
+                commands += (Send(to, letter) for to in map(self.names.index, receivers) if to != process)
+            if effects.timer is not None:
+                commands.append(RestartTimer(TIMER) if effects.timer else CancelTimer(TIMER))
+            results.append(
+                LineResult(tuple(names[name] for name in variables), tuple(commands), effects.stopped)
+            )
+            if effects.stopped:
+                break
+        return tuple(results)
+
+    def fields_of(self, sender: int, letter: Letter) -> dict[str, Any]:
+        fields = zip(self.setup.letters[letter.kind], letter.values, strict=True)
+        return dict(fields, sender=self.names[sender])
+
+    def step(self, process: int, state: Any, event: Event) -> tuple[Variables, tuple[Command, ...]]:
+        commands: list[Command] = []
+        if isinstance(event, Restart):
+            state = self.after_crash(process, state)
+        for block, given in self._blocks(event):
+            for result in self.run_block(process, state, block, given):
+                state = result.variables
+                commands += result.commands
+        return state, tuple(commands)
+
+    def _blocks(self, event: Event) -> Iterator[tuple[str, Mapping[str, Any]]]:
+        match event:
+            case Receive(message):
+                yield message.payload.kind, {**self.fields_of(message.sender, message.payload), "round": 0}
+            case RoundEnd(number, inbox):
+                for each in inbox:
+                    yield each.payload.kind, {**self.fields_of(each.sender, each.payload), "round": number}
+                if number == self.rounds:
+                    yield DAWN, {"round": number}
+            case _:
+                block = START if isinstance(event, Start) else RESTART if isinstance(event, Restart) else TIMER
+                yield block, {"round": min(1, self.rounds)}
+
+    # Goals.
+
+    def view(self, states: Sequence[Variables], down: Sequence[int], crashes: int) -> dict[str, Any]:
+        """The names that a goal can read: each process, the loyal ones of each role, and the constants."""
+        traitors = self.setup.enemy.traitors
+        people = [
+            Record(name, dict(zip(role.variables, state, strict=True), name=name, alive=at not in down))
+            for at, (name, role, state) in enumerate(zip(self.names, self._roles, states, strict=True))
+        ]
+        loyal = [each for each in people if each.name not in traitors]
+        groups = {
+            f"{role}s": tuple(each for each in loyal if self.setup.cast[each.name] == role)
+            for role in self.setup.roles
+        }
+        named = {each.name: each for each in people}
+        return {**self.setup.constants, **named, **groups, "traitors": traitors, "crashes": crashes}
+
+    def failing_items(self, goal: Goal, view: Mapping[str, Any]) -> Iterator[Any]:
+        """The values of `it` for which a goal fails. A goal without `each` has the single item None."""
+        items = items_of(evaluate(goal.each, view, self.meter)) if goal.each else (None,)
+        if goal.each and not isinstance(items, tuple):
+            raise CodeError("“each” must be a tuple or a set: write it as (1, 2)", origin=goal.each.origin)
+        return (item for item in items if evaluate(goal.fails, {**view, "it": item}, self.meter))
+
+    def properties(self) -> tuple[Property, ...]:
+        return tuple(
+            Property(goal.id, "always" if goal.when == "never" else "eventually", partial(self._judge, goal))
+            for goal in self.setup.goals
+        )
+
+    def _judge(self, goal: Goal, model: Model, now: Configuration) -> Verdict:
+        states: Any = now.states
+        failing = list(
+            self.failing_items(goal, self.view(states, now.crashed, len(now.crashed) + now.restarts))
+        )
+        return Verdict(not failing, f"the goal “{goal.id}” {'fails' if failing else 'holds'}")
+
+    # Display.
+
+    def words(self, payload: Letter) -> str:
+        parts = [payload.kind]
+        for name, value in zip(self.setup.letters[payload.kind], payload.values, strict=True):
+            if value not in (None, "", ()):
+                parts.append(f"sealed by {text_of(value)}" if name == SEALS else text_of(value))
+        return " ".join(parts)
+
+    def facts(self, process: int, state: Any) -> tuple[tuple[str, str], ...]:
+        return tuple(zip(self._roles[process].variables, map(text_of, state), strict=True))
+
+
+class OrdersInRounds(OrdersMachine):
+    timing = Timing.ROUNDS
+
+
+def machine_of(setup: Setup, orders: Orders) -> OrdersMachine:
+    return (OrdersInRounds if setup.rounds else OrdersMachine)(setup, orders)

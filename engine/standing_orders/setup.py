@@ -1,0 +1,130 @@
+"""The player's orders, and everything else that decides how they run: roles, cards, goals and the enemy."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any, Final, Literal, NamedTuple
+
+from engine.standing_orders.syntax import Code
+
+START: Final = "start"
+TIMER: Final = "timer"
+RESTART: Final = "restart"
+DAWN: Final = "dawn"
+EVENTS: Final = (START, TIMER, RESTART, DAWN)
+"""The events other than the arrival of a letter. Dawn is the end of the last round."""
+
+SEALS: Final = "seals"
+"""The field that lists who has sealed a letter. A traitor cannot put a loyal name into it."""
+
+
+class Line(NamedTuple):
+    """A card, with the index of its setting."""
+
+    card: str
+    setting: int = 0
+
+
+class Block(NamedTuple):
+    """The place for the lines that a role runs at an event, or when a kind of letter arrives."""
+
+    role: str
+    event: str
+
+    def __str__(self) -> str:
+        return f"{self.role}.{self.event}"
+
+
+@dataclass(frozen=True)
+class Orders:
+    """The lines of each block that has any."""
+
+    blocks: frozenset[tuple[Block, tuple[Line, ...]]] = frozenset()
+
+    def __getitem__(self, block: Block) -> tuple[Line, ...]:
+        return next((lines for each, lines in self.blocks if each == block), ())
+
+    def __or__(self, changes: Mapping[Block, tuple[Line, ...]]) -> "Orders":
+        return Orders(frozenset(each for each in {**dict(self.blocks), **changes}.items() if each[1]))
+
+    def __len__(self) -> int:
+        return sum(len(lines) for _, lines in self.blocks)
+
+
+class Letter(NamedTuple):
+    """A message's payload. `values` are in the order of its kind's fields."""
+
+    kind: str
+    values: tuple[Any, ...]
+
+
+@dataclass(frozen=True)
+class Role:
+    """What all processes of a role have in common.
+
+    Attributes:
+        variables: name -> its first value.
+        kept: the variables that survive a crash.
+        lies: kind of letter -> field -> the values that a traitor in this role can give it.
+    """
+
+    variables: Mapping[str, Code]
+    kept: frozenset[str]
+    lies: Mapping[str, Mapping[str, Code]] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class Goal:
+    """`fails` must never be true, or must be false in the end. With `each`, that goes for every item `it`."""
+
+    id: str
+    when: Literal["never", "at-the-end"]
+    fails: Code
+    each: Code | None = None
+
+
+@dataclass(frozen=True)
+class Enemy:
+    """What the enemy may do in one run.
+
+    Attributes:
+        captures: how many letters it may capture; None for any number, as long as it stops at some point.
+        delays: how often a timer may run out while letters are on the road.
+        reorders: whether letters may overtake each other.
+        crashes: how often one of the `victims` may crash, before or after any line of their orders.
+        restarts: whether a process wakes up after a crash.
+        lies: how many letters the `traitors` may send. They follow no orders, and their letters arrive at once.
+    """
+
+    captures: int | None = 0
+    delays: int = 0
+    reorders: bool = False
+    crashes: int = 0
+    victims: tuple[str, ...] = ()
+    restarts: bool = True
+    traitors: tuple[str, ...] = ()
+    lies: int = 0
+
+
+@dataclass(frozen=True, eq=False)
+class Setup:
+    """One situation in which orders must hold.
+
+    Attributes:
+        cast: process name -> role.
+        letters: kind -> its fields.
+        cards: id -> the code for each setting.
+        rounds: the number of rounds, in which a letter arrives one round after it is sent; 0 for none.
+        road: how many letters fit on the road. More is a failure.
+        prompt: whether it is a failure to wait for a timer although the enemy has done nothing.
+    """
+
+    cast: Mapping[str, str]
+    roles: Mapping[str, Role]
+    letters: Mapping[str, tuple[str, ...]]
+    cards: Mapping[str, tuple[Code, ...]]
+    constants: Mapping[str, Any]
+    goals: tuple[Goal, ...]
+    enemy: Enemy
+    rounds: int = 0
+    road: int = 8
+    prompt: bool = True

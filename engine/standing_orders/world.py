@@ -1,0 +1,358 @@
+"""The transition relation of standing orders under attack. The player, the search and replay all use it.
+
+It differs from the engine's other models in the enemy's powers: a crash can come between two lines, and a timer
+that runs out while letters are on the road counts as a trick.
+"""
+
+from collections.abc import Collection, Hashable, Iterator
+from functools import cache
+from itertools import permutations, product
+from typing import Any, Final, Generic, Literal, NamedTuple, TypeVar
+
+from engine.actions import Choose
+from engine.configuration import Choice, Option, Subject
+from engine.events import RestartTimer, Send
+from engine.journal import Entry
+from engine.model import Transitions
+from engine.owner import SCHEDULER
+from engine.standing_orders.interpreter import evaluate, items_of
+from engine.standing_orders.machine import LineResult, Variables, machine_of
+from engine.standing_orders.setup import DAWN, RESTART, SEALS, START, TIMER, Block, Letter, Orders, Setup
+from engine.standing_orders.syntax import CodeError
+
+T = TypeVar("T", bound=Hashable)
+
+MAX_LIES: Final = 500
+"""The most letters that the traitors may have to choose from."""
+JAM: Final = "jam"
+"""The failure in which more letters are sent than fit on the road."""
+
+
+class Envelope(NamedTuple):
+    sender: int
+    receiver: int
+    letter: Letter
+
+
+class State(NamedTuple):
+    """The state of a run. Variables and envelopes are replaced by their numbers, to keep it small.
+
+    Attributes:
+        locals: each process's variables.
+        road: the letters that can arrive now, oldest first.
+        timers: the processes whose timers are running, oldest first.
+        agenda: the (process, event) pairs that come before anything else, such as the starts.
+        captures, delays, crashes, lies: how many the enemy has used. Unlimited captures are not counted.
+        down: the processes that have crashed for good.
+        round: from 1, if there are rounds. It is one more than their number once dawn is due.
+        later: the letters for the next round.
+        seen: the sealed letters that the traitors have received.
+    """
+
+    locals: tuple[int, ...]
+    road: tuple[int, ...] = ()
+    timers: tuple[int, ...] = ()
+    agenda: tuple[tuple[int, str], ...] = ()
+    captures: int = 0
+    delays: int = 0
+    crashes: int = 0
+    lies: int = 0
+    down: frozenset[int] = frozenset()
+    round: int = 0
+    later: tuple[int, ...] = ()
+    seen: frozenset[Letter] = frozenset()
+
+
+class Move(NamedTuple):
+    """One step of a run.
+
+    Attributes:
+        kind: "event" runs the first item of the agenda, and "bell" ends a round.
+        subject: a position on the road, the process whose timer runs out, or an index into `World.lies`.
+        crash: the process crashes after this many lines of its block; None if it does not.
+    """
+
+    kind: Literal["event", "deliver", "capture", "timeout", "lie", "bell"]
+    subject: int = 0
+    crash: int | None = None
+
+    @property
+    def label(self) -> str:
+        """Its name in saved games."""
+        return f"{self.kind} {self.subject}" + ("" if self.crash is None else f", crash after {self.crash}")
+
+
+class Failure(NamedTuple):
+    """The id of the goal that fails, and the item that it fails for."""
+
+    goal: str
+    item: Any = None
+
+
+class Reaction(NamedTuple):
+    """A process's reaction: its `event`, the `envelope` if that is a letter, and the lines that run."""
+
+    process: int
+    event: str
+    envelope: Envelope | None
+    lines: tuple[LineResult, ...]
+
+
+class _Numbering(Generic[T]):
+    """Gives each distinct value a small number."""
+
+    def __init__(self) -> None:
+        self.values: list[T] = []
+        self._numbers: dict[T, int] = {}
+
+    def __call__(self, value: T) -> int:
+        number = self._numbers.setdefault(value, len(self.values))
+        if number == len(self.values):
+            self.values.append(value)
+        return number
+
+
+class World(Transitions[State]):
+    """Its methods raise `CodeError` if a card or a goal does."""
+
+    def __init__(self, setup: Setup, orders: Orders) -> None:
+        self.setup, self.orders, self.enemy = setup, orders, setup.enemy
+        self.machine = machine = machine_of(setup, orders)
+        self._variables, self._envelopes = _Numbering[Variables](), _Numbering[Envelope]()
+        self.traitors = tuple(map(machine.names.index, self.enemy.traitors))
+        self._victims = frozenset(map(machine.names.index, self.enemy.victims))
+        # A reaction depends only on the process's own state, so few are ever computed.
+        self._react, self._effects = cache(self._reaction), cache(self._effects_of)
+        self._failure, self._lies = cache(self._failure_of), cache(self._possible_lies)
+        self._due = cache(self._due_for)
+
+    def variables(self, state: State) -> list[Variables]:
+        return [self._variables.values[number] for number in state.locals]
+
+    def envelope(self, number: int) -> Envelope:
+        return self._envelopes.values[number]
+
+    def view(self, state: State) -> dict[str, Any]:
+        """The names that a goal can read."""
+        return self.machine.view(self.variables(state), tuple(state.down), state.crashes)
+
+    def initial(self) -> State:
+        locals = tuple(self._variables(self.machine.begin(p)) for p in range(self.machine.processes))
+        return State(locals, agenda=self._due(START, frozenset()), round=min(1, self.setup.rounds))
+
+    def _due_for(self, event: str, down: frozenset[int]) -> tuple[tuple[int, str], ...]:
+        """The loyal processes that have orders for an event."""
+        roles = enumerate(self.machine.role_ids)
+        absent = {*down, *self.traitors}
+        return tuple((p, event) for p, role in roles if p not in absent and self.orders[Block(role, event)])
+
+    # Moves.
+
+    def moves(self, state: State) -> list[Move]:
+        """All possible moves. If the run goes on by itself, the first is what happens without an enemy."""
+        enemy, road = self.enemy, state.road
+        if state.agenda:
+            moves = [Move("event")]
+        else:
+            moves = [Move("deliver", at) for at in range(len(road) if enemy.reorders else min(1, len(road)))]
+            can_capture = enemy.captures is None or state.captures < enemy.captures
+            captures = [Move("capture", move.subject) for move in moves] if can_capture else []
+            if not road or state.delays < enemy.delays:
+                moves += (Move("timeout", process) for process in state.timers)
+            in_round = 0 < state.round <= self.setup.rounds
+            if in_round and not road:
+                moves.append(Move("bell"))
+            moves += captures
+            if state.lies < enemy.lies and (in_round or not self.setup.rounds):
+                moves += (Move("lie", at) for at in range(len(self.lies(state))))
+        if state.crashes < enemy.crashes:
+            for move in list(moves):
+                if (reaction := self.reaction(state, move)) and reaction.process in self._victims:
+                    moves += (Move(move.kind, move.subject, lines) for lines in range(len(reaction.lines) + 1))
+        return moves
+
+    def tricks(self, state: State, move: Move) -> int:
+        """How many of the enemy's powers a move uses. Choosing which letter comes first is free."""
+        trick = move.kind in ("capture", "lie") or (move.kind == "timeout" and bool(state.road))
+        return trick + (move.crash is not None)
+
+    def _cause(self, state: State, move: Move) -> tuple[int, int, str | int, int] | None:
+        """The arguments of `_reaction` for a move; None if nobody reacts."""
+        event: str | int
+        match move.kind:
+            case "deliver" | "lie":
+                event = (state.road if move.kind == "deliver" else self.lies(state))[move.subject]
+                process = self._envelopes.values[event].receiver
+            case "timeout":
+                process, event = move.subject, TIMER
+            case "event":
+                process, event = state.agenda[0]
+            case _:
+                return None
+        return process, state.locals[process], event, min(state.round, self.setup.rounds)
+
+    def reaction(self, state: State, move: Move) -> Reaction | None:
+        """What a move makes a process do, if no crash interrupts it."""
+        cause = self._cause(state, move)
+        return cause and self._react(*cause)
+
+    def _reaction(self, process: int, local: int, event: str | int, round_: int) -> Reaction:
+        """`event` is a name, or the number of an envelope."""
+        given, envelope = {"round": round_}, None
+        if isinstance(event, int):
+            envelope = self.envelope(event)
+            event, given = (
+                envelope.letter.kind,
+                given | self.machine.fields_of(envelope.sender, envelope.letter),
+            )
+        lines = self.machine.run_block(process, self._variables.values[local], event, given)
+        return Reaction(process, event, envelope, lines)
+
+    def _effects_of(
+        self, cause: tuple[int, int, str | int, int], crash: int | None
+    ) -> tuple[int, tuple[int, ...], bool | None, frozenset[Letter]]:
+        """The new variables, the letters to loyal processes, the timer, and the sealed letters to traitors."""
+        process, local, *_ = cause
+        lines, timer = self._react(*cause).lines[:crash], None
+        variables = lines[-1].variables if lines else self._variables.values[local]
+        sent, seen = [], set()
+        for command in (command for line in lines for command in line.commands):
+            if not isinstance(command, Send):
+                timer = isinstance(command, RestartTimer)
+            elif command.receiver not in self.traitors:
+                sent.append(self._envelopes(Envelope(process, command.receiver, command.payload)))
+            elif SEALS in self.setup.letters[command.payload.kind]:
+                seen.add(command.payload)
+        if crash is not None:
+            variables, timer = self.machine.after_crash(process, variables), False
+        return self._variables(variables), tuple(sent), timer, frozenset(seen)
+
+    def after(self, state: State, move: Move) -> State:
+        """The state after one of `moves`."""
+        locals, road, timers, agenda, captures, delays, crashes, lies, down, round_, later, seen = state
+        kind, subject, crash = move
+        if kind == "bell":
+            if round_ == self.setup.rounds:
+                return state._replace(round=round_ + 1, later=(), agenda=self._due(DAWN, down))
+            return state._replace(round=round_ + 1, road=later, later=())
+        if kind in ("deliver", "capture"):
+            road = road[:subject] + road[subject + 1 :]
+        if (cause := self._cause(state, move)) is None:
+            return state._replace(road=road, captures=captures + (self.enemy.captures is not None))
+        process = cause[0]
+        local, sent, timer, sealed = self._effects(cause, crash)
+        if not round_ or cause[2] == START:
+            road += sent
+        elif round_ < self.setup.rounds:
+            later += sent
+        if timer is not None or kind == "timeout":
+            timers = tuple(each for each in timers if each != process) + (process,) * bool(timer)
+        if kind == "event":
+            agenda = agenda[1:]
+        if crash is not None and not self.enemy.restarts:
+            down |= {process}
+        elif crash is not None:
+            agenda = (*(each for each in self._due(RESTART, down) if each[0] == process), *agenda)
+        if down:
+            road, later = (
+                tuple(n for n in each if self.envelope(n).receiver not in down) for each in (road, later)
+            )
+        return State(
+            (*locals[:process], local, *locals[process + 1 :]),
+            road,
+            timers,
+            agenda,
+            captures,
+            delays + (kind == "timeout" and bool(state.road)),
+            crashes + (crash is not None),
+            lies + (kind == "lie"),
+            down,
+            round_,
+            later,
+            seen | sealed if sealed else seen,
+        )
+
+    # Traitors.
+
+    def lies(self, state: State) -> tuple[int, ...]:
+        """The envelopes that the traitors can send."""
+        return self._lies(state.seen, state.down)
+
+    def _possible_lies(self, seen: frozenset[Letter], down: frozenset[int]) -> tuple[int, ...]:
+        machine, found = self.machine, list[int]()
+        receivers = [p for p in range(machine.processes) if p not in (*self.traitors, *down)]
+        for traitor in self.traitors:
+            for kind, fields in self.setup.roles[machine.role_ids[traitor]].lies.items():
+                readers = [p for p in receivers if self.orders[Block(machine.role_ids[p], kind)]]
+                if not readers:
+                    continue
+                names = [name for name in self.setup.letters[kind] if name != SEALS]
+                choices = [
+                    items_of(evaluate(fields[name], self.setup.constants, machine.meter)) for name in names
+                ]
+                for values in product(*(each if isinstance(each, tuple) else (each,) for each in choices)):
+                    for letter in self._sealed(kind, dict(zip(names, values, strict=True)), traitor, seen):
+                        found += (self._envelopes(Envelope(traitor, to, letter)) for to in readers)
+                        if len(found) > MAX_LIES:
+                            message = f"the traitors have over {MAX_LIES} lies to choose from: give them fewer"
+                            raise CodeError(message, origin=("roles", machine.role_ids[traitor], "lies"))
+        return tuple(found)
+
+    def _sealed(
+        self, kind: str, content: dict[str, Any], traitor: int, seen: frozenset[Letter]
+    ) -> Iterator[Letter]:
+        """The letters with this content. Traitors can seal any initial part of a chain that they have seen."""
+        fields, own = self.setup.letters[kind], self.machine.names[traitor]
+        chains: set[tuple[str, ...]] = {()}
+        for letter in seen if SEALS in fields else ():
+            values = dict(zip(self.setup.letters[letter.kind], letter.values, strict=True))
+            if isinstance(chain := values.pop(SEALS), tuple) and values == content:
+                chains |= {chain[:end] for end in range(len(chain) + 1) if own not in chain[:end]}
+        sealed: set[tuple[str, ...]] = set()
+        for chain in chains:
+            others = [name for name in self.enemy.traitors if name not in (*chain, own) and SEALS in fields]
+            sealed |= {(*chain, *more, own) for n in range(len(others) + 1) for more in permutations(others, n)}
+        for chain in items_of(frozenset(sealed)):
+            yield Letter(kind, tuple(chain if name == SEALS else content[name] for name in fields))
+
+    # Goals.
+
+    def violation(self, state: State) -> Failure | None:
+        """What has gone wrong for good."""
+        failure = self._failure("never", state.locals, state.down, state.crashes)
+        return failure or (Failure(JAM) if len(state.road) + len(state.later) > self.setup.road else None)
+
+    def unmet(self, state: State) -> Failure | None:
+        """What would be wrong if the run ended here."""
+        return self._failure("at-the-end", state.locals, state.down, state.crashes)
+
+    def _failure_of(
+        self, when: str, locals: tuple[int, ...], down: frozenset[int], crashes: int
+    ) -> Failure | None:
+        view = self.view(State(locals, down=down, crashes=crashes))
+        goals = (goal for goal in self.setup.goals if goal.when == when)
+        return next((Failure(g.id, item) for g in goals for item in self.machine.failing_items(g, view)), None)
+
+    # The general interface.
+
+    def choice(self, configuration: State) -> Choice | None:
+        moves = [] if self.violation(configuration) else self.moves(configuration)
+        options = tuple(Option(each.label, self.tricks(configuration, each), Choose(each)) for each in moves)
+        return (
+            Choice(SCHEDULER, Subject("spinner", text="the next step"), options, 0, "mishaps")
+            if moves
+            else None
+        )
+
+    def batch(self, configuration: State, owners: Collection[str] | None = None) -> tuple[Choice, ...]:
+        choice = self.choice(configuration)
+        return (choice,) if choice and (owners is None or choice.owner in owners) else ()
+
+    def advance(self, configuration: State, option: int) -> tuple[State, tuple[Entry, ...]]:
+        return self.after(configuration, self.moves(configuration)[option]), ()
+
+    def search_key(self, configuration: State) -> Hashable:
+        """The order of the timers never limits the enemy. Nor does that of letters, if it can reorder them."""
+        locals, road, timers = configuration[:3]
+        road = tuple(sorted(road)) if self.enemy.reorders else road
+        return locals, road, frozenset(timers), configuration[3:]
