@@ -1,0 +1,80 @@
+"""Checks that each night is as its author believes: it can be won, and only by a correct protocol."""
+
+from collections.abc import Iterator, Sequence
+
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.standing_orders.search import Verdict
+from engine.standing_orders.setup import Orders
+from engine.standing_orders.syntax import CodeError
+from levels.io.problems import Problem
+from levels.standing_orders.edits import Edit, edits
+from levels.standing_orders.explain import explain
+from levels.standing_orders.load import problem_of
+from levels.standing_orders.night import Night
+
+
+def problems_of(nights: Sequence[Night], limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[Problem]:
+    """Each has the path of the key to change."""
+    last_night = Orders()
+    for at, night in enumerate(nights):
+        try:
+            yield from (each.below(("night", at)) for each in _problems(night, last_night, limits))
+        except CodeError as error:
+            yield problem_of(error)
+        last_night = night.solution
+
+
+def _problems(night: Night, last_night: Orders, limits: SearchLimits) -> Iterator[Problem]:
+    def judged(orders: Orders) -> Verdict:
+        verdict = night.verdict(orders, limits)
+        if verdict.error:
+            raise verdict.error
+        if verdict.attack:
+            explain(night, verdict.attack)  # Finds the mistakes in diagnoses.
+        return verdict
+
+    unknown = f"the search gives up after {limits.states:,} states: weaken the enemy, or shorten the road"
+    solved = judged(night.solution)
+    if solved.attack:
+        yield Problem(
+            ("solution",), f"correct these orders, which fail: {explain(night, solved.attack).consequence}"
+        )
+    elif not solved.holds:
+        yield Problem(("solution",), unknown)
+    if (holds := judged(night.opening(last_night)).holds) is not False:
+        message = "the orders that this night starts with already hold: give the enemy a new power"
+        yield Problem((), message if holds else unknown)
+    for name, orders in night.wrong.items():
+        if (holds := judged(orders).holds) is not False:
+            message = "this wrong design wins: strengthen the enemy or the goals"
+            yield Problem(("wrong", name), message if holds else unknown)
+    for changes, orders in _shorter(night) if solved.holds else ():
+        if judged(orders).holds:
+            steps = ", and ".join(f"{each.kind} “{night.text(each.line)}” in {each.block}" for each in changes)
+            message = f"shorter orders win too ({steps}): use them, or strengthen the enemy or the goals"
+            yield Problem(("solution",), message)
+            break
+
+
+def _shorter(night: Night) -> Iterator[tuple[tuple[Edit, ...], Orders]]:
+    """The solution without one line; then also with a setting changed, or another line deleted or replaced."""
+    shortened = [
+        (each, each.applied_to(night.solution))
+        for each in edits(night, night.solution)
+        if each.kind == "delete"
+    ]
+    yield from (((first,), orders) for first, orders in shortened)
+    seen = set()
+    for first, orders in shortened:
+        for second in (each for each in edits(night, orders) if each.kind != "add"):
+            candidates: list[tuple[Edit, ...]] = [(second,)]
+            if second.kind == "delete":
+                lines = (line for line in night.offered(second.block) if line.card != second.line.card)
+                candidates += ((second, second._replace(kind="add", line=line)) for line in lines)
+            for changes in candidates:
+                changed = orders
+                for each in changes:
+                    changed = each.applied_to(changed)
+                if changed not in seen:
+                    seen.add(changed)
+                    yield (first, *changes), changed

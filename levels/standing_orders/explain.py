@@ -1,0 +1,91 @@
+"""Says what went wrong in a run, and why."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Final
+
+from engine.events import Send
+from engine.standing_orders.interpreter import Record, evaluate, fill
+from engine.standing_orders.setup import Block
+from engine.standing_orders.trace import IDLE, Trace
+from engine.standing_orders.world import JAM
+from levels.standing_orders.night import Night
+
+STEP_ATTRIBUTES: Final = (
+    "at", "who", "event", "sender", "captured", "early", "crashed", "ran", "stopped", "sent", "before", "after",
+)  # fmt: skip
+"""What a diagnosis can read of a step, besides the fields of its letter. See `steps_of`."""
+
+
+@dataclass(frozen=True)
+class Explanation:
+    """What the player is told about a run that fails.
+
+    Attributes:
+        consequence: what went wrong.
+        cause, assumption: why, and what the orders take for granted. Empty if no diagnosis applies.
+        step: the index of the decisive move.
+        block: the block to look at.
+        line: the index of the decisive line in it.
+    """
+
+    consequence: str
+    cause: str = ""
+    assumption: str = ""
+    step: int | None = None
+    block: Block | None = None
+    line: int | None = None
+
+
+def explain(night: Night, trace: Trace) -> Explanation:
+    """Uses the first diagnosis that holds for some step, with the last such step. Raises `CodeError`."""
+    assert trace.failure
+    goal, steps = trace.failure.goal, tuple(steps_of(trace))
+    names = {**trace.world.view(trace.states[-1]), "it": trace.failure.item, "steps": steps}
+    built_in = {
+        JAM: f"The road is jammed: it holds only {trace.world.setup.road} letters.",
+        IDLE: "The enemy has done nothing, yet the work stops until a timer runs out.",
+    }
+    consequence = built_in[goal] if goal in built_in else fill(night.consequences[goal], names)
+    for diagnosis in (each for each in night.diagnoses if goal in each.goals):
+        for step in reversed(steps):
+            if evaluate(diagnosis.when, {**names, "step": step}):
+                facts, cause = step.fields, fill(diagnosis.says, {**names, "step": step})
+                block = diagnosis.block or Block(trace.world.setup.cast[facts["who"]], facts["event"])
+                marked = [at for at, card in enumerate(facts["ran"]) if card == diagnosis.line]
+                line = marked[-1] if marked and not diagnosis.block else None
+                return Explanation(consequence, cause, diagnosis.assumption, facts["at"], block, line)
+    return Explanation(consequence, "" if steps else "Nobody has orders to begin with, so nothing happens.")
+
+
+def steps_of(trace: Trace) -> Iterator[Record]:
+    """The moves that concern one process, as diagnoses see them.
+
+    `who` reacts to `event`, unless the letter is `captured`. `early` is a timer that runs out while letters are
+    on the road. `ran` has the cards that ran before the block ended, `stopped` or `crashed`, and `sent` the
+    kinds of the letters that they sent. `before` and `after` are the process with its variables.
+    """
+    world, machine = trace.world, trace.world.machine
+    for at, move in enumerate(trace.moves):
+        state, captured = trace.states[at], move.kind == "capture"
+        if not (reaction := world.reaction(state, move._replace(kind="deliver") if captured else move)):
+            continue
+        who, envelope = machine.names[reaction.process], reaction.envelope
+        results = () if captured else reaction.lines[: move.crash]
+        lines = world.orders[Block(machine.role_ids[reaction.process], reaction.event)][: len(results)]
+        commands = [command for result in results for command in result.commands]
+        facts = {
+            **(machine.fields_of(envelope.sender, envelope.letter) if envelope else {}),
+            "at": at,
+            "who": who,
+            "event": reaction.event,
+            "captured": captured,
+            "early": move.kind == "timeout" and bool(state.road),
+            "crashed": move.crash is not None,
+            "ran": tuple(line.card for line in lines),
+            "stopped": any(result.stopped for result in results),
+            "sent": tuple(each.payload.kind for each in commands if isinstance(each, Send)),
+            "before": world.view(state)[who],
+            "after": world.view(trace.states[at + 1])[who],
+        }
+        yield Record(f"step {at + 1}", facts)

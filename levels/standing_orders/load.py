@@ -1,0 +1,297 @@
+"""Turns a file of standing orders into its nights, and reports each mistake at its place in the file."""
+
+import keyword
+from collections.abc import Callable, Collection, Iterator, Mapping
+from contextlib import contextmanager
+from difflib import get_close_matches
+from typing import Any, Final, NoReturn, TypeVar
+
+from engine.standing_orders.interpreter import evaluate
+from engine.standing_orders.setup import EVENTS, SEALS, Block, Enemy, Goal, Line, Orders, Role, Setup
+from engine.standing_orders.syntax import (
+    Code,
+    CodeError,
+    Vocabulary,
+    parse_expression,
+    parse_statements,
+    parse_template,
+)
+from engine.standing_orders.trace import IDLE
+from engine.standing_orders.world import JAM
+from levels.format.validate import tables_of
+from levels.io.errors import LevelErrors
+from levels.io.problems import Problem
+from levels.io.toml_positions import Path
+from levels.io.toml_source import Source
+from levels.standing_orders.explain import STEP_ATTRIBUTES
+from levels.standing_orders.night import MAX_LINES, Card, Diagnosis, Night
+from levels.standing_orders.tables import CardTable, EnemyTable, NightTable, OrdersFile, OrdersTable
+
+T = TypeVar("T")
+
+_INHERITED: Final = ("goal", "cast", "rounds", "road", "goals", "enemies", "open")
+_RESERVED: Final = ("me", "sender", "round", "it", "step", "steps", "traitors", "crashes", "name", "alive")
+
+
+def nights_in(source: Source) -> tuple[Night, ...]:
+    """Raises `LevelErrors`."""
+    tables = tables_of(OrdersFile, source)
+    try:
+        return tuple(_Reader(tables).nights())
+    except CodeError as error:
+        raise LevelErrors(source.errors([problem_of(error)])) from None
+
+
+def problem_of(error: CodeError) -> Problem:
+    """A mistake in code as a problem at its key, whether it was found when reading or when running it."""
+    return Problem(
+        error.origin, f"in line {error.line} of this code, {error}" if error.line > 1 else str(error)
+    )
+
+
+def _refuse(path: Path, message: str) -> NoReturn:
+    raise CodeError(message, origin=path)
+
+
+def _known(name: str, known: Collection[str], what: str, path: Path) -> str:
+    if name not in known:
+        close = get_close_matches(name, known, 1)
+        remedy = f"did you mean “{close[0]}”?" if close else f"use {', '.join(known)}" if known else "remove it"
+        _refuse(path, f"there is no {what} “{name}” here: {remedy}")
+    return name
+
+
+@contextmanager
+def _at(path: Path) -> Iterator[None]:
+    """Give a place to errors that have none."""
+    try:
+        yield
+    except CodeError as error:
+        raise CodeError(str(error), error.line, error.origin or path) from None
+
+
+def _parsed(parse: Callable[[str, Vocabulary, Path], T], source: str, words: Vocabulary, path: Path) -> T:
+    with _at(path):
+        return parse(source, words, path)
+
+
+def _with_setting(text: str, setting: str) -> str:
+    return text.replace("...", "…").replace("…", setting)
+
+
+class _Reader:
+    """Raises `CodeError` at the first mistake."""
+
+    def __init__(self, tables: OrdersFile) -> None:
+        self._file = tables
+        self._people = {name: name for night in tables.night for name in night.cast or ()}
+        enemies = [enemy for night in tables.night for enemy in night.enemies or ()]
+        self._constants = set(self._people).union(
+            *(night.constants for night in tables.night), *(enemy.constants for enemy in enemies)
+        )
+        self._fields = {name for fields in tables.letters.values() for name in fields}
+        self._blocks = {
+            str(Block(role, event)): Block(role, event)
+            for role, table in tables.roles.items()
+            for event in table.blocks
+        }
+        self._roles = {role: self._role(role) for role in tables.roles}
+        variables = {name for role in self._roles.values() for name in role.variables}
+        groups = (f"{role}s" for role in tables.roles)
+        self._goal_words = Vocabulary(
+            {*self._constants, *groups, "traitors", "crashes", "it"}, attributes={*variables, "name", "alive"}
+        )
+
+    def _role(self, id_: str) -> Role:
+        table, letters, path = self._file.roles[id_], self._file.letters, ("roles", id_)
+        for event in table.blocks:
+            _known(event, (*EVENTS, *letters), "event or letter", (*path, "blocks", event))
+        words, variables = Vocabulary({*self._constants, "me"}), dict[str, Code]()
+        for key, assignments in (("memory", table.memory), ("kept", table.kept)):
+            for name, source in assignments.items():
+                if name in (*variables, *self._constants, *self._fields, *_RESERVED) or keyword.iskeyword(name):
+                    _refuse((*path, key, name), f"“{name}” already means something else: rename this variable")
+                variables[name] = _parsed(parse_expression, source, words, (*path, key, name))
+        lies = {}
+        for kind, fields in table.lies.items():
+            at = (*path, "lies", kind)
+            needed = set(letters[_known(kind, letters, "letter", at)]) - {SEALS}
+            if set(fields) != needed:
+                _refuse(at, f"give the possible values of exactly these fields: {', '.join(sorted(needed))}")
+            words = Vocabulary(self._constants)
+            lies[kind] = {name: _parsed(parse_expression, fields[name], words, (*at, name)) for name in fields}
+        return Role(variables, frozenset(table.kept), lies)
+
+    def _card(self, table: CardTable, path: Path) -> Card:
+        """A card fits the blocks whose letters have every field that it reads."""
+        role, letters = _known(table.role, self._roles, "role", (*path, "role")), self._file.letters
+        for key, text in (("text", table.text), ("code", table.code)):
+            if table.settings and _with_setting(text, "") == text:
+                _refuse((*path, key), "write … where the setting goes")
+        names = {*self._constants, *self._fields, "me", "sender", "round"}
+        words = Vocabulary(names, self._roles[role].variables, letters=letters)
+        settings = dict(table.settings)
+        sources = [_with_setting(table.code, each) for each in settings.values()] or [table.code]
+        code = tuple(_parsed(parse_statements, each, words, (*path, "code")) for each in sources)
+        needs = {name for each in code for name in each.reads} & {*self._fields, "sender"}
+        events = self._file.roles[role].blocks
+        only = [_known(event, events, "block", (*path, "only", at)) for at, event in enumerate(table.only)]
+        fitting = [
+            event
+            for event in only or events
+            if needs <= ({*letters[event], "sender"} if event in letters else set())
+        ]
+        if not fitting:
+            _refuse(
+                (*path, "code"), f"no block has a letter with {', '.join(sorted(needs))}: read fewer fields"
+            )
+        texts = tuple(_with_setting(table.text, each) for each in settings) or (table.text,)
+        return Card(tuple(settings) or ("",), texts, code, frozenset(Block(role, each) for each in fitting))
+
+    def _goal(self, id_: str) -> Goal:
+        table, path, words = self._file.goals[id_], ("goals", id_), self._goal_words
+        each = None if table.each is None else _parsed(parse_expression, table.each, words, (*path, "each"))
+        if table.never is not None:
+            return Goal(id_, "never", _parsed(parse_expression, table.never, words, (*path, "never")), each)
+        fails = _parsed(parse_expression, table.at_the_end or "", words, (*path, "at_the_end"))
+        return Goal(id_, "at-the-end", fails, each)
+
+    def _diagnoses(self) -> Iterator[Diagnosis]:
+        attributes = {*self._goal_words.attributes, *self._fields, *STEP_ATTRIBUTES}
+        words = Vocabulary({*self._goal_words.names, "step", "steps"}, attributes=attributes)
+        for at, table in enumerate(self._file.diagnosis):
+            path = ("diagnosis", at)
+            for goal in table.goal:
+                _known(goal, (*self._file.goals, JAM, IDLE), "goal", (*path, "goal"))
+            yield Diagnosis(
+                table.goal,
+                _parsed(parse_expression, table.when, words, (*path, "when")),
+                _parsed(parse_template, table.says, words, (*path, "says")),
+                table.assumption,
+                table.line and _known(table.line, self._file.cards, "card", (*path, "line")),
+                self._block(table.block, (*path, "block")) if table.block else None,
+            )
+
+    def _block(self, name: str, path: Path) -> Block:
+        return self._blocks[_known(name, self._blocks, "block", path)]
+
+    def _lines(
+        self, table: OrdersTable, cards: Mapping[str, Card], path: Path
+    ) -> dict[Block, tuple[Line, ...]]:
+        blocks = {}
+        for name, texts in table.items():
+            block, lines = self._block(name, (*path, name)), []
+            if len(texts) > MAX_LINES:
+                _refuse((*path, name), f"a block holds at most {MAX_LINES} lines: join some cards into one")
+            for at, text in enumerate(texts):
+                id_, _, setting = (part.strip() for part in text.partition(":"))
+                fitting = [each for each, card in cards.items() if block in card.blocks]
+                settings = cards[_known(id_, fitting, "card", (*path, name, at))].settings
+                if setting not in settings:
+                    choices = " or ".join(f"“{id_}: {each}”" if each else f"“{id_}”" for each in settings)
+                    _refuse((*path, name, at), f"write {choices}")
+                lines.append(Line(id_, settings.index(setting)))
+            blocks[block] = tuple(lines)
+        return blocks
+
+    def _values(self, constants: Mapping[str, str], path: Path) -> dict[str, Any]:
+        words = Vocabulary(self._people)
+        codes = {name: _parsed(parse_expression, constants[name], words, (*path, name)) for name in constants}
+        return {name: evaluate(code, self._people) for name, code in codes.items()}
+
+    def _enemy(self, table: EnemyTable, cast: Collection[str], path: Path) -> Enemy:
+        for key, names in (("victims", table.victims), ("traitors", table.traitors)):
+            for name in names:
+                _known(name, cast, "process", (*path, key))
+        if table.crashes and not table.victims:
+            _refuse((*path, "crashes"), "say who may crash, as in victims = [...]")
+        if table.lies and not table.traitors:
+            _refuse((*path, "lies"), "say who may lie, as in traitors = [...]")
+        captures = None if table.captures == "any" else table.captures
+        return Enemy(captures, **table.model_dump(exclude={"captures", "constants"}))
+
+    def nights(self) -> Iterator[Night]:
+        file = self._file
+        cards = {id_: self._card(table, ("cards", id_)) for id_, table in file.cards.items()}
+        goals, diagnoses = {id_: self._goal(id_) for id_ in file.goals}, tuple(self._diagnoses())
+        consequences = {
+            id_: _parsed(parse_template, table.says, self._goal_words, ("goals", id_, "says"))
+            for id_, table in file.goals.items()
+        }
+        hand, constants, solution = list[str](), dict[str, Any](self._people), Orders()
+        for at, (table, paths) in enumerate(self._inherited()):
+            path = ("night", at)
+            if not (table.goal and table.cast and table.goals and table.enemies and table.open):
+                _refuse(
+                    path, "the first night needs “goal”, “cast”, “goals”, “enemies” and “open”: add the rest"
+                )
+            for id_, card in table.cards.items():
+                cards[_known(id_, cards, "card", (*path, "cards", id_))] = self._card(
+                    card, (*path, "cards", id_)
+                )
+            retired = [_known(id_, hand, "card", (*path, "retire")) for id_ in table.retire]
+            hand = [id_ for id_ in hand if id_ not in retired]
+            hand += (_known(id_, cards, "card", (*path, "new")) for id_ in table.new)
+            constants |= self._values(table.constants, (*path, "constants"))
+            for name, role in table.cast.items():
+                _known(role, self._roles, "role", (*paths["cast"], name))
+            setups = tuple(
+                Setup(
+                    table.cast,
+                    self._roles,
+                    file.letters,
+                    {id_: card.code for id_, card in cards.items()},
+                    constants | self._values(enemy.constants, (*paths["enemies"], i, "constants")),
+                    tuple(goals[_known(id_, goals, "goal", paths["goals"])] for id_ in table.goals),
+                    self._enemy(enemy, table.cast, (*paths["enemies"], i)),
+                    table.rounds or 0,
+                    table.road or Setup.road,
+                )
+                for i, enemy in enumerate(table.enemies)
+            )
+            blocks = [self._block(name, paths["open"]) for name in table.open]
+            tonight = {id_: cards[id_] for id_ in hand}
+            given = self._lines(table.given, cards, (*path, "given"))
+            solution = solution | given | self._lines(table.solution, tonight, (*path, "solution"))
+            night = Night(
+                title=table.title,
+                story=table.story,
+                goal=table.goal,
+                lesson=table.lesson,
+                attack=table.attack,
+                headings={block: file.roles[block.role].blocks[block.event] for block in blocks},
+                cards=tonight,
+                given=given,
+                setups=setups,
+                consequences=consequences,
+                diagnoses=diagnoses,
+                solution=solution,
+                wrong={
+                    name: solution | self._lines(lines, tonight, (*path, "wrong", name))
+                    for name, lines in table.wrong.items()
+                },
+            )
+            _check_writable(night, self._lines(table.solution, tonight, path), path)
+            yield night
+
+    def _inherited(self) -> Iterator[tuple[NightTable, dict[str, Path]]]:
+        """Each night with the keys that it inherits, and the places where those were written."""
+        values, paths = dict[str, Any](), dict[str, Path]()
+        for at, table in enumerate(self._file.night):
+            for key in _INHERITED:
+                if (value := getattr(table, key)) is not None:
+                    values[key], paths[key] = value, ("night", at, key)
+            yield table.model_copy(update=values), paths
+
+
+def _check_writable(night: Night, changed: Collection[Block], path: Path) -> None:
+    """The player must be able to write the solution, and to write back what they are given."""
+    for block in changed:
+        if block not in night.headings:
+            _refuse(
+                (*path, "solution", str(block)), f"the player cannot change this block: add “{block}” to “open”"
+            )
+    for block in night.headings:
+        for key, lines in (("solution", night.solution[block]), ("given", night.given.get(block, ()))):
+            if missing := [line.card for line in lines if line not in night.offered(block)]:
+                _refuse((*path, key), f"“{missing[0]}” is not in tonight's hand: rewrite “{block}” without it")

@@ -1,0 +1,35 @@
+"""Two levels of standing orders, and ways to vary them."""
+
+from functools import cache
+from importlib.resources import files
+from pathlib import Path
+
+from levels.io.toml_source import source_of
+from levels.standing_orders.edits import edits
+from levels.standing_orders.load import nights_in
+
+TEXTS = {
+    "paymaster": (files("levels.standing_orders") / "paymaster.toml").read_text("utf-8"),
+    "urn": Path(__file__).with_name("urn.toml").read_text("utf-8"),
+}
+
+
+def source(level, old="", new=""):
+    """A level's file, with the first `old` replaced."""
+    assert old in TEXTS[level]
+    return source_of(TEXTS[level].replace(old, new, 1).encode(), f"{level}.toml")
+
+
+@cache
+def nights(level):
+    return nights_in(source(level))
+
+
+def random_orders(night, rng):
+    """The solution or a wrong design after a few edits. Orders made from nothing almost all fail at once."""
+    orders = rng.choice([night.solution, rng.choice([night.solution, *night.wrong.values()])])
+    for _ in range(rng.choice((1, 1, 2, 3, 8))):
+        possible = list(edits(night, orders))
+        kind = rng.choice(sorted({each.kind for each in possible}))
+        orders = rng.choice([each for each in possible if each.kind == kind]).applied_to(orders)
+    return orders

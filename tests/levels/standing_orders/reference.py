@@ -1,0 +1,230 @@
+"""A second method for verdicts, which shares no code with the engine's interpreter, world or search.
+
+Python itself runs the cards. States are plain values, and cycles are found by reachability in both directions.
+"""
+
+from collections import namedtuple
+from functools import cache
+from itertools import permutations, product
+from types import SimpleNamespace
+
+State = namedtuple("State", "people road timers agenda used down round later seen")
+Used = namedtuple("Used", "captures delays crashes lies")
+Letter = namedtuple("Letter", "sender receiver kind fields")
+
+FUNCTIONS = {
+    "count": lambda items, item: items.count(item),
+    "sorted": lambda x: tuple(sorted(x)),
+    "set": frozenset,
+}
+
+
+class StopError(Exception):
+    pass
+
+
+def stop():
+    raise StopError
+
+
+@cache
+def compiled(source, mode):
+    return compile(" ".join(source.split()) if mode == "eval" else source, "<card>", mode)
+
+
+def frozen(value):
+    return frozenset(value) if isinstance(value, set) else value
+
+
+def reachable(start, edges):
+    found, stack = {start}, [start]
+    while stack:
+        new = set(edges.get(stack.pop(), ())) - found
+        found |= new
+        stack += new
+    return found
+
+
+class Reference:
+    def __init__(self, setup, orders):
+        self.setup, self.orders, self.enemy = setup, orders, setup.enemy
+        self.loyal = [name for name in setup.cast if name not in self.enemy.traitors]
+        self.run, self.fails, self.lies = cache(self.run), cache(self.fails), cache(self.lies)
+
+    def value(self, code, **names):
+        return frozen(eval(compiled(code.source, "eval"), {**FUNCTIONS, **self.setup.constants, **names}))
+
+    def role(self, name):
+        return self.setup.roles[self.setup.cast[name]]
+
+    def lines(self, name, event):
+        return self.orders[self.setup.cast[name], event]
+
+    def fresh(self, name):
+        return tuple((key, self.value(code, me=name)) for key, code in self.role(name).variables.items())
+
+    def due(self, event, names):
+        return tuple((name, event) for name in names if self.lines(name, event))
+
+    def run(self, name, variables, event, given):
+        """The variables, the letters and the timer before the first line, and after each."""
+        sent, timer, results = [], [None], [(variables, (), None)]
+
+        def send(receivers, kind, **fields):
+            names = [receivers] if isinstance(receivers, str) else receivers
+            sent.extend(Letter(name, to, kind, tuple(sorted(fields.items()))) for to in names if to != name)
+
+        names = {**FUNCTIONS, **self.setup.constants, **{kind: kind for kind in self.setup.letters}}
+        names.update((*variables, *given), me=name, send=send, stop=stop)
+        names.update(start_timer=lambda: timer.append(True), cancel_timer=lambda: timer.append(False))
+        for card, setting in self.lines(name, event):
+            try:
+                exec(compiled(self.setup.cards[card][setting].source, "exec"), names)
+            except StopError:
+                break
+            finally:
+                results.append(
+                    (tuple((key, frozen(names[key])) for key, _ in variables), tuple(sent), timer[-1])
+                )
+        return results
+
+    def react(self, state, name, event, letter=None):
+        """(tricks, state) for the whole block, and for a crash at each point."""
+        given = (("round", min(state.round, self.setup.rounds)),)
+        given += (*letter.fields, ("sender", letter.sender)) if letter else ()
+        results = self.run(name, dict(state.people)[name], event, given)
+        yield 0, self.changed(state, name, event, *results[-1])
+        if name in self.enemy.victims and state.used.crashes < self.enemy.crashes:
+            state = state._replace(used=state.used._replace(crashes=state.used.crashes + 1))
+            if self.enemy.restarts:
+                state = state._replace(agenda=self.due("restart", [name]) + state.agenda)
+            else:
+                state = state._replace(down=state.down | {name})
+            for variables, sent, _ in results:
+                pairs = zip(variables, self.fresh(name), strict=True)
+                left = tuple(old if old[0] in self.role(name).kept else first for old, first in pairs)
+                yield 1, self.changed(state, name, event, left, sent, False)
+
+    def changed(self, state, name, event, variables, sent, timer):
+        seen = {each.fields for each in sent if each.receiver not in self.loyal}
+        sent = tuple(each for each in sent if each.receiver in self.loyal)
+        road, later = state.road, state.later
+        if not self.setup.rounds or event == "start":
+            road += sent
+        elif state.round < self.setup.rounds:
+            later += sent
+        road, later = ([each for each in part if each.receiver not in state.down] for part in (road, later))
+        return state._replace(
+            people=tuple((each, variables if each == name else old) for each, old in state.people),
+            road=tuple(sorted(road) if self.enemy.reorders else road),
+            later=tuple(later),
+            timers=state.timers if timer is None else state.timers | {name} if timer else state.timers - {name},
+            seen=state.seen | seen,
+        )
+
+    def lies(self, seen):
+        """Every chain of seals in which the part up to the last loyal seal has been seen."""
+        known = [dict(fields) for fields in seen]
+        chains = [each for n in range(1, 5) for each in permutations(self.setup.cast, n)]
+        found = []
+        for traitor in self.enemy.traitors:
+            for kind, fields in self.role(traitor).lies.items():
+                for order, chain, to in product(self.value(fields["order"]), chains, self.loyal):
+                    end = max((at + 1 for at, name in enumerate(chain) if name in self.loyal), default=0)
+                    real = any(each["order"] == order and each["seals"][:end] == chain[:end] for each in known)
+                    if chain[-1] == traitor and (real or not end):
+                        found.append(Letter(traitor, to, kind, (("order", order), ("seals", chain))))
+        return found
+
+    def steps(self, state):
+        """(what gets its turn, tricks, the next state) for each move."""
+        enemy, used, rounds = self.enemy, state.used, self.setup.rounds
+        if state.agenda:
+            yield from (
+                ("event", *each)
+                for each in self.react(state._replace(agenda=state.agenda[1:]), *state.agenda[0])
+            )
+            return
+        for at, letter in enumerate(state.road if enemy.reorders else state.road[:1]):
+            rest = state._replace(road=state.road[:at] + state.road[at + 1 :])
+            yield from ((letter, *each) for each in self.react(rest, letter.receiver, letter.kind, letter))
+            if enemy.captures is None:
+                yield None, 1, rest
+            elif used.captures < enemy.captures:
+                yield None, 1, rest._replace(used=used._replace(captures=used.captures + 1))
+        early = bool(state.road)
+        for name in state.timers if used.delays + early <= enemy.delays else ():
+            rest = state._replace(timers=state.timers - {name}, used=used._replace(delays=used.delays + early))
+            yield from ((name, tricks + early, after) for tricks, after in self.react(rest, name, "timer"))
+        if 0 < state.round <= rounds and not state.road:
+            awake = [name for name in self.loyal if name not in state.down]
+            agenda = self.due("dawn", awake) if state.round == rounds else ()
+            yield "bell", 0, state._replace(round=state.round + 1, road=state.later, later=(), agenda=agenda)
+        for lie in self.lies(state.seen) if used.lies < enemy.lies and state.round <= rounds else ():
+            rest = state._replace(used=used._replace(lies=used.lies + 1))
+            yield from (
+                (None, 1 + tricks, after) for tricks, after in self.react(rest, lie.receiver, lie.kind, lie)
+            )
+
+    def fails(self, when, people, down, crashes):
+        names = {
+            name: SimpleNamespace(name=name, alive=name not in down, **dict(each)) for name, each in people
+        }
+        for role in self.setup.roles:
+            names[f"{role}s"] = [names[name] for name in self.loyal if self.setup.cast[name] == role]
+        names.update(traitors=self.enemy.traitors, crashes=crashes)
+        return any(
+            self.value(goal.fails, **names, it=item)
+            for goal in self.setup.goals
+            if goal.when == when
+            for item in (self.value(goal.each, **names) if goal.each else [None])
+        )
+
+    def undone(self, state):
+        return self.fails("at-the-end", state.people, state.down, state.used.crashes)
+
+    def broken(self, state):
+        jammed = len(state.road) + len(state.later) > self.setup.road
+        return jammed or self.fails("never", state.people, state.down, state.used.crashes)
+
+    def starves(self, calm):
+        """Whether the steps without tricks have a fair cycle through a state with work undone."""
+        forward = {state: [after for _, after in steps] for state, steps in calm.items()}
+        backward, checked = {}, set()
+        for state, successors in forward.items():
+            for after in successors:
+                backward.setdefault(after, []).append(state)
+        for state in (each for each in calm if self.undone(each) and each not in checked):
+            checked |= (cycle := reachable(state, forward) & reachable(state, backward))
+            served = {turn for each in cycle for turn, after in calm[each] if after in cycle}
+            letters = [letter for letter in state.road if all(letter in each.road for each in cycle)]
+            timers = [name for name in state.timers if all(name in each.timers for each in cycle)]
+            waiting = letters * self.enemy.reorders + timers * any(not each.road for each in cycle)
+            if served and served.issuperset(waiting):
+                return True
+        return False
+
+    def fewest_tricks(self):
+        """The number of tricks in the simplest run that fails; None if the orders hold."""
+        people, nothing = tuple((name, self.fresh(name)) for name in self.setup.cast), frozenset()
+        agenda, first_round = self.due("start", self.loyal), min(1, self.setup.rounds)
+        layers = {0: [State(people, (), nothing, agenda, Used(0, 0, 0, 0), nothing, first_round, (), nothing)]}
+        visited = set()
+        while layers:
+            tricks, calm = min(layers), {}
+            for state in (layer := layers.pop(tricks)):
+                if state in visited:
+                    continue
+                visited.add(state)
+                if self.broken(state):
+                    return tricks
+                calm[state] = []
+                for turn, cost, after in self.steps(state):
+                    (layers.setdefault(tricks + cost, []) if cost else layer).append(after)
+                    calm[state] += [] if cost else [(turn, after)]
+                idle = not tricks and state.timers and not state.road and not state.agenda
+                if (idle or not calm[state]) and self.undone(state):
+                    return tricks
+            if self.starves(calm):
+                return tricks
+        return None

@@ -1,0 +1,97 @@
+"""Reading a file of standing orders, and checking its nights."""
+
+from random import Random
+
+import pytest
+
+from engine.oracle.question import SearchLimits
+from engine.standing_orders.setup import Block, Line
+from levels.io.errors import LevelErrors
+from levels.standing_orders.certify import problems_of
+from levels.standing_orders.load import nights_in
+from tests.levels.standing_orders.examples import TEXTS, nights, source
+from tests.soak import soak
+
+CLERK = Block("clerk", "PAY")
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "message"),
+    [
+        (
+            'code = "flag = True"',
+            'code = "flg = True"',
+            "there is no variable “flg” here: did you mean “flag”?",
+        ),
+        ('code = "last = number"', 'code = "import os"', "imports are not allowed: delete this line"),
+        ('code = "if flag: …"', 'code = "if flag: stop()"', "write … where the setting goes"),
+        ("blocks.PAY =", "blocks.PAYS =", "did you mean “PAY”?"),
+        ('kept = { paid = "()"', 'kept = { number = "()"', "“number” already means something else"),
+        ("Clerk.paid, it) > 1", "Clerk.payd, it) > 1", "did you mean “paid”?"),
+        ("Rider {it} has", "Rider {it has", "a brace has no partner"),
+        ('["forget", "last"', '["forgot", "last"', "did you mean “forget”?"),
+        ('["compare: equal to"', '["compare"', "write “compare: equal to” or “compare: below”"),
+        ('start" = ["ask", "turn"]', 'start" = ["ask", "pay"]', "there is no card “pay” here"),
+        (', victims = ["Clerk"]', "", "say who may crash"),
+        ('victims = ["Clerk"]', 'victims = ["Clark"]', "did you mean “Clerk”?"),
+        ('captures = "any" }]', "capture = 1 }]", "captures"),
+    ],
+)
+def test_a_mistake_is_reported_at_its_line_with_a_remedy(old, new, message):
+    with pytest.raises(LevelErrors) as caught:
+        nights_in(source("paymaster", old, new))
+    [error] = caught.value.errors
+    assert message in error.message
+    assert (error.file, error.line) == ("paymaster.toml", TEXTS["paymaster"].split(old)[0].count("\n") + 1)
+
+
+@pytest.mark.parametrize("count", [20, soak(400)])
+@pytest.mark.parametrize("level", TEXTS)
+def test_a_file_with_a_line_missing_is_refused_or_gets_verdicts(level, count):
+    lines, refused = [line for line in TEXTS[level].split("\n") if line], 0
+    for line in Random(count).sample(lines, min(count, len(lines))):
+        try:
+            found = nights_in(source(level, line))
+        except LevelErrors:
+            refused += 1
+        else:
+            verdicts = [night.verdict(night.solution, SearchLimits(states=50)) for night in found]
+            assert all(each.holds is not False or each.attack.failure for each in verdicts)
+    assert refused
+
+
+def test_a_card_is_offered_only_where_the_letter_has_its_fields():
+    night = nights("paymaster")[2]
+    assert Line("stale") in night.offered(Block("general", "DONE"))
+    assert {line.card for line in night.offered(Block("general", "timer"))} == {"ask", "turn", "tick"}
+
+
+def test_the_players_orders_carry_over_without_the_retired_cards():
+    _, second, third, *_ = nights("paymaster")
+    own = second.solution | {CLERK: (Line("flag"), Line("done"), Line("pay"))}
+    assert third.opening(own) == own | {CLERK: (Line("done"), Line("pay"))}
+
+
+@pytest.mark.parametrize("level", ["paymaster", soak("urn")])
+def test_solutions_hold_wrong_designs_fail_and_there_are_no_shortcuts(level):
+    assert list(problems_of(nights(level))) == []
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "path", "message"),
+    [
+        ('timer" = ["ask", "turn"]', 'timer" = ["ask"]', ("solution",), "which fail: Anna waits for ever"),
+        ('captures = "any"', "captures = 1", ("wrong", "one retry"), "this wrong design wins"),
+        ('captures = "any"', "captures = 0", (), "already hold"),
+        ('start" = ["ask", "turn"]', 'start" = ["ask", "turn", "turn"]', ("solution",), "shorter orders win"),
+    ],
+)
+def test_a_night_that_is_not_as_its_author_believes_is_reported(old, new, path, message):
+    problems = problems_of(nights_in(source("paymaster", old, new))[:1])
+    assert message in {each.path: each.message for each in problems}[("night", 0, *path)]
+
+
+def test_a_card_that_fails_when_it_runs_is_never_a_win_and_is_reported_at_its_code():
+    first = nights_in(source("paymaster", "flag = True", "flag = paid[5]"))[0]
+    assert first.verdict(first.solution).holds is None
+    assert [each.path for each in problems_of([first])] == [("cards", "flag", "code")]

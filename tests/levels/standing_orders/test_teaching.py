@@ -1,0 +1,63 @@
+"""What the player is told about a failure, and the edits that hints suggest."""
+
+from random import Random
+
+import pytest
+
+from levels.standing_orders.edits import edits, next_edit
+from levels.standing_orders.explain import explain
+from tests.levels.standing_orders.examples import nights, random_orders
+from tests.soak import soak
+
+PAYMASTER = nights("paymaster")
+each_night = pytest.mark.parametrize("night", PAYMASTER, ids=lambda night: night.title)
+
+
+@pytest.mark.parametrize(
+    ("at", "design", "cause", "card"),
+    [
+        (0, "one retry", "The city captured PAY 1, and no hourglass was running", None),
+        (0, "a repeat is paid again", "The city captured DONE 1, and PAY 1 came again", "pay"),
+        (1, "one flag for both", "The clerk remembered paying, but that was rider 1", "flagged"),
+        (2, "only the last number", "An old PAY 1 arrived when the clerk remembered number 2", "compare"),
+        (2, "any receipt will do", "Anna took DONE 1 for an answer about rider 2", "tick"),
+        (3, "pay, then write", "The clerk fainted after paying rider 1", "pay"),
+        (5, "answer, then seal", "and fainted before the payment was made for good", "done"),
+    ],
+)
+def test_a_failure_names_its_cause_and_marks_its_line(at, design, cause, card):
+    night, orders = PAYMASTER[at], PAYMASTER[at].wrong[design]
+    told = explain(night, night.verdict(orders).attack)
+    assert cause in told.cause
+    assert (None if told.line is None else orders[told.block][told.line].card) == card
+
+
+@each_night
+def test_random_failures_have_a_cause_that_speaks_only_of_riders_who_exist(night):
+    rng = Random(night.title)
+    beyond = len(night.setups[0].constants["RIDERS"]) + 1
+    for orders in (*night.wrong.values(), *(random_orders(night, rng) for _ in range(60))):
+        if attack := night.verdict(orders).attack:
+            told = explain(night, attack)
+            assert told.cause, (told.consequence, orders)
+            assert f"rider {beyond}" not in f"{told.consequence} {told.cause}".lower()
+
+
+@pytest.mark.parametrize("count", [4, soak(100)])
+@each_night
+def test_following_the_suggested_edits_wins(night, count):
+    rng = Random(count)
+    for orders in (random_orders(night, rng) for _ in range(count)):
+        for _ in range(30):
+            if not (edit := next_edit(night, orders)):
+                break
+            assert edit in edits(night, orders)
+            orders = edit.applied_to(orders)
+        assert night.verdict(orders).holds
+
+
+def test_a_suggestion_leaves_alone_a_block_that_differs_but_works():
+    night = PAYMASTER[0]
+    start, timer, *_ = night.headings
+    orders = night.wrong["one retry"] | {start: night.solution[start][::-1]}
+    assert next_edit(night, orders).block == timer

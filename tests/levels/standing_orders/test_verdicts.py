@@ -1,0 +1,140 @@
+"""The search against a second method, and its attacks replayed through the general interfaces."""
+
+from dataclasses import replace
+from random import Random
+
+import pytest
+
+from engine.oracle.question import SearchLimits
+from engine.run import Run
+from engine.standing_orders.search import verdict
+from engine.standing_orders.setup import Block, Enemy, Line
+from engine.standing_orders.trace import IDLE, play
+from engine.standing_orders.world import Move, World
+from engine.timing.asynchronous import Asynchronous
+from engine.timing.synchronous import Rounds
+from levels.io.toml_source import source_of
+from levels.standing_orders.load import nights_in
+from tests.levels.standing_orders.examples import nights, random_orders
+from tests.levels.standing_orders.reference import Reference
+from tests.soak import soak
+
+PAYMASTER, URN = nights("paymaster"), nights("urn")
+
+
+def replayed_tricks(setup, orders, attack):
+    """Replay an attack by its labels in a new world, check that it fails, and count its tricks."""
+    run = Run(world := World(setup, orders))
+    for move in attack.moves:
+        run.extend([option.label for option in run.pending.options].index(move.label))
+    states = run.configurations
+    if attack.failure.goal == IDLE:
+        assert world.unmet(states[-2])
+        assert attack.moves[-1].kind == "timeout"
+    elif attack.ending == "violation":
+        assert world.violation(run.now) == attack.failure
+    elif attack.ending == "quiet":
+        assert all(world.tricks(run.now, move) for move in world.moves(run.now))
+        assert world.unmet(run.now) == attack.failure
+    else:
+        first = [world.search_key(state) for state in states].index(world.search_key(run.now))
+        assert attack.failure in map(world.unmet, states[first:-1])
+    return sum(map(world.tricks, states, attack.moves))
+
+
+def compared(setup, orders):
+    """Whether the orders hold, after checking that both methods agree on it and on the fewest tricks."""
+    found = verdict([setup], orders)
+    assert found.holds is not None, orders
+    tricks = replayed_tricks(setup, orders, found.attack) if found.attack else None
+    assert tricks == Reference(setup, orders).fewest_tricks(), orders
+    return found.holds
+
+
+@pytest.mark.parametrize("count", [60, soak(600)])
+@pytest.mark.parametrize("at", range(len(PAYMASTER)))
+def test_random_orders_get_the_same_verdict_from_both_methods(at, count):
+    night, rng = PAYMASTER[at], Random(at + count)
+    sample = [night.solution, *(random_orders(night, rng) for _ in range(count))]
+    assert {compared(night.setups[0], orders) for orders in sample} == {True, False}
+
+
+@pytest.mark.parametrize("count", [60, soak(1000)])
+def test_so_do_random_enemies_who_also_crash_anna_or_crash_for_good(count):
+    rng, results = Random(count), set()
+    for _ in range(count):
+        night = rng.choice(PAYMASTER)
+        enemy = Enemy(
+            captures=rng.choice((None, 0, 1, 2)),
+            delays=rng.randrange(3),
+            reorders=rng.random() < 0.5,
+            crashes=rng.randrange(3),
+            victims=rng.choice((("Anna",), ("Clerk",), ("Anna", "Clerk"))),
+            restarts=rng.random() < 0.8,
+        )
+        orders = random_orders(night, rng) | {Block("general", "restart"): (Line("ask"), Line("turn"))}
+        results.add(compared(replace(night.setups[0], enemy=enemy), orders))
+    assert results == {True, False}
+
+
+@pytest.mark.parametrize("count", [8, soak(150)])
+@pytest.mark.parametrize("at", range(len(URN)))
+def test_so_do_rounds_with_traitors_and_seals(at, count):
+    night, rng = URN[at], Random(at + count)
+    results = {compared(rng.choice(night.setups), random_orders(night, rng)) for _ in range(count)}
+    assert results == {True, False}
+
+
+@pytest.mark.parametrize("night", [*PAYMASTER, *URN], ids=lambda night: night.title)
+def test_without_an_enemy_the_general_models_reach_the_same_variables(night):
+    world = World(replace(night.setups[0], enemy=Enemy()), night.solution)
+    model = (Rounds if world.setup.rounds else Asynchronous)(world.machine, (None,) * world.machine.processes)
+    assert list(Run(model).finish_honestly().now.states) == world.variables(play(world).states[-1])
+
+
+def test_a_search_that_reaches_its_limit_or_is_stopped_is_unknown():
+    night, progress = PAYMASTER[-1], []
+    assert night.verdict(night.solution, SearchLimits(states=20)).holds is None
+    limits = SearchLimits(stop=lambda: len(progress) == 2, on_progress=progress.append)
+    assert night.verdict(night.solution, limits).holds is None
+    assert progress == [16, 32]
+
+
+def test_an_impossible_move_is_refused_with_its_step():
+    night = PAYMASTER[0]
+    with pytest.raises(ValueError, match="“timeout 0” is impossible in step 2"):
+        play(World(night.setups[0], night.solution), [Move("event"), Move("timeout")])
+
+
+JUGGLERS = """
+format = 1
+id = "jugglers"
+title = "Two balls go back and forth for ever"
+letters = { BALL = ["ball"] }
+roles.thrower.blocks = { start = "At first", BALL = "A ball" }
+roles.catcher = { blocks = { BALL = "A ball" }, kept = { recent = "()", done = "False" } }
+cards.throw = { role = "thrower", text = "Throw", code = "send(B, BALL, ball=1); send(B, BALL, ball=2)" }
+cards.again = { role = "thrower", text = "Return it", code = "send(sender, BALL, ball=ball)" }
+cards.back = { role = "catcher", text = "Return it", code = "send(sender, BALL, ball=ball)" }
+cards.note = { role = "catcher", text = "Note it", code = "recent = recent[-2:] + (ball,); done |= CONDITION" }
+goals.done = { at_the_end = "not B.done", says = "Never done." }
+
+[[night]]
+title = "Night"
+story = "Story."
+goal = "Goal."
+lesson = "Lesson."
+cast = { A = "thrower", B = "catcher" }
+goals = ["done"]
+enemies = [{ reorders = true }]
+new = ["throw", "again", "back", "note"]
+open = ["thrower.start", "thrower.BALL", "catcher.BALL"]
+solution = { "thrower.start" = ["throw"], "thrower.BALL" = ["again"], "catcher.BALL" = ["note", "back"] }
+"""
+
+
+@pytest.mark.parametrize(("condition", "holds"), [("ball == 2", True), ("recent == (1, 2, 1)", False)])
+def test_the_enemy_can_order_letters_for_ever_but_cannot_starve_one(condition, holds):
+    [night] = nights_in(source_of(JUGGLERS.replace("CONDITION", condition).encode(), "jugglers.toml"))
+    assert not play(World(night.setups[0], night.solution)).failure
+    assert compared(night.setups[0], night.solution) is holds
