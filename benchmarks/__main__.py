@@ -23,6 +23,7 @@ from benchmarks import (
     page,
     phones,
     screens,
+    standing_orders,
 )
 from benchmarks.compare import compared
 
@@ -38,6 +39,7 @@ PARTS = {
         oracle_design,
         oracle_levels,
     ),
+    "standing-orders": (standing_orders,),
     "challenges": (challenges,),
     "check": (check,),
     "grading": (grading,),

@@ -1,0 +1,33 @@
+"""Verdicts on standing orders: each night's solution, and 200 random variations of it."""
+
+from collections.abc import Iterator
+from functools import partial
+from importlib.resources import files
+from random import Random
+from statistics import median
+
+from benchmarks.report import Figure, timed
+from engine.standing_orders.setup import Orders
+from levels.io.toml_source import source_of
+from levels.standing_orders.edits import edits
+from levels.standing_orders.load import nights_in
+from levels.standing_orders.night import Night
+
+FILE = "paymaster.toml"
+
+
+def figures() -> Iterator[Figure]:
+    source = source_of((files("levels.standing_orders") / FILE).read_bytes(), FILE)
+    for number, night in enumerate(nights_in(source), 1):
+        rng = Random(number)
+        sample = [night.solution, *(_edited(night, rng) for _ in range(200))]
+        taken = [timed(partial(night.verdict, orders), 1) for orders in sample]
+        note = f"solution {taken[0]:.1f} ms, median {median(taken):.1f} ms"
+        yield Figure(f"paymaster, night {number}, slowest verdict", max(taken), 100, "ms", note)
+
+
+def _edited(night: Night, rng: Random) -> Orders:
+    orders = night.solution
+    for _ in range(rng.randint(1, 4)):
+        orders = rng.choice(list(edits(night, orders))).applied_to(orders)
+    return orders
