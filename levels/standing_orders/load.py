@@ -210,10 +210,36 @@ class _Reader:
         captures = None if table.captures == "any" else table.captures
         return Enemy(captures, **table.model_dump(exclude={"captures", "constants"}))
 
+    def _setups(
+        self,
+        table: NightTable,
+        paths: Mapping[str, Path],
+        cards: Mapping[str, Card],
+        constants: Mapping[str, Any],
+    ) -> Iterator[Setup]:
+        """One for each of a night's enemies."""
+        cast = table.cast or {}
+        for name, role in cast.items():
+            _known(role, self._roles, "role", (*paths["cast"], name))
+        goals = [self._goal(_known(id_, self._file.goals, "goal", paths["goals"])) for id_ in table.goals or ()]
+        for at, enemy in enumerate(table.enemies or ()):
+            path = (*paths["enemies"], at)
+            yield Setup(
+                cast=cast,
+                roles=self._roles,
+                letters=self._file.letters,
+                cards={id_: card.code for id_, card in cards.items()},
+                constants={**constants, **self._values(enemy.constants, (*path, "constants"))},
+                goals=tuple(goals),
+                enemy=self._enemy(enemy, cast, path),
+                rounds=table.rounds or 0,
+                road=table.road or Setup.road,
+            )
+
     def nights(self) -> Iterator[Night]:
         file = self._file
         cards = {id_: self._card(table, ("cards", id_)) for id_, table in file.cards.items()}
-        goals, diagnoses = {id_: self._goal(id_) for id_ in file.goals}, tuple(self._diagnoses())
+        diagnoses = tuple(self._diagnoses())
         consequences = {
             id_: _parsed(parse_template, table.says, self._goal_words, ("goals", id_, "says"))
             for id_, table in file.goals.items()
@@ -222,37 +248,19 @@ class _Reader:
         for at, (table, paths) in enumerate(self._inherited()):
             path = ("night", at)
             if not (table.goal and table.cast and table.goals and table.enemies and table.open):
-                _refuse(
-                    path, "the first night needs “goal”, “cast”, “goals”, “enemies” and “open”: add the rest"
-                )
+                _refuse(path, "the first night needs “goal”, “cast”, “goals”, “enemies” and “open”: add them")
             for id_, card in table.cards.items():
-                cards[_known(id_, cards, "card", (*path, "cards", id_))] = self._card(
-                    card, (*path, "cards", id_)
-                )
+                place = (*path, "cards", id_)
+                cards[_known(id_, cards, "card", place)] = self._card(card, place)
             retired = [_known(id_, hand, "card", (*path, "retire")) for id_ in table.retire]
             hand = [id_ for id_ in hand if id_ not in retired]
             hand += (_known(id_, cards, "card", (*path, "new")) for id_ in table.new)
             constants |= self._values(table.constants, (*path, "constants"))
-            for name, role in table.cast.items():
-                _known(role, self._roles, "role", (*paths["cast"], name))
-            setups = tuple(
-                Setup(
-                    table.cast,
-                    self._roles,
-                    file.letters,
-                    {id_: card.code for id_, card in cards.items()},
-                    constants | self._values(enemy.constants, (*paths["enemies"], i, "constants")),
-                    tuple(goals[_known(id_, goals, "goal", paths["goals"])] for id_ in table.goals),
-                    self._enemy(enemy, table.cast, (*paths["enemies"], i)),
-                    table.rounds or 0,
-                    table.road or Setup.road,
-                )
-                for i, enemy in enumerate(table.enemies)
-            )
             blocks = [self._block(name, paths["open"]) for name in table.open]
             tonight = {id_: cards[id_] for id_ in hand}
             given = self._lines(table.given, cards, (*path, "given"))
-            solution = solution | given | self._lines(table.solution, tonight, (*path, "solution"))
+            changes = self._lines(table.solution, tonight, (*path, "solution"))
+            solution = solution | given | changes
             night = Night(
                 title=table.title,
                 story=table.story,
@@ -262,7 +270,7 @@ class _Reader:
                 headings={block: file.roles[block.role].blocks[block.event] for block in blocks},
                 cards=tonight,
                 given=given,
-                setups=setups,
+                setups=tuple(self._setups(table, paths, cards, constants)),
                 consequences=consequences,
                 diagnoses=diagnoses,
                 solution=solution,
@@ -271,7 +279,7 @@ class _Reader:
                     for name, lines in table.wrong.items()
                 },
             )
-            _check_writable(night, self._lines(table.solution, tonight, path), path)
+            _check_writable(night, changes, path)
             yield night
 
     def _inherited(self) -> Iterator[tuple[NightTable, dict[str, Path]]]:
