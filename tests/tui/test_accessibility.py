@@ -45,7 +45,7 @@ async def test_custom_keys_take_priority_over_hjkl(tmp_path: Path) -> None:
         soak(None, ["down", "end", "up", "f4", "down", "escape"]),
         soak(None, ["w", "end", "tab", "down"]),
         soak(None, ["c", "down*25", "enter"]),
-        soak(None, ["p enter*6", "down"]),
+        soak(None, ["p enter*8", "down"]),
         ("three-tents", ["right", "left"]),
     ],
 )
