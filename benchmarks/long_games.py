@@ -97,7 +97,7 @@ def play_plain(game: Game, turns: int, folder: Path, meter: Meter) -> tuple[Sess
         meter(turns)
 
     class Lines(StringIO):
-        def readline(self, size: int | None = -1, /) -> str:  # type: ignore[override]
+        def readline(self, size: int | None = -1, /) -> str:  # type: ignore[override]  # TextIO and IOBase disagree.
             return next(lines, "")
 
     lines, home, out = (f"{line}\n" for line in script()), Home(folder), StringIO()

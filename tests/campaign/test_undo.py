@@ -1,5 +1,6 @@
 """In plain mode, every undo that is offered changes the board, and one undo per move returns to the start."""
 
+from functools import partial
 from random import Random
 
 import pytest
@@ -59,7 +60,7 @@ def moves_and_undos(player: PlainPlayer, random: Random) -> Lines:
 def test_every_undo_undoes_something(stage):
     for seed in range(6):
         player = PlainPlayer(opened(*stage))
-        player.play(lambda: moves_and_undos(player, Random(seed)))  # noqa: B023
+        player.play(partial(moves_and_undos, player, Random(seed)))
 
 
 def test_a_saved_game_keeps_its_swallowed_undos():

@@ -122,7 +122,7 @@ def test_a_lesson_follows_its_own_case(id: str) -> None:
             position = start(replace(PACK.level(id), stages=(stage,), bet=None))
             scene = board_of(position).scene
             at = next(index for index in range(at + 1, len(pages)) if case.lesson in pages[index].lines)
-            facts = replace(scene.view, case=case).facts()  # type: ignore[union-attr]
+            facts = replace(scene.view, case=case).facts()
             assert all(words(fact) in text(pages[at - 1]) for fact in (*facts, case.story))
 
 
@@ -228,7 +228,7 @@ def test_an_option_loses_exactly_if_no_winning_line_fits_its_words(id: str) -> N
                     assert any(can_win(playing, run) for run in runs) == (page.right is not False), says
                 else:
                     # The task judges one answer, and would let a player try again.
-                    results = [playing.model.audience_result(run.now) for run in runs]  # type: ignore[attr-defined]
+                    results = [playing.model.audience_result(run.now) for run in runs]
                     right = [each.reached if each.right is None else each.right for each in results]
                     assert right == [page.right], says
         assert sorted(judged) == sorted(options)
