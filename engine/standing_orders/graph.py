@@ -5,9 +5,11 @@ depend on the other processes or letters, and what `World` computes for one stat
 """
 
 from collections.abc import Hashable, Sequence
+from dataclasses import dataclass
 from functools import cache, reduce
+from itertools import product
 from operator import or_
-from typing import Final, NamedTuple
+from typing import Final
 
 from engine.standing_orders.reductions import clients, twins
 from engine.standing_orders.world import ON_ROAD, Envelope, Move, Numbering, State, World
@@ -31,7 +33,8 @@ def served(state: State, move: Move) -> Served:
     return move.kind, letters[move.subject] if letters else move.subject
 
 
-class Step(NamedTuple):
+@dataclass(slots=True)
+class Step:
     """A move, from any state in which it has the same cause. A move for a letter leaves out its position.
 
     Attributes:
@@ -50,8 +53,9 @@ class Step(NamedTuple):
 
 
 class Graph:
-    def __init__(self, world: World) -> None:
-        self._world, self._reorders = world, world.enemy.reorders
+    def __init__(self, world: World, postpone_crashes: bool) -> None:
+        """With `postpone_crashes`, most crashes wait until all letters on the road are for one process."""
+        self._world, self._reorders, self._postpone_crashes = world, world.enemy.reorders, postpone_crashes
         self._controls = Numbering[State]()
         *self._shifts, self._road_shift = (_BITS * (1 + at) for at in range(world.machine.processes + 1))
         self._masks: dict[int, int] = {}
@@ -61,14 +65,14 @@ class Graph:
         self._steps: dict[Hashable, tuple[Step, ...]] = {}
         self._unread: dict[int, tuple[frozenset[int], int]] = {}
         """Control part -> the envelopes that nobody reads, and a mask without their fields."""
-        self._clients, self.twins = clients(world), twins(world)
+        self._clients, self._twins = clients(world), twins(world)
         self._fields = Numbering[Envelope]()
         """Numbers the road's fields. Equal letters from different twins share one."""
-        self._parts = [self._mask(each) for each in self.twins]
+        self._parts = [self._mask(each) for each in self._twins]
         """For each twin, the part of a node with the control part, its variables and the letters to it."""
         self._rest = ~reduce(or_, self._parts, _MASK)
         self._client_part = reduce(or_, map(self._mask, self._clients), _MASK)
-        self._unit = cache(self._unit_of)
+        self._unit, self._refunds = cache(self._unit_of), cache(self._refunds_for)
         self._forgotten, self._anonymous = cache(self._without_finished), cache(self._anonymous_part)
         self._anonymous_parts = Numbering[Hashable]()
 
@@ -85,19 +89,29 @@ class Graph:
     def steps(self, node: Node, road: Road) -> list[tuple[int, tuple[Step, ...]]]:
         """The steps from a state, in groups, each with the position of its letter or else 0."""
         known, masks, found = self._steps, self._masks, []
+        postpone = self._postpone_crashes and len(set(map(masks.get, road))) > 1
         for at, envelope in enumerate(road if self._reorders else road[:1]):
-            if (steps := known.get(cause := (node & masks[envelope], envelope))) is None:
-                state = self.state(node, (envelope,))
-                steps = known[cause] = self._learn(state, self._world.letter_moves(state, 0))
+            if at and road.index(envelope) < at:
+                continue  # An equal letter has the same steps.
+            if (steps := known.get(cause := (node & masks[envelope], envelope, postpone))) is None:
+                steps = known[cause] = self._letter_steps(node, envelope, postpone)
             found.append((at, steps))
         busy = bool(road)
         if (offers := self._offers.get((node & _MASK, busy))) is None:
             offers = self._offers[node & _MASK, busy] = self._other_moves(self.state(node, road))
         for move, mask in offers:
             if (steps := known.get(other := (node & mask, busy, move))) is None:
-                steps = known[other] = self._learn(self.state(node, road), [move])
+                steps = known[other] = self._learn(node, self.state(node, road), [move])
             found.append((0, steps))
         return found
+
+    def _letter_steps(self, node: Node, envelope: int, postpone: bool) -> tuple[Step, ...]:
+        """With `postpone`, the only crashes are those between two letters that the receiver sends."""
+        state = self.state(node, (envelope,))
+        steps = self._learn(node, state, self._world.letter_moves(state, 0))
+        if not postpone:
+            return steps
+        return tuple(each for each in steps if each.move.crash is None or each.sent not in ((), steps[0].sent))
 
     def silenced(self, node: Node) -> Node:
         """A node without the letters that nobody reads."""
@@ -114,9 +128,25 @@ class Graph:
         active.update(process for each in state.held for process in envelope(each)[:2])
         return self.node(self._world.forgetting(state, set(self._clients) - active), ())
 
-    def symmetric_key(self, node: Node) -> Hashable:
+    def refunds(self, node: Node) -> list[int]:
+        """What to add to a node to give back some of the delays and holds that the enemy has used."""
+        return self._refunds(node & _MASK)
+
+    def _refunds_for(self, control: int) -> list[int]:
+        used = self._controls.values[control]
+        fewer = product(range(used.delays + 1), range(len(used.held), used.holds + 1))
+        others = {self._controls(used._replace(delays=delays, holds=holds)) for delays, holds in fewer}
+        return [other - control for other in others - {control}]
+
+    def key(self, node: Node, road: Road) -> Hashable:
+        """A state without the order of a road that the enemy reorders, and without which twin is which."""
+        if not self._reorders:
+            return node, road
+        return self._symmetric_key(node) if self._twins else node
+
+    def _symmetric_key(self, node: Node) -> Hashable:
         """The same value for all nodes that differ only in which twin is which."""
-        parts = map(self._anonymous, map(node.__and__, self._parts), self.twins)
+        parts = map(self._anonymous, map(node.__and__, self._parts), self._twins)
         return node & self._rest, *sorted(parts)
 
     def _anonymous_part(self, part: Node, twin: int) -> int:
@@ -124,7 +154,7 @@ class Graph:
         state = self.state(part, ())
 
         def called(process: int) -> int:
-            return -1 if process == twin else -2 if process in self.twins else process
+            return -1 if process == twin else -2 if process in self._twins else process
 
         inbox = frozenset(
             (sender, letter, copies)
@@ -152,7 +182,7 @@ class Graph:
         if not self._reorders:
             return 0
         letter = self._world.envelope(envelope)
-        field = self._fields(letter._replace(sender=self.twins[0]) if letter.sender in self.twins else letter)
+        field = self._fields(letter._replace(sender=self._twins[0]) if letter.sender in self._twins else letter)
         return 1 << self._road_shift + _COUNT_BITS * field
 
     def _field(self, envelope: int) -> int:
@@ -163,8 +193,8 @@ class Graph:
         receiver = self._world.envelope(envelope).receiver
         self._masks[envelope] = self._mask(receiver)
         self._unread.clear()
-        if receiver in self.twins:
-            self._parts[self.twins.index(receiver)] |= self._field(envelope)
+        if receiver in self._twins:
+            self._parts[self._twins.index(receiver)] |= self._field(envelope)
             self._rest &= ~self._field(envelope)
 
     def _mask(self, process: int | None) -> int:
@@ -180,10 +210,10 @@ class Graph:
         world = self._world
         return [(move, self._mask(world.actor(state, move))) for move in world.other_moves(state)]
 
-    def _learn(self, state: State, moves: Sequence[Move]) -> tuple[Step, ...]:
+    def _learn(self, node: Node, state: State, moves: Sequence[Move]) -> tuple[Step, ...]:
         """These moves and their crashes, without those that have the same result as an earlier one."""
         world, steps = self._world, dict[Hashable, Step]()
-        seen, before = world.as_goals_see(state), self.node(state, ())
+        seen, before = world.as_goals_see(state), node % (1 << self._road_shift)
         for move in (*moves, *world.crashes(state, moves)):
             after = world.change(state, move)
             sent = after.road[: world.setup.road + 1]  # This jams the road, and more could overflow a field.

@@ -1,9 +1,9 @@
-"""Finds the processes whose differences the search may ignore, by reading who sends to whom.
+"""Finds the differences between runs that the search may ignore, by reading the orders and the goals.
 
-Both results are conservative: code that computes its receivers gets no reduction.
+All results are conservative. For example, code that computes its receivers has no clients and no twins.
 """
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from typing import Final
 
 from engine.standing_orders.syntax import Code
@@ -30,14 +30,7 @@ def twins(world: World) -> tuple[int, ...]:
     A road that keeps its order tells them apart, and so does fairness in a run that never ends.
     """
     setup, enemy, machine = world.setup, world.enemy, world.machine
-    if (
-        not enemy.reorders
-        or enemy.holds
-        or enemy.traitors
-        or setup.rounds
-        or setup.targets
-        or machine.may_loop()
-    ):
+    if not _any_order_ends(world):
         return ()
     groups = (
         [name for name, own in setup.cast.items() if own == role and (name in enemy.victims) == mortal]
@@ -48,10 +41,32 @@ def twins(world: World) -> tuple[int, ...]:
     return tuple(map(machine.names.index, max(alike, key=len, default=())))
 
 
+def crashes_can_wait(world: World) -> bool:
+    """Whether it is enough to try a crash once the victim's letters are the last on the road.
+
+    Until then, nobody can tell a dead process from a slow one (partial-order reduction).
+    """
+    enemy = world.enemy
+    final = enemy.crashes == 1 and not enemy.restarts
+    return final and _any_order_ends(world) and not _goals_read(world, enemy.victims, "crashes")
+
+
+def _any_order_ends(world: World) -> bool:
+    """Whether the enemy chooses freely among all letters, and every run ends."""
+    setup, enemy = world.setup, world.enemy
+    limited = enemy.holds or enemy.traitors or setup.rounds or setup.targets
+    return enemy.reorders and not limited and not world.machine.may_loop()
+
+
+def _goals_read(world: World, processes: Collection[str], *others: str) -> bool:
+    """Whether a goal reads one of these processes, their roles, or the other names."""
+    names = {*processes, *(f"{world.setup.cast[each]}s" for each in processes), *others}
+    return any(code.reads & names for goal in world.setup.goals for code in (goal.fails, goal.each) if code)
+
+
 def _are_alike(world: World, group: list[str]) -> bool:
     setup, role = world.setup, world.setup.cast[group[0]]
-    judged = (code for goal in setup.goals for code in (goal.fails, goal.each) if code)
-    if set(group) & set(setup.latecomers) or any(code.reads & {f"{role}s", *group} for code in judged):
+    if set(group) & set(setup.latecomers) or _goals_read(world, group):
         return False
     if any("me" in first.reads for first in setup.roles[role].variables.values()):
         return False

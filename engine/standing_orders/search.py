@@ -14,6 +14,7 @@ from typing import Final
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.standing_orders.graph import Graph, Node, Road, Served, Step, served
+from engine.standing_orders.reductions import crashes_can_wait
 from engine.standing_orders.setup import Orders, Setup
 from engine.standing_orders.syntax import CodeError
 from engine.standing_orders.trace import Trace, is_idle, play
@@ -23,7 +24,7 @@ STATE_FACTOR: Final = 5
 """These states are smaller and quicker than those of the other searches, so a limit allows more of them."""
 
 Key = Hashable
-"""A state. It leaves out the order of the road if the enemy reorders, and which twin is which."""
+"""See `Graph.key`."""
 Edges = dict[Key, list[tuple[Served, Key]]]
 _Route = tuple[int, Node, Road, Key, Step | None, int]
 """A rank and its state, the key of the state before, the step from there, and its letter's position."""
@@ -59,9 +60,13 @@ def verdict(setups: Sequence[Setup], orders: Orders, limits: SearchLimits = DEFA
     """Whether orders hold in all these setups. The attack is from the first in which they fail."""
     states, unknown, limits = 0, False, replace(limits, states=limits.states * STATE_FACTOR)
     for setup in setups:
-        search = _Search(World(setup, orders), limits, states)
+        world = World(setup, orders)
+        search = _Search(world, limits, states, postpone_crashes := crashes_can_wait(world))
         try:
             attack = search.run()
+            if postpone_crashes and attack and attack.states[-1].crashes:
+                # An earlier crash needs fewer overtakings, so it is easier to follow.
+                attack = _Search(world, limits, states, False).run() or attack
         except CodeError as error:
             return Verdict(None, states + search.visited, error=error)
         states, unknown = states + search.visited, unknown or search.stopped
@@ -73,9 +78,10 @@ def verdict(setups: Sequence[Setup], orders: Orders, limits: SearchLimits = DEFA
 class _Search:
     """Dijkstra's algorithm over the states, by (tricks, steps, overtakings)."""
 
-    def __init__(self, world: World, limits: SearchLimits, earlier: int) -> None:
+    def __init__(self, world: World, limits: SearchLimits, earlier: int, postpone_crashes: bool) -> None:
         """`earlier` is the number of states that other searches have used of the same limits."""
-        self._world, self._graph, self._limits, self._earlier = world, Graph(world), limits, earlier
+        self._world, self._limits, self._earlier = world, limits, earlier
+        self._graph = Graph(world, postpone_crashes)
         self._routes: dict[Key, _Route] = {}
         """The simplest known way to each state."""
         self._queue, self._ranks = dict[int, list[Key]](), list[int]()
@@ -90,14 +96,14 @@ class _Search:
         if (calm := play(world)).failure:
             return calm
         start = self._graph.node(world.initial(), ())
-        self._reach(start if world.enemy.reorders else (start, ()), (0, start, (), start, None, 0))
+        self._reach(self._graph.key(start, ()), (0, start, (), start, None, 0))
         while self._ranks:
             rank = heappop(self._ranks)
             if rank // _TRICK > layer and (livelock := self._livelock()):
                 return livelock
             layer = rank // _TRICK
             for key in self._queue.pop(rank):
-                if (route := routes[key])[0] < rank:
+                if (route := routes[key])[0] < rank or self._is_subsumed(route):
                     continue
                 self.visited += 1
                 if limits.should_stop(self._earlier + self.visited) or len(routes) > 2 * limits.states:
@@ -106,6 +112,15 @@ class _Search:
                 if (last_moves := self._visit(key, route)) is not None:
                     return play(world, [*self._path(key), *last_moves])
         return self._livelock()
+
+    def _is_subsumed(self, route: _Route) -> bool:
+        """Whether the enemy can reach the same state as simply, but with more of its powers left."""
+        graph, (rank, node, road, _, _, _) = self._graph, route
+        for refund in graph.refunds(node):
+            known = self._routes.get(graph.key(node + refund, road))
+            if known and known[0] <= rank:
+                return True
+        return False
 
     def _reach(self, key: Key, route: _Route) -> None:
         self._routes[key] = route
@@ -126,24 +141,19 @@ class _Search:
         edges = []
         for at, steps in graph.steps(node, road):
             for step in steps:
-                tricks, change, silences, _, move, turn, _ = step
-                after = graph.silenced(node + change) if silences else node + change
-                if reorders:
-                    later, there = None, graph.symmetric_key(after) if graph.twins else after
-                else:
-                    later = graph.road_after(road, at, step, after)
-                    there = after, later
+                after = graph.silenced(node + step.change) if step.silences else node + step.change
+                later = () if reorders else graph.road_after(road, at, step, after)
+                there = graph.key(after, later)
                 cost = rank + _STEP + (at > 0)
-                if tricks:
-                    cost += tricks * _TRICK
-                elif not road and rank < _TRICK and is_idle(world, graph.state(node, road), move):
-                    return [move]
+                if step.tricks:
+                    cost += step.tricks * _TRICK
+                elif not road and rank < _TRICK and is_idle(world, graph.state(node, road), step.move):
+                    return [step.move]
                 else:
-                    edges.append((turn, there))
+                    edges.append((step.served, there))
                 if (known := routes.get(there)) is None or cost < known[0]:
-                    self._reach(
-                        there, (cost, after, later or graph.road_after(road, at, step, after), key, step, at)
-                    )
+                    later = later or graph.road_after(road, at, step, after)
+                    self._reach(there, (cost, after, later, key, step, at))
         if self._may_loop:
             self._edges[key] = edges
         return [] if not edges and world.unmet(graph.state(node, road)) else None

@@ -7,10 +7,12 @@ is refused.
 import ast
 import re
 import warnings
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from difflib import get_close_matches
 from typing import Final, NoReturn
+
+from engine.cached import cached_property
 
 MAX_LENGTH: Final = 2_000
 MAX_DEPTH: Final = 24
@@ -88,9 +90,9 @@ class Code:
         """The names that follow a dot."""
         return frozenset(node.attr for node in self._nodes if isinstance(node, ast.Attribute))
 
-    @property
-    def _nodes(self) -> Iterator[ast.AST]:
-        return (node for each in self.body for node in ast.walk(each))
+    @cached_property
+    def _nodes(self) -> list[ast.AST]:
+        return [node for each in self.body for node in ast.walk(each)]
 
 
 Template = tuple[str | Code, ...]

@@ -149,6 +149,7 @@ class World(Transitions[State]):
         self._failure, self._lies = cache(self._failure_of), cache(self._possible_lies)
         self._due, self._deaf = cache(self._due_for), cache(self._deaf_to)
         self._is_target, self._visible = cache(self._is_target_of), cache(self._visible_part)
+        self._all_visible = cache(self._visible_parts)
         codes = [code for goal in setup.goals for code in (goal.fails, goal.each) if code]
         self._read_by_goals = frozenset[str]().union(*(code.attributes for code in codes))
         self._like: dict[tuple[int, Variables], int] = {}
@@ -411,7 +412,10 @@ class World(Transitions[State]):
         return self._failure("at-the-end", self.as_goals_see(state), state.down, state.crashes)
 
     def as_goals_see(self, state: State) -> tuple[int, ...]:
-        return tuple(map(self._visible, range(len(state.locals)), state.locals))
+        return self._all_visible(state.locals)
+
+    def _visible_parts(self, locals: tuple[int, ...]) -> tuple[int, ...]:
+        return tuple(map(self._visible, range(len(locals)), locals))
 
     def forgetting(self, state: State, processes: Collection[int]) -> State:
         """A state in which only what the goals can see is left of these processes."""

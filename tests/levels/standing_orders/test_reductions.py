@@ -5,14 +5,15 @@ from random import Random
 
 import pytest
 
-from engine.standing_orders import graph
-from engine.standing_orders.reductions import clients, twins
+from engine.standing_orders import graph, search
+from engine.standing_orders.reductions import clients, crashes_can_wait, twins
 from engine.standing_orders.search import verdict
 from engine.standing_orders.world import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.io.toml_source import source_of
 from tests.levels.standing_orders.examples import nights_in, random_orders
+from tests.levels.standing_orders.test_verdicts import compared
 from tests.soak import soak
 
 SCRIBES = nights_of(shipped().level("scribes"))
@@ -72,12 +73,45 @@ def test_whatever_tells_processes_apart_turns_a_reduction_off(old, new, alike, a
     assert (twins(world), clients(world), night.verdict(night.solution).holds) == (alike, answered, holds)
 
 
+@pytest.mark.parametrize(
+    ("changes", "can_wait", "holds"),
+    [
+        ({}, True, True),
+        ({"votes < 2": "votes < 3"}, True, False),
+        # Only a crash between a voter's two letters leaves an odd number.
+        ({'ASK" = ["vote"]': 'ASK" = ["vote", "vote"]', "votes < 2": "votes == 5"}, True, False),
+        ({"crashes = 1": "crashes = 2"}, False, False),
+        ({"restarts = false": "restarts = true"}, False, True),
+        ({"reorders = true": "reorders = false"}, False, True),
+        ({'at_the_end = "Anna.votes < 2"': 'never = "crashes and not Anna.votes"'}, False, False),
+        ({'at_the_end = "Anna.votes < 2"': 'never = "not V1.alive and not Anna.votes"'}, False, False),
+    ],
+)
+def test_a_crash_is_postponed_only_if_nobody_could_tell(changes, can_wait, holds):
+    text = POLL
+    for old, new in changes.items():
+        text = text.replace(old, new)
+    [night] = nights_in(source_of(text.encode(), "poll.toml"))
+    assert crashes_can_wait(World(night.setups[0], night.solution)) is can_wait
+    assert compared(night.setups[0], night.solution) is holds
+
+
+def test_the_run_that_is_shown_has_its_crash_early():
+    [night] = nights_in(source_of(POLL.replace("votes < 2", "votes < 3").encode(), "poll.toml"))
+    moves = night.verdict(night.solution).attack.moves
+    assert {move.subject for move in moves} == {0}, "no letter overtakes another"
+
+
 def switch_off(monkeypatch):
+    monkeypatch.setattr(search, "crashes_can_wait", lambda _: False)
+    monkeypatch.setattr(graph.Graph, "refunds", lambda *_: [])
     monkeypatch.setattr(graph, "twins", lambda _: ())
     monkeypatch.setattr(graph, "clients", lambda _: ())
 
 
-@pytest.mark.parametrize(("at", "count"), [(0, 10), (1, 10), (6, 4), soak(0, 200), soak(3, 60), soak(5, 10)])
+@pytest.mark.parametrize(
+    ("at", "count"), [(0, 10), (1, 10), (6, 4), soak(0, 200), soak(3, 60), soak(4, 20), soak(5, 10)]
+)
 def test_the_simplest_attack_is_as_simple_without_them(at, count, monkeypatch):
     night, rng = SCRIBES[at], Random(at + count)
     setups = [*night.setups]
@@ -86,13 +120,13 @@ def test_the_simplest_attack_is_as_simple_without_them(at, count, monkeypatch):
         setups.append(replace(setups[0], enemy=dying))
     sample = [night.solution, *(random_orders(night, rng) for _ in range(count))]
 
-    def search():
+    def tricks():
         attacks = [verdict([setup], orders).attack for orders in sample for setup in setups]
         return [each and sum(map(each.world.tricks, each.states, each.moves)) for each in attacks]
 
-    reduced = search()
+    reduced = tricks()
     switch_off(monkeypatch)
-    assert reduced == search()
+    assert reduced == tricks()
 
 
 @pytest.mark.parametrize("at", [0, 3])
