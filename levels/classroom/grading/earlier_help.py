@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from datetime import datetime
 
-from levels.classroom.grading.grader import Attempt
+from levels.classroom.grading.grader import Attempt, stars_text
 from levels.session.stars import HELPED_BEFORE
 
 
@@ -24,8 +24,7 @@ def after_earlier_help(attempt: Attempt, others: Iterable[Attempt]) -> Attempt:
     attempt = replace(attempt, stage_stars=stars, unaided=0)
     if not attempt.solved or stars[-1] == attempt.stars:
         return attempt
-    _, _, missing = attempt.reason.partition(" of 3 stars: ")
-    reason = f"{stars[-1]} of 3 stars: {'; '.join(filter(None, (HELPED_BEFORE, missing)))}"
+    reason = stars_text(stars[-1], (HELPED_BEFORE, *attempt.remarks))
     return replace(attempt, stars=stars[-1], reason=reason if attempt.verdict == "ok" else attempt.reason)
 
 

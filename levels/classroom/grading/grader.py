@@ -63,6 +63,7 @@ class Attempt:
         fingerprint: a hash of its content, whichever file it is in.
         stages: how many stages its level has; 0 unless it is from a pack of format 2.
         stage_stars, unaided: the stars after each stage that was won, and how many of those had the third star.
+        remarks: the clauses of `reason` that follow the number of stars.
     """
 
     level: str
@@ -84,6 +85,7 @@ class Attempt:
     stages: int = 0
     stage_stars: tuple[int, ...] = ()
     unaided: int = 0
+    remarks: tuple[str, ...] = field(default=(), compare=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -241,7 +243,7 @@ class Grader:
                 attempt, "other-student", f"the attempt names {self._label(header.student)} as its student"
             )
         if played is not expected and self.given is None:
-            attempt = replace(attempt, reason=f"{attempt.reason}; {UNCHECKED}")
+            attempt = _with_remark(attempt, UNCHECKED)
         elif played is not expected:
             whose = self._describe_owner(level, played)
             if header.student and not owner and header.student != student:
@@ -253,13 +255,13 @@ class Grader:
             if not pack.upgraded or header.pack != pack.id:
                 reason = "it was not played from this pack or from an assignment of it"
                 return _rejected(attempt, "other-level", reason)
-            attempt = replace(attempt, reason=f"{attempt.reason}; {FORMAT_1}")
+            attempt = _with_remark(attempt, FORMAT_1)
         if header.seed != SEED:
             reason = f"the game plays levels with the seed {SEED}, not {header.seed}"
             return _rejected(attempt, "edited", reason)
         if replayed.reason == FULL_SERIES and not header.pack:
             # The move was legal where it was made, so the file was not edited.
-            return replace(attempt, reason=f"{attempt.reason}; {LEFT_EARLY}")
+            return _with_remark(attempt, LEFT_EARLY)
         if replayed.line:
             line = play.lines[replayed.line - 1] if play.lines else replayed.line
             return replace(attempt, verdict="edited", reason=f"line {line}: {_as_clause(replayed.reason)}")
@@ -324,6 +326,7 @@ class Grader:
             attempt,
             verdict="ok" if solved or lost else "unfinished",
             reason=_result(play, solved),
+            remarks=_missing_stars(play) if solved else (),
             solved=solved,
             stars=replayed.stars if solved else 0,
             counts=True,
@@ -362,14 +365,26 @@ def _as_clause(sentence: str) -> str:
     return text[:1].lower() + text[1:]
 
 
+def _with_remark(attempt: Attempt, remark: str) -> Attempt:
+    return replace(attempt, reason=f"{attempt.reason}; {remark}", remarks=(*attempt.remarks, remark))
+
+
+def _missing_stars(play: LevelSession) -> tuple[str, ...]:
+    return tuple(star.why for star in play.stars if not star.earned)
+
+
+def stars_text(stars: int, remarks: Sequence[str]) -> str:
+    return f"{stars} of 3 stars: {'; '.join(remarks)}" if remarks else "all three stars"
+
+
 def _result(play: LevelSession, solved: bool) -> str:
     if play.level.exam:
         right, done = sum(each.right for each in play.answers), len(play.answers)
         left = "" if solved else f", {QUESTIONS - done} unanswered"
         return f"{right} of {QUESTIONS} answers right{left}"
     if solved:
-        missing = [star.why for star in play.stars if not star.earned]
-        return f"{3 - len(missing)} of 3 stars: {'; '.join(missing)}" if missing else "all three stars"
+        missing = _missing_stars(play)
+        return stars_text(3 - len(missing), missing)
     stages = len(play.level.stages)
     where = f"in stage {play.stage + 1} of {stages}" if stages > 1 else ""
     if play.level.deal and (won := len(play.spent_by_stage)):

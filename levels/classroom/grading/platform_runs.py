@@ -80,9 +80,7 @@ def _replay(grader: Grader, submission: Path, notes: list[str]) -> Iterator[Grad
             notes.extend(f"{Path(error.file).name}: {error.message}" for error in errors.errors)
 
     for number, graded in grade_all(grader, anonymous_files(), processes=1):
-        # The lecturer asks for the right file; a student submits it.
-        problem = graded.problem.replace("ask for the file", "submit the file")
-        yield replace(graded, file=names[number], problem=problem)
+        yield replace(graded, file=names[number])
 
 
 def _problems(files: Sequence[Graded]) -> Iterator[str]:

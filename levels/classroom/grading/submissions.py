@@ -43,7 +43,7 @@ _OTHER_FORMATS: Final = {
     b"7z\xbc\xaf": "this is a 7z file",
     b"\x1f\x8b": "this is a gzip file",
 }
-_WANTED: Final = "ask for the file that `strategikon export` writes"
+_WANTED: Final = "the file to submit is the one that `strategikon export` writes"
 
 _Submitters = dict[str, tuple[tuple[Identity, ...], str]]
 """The submitters of each folder of a Gradescope export, and the time of its submission."""

@@ -266,7 +266,7 @@ def test_without_a_key_any_variant_counts(tmp_path, homework, roster):
 def test_a_damaged_file_is_reported_as_unreadable(archive, homework):
     for test in on_gradescope(archive, hand_in(homework, "ada").replace('"', "”"))["tests"]:
         assert test["output"].startswith("unreadable: submission/hand-in.jsonl: a spreadsheet")
-        assert "submit the file" in test["output"]
+        assert "the file to submit" in test["output"]
 
 
 def test_a_file_for_other_homework_is_reported(archive):

@@ -10,9 +10,8 @@ from levels.classroom.grading.submissions import MAX_ZIP_ENTRIES, count_submissi
 from levels.io.errors import LevelErrors
 from levels.player_data.transcript import MAX_BYTES
 
-CHANGED = (
-    "a spreadsheet or word processor has changed this file: ask for the file that `strategikon export` writes"
-)
+WANTED = "the file to submit is the one that `strategikon export` writes"
+CHANGED = f"a spreadsheet or word processor has changed this file: {WANTED}"
 
 
 def zipped(files: dict[str, bytes], *, password: bool = False) -> bytes:
@@ -65,10 +64,10 @@ def test_zip_files_and_nested_zips_are_read_without_unpacking(tmp_path):
     [
         (b"", "this file is empty"),
         (b" \n", "this file is empty"),
-        (b"%PDF-1.7", "this is a PDF file: ask for the file that `strategikon export` writes"),
+        (b"%PDF-1.7", f"this is a PDF file: {WANTED}"),
         (
             b"<p>Here is my homework.</p>",
-            "this is a web page or a text entry: ask for the file that `strategikon export` writes",
+            f"this is a web page or a text entry: {WANTED}",
         ),
         (
             b'{"format":1,engine:2,level:last-word,digest:d361',
@@ -82,11 +81,11 @@ def test_zip_files_and_nested_zips_are_read_without_unpacking(tmp_path):
         (zipped({}), "this zip file is empty"),
         (
             zipped({"word/document.xml": b""}),
-            "this is an Office file: ask for the file that `strategikon export` writes",
+            f"this is an Office file: {WANTED}",
         ),
         (
             zipped({"assignment.toml": b"", "pack.toml": b""}),
-            "this is the assignment, not the saved games: ask for the file that `strategikon export` writes",
+            f"this is the assignment, not the saved games: {WANTED}",
         ),
         (
             zipped({"a.zip": zipped({"b.zip": zipped({"c": b"c"})})}),
