@@ -38,6 +38,7 @@ class Parameter:
             the model takes.
         columns: the keys of each row, if the rows are tables; the machine gets the values in this order. Rows
             without columns are lists of integers within the bounds, such as pairs.
+        placeholder: its default in a few words, if that is no fixed value.
     """
 
     name: str
@@ -52,6 +53,7 @@ class Parameter:
     only: object = None
     built: bool = True
     columns: "tuple[Parameter, ...]" = ()
+    placeholder: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -131,6 +133,7 @@ CAPTURES: Final = Parameter(
     0,
     1000,
     built=False,
+    placeholder="automatic",
 )
 TRAITORS: Final = Parameter(
     "traitors", "the process numbers of the traitors, from 0", "processes", 0, MAX_GENERALS - 1, built=False
@@ -148,6 +151,7 @@ FAIR: Final = Parameter(
     1,
     1000,
     built=False,
+    placeholder="no limit",
 )
 FIFO: Final = Parameter(
     "fifo",

@@ -6,6 +6,7 @@ from typing import Any
 
 from engine.grammar import join_names, upper
 from engine.grammar import quantity as count
+from engine.machine import note_round
 from engine.model import Model
 from engine.orders import ATTACK, ORDERS, RETREAT
 from engine.protocols.two_generals.messengers import BundleMessage
@@ -78,7 +79,7 @@ def number_word(number: int) -> str:
 def round_of_total(model: Model, round_: int) -> str:
     """A round with the total: "round 2 of 3", "passing notes 1 of 2"; "order"."""
     name, last = model.machine.round_name(round_), model.machine.round_name(model.machine.rounds)
-    name = f"passing {name}" if name.startswith("notes") else name
+    name = f"passing {name}" if round_ > 1 and name == note_round(round_, model.machine.rounds) else name
     return f"{name} of {last.split()[-1]}" if name[-1].isdigit() else name
 
 

@@ -108,12 +108,14 @@ class Vocabulary:
         variables: those that it may also assign to.
         attributes: those that may follow a dot.
         letters: kind -> fields, for `send`.
+        declare: how to add a variable, for error messages; "" if that is not possible.
     """
 
     names: Collection[str]
     variables: Collection[str] = ()
     attributes: Collection[str] = ()
     letters: Mapping[str, Collection[str]] = field(default_factory=dict)
+    declare: str = ""
 
 
 def parse_statements(
@@ -161,12 +163,11 @@ def _refuse(node: ast.AST, message: str) -> NoReturn:
     raise CodeError(message, getattr(node, "lineno", 1))
 
 
-def _unknown(node: ast.AST, what: str, name: str, known: Iterable[str]) -> NoReturn:
+def _unknown(node: ast.AST, what: str, name: str, known: Iterable[str], other: str = "") -> NoReturn:
     known = sorted(known)
     close = get_close_matches(name[:60], known, 1)
-    remedy = (
-        f"did you mean “{close[0]}”?" if close else f"use {', '.join(known[:20])}" if known else "remove it"
-    )
+    remedy = f"use {', '.join(known[:20])}" if known else "remove it"
+    remedy = f"did you mean “{close[0]}”?" if close else remedy + (other and f", or {other}")
     _refuse(node, f"there is no {what} “{name[:60]}” here: {remedy}")
 
 
@@ -183,7 +184,7 @@ class _Checker:
                     self.statement(each, depth + 1)
             case ast.Assign([ast.Name(name)], value) | ast.AugAssign(ast.Name(name), _, value):
                 if name not in self._words.variables:
-                    _unknown(node, "variable", name, self._words.variables)
+                    _unknown(node, "variable", name, self._words.variables, self._words.declare)
                 if isinstance(node, ast.AugAssign) and not isinstance(node.op, _PLAIN):
                     self._refuse_construct(node.op, node)
                 self.expression(value, depth + 1, frozenset())

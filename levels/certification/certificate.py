@@ -1,7 +1,7 @@
 """Checks what a level file claims: whether it is winnable, its par, its reference and its claim's number."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from itertools import chain, islice
 from typing import Any
 
@@ -49,12 +49,14 @@ _REMEDIES = {
 class Finding:
     """A problem at the key `path` of a level file.
 
-    `message` has no full stop. `par` is the correct par or claim number, if only that is wrong.
+    `message` has no full stop. `par` is the correct par or claim number, if only that is wrong. If the
+    message advises `--fix`, `cause` is the message without that advice.
     """
 
     path: tuple[str | int, ...]
     message: str
     par: int | None = None
+    cause: str = field(default="", compare=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,6 +127,10 @@ def _advise(problem: str, remedy: str) -> str:
     return f"{problem.removesuffix('.')}. {remedy}"
 
 
+def _fixable(path: tuple[str | int, ...], cause: str, par: int | None = None) -> Finding:
+    return Finding(path, _advise(cause, FIX_REMEDY), par, cause.removesuffix("."))
+
+
 def _play(
     level: Level,
     plays: int,
@@ -178,23 +184,20 @@ def _play(
         undecided = verdicts[session.stage].verdict == "unknown"
         if session.status != "won" and not undecided and (*top, "reference", "number") not in numbered:
             text = session.feedback or session.playing.judge(session.run).why
-            findings.append(
-                Finding((*top, "reference"), _advise(f"the reference does not win: {text}", FIX_REMEDY))
-            )
+            findings.append(_fixable((*top, "reference"), f"the reference does not win: {text}"))
         elif session.status == "won" and earned < 3:
             missing = next(star for star in session.stars if not star.earned)
-            findings.append(
-                Finding((*top, "reference"), _advise(f"the reference misses a star: {missing.why}", FIX_REMEDY))
-            )
+            findings.append(_fixable((*top, "reference"), f"the reference misses a star: {missing.why}"))
     except Stopped:
         message = f"the reference was not played to its end: {limits.sentence} {_REMEDIES['time']}"
         findings.append(Finding((*_stage_path(level, session.stage), "reference"), message))
         return 0
     except NoReference as reason:
-        findings.append(Finding((*_stage_path(level, session.stage), "reference"), str(reason)))
+        path = (*_stage_path(level, session.stage), "reference")
+        findings.append(Finding(path, str(reason), cause=reason.cause))
     except Refused as reason:
         path = (*_stage_path(level, session.stage), "reference")
-        findings.append(Finding(path, _advise(f"the reference cannot be played: {reason}", FIX_REMEDY)))
+        findings.append(_fixable(path, f"the reference cannot be played: {reason}"))
     findings += along_reference(positions)
     for number, run in dict(visited).items():
         findings += _unused_findings(session.playing_of(number), run, _stage_path(level, number))
@@ -328,13 +331,9 @@ def _goal_findings(number: int, stage: Stage, solution: Solution, path: tuple[st
     if solution.par != goal.par:
         said = "“par” is missing" if goal.par is None else f"par is not {goal.par}"
         message = f"{said}: the oracle proves {solution.par}"
-        return [
-            Finding(
-                (*path, "par"),
-                _advise(message, FIX_REMEDY if solution.par is not None else "Remove it"),
-                solution.par,
-            )
-        ]
+        if solution.par is None:
+            return [Finding((*path, "par"), _advise(message, "Remove it"))]
+        return [_fixable((*path, "par"), message, solution.par)]
     return []
 
 
@@ -356,5 +355,5 @@ def _number(level: Level, stage: int, path: tuple[str | int, ...]) -> list[Findi
     right = LevelCache(level).number(stage, claim)
     if reference.number != right:
         message = f"the answer to the claim's question is {right}, not {reference.number}"
-        return [Finding(path, _advise(message, FIX_REMEDY), right)]
+        return [_fixable(path, message, right)]
     return []

@@ -13,7 +13,11 @@ from levels.stage.task import Task
 
 
 class NoReference(ValueError):
-    """A stage has no reference. The message is one sentence."""
+    """A stage has no reference. The message is one sentence, and `cause` is its part before the remedy."""
+
+    def __init__(self, *args: object, cause: str = "") -> None:
+        super().__init__(*args)
+        self.cause = cause
 
 
 def follow(match: LevelSession) -> None:
@@ -28,7 +32,8 @@ def follow(match: LevelSession) -> None:
         match.play(moves.Bet(bet.options.index(bet.answer)))
     for number, stage in enumerate(match.level.stages):
         if stage.reference is None and not match.level.once:
-            raise NoReference(f"stage {number + 1} has no [reference]: `strategikon check --fix` writes one")
+            cause = f"stage {number + 1} has no [reference]"
+            raise NoReference(f"{cause}: `strategikon check --fix` writes one", cause=cause)
         # Questions compute their answers, which must not be in their files.
         _stage(match, stage.reference or Reference())
         if match.status != "between":

@@ -35,13 +35,14 @@ def is_archive(path: str | os.PathLike[str]) -> bool:
         return False
 
 
-def text_files(path: str | os.PathLike[str], main: str) -> Mapping[str, bytes]:
+def text_files(path: str | os.PathLike[str], main: str, remedy: str = "") -> Mapping[str, bytes]:
     """The TOML files of a folder or a zip file, by name. Other files, and hidden ones, are ignored.
 
     Each file is cut off one byte past the level size limit, so that the reader can detect oversized files.
 
     Args:
         main: the required file. In a zip file, it and the others may be in a folder.
+        remedy: what to do if it is missing.
 
     Raises:
         LevelErrors: this is neither a folder nor a zip file, has too many files, or lacks `main`.
@@ -60,6 +61,8 @@ def text_files(path: str | os.PathLike[str], main: str) -> Mapping[str, bytes]:
         message = f"there is no {main} in it"
         if hidden is not None:
             message += f", but there is {hidden}: rename it to {main}"
+        elif remedy:
+            message += f": {remedy}"
         raise file_error(file, message)
     return {name: raw for name, raw in found.items() if name.endswith(SUFFIX)}
 

@@ -270,10 +270,8 @@ def open_pack(path: str | os.PathLike[str]) -> Pack:
         path = file = os.path.dirname(file) or "."
     if not os.path.exists(path):
         raise file_error(file, "there is no such file or folder")
-    try:
-        files = text_files(path, PACK_FILE)
-    except LevelErrors as failure:
-        raise _explained(failure) from None
+    lines = 'format = 2, id = "week-1" and title = "Week 1"'
+    files = text_files(path, PACK_FILE, f"write one with the lines {lines}")
     source = source_of(files[PACK_FILE], f"{file}/{PACK_FILE}", dates=True)
     tables = tables_of(PackTables, source, newest=2)
     assignment = None
@@ -309,14 +307,6 @@ def _wrong_rules(tables: PackTables, levels: Iterable[Level]) -> Iterator[Proble
     for level in levels:
         if len(tables.rules.get(level.id, level.stages)) != len(level.stages):
             yield Problem(("rules", level.id), "needs one version for each stage: delete this line")
-
-
-def _explained(failure: LevelErrors) -> LevelErrors:
-    error = failure.errors[0]
-    if error.message != f"there is no {PACK_FILE} in it":
-        return failure
-    lines = 'format = 2, id = "week-1" and title = "Week 1"'
-    return file_error(error.file, f"{error.message}: write one with the lines {lines}")
 
 
 def _level_files(files: Mapping[str, bytes], tables: PackTables, source: Source) -> dict[str, bytes]:

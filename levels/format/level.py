@@ -15,7 +15,7 @@ from levels.format.board import BoardTable
 from levels.format.cast import Cast
 from levels.format.earlier_rules import as_written, leaves_rules_open
 from levels.format.field_types import Id, Label, Prose, Sentence, Table, Title
-from levels.format.parameter_values import one_of_message
+from levels.format.parameter_values import not_one_of
 from levels.format.reference_rules import as_picked
 from levels.format.repair import Repair
 from levels.format.scenario import Scenario
@@ -52,7 +52,7 @@ class _Question(Table):
             # Tables are frozen, but nobody has seen this one yet.
             self.__dict__["answer"] = same[0]
         if self.answer not in self.options:
-            problems.append(Problem(("answer",), one_of_message("“answer”", self.options, self.answer)))
+            problems.append(not_one_of(("answer",), self.options, self.answer))
         if len(set(self.options)) < len(self.options):
             problems.append(Problem(("options",), "two options are the same"))
         report(problems)

@@ -10,7 +10,7 @@ from levels.format.parameter_values import (
     engine_value,
     parameter_problems,
     short_value,
-    unknown_key_message,
+    unknown_key,
     value_name,
 )
 from levels.io.problems import Problem, process_list_problems
@@ -19,7 +19,14 @@ _LAST: Final = MAX_GENERALS - 1
 _ROUNDS: Final = 31
 
 KNOBS: Final[tuple[Parameter, ...]] = (
-    Parameter("edges", "the pairs of processes with a link between them; default: all pairs", "rows", 0, _LAST),
+    Parameter(
+        "edges",
+        "the pairs of processes with a link between them; default: all pairs",
+        "rows",
+        0,
+        _LAST,
+        placeholder="all pairs",
+    ),
     Parameter(
         "cuts",
         "links that are down for some rounds",
@@ -36,7 +43,12 @@ KNOBS: Final[tuple[Parameter, ...]] = (
     Parameter("rewrites", "how many messages the network may change, in total", "number", 0, 1000),
     Parameter("replays", "how many messages from earlier days the network may replay", "number", 0, 1000),
     Parameter(
-        "capacity", "how many values a link carries each way in a round; default: no limit", "number", 1, 10**6
+        "capacity",
+        "how many values a link carries each way in a round; default: no limit",
+        "number",
+        1,
+        10**6,
+        placeholder="no limit",
     ),
     Parameter(
         "overflow", "whether values beyond the capacity are lost or wait", "word", words=get_args(Overflow)
@@ -68,7 +80,7 @@ def network_key_problems(value: Any) -> Iterator[Problem]:
         return
     for key, given in value.items():
         if key not in _BY_NAME:
-            yield Problem((*path, key), unknown_key_message(key, tuple(_BY_NAME)), key=True)
+            yield unknown_key((*path, key), tuple(_BY_NAME))
         else:
             yield from (problem.below(path) for problem in parameter_problems(_BY_NAME[key], given))
 

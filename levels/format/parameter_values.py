@@ -97,6 +97,11 @@ def not_a_list_message(path: Path, value: Any) -> str:
     )
 
 
+def not_one_of(path: Path, options: Sequence[str], value: Any, name: str = "") -> Problem:
+    """The problem with a value that is not among the options. `name` defaults to the name of its path."""
+    return Problem(path, one_of_message(name or value_name(path), options, value), expected="word")
+
+
 def one_of_message(name: str, options: Sequence[str], value: Any) -> str:
     """The message for a value that is not among the options."""
     quoted = [option if option.isdecimal() else f"“{option}”" for option in options]
@@ -111,18 +116,26 @@ def suggestion(value: Any, options: Sequence[str]) -> str:
 
 def unknown_key_message(key: str, known: Sequence[str]) -> str:
     """The message for an unknown key; `known` are the keys of the table."""
-    near = get_close_matches(key, known, 1) if len(key) <= 60 else []
-    if near:
-        return f"unknown key {short_value(key)}; did you mean “{near[0]}”?"
+    if meant := _meant_key(key, known):
+        return f"unknown key {short_value(key)}; did you mean “{meant}”?"
     return f"unknown key {short_value(key)}; valid keys are {join_words(known)}"
+
+
+def unknown_key(path: Path, known: Sequence[str]) -> Problem:
+    key = str(path[-1])
+    return Problem(path, unknown_key_message(key, known), key=True, missing=_meant_key(key, known))
+
+
+def _meant_key(key: str, known: Sequence[str]) -> str:
+    """The known key of which this one is probably a misspelling, or ""."""
+    return "".join(get_close_matches(key, known, 1)) if len(key) <= 60 else ""
 
 
 def _number(path: Path, parameter: Parameter, value: Any) -> Iterator[Problem]:
     least, most = parameter.least, parameter.most
     if isinstance(value, bool) or not isinstance(value, int):
-        yield Problem(
-            path, f"{value_name(path)} must be a whole number, not {short_value(value)}{number_hint(value)}"
-        )
+        message = f"{value_name(path)} must be a whole number, not {short_value(value)}{number_hint(value)}"
+        yield Problem(path, message, expected="number")
     elif least is not None and least == most and value != least:
         yield Problem(path, f"{value_name(path)} must be {least} here, not {value}")
     elif least is not None and value < least:
@@ -133,7 +146,7 @@ def _number(path: Path, parameter: Parameter, value: Any) -> Iterator[Problem]:
 
 def _word(path: Path, value: Any, words: Sequence[str]) -> Iterator[Problem]:
     if value not in words:
-        yield Problem(path, one_of_message(value_name(path), words, value))
+        yield not_one_of(path, words, value)
 
 
 def _words(path: Path, value: Any, words: Sequence[str]) -> Iterator[Problem]:
@@ -146,7 +159,7 @@ def _words(path: Path, value: Any, words: Sequence[str]) -> Iterator[Problem]:
 
 def _list(path: Path, value: Any) -> Generator[Problem, None, Sequence[Any]]:
     if not isinstance(value, list | tuple):
-        yield Problem(path, not_a_list_message(path, value))
+        yield Problem(path, not_a_list_message(path, value), expected="list")
         return ()
     if len(value) > MAX_ROWS:
         yield Problem(path, f"{value_name(path)} has too many entries: at most {MAX_ROWS} are allowed")
@@ -163,14 +176,14 @@ def _row(path: Path, parameter: Parameter, row: Any) -> Iterator[Problem]:
             yield Problem(path, f"a road connects two generals, not {len(items)}")
         return
     if not isinstance(row, Mapping):
-        yield Problem(path, f"{value_name(path)} must be a table, not {short_value(row)}")
+        yield Problem(path, f"{value_name(path)} must be a table, not {short_value(row)}", expected="table")
         return
     columns = {column.name: column for column in parameter.columns}
     for key in row:
         if key not in columns:
-            yield Problem((*path, key), unknown_key_message(key, sorted(columns)), key=True)
+            yield unknown_key((*path, key), sorted(columns))
     for name, column in columns.items():
         if name in row:
             yield from (problem.below(path) for problem in parameter_problems(column, row[name]))
         elif column.required:
-            yield Problem((*path, name), f"“{name}” is missing", key=True)
+            yield Problem((*path, name), f"“{name}” is missing", key=True, missing=name)

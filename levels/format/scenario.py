@@ -23,7 +23,7 @@ from levels.format.field_types import Order, Process, Table
 from levels.format.network import network_key_problems, network_problems, parse_network
 from levels.format.parameter_values import (
     engine_value,
-    one_of_message,
+    not_one_of,
     parameter_problems,
     short_value,
     suggestion,
@@ -230,7 +230,7 @@ def _key_problems(data: Mapping[str, Any]) -> Iterator[Problem]:
         yield Problem(("protocol",), f"“protocol” must be text, not {short_value(data['protocol'])}")
         return
     if data["protocol"] not in PROTOCOLS:
-        yield Problem(("protocol",), one_of_message("“protocol”", tuple(PROTOCOLS), data["protocol"]))
+        yield not_one_of(("protocol",), tuple(PROTOCOLS), data["protocol"])
         return
     protocol = PROTOCOLS[data["protocol"]]
     unknown_keys = [name for name in data if name not in ("protocol", NETWORK, *protocol.names)]
@@ -246,7 +246,8 @@ def _key_problems(data: Mapping[str, Any]) -> Iterator[Problem]:
         absent = parameter.name not in data and parameter.instead not in data
         # An unknown key may be this one misspelt, so it is not reported as missing as well.
         if parameter.required and absent and not unknown_keys:
-            yield Problem(("protocol",), f"“{parameter.name}” is missing: {parameter.sentence}", key=True)
+            message = f"“{parameter.name}” is missing: {parameter.sentence}"
+            yield Problem(("protocol",), message, key=True, missing=parameter.name)
     if "inputs" in data and "order" in data and protocol.parameter("inputs") and protocol.parameter("order"):
         yield Problem(("order",), "give either “order” or “inputs”, not both", key=True)
 

@@ -6,7 +6,7 @@ from pydantic import AfterValidator, Discriminator, Field, GetJsonSchemaHandler,
 from pydantic_core import CoreSchema
 
 from levels.format.field_types import Label, Order, Path, Process, Prose, Sentence, Table
-from levels.format.parameter_values import one_of_message
+from levels.format.parameter_values import not_one_of
 from levels.format.script_lines import Crash, Says, Serial, Step
 from levels.format.task_tables import task_forms
 from levels.io.problems import Problem, report
@@ -20,7 +20,7 @@ def _role(name: str) -> str:
         # Checked last, since `task_forms` imports every task.
         roles = (*RUN_ROLES, *dict.fromkeys(role for task in task_forms().values() for role in task.roles))
         if name not in roles:
-            raise ValueError(one_of_message("", tuple(dict.fromkeys(roles)), name).strip())
+            report([not_one_of((), tuple(dict.fromkeys(roles)), name, "“role”")])
     return name
 
 

@@ -15,7 +15,7 @@ from pydantic import GetJsonSchemaHandler, PlainValidator, ValidationError
 from pydantic_core import CoreSchema
 
 from levels.format.field_types import Table
-from levels.format.parameter_values import one_of_message
+from levels.format.parameter_values import not_one_of
 from levels.format.validation_messages import problems_of
 from levels.io.problems import Problem, report
 
@@ -82,7 +82,7 @@ def _tables(value: Any) -> TaskTables:
     if kind is None:
         report([Problem(("kind",), "“kind” is missing", key=True)])
     if kind not in kinds():
-        report([Problem(("kind",), one_of_message("“kind”", list(kinds()), kind))])
+        report([not_one_of(("kind",), list(kinds()), kind)])
     tables = task_form(kind).tables
     try:
         # In strict mode pydantic accepts a list for a tuple only if the input is JSON.

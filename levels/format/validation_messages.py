@@ -8,10 +8,10 @@ from pydantic import BaseModel, ValidationError
 
 from levels.format.parameter_values import (
     not_a_list_message,
+    not_one_of,
     number_hint,
-    one_of_message,
     short_value,
-    unknown_key_message,
+    unknown_key,
     value_name,
 )
 from levels.io.problems import CROSS_CHECK, MAX_PROBLEMS, Problem
@@ -49,12 +49,10 @@ def problems_of(error: ValidationError, model: type[BaseModel], data: Any) -> li
     return [problem for problem in problems if not _is_misspelt(problem, problems)]
 
 
-def _is_misspelt(missing: Problem, problems: Sequence[Problem]) -> bool:
+def _is_misspelt(problem: Problem, problems: Sequence[Problem]) -> bool:
     """Whether a key is missing only because of a typo that is already reported."""
-    if missing.message != f"{_name(missing.path)} is missing":
-        return False
-    meant = f"did you mean {_name(missing.path)}?"
-    return any(f.path[:-1] == missing.path[:-1] and f.message.endswith(meant) for f in problems)
+    meant = {(*each.path[:-1], each.missing) for each in problems if each.path != problem.path}
+    return problem.key and problem.path in meant
 
 
 def _extends(longer: Path, shorter: Path) -> bool:
@@ -83,15 +81,15 @@ def _problems(detail: Any, path: Path, model: type[BaseModel], data: Any) -> Ite
     elif kind == "missing":
         yield Problem(path, f"{name} is missing", key=True)
     elif kind == "extra_forbidden":
-        yield Problem(path, _unknown(path, model, data), key=True)
+        yield _unknown(path, model, data)
     elif kind in ("union_tag_not_found", "union_tag_invalid"):
         tag = context["discriminator"].strip("'")
         if kind == "union_tag_not_found":
             yield Problem((*path, tag), f"“{tag}” is missing", key=True)
         else:
-            yield Problem((*path, tag), _one_of(f"“{tag}”", context["expected_tags"], context["tag"]))
+            yield _one_of((*path, tag), f"“{tag}”", context["expected_tags"], context["tag"])
     elif kind == "literal_error":
-        yield Problem(path, _one_of(name, context["expected"], detail["input"]))
+        yield _one_of(path, name, context["expected"], detail["input"])
     elif kind in ("tuple_type", "list_type") and isinstance(detail["input"], dict) and len(path) == 1:
         yield Problem(path, f"{name} is a list of tables: write [[{path[0]}]], with double brackets")
     elif kind.startswith("model") and isinstance(detail["input"], list) and len(path) == 1:
@@ -136,19 +134,19 @@ def _count(number: int) -> str:
     return "1 entry" if number == 1 else f"{number} entries"
 
 
-def _one_of(name: str, expected: str, value: Any) -> str:
+def _one_of(path: Path, name: str, expected: str, value: Any) -> Problem:
     options = [option.strip().strip("'") for option in expected.replace(" or ", ", ").split(",")]
-    return one_of_message(name, options, value)
+    return not_one_of(path, options, value, name)
 
 
-def _unknown(path: Path, model: type[BaseModel], data: Any) -> str:
+def _unknown(path: Path, model: type[BaseModel], data: Any) -> Problem:
     key = str(path[-1])
     known = sorted(_keys(model, path[:-1]))
     if len(path) == 1 and isinstance(data, dict) and "stage" in data and key in _STAGE_KEYS:
-        return f"this level has [[stage]] tables, so “{key}” must be in one of them"
+        return Problem(path, f"this level has [[stage]] tables, so “{key}” must be in one of them", key=True)
     if len(path) > 1 and (place := _misplaced_key(key, path, model)):
-        return place
-    return unknown_key_message(key, known)
+        return Problem(path, place, key=True)
+    return unknown_key(path, known)
 
 
 def _misplaced_key(key: str, path: Path, model: type[BaseModel]) -> str:

@@ -1,8 +1,8 @@
 """Validation problems, located by their path in a table rather than by line and column."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
-from typing import Any, Final
+from dataclasses import dataclass, field, replace
+from typing import Any, Final, Literal
 
 from pydantic_core import PydanticCustomError
 
@@ -18,16 +18,22 @@ MAX_PROBLEMS: Final = 100
 class Problem:
     """A validation problem at `path`, relative to the table being checked.
 
-    `message` has no full stop. `key` marks a problem with the key rather than its value.
+    Attributes:
+        message: has no full stop.
+        key: whether the problem is with the key rather than its value.
+        expected: the type that the value should have had, where that is recorded.
+        missing: the key that is missing, or that a misspelt key was meant to be.
     """
 
     path: Path
     message: str
     key: bool = False
+    expected: Literal["", "number", "word", "list", "table"] = field(default="", compare=False)
+    missing: str = field(default="", compare=False)
 
     def below(self, path: Path) -> "Problem":
         """The same problem with `path` prepended, for reporting from the enclosing table."""
-        return Problem((*path, *self.path), self.message, self.key)
+        return replace(self, path=(*path, *self.path))
 
 
 def report(faults: Iterable[Problem]) -> None:

@@ -66,7 +66,7 @@ class Source:
             where = self.positions.key if problem.key else self.positions.value
             place = where(problem.path)
             placed.append((place.line, place.column, problem.message))
-            if syntax.get(place, "").startswith(GUESSES) and "must be “" not in problem.message:
+            if syntax.get(place, "").startswith(GUESSES) and problem.expected != "word":
                 # The guess was wrong: this key takes another type.
                 del syntax[place]
         placed = sorted([*((place.line, place.column, text) for place, text in syntax.items()), *placed])

@@ -20,7 +20,7 @@ from engine.owner import Owner
 from engine.run import Run
 from levels.format.field_types import Label
 from levels.format.level import Stage, StageTables
-from levels.format.parameter_values import one_of_message
+from levels.format.parameter_values import not_one_of
 from levels.format.stage_tables import CaseCount, Reference
 from levels.format.task_tables import TaskTables
 from levels.io.problems import Problem
@@ -103,7 +103,7 @@ class Cases(Task[CasesState]):
         known = table.play in arguments() and _allowed(table.play, claimed)
         if not known:
             allowed = [name for name in arguments() if _allowed(name, claimed)]
-            yield Problem(path, one_of_message("“play”", allowed, table.play))
+            yield not_one_of(path, allowed, table.play, "“play”")
         elif lack := argument_class(table.play).mismatch(stage):
             yield Problem(path, f"“{table.play}” needs {lack}")
 

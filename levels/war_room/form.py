@@ -239,7 +239,7 @@ def _is_about(problem: Problem, path: tuple[str, ...], name: str) -> bool:
     if problem.path[: len(path)] == path:
         return True
     # Errors about missing keys have the path of the protocol.
-    return problem.path == ("scenario", "protocol") and problem.message.startswith(f"“{name}”")
+    return problem.path == ("scenario", "protocol") and problem.missing == name
 
 
 def with_value(protocol: str, values: Values, name: str, text: str, network: bool = False) -> dict[str, Any]:

@@ -53,11 +53,8 @@ def _format_row(parameter: Parameter, row: Any, names: Sequence[str]) -> str:
 
 def placeholder(parameter: Parameter) -> str:
     """What the form shows for a parameter that has no value."""
-    if default := format_value(parameter, parameter.absent):
+    if default := format_value(parameter, parameter.absent) or parameter.placeholder:
         return default
-    if "default: " in parameter.sentence:
-        short = re.search(r"default: ([^,]{1,20})(,|$)", parameter.sentence)
-        return short[1] if short else "automatic"
     return "none" if parameter.kind in ("processes", "numbers", "rows") else "not set"
 
 

@@ -1,10 +1,13 @@
 """The examples and error messages of the war room's form."""
 
-import re
 from collections.abc import Sequence
+from functools import reduce
+from operator import getitem
 from typing import Any
 
 from engine.protocol_spec import Parameter
+from levels.format.parameter_values import parameter_problems, short_value
+from levels.io.problems import Problem
 from levels.phrases import format_sentence
 from levels.war_room.examples import example
 from levels.war_room.labels import field_label
@@ -44,11 +47,15 @@ def advice(
         # The message states the bounds, and an example could contradict another field.
         return error
     label = field_label(protocol, parameter.name)
-    unknown = re.search("must be a whole number, not (“.*”)", error)
-    if unknown and names and takes_names(parameter):
-        error = f"there is no process {unknown[1]}: use {names[0]} to {names[-1]}, or 0 to {len(names) - 1}"
-    elif "must be a table" in error or ("is missing" in error and parameter.columns):
+    problems = parameter_problems(parameter, value)
+    problem = next((each for each in problems if each.message == error), Problem((), error))
+    lacks_column = problem.missing in problem.path
+    wrong = reduce(getitem, problem.path[1:], value) if problem.expected else None
+    if problem.expected == "number" and isinstance(wrong, str) and names and takes_names(parameter):
+        known = f"{names[0]} to {names[-1]}, or 0 to {len(names) - 1}"
+        error = f"there is no process {short_value(wrong)}: use {known}"
+    elif parameter.columns and (problem.expected == "table" or lacks_column or value is None):
         error = f"write each entry as {':'.join(column.name for column in parameter.columns)}"
-    elif "must be a list" in error and parameter.kind == "rows":
+    elif problem.expected == "list" and parameter.kind == "rows":
         error = "a link connects two processes"
     return f"{format_sentence(error.replace(f'“{parameter.name}”', f'“{label}”'))} Example: {sample}"

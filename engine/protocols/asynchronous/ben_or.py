@@ -366,6 +366,7 @@ BEN_OR = Protocol(
             "number",
             0,
             7,
+            placeholder="as many as possible",
         ),
         Parameter(
             "coin",

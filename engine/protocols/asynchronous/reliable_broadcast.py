@@ -269,6 +269,7 @@ RELIABLE_BROADCAST = Protocol(
             "number",
             0,
             4,
+            placeholder="as many as possible",
         ),
         Parameter("bound", "whether the army must be large enough, n > 3f: true or false", "flag", absent=True),
         Parameter(

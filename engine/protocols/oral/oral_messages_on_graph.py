@@ -285,6 +285,7 @@ ORAL_MESSAGES_ON_GRAPH = Protocol(
             "the pairs of generals who can reach each other; default: all pairs, or with “neighbours” "
             "the fewest links that give p disjoint paths",
             "rows",
+            placeholder="all pairs",
         ),
         Parameter(
             "neighbours",
@@ -292,6 +293,7 @@ ORAL_MESSAGES_ON_GRAPH = Protocol(
             "number",
             1,
             29,
+            placeholder="as many as possible",
         ),
         TRAITORS,
         DEFAULT,

@@ -381,6 +381,7 @@ PAXOS = Protocol(
             "processes",
             0,
             MAX_GENERALS - 1,
+            placeholder="all it applies to",
         ),
         Parameter(
             "quorum",
@@ -388,6 +389,7 @@ PAXOS = Protocol(
             "numbers",
             1,
             9,
+            placeholder="a majority",
         ),
         CAPTURES,
         CRASHES,

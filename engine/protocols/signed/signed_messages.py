@@ -169,7 +169,12 @@ SIGNED_MESSAGES = Protocol(
         Parameter(
             "fresh", "whether messages are dated, and those from earlier days rejected", "flag", absent=True
         ),
-        Parameter("edges", "the pairs of generals who can reach each other; default: all pairs", "rows"),
+        Parameter(
+            "edges",
+            "the pairs of generals who can reach each other; default: all pairs",
+            "rows",
+            placeholder="all pairs",
+        ),
         Parameter(
             "stolen",
             "the loyal generals whose seals were stolen: traitors can also write in their names",

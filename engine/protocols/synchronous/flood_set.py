@@ -245,7 +245,7 @@ def _protocol(machine: type[FloodSet], sentence: str, source: str, promises: tup
             ),
             INPUTS,
             SHARED_INPUT,
-            Parameter("rounds", "how many rounds; default: f+1", "number", 1, MAX_PROCESSES),
+            Parameter("rounds", "how many rounds; default: f+1", "number", 1, MAX_PROCESSES, placeholder="f+1"),
             DEFAULT,
             CRASHES,
             CAPTURES,

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import Any
 
+from engine.actions import CrashSending
 from engine.grammar import join_names
 from engine.model import Faults
 from engine.orders import ORDERS, Order
@@ -30,10 +31,9 @@ class CrashRun:
     def run(self) -> Run[Any]:
         built = machine("flood-set", generals=ARMY, faults=1, rounds=self.rounds)
         run: Run[Any] = Run(Rounds(built, self.orders, Faults(crashes=1)))
-        reached = names_of(self.heard) or "nobody"
         while (pending := run.pending) is not None:
             crashes = pending.subject.process == self.who and pending.subject.round == 1
-            pick = pending.index(f"crashes, reaching {reached}") if crashes else pending.honest
+            pick = pending.find(CrashSending(self.heard)) if crashes else pending.honest
             assert pick is not None
             run.extend(pick)
         return run

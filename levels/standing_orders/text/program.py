@@ -167,13 +167,9 @@ class _Reader:
         if not any(lines):
             return ()
         source = "\n" * (section.line - 1) + "\n".join(["if True:", *lines])
+        words = replace(words, declare=f"declare it under “{section.role}, memory:”")
         with self._at(1):
-            try:
-                code = parse_statements(source, words, limit=5 * MAX_BYTES)
-            except CodeError as error:
-                if not str(error).startswith("there is no variable") or "did you mean" in str(error):
-                    raise
-                raise CodeError(f"{error}, or declare it under “{section.role}, memory:”", error.line) from None
+            code = parse_statements(source, words, limit=5 * MAX_BYTES)
             access.check(code)
         [whole] = code.body
         assert isinstance(whole, ast.If)

@@ -1,7 +1,6 @@
 """`strategikon check`: validates level files and, with `--fix`, fills in the oracle's results."""
 
 import gc
-import re
 from collections.abc import Iterable, Sequence
 from concurrent.futures import ProcessPoolExecutor
 from dataclasses import replace
@@ -37,8 +36,6 @@ METADATA_FILES = (CHAPTER_FILE, DIGESTS_FILE, RELEASED_FILE)
 """The TOML files in a level folder that hold metadata rather than levels."""
 
 MIN_PARALLEL_FILES = 4
-
-_FIX_ADVICE = re.compile(r"[.:] (Run )?`strategikon check --fix`.*")
 
 
 def check_paths(
@@ -152,7 +149,7 @@ def _after_failed_fix(finding: Finding) -> Finding:
     remedy = "write the [reference] yourself, or make the level smaller"
     if finding.par is not None:
         remedy = "write this number yourself"
-    return replace(finding, message=f"{_FIX_ADVICE.sub('', finding.message)}. --fix could not finish: {remedy}")
+    return replace(finding, message=f"{finding.cause or finding.message}. --fix could not finish: {remedy}")
 
 
 def _is_withheld(level: Level, path: tuple[str | int, ...]) -> bool:
