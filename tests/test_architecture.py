@@ -1,6 +1,7 @@
 """Rules of the architecture that import-linter cannot express. Its contracts are in pyproject.toml."""
 
 import ast
+import re
 import subprocess
 import sys
 from collections import defaultdict
@@ -83,3 +84,49 @@ def test_only_the_compatibility_tests_use_old_names():
         and any(word in file.read_text("utf-8") for word in ("DeprecationWarning", "strategikon.released"))
     ]
     assert users == []
+
+
+READS_OUTSIDE_TEXT = (
+    "levels/classroom/challenge/",  # students' programs, and their tracebacks
+    "levels/classroom/exchange.py",  # a lecturer's story
+    "levels/classroom/grading/history.py",  # results that earlier releases wrote
+    "levels/format/poke_text.py",  # what a player types
+    "levels/io/toml_syntax.py",  # tomli's errors
+    "tui/capture/",  # Rich's SVG
+    "tui/web/page/clients.py",  # npm's output
+    "engine/protocols/two_generals/messengers.py",  # shortens its own letters
+)
+SEARCHES = {
+    "replace",
+    "startswith",
+    "endswith",
+    "removeprefix",
+    "removesuffix",
+    "partition",
+    "rpartition",
+    "split",
+}
+
+
+def searched_for(node):
+    """The expression that a node looks for in a text, if any."""
+    match node:
+        case ast.Call(ast.Attribute(value=ast.Name("re")), [pattern, *_]):
+            return pattern
+        case ast.Call(ast.Attribute(attr=method), [part, *_]) if method in SEARCHES:
+            return part
+        case ast.Compare(ast.Constant() | ast.JoinedStr() as part, [ast.In() | ast.NotIn()]):
+            return part
+    return None
+
+
+def test_no_module_searches_the_text_of_another_for_a_phrase(sources):
+    found = {
+        (str(file), each.value)
+        for file, nodes in sources.items()
+        if not file.as_posix().startswith(READS_OUTSIDE_TEXT)
+        for part in filter(None, map(searched_for, nodes))
+        for each in ast.walk(part)
+        if isinstance(each, ast.Constant) and re.search(r"\b[a-z]{2,} [a-z“]", str(each.value))
+    }
+    assert not found

@@ -94,19 +94,6 @@ LETTERS: dict[str, str] = {
 }
 
 
-_LETTER_HELP = {
-    "capture": "Captures the selected letter, so that it never arrives.",
-    "let through": "Lets the selected letter arrive.",
-    "capture all": "Captures all the letters at the gate.",
-    "timeout": "Lets the timer of the selected participant expire.",
-    "delay": "Holds the selected letter back, so that it arrives late.",
-    "crash": "Crashes the selected participant at this point.",
-    "stays up": "Lets the selected general carry on without crashing.",
-    "rewrite row": "Changes what the traitor's row says.",
-}
-"""The help for keys whose meaning depends on the level, by their footer label."""
-
-
 def _letter(id: str, key: str, title: str, help: str, idle: str) -> Command:
     """A role-specific letter key. The board supplies its footer label."""
     return Command(id, (key,), "", title, help, "Orders", ("play",), "set", idle=idle)
@@ -517,18 +504,15 @@ class KeyBindings:
         """
         lines: list[Line] = []
         families: set[str] = set()
-        words = {letter.key: letter.words for letter in letters}
+        actions = {letter.key: letter for letter in letters}
         remote = self._remote_keys() if scope == "hall" else set()
         for command in scope_commands(scope):
             text = fill_keys(command.help, self.names)
             if command.letter:
-                if command.letter not in words:
+                if command.letter not in actions:
                     continue
-                label = words[command.letter]
-                text = _LETTER_HELP.get(
-                    label.removesuffix(" it").removesuffix(" here"),
-                    text if command.letter in "ars=be" else f"{label.capitalize()}.",
-                )
+                action = actions[command.letter]
+                text = action.help or (text if command.letter in "ars=be" else f"{action.words.capitalize()}.")
             if command.family and command.id not in self.changed:
                 if command.family in families:
                     continue

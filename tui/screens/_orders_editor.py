@@ -114,7 +114,9 @@ class OrdersEditor:
             return {}
         if self._attacking:
             keys = {
-                id: kind.replace("crash", words.crash) for id, kind in _TRICKS.items() if self._tricks(kind)
+                id: words.crash if kind == "crash" else kind
+                for id, kind in _TRICKS.items()
+                if self._tricks(kind)
             }
             if any(each.move.kind == "hold" for each in self._tricks("delay")):
                 keys["delay"] = "hold back"

@@ -41,6 +41,7 @@ from tui.view.panels.prose import Prose
 from tui.view.panels.timeline import Timeline
 from tui.widgets.board import BoardView
 from tui.widgets.clickable_footer import KeyLine
+from tui.widgets.footer import ANY_KEY
 from tui.widgets.header import HeaderLine
 from tui.widgets.panel import PanelView
 
@@ -235,7 +236,7 @@ class BoardScreen(GameScreen):
         return _board_keys.inactive_commands(self)
 
     def footer_keys(self) -> list[tuple[str, str]]:
-        return [("any key", "skip")] if self._films.playing else _board_keys.footer(self)
+        return [(ANY_KEY, "skip")] if self._films.playing else _board_keys.footer(self)
 
     def _act(self) -> str:
         """The footer's label for enter; "" to use the board's."""

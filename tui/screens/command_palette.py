@@ -52,6 +52,9 @@ class Commands(Provider):
         exam = exam_card(game.pack)
         if exam is not None:
             yield exam.title, "Ten questions on the lecture, different each time.", game.open_exam
+
+    def _levels(self) -> Iterator[tuple[str, str, IgnoreReturnCallbackType]]:
+        game = cast("StrategikonApp", self.app)
         for chapter in game.pack.chapters:
             for level in chapter.cards:
                 yield (
@@ -61,16 +64,16 @@ class Commands(Provider):
                 )
 
     async def discover(self) -> Hits:
-        for title, help, act in self._entries():
+        for title, help, act in (*self._entries(), *self._levels()):
             yield DiscoveryHit(title, act, help=help)
 
     async def search(self, query: str) -> Hits:
         matcher = self.matcher(query)
-        for title, help, act in self._entries():
-            # A level also matches its chapter's title.
-            chapter = matcher.match(help) / 2 if title.startswith("Play: ") else 0
-            if (score := max(matcher.match(title), chapter)) > 0:
-                yield Hit(score, matcher.highlight(title), act, help=help)
+        # A level also matches its chapter's title, which is its help.
+        for entries, weight_of_help in ((self._entries(), 0), (self._levels(), 0.5)):
+            for title, help, act in entries:
+                if (score := max(matcher.match(title), weight_of_help * matcher.match(help))) > 0:
+                    yield Hit(score, matcher.highlight(title), act, help=help)
 
 
 class Palette(CommandPalette, ClosesOnce[None]):

@@ -15,6 +15,7 @@ from tui.view.playback import Slide
 from tui.view.scenes.film import Animation
 from tui.widgets.board import BoardView
 from tui.widgets.clickable_footer import KeyLine
+from tui.widgets.footer import ANY_KEY
 from tui.widgets.header import HeaderLine
 
 _STEPS = {"act": 1, "later": 1, "right": 1, "earlier": -1, "left": -1}
@@ -125,7 +126,7 @@ class PlaybackScreen(GameScreen):
 
     def footer_keys(self) -> list[tuple[str, str]]:
         if self.animator.running:
-            return [("any key", "skip")]
+            return [(ANY_KEY, "skip")]
         words = {
             "act": "next step" * (self.index + 1 < len(self.slides)),
             "earlier": "step" * (len(self.slides) > 1),

@@ -55,6 +55,7 @@ class KeyAction:
         move: a move to make instead of selecting an option.
         completes: whether it moves on to the next open choice. Plain mode dispatches after the last one.
         formerly: the key that did this in an earlier release. It still works if nothing else uses it.
+        help: its sentence in the key help, if its meaning depends on the level.
     """
 
     key: str
@@ -66,6 +67,7 @@ class KeyAction:
     move: Literal["", "empty", "finish"] = ""
     completes: bool = False
     formerly: str = ""
+    help: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,6 +84,7 @@ class Header:
     role: str = ""
     short_clock: str = ""
     short_spent: str = ""
+    traitor: bool = False
 
 
 @dataclass(frozen=True, slots=True)

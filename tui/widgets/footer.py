@@ -15,6 +15,9 @@ GAP = 3
 _ROOMY = 100
 """The width from which a board's keys always fit with the wider gap."""
 
+ANY_KEY = "any key"
+"""Takes the place of a key's name while a film plays."""
+
 
 def draw(keys: Sequence[tuple[str, str]], width: int, glyphs: Glyphs, max_gap: int = GAP) -> InkLine:
     """Render as many keys as fit, narrowing the gaps first and then dropping keys from the end."""

@@ -1,6 +1,7 @@
 """The letter keys for the player's pending choices."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from engine.actions import Capture, Crash, Delay, Expiry
 from engine.configuration import Choice
@@ -11,6 +12,17 @@ from tui.view.board import KeyAction
 ORDER_KEYS = (KeyAction("a", ATTACK, "attack"), KeyAction("r", RETREAT, "retreat"))
 FAULT_KEYS = {"capture": "x", "delay": "z", "crash": "k"}
 """The key for each kind of fault, on every board."""
+KEY_HELP = {
+    "capture": "Captures the selected letter, so that it never arrives.",
+    "let through": "Lets the selected letter arrive.",
+    "capture all": "Captures all the letters at the gate.",
+    "timeout": "Lets the timer of the selected participant expire.",
+    "delay": "Holds the selected letter back, so that it arrives late.",
+    "crash": "Crashes the selected participant at this point.",
+    "stays up": "Lets the selected general carry on without crashing.",
+    "rewrite row": "Changes what the traitor's row says.",
+}
+"""The help for keys whose meaning depends on the level, by what they do."""
 
 
 def letter_for(key: str, letters: Sequence[KeyAction]) -> KeyAction | None:
@@ -41,7 +53,7 @@ def letters(batch: Sequence[Choice]) -> tuple[KeyAction, ...]:
     fates = [choice for choice in batch if choice.subject.kind == "fate"]
     if fates:
         found += _gate(fates)
-    return tuple(found)
+    return tuple(replace(each, help=KEY_HELP.get(each.words, "")) for each in found)
 
 
 def _schedule(choice: Choice) -> list[KeyAction]:

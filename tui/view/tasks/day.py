@@ -12,7 +12,7 @@ from tui.view.board import Board, KeyAction, Panel
 from tui.view.boards import goal, letter_table, messages
 from tui.view.boards.assemble import as_tab, assemble_board
 from tui.view.boards.history import log, process_state, timeline
-from tui.view.boards.letter_keys import FAULT_KEYS
+from tui.view.boards.letter_keys import FAULT_KEYS, KEY_HELP
 from tui.view.boards.visibility import Visibility
 from tui.view.panels import chronicle
 from tui.view.panels.body import Row
@@ -106,7 +106,15 @@ def _sight(scene: Snapshot, seen: VisibleDay, day: FaultSchedule) -> Visibility:
 def letter_keys(now: DayState, task: FaultInjectionTask) -> tuple[KeyAction, ...]:
     old_keys, left = dict(zip(task.allowed, KEYS, strict=False)), task.left(now)
     return tuple(
-        KeyAction(FAULT_KEYS[kind], "", WORDS[kind], immediate=True, by_row=True, formerly=old_keys[kind])
+        KeyAction(
+            FAULT_KEYS[kind],
+            "",
+            WORDS[kind],
+            immediate=True,
+            by_row=True,
+            formerly=old_keys[kind],
+            help=KEY_HELP[kind],
+        )
         for kind in task.allowed
         if left[kind]
     )

@@ -10,6 +10,7 @@ from tui.app import StrategikonApp
 from tui.input.keymap import COMMANDS, Command, scope_commands, shown
 from tui.screens.base import GameScreen
 from tui.screens.campaign import CampaignScreen
+from tui.widgets.footer import ANY_KEY
 
 _NAMES: Final = {shown(key): key for command in COMMANDS for key in command.keys}
 """The name of a key in the footer -> its name in Textual."""
@@ -34,7 +35,7 @@ def buttons_of(app: StrategikonApp) -> Buttons | None:
     if not app.screen_stack or not app.screen.is_mounted:
         return None
     footer = dict(_footer(screen := app.screen))
-    if "any key" in footer:
+    if ANY_KEY in footer:
         return None
     actions = _Commands(screen, footer).buttons() if isinstance(screen, GameScreen) else {}
     for key, label in footer.items():

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Any
 
-from engine.actions import Action, Resend, Say
+from engine.actions import Action, Delay, Resend, Say
 from engine.configuration import Choice, Slot
 from engine.orders import ORDERS
 from levels.option_text import option_text
@@ -119,7 +119,7 @@ def _fate(sight: Visibility, choice: Choice, row: Row) -> _Wording:
     value = option_text(sight.model, choice, row.value)
     if choice.option(row.value) is choice.option(None):
         value = "on time" if sight.model.faults.roads.delays else "arrives"
-    elif sight.model.faults.roads.delays and value.startswith("late") and len(choice.options) == 2:
+    elif len(choice.options) == 2 and choice.offers(Delay):
         value = "late"
     orders = [shown(order) for order in ORDERS if shown(order) in text]
     if len(orders) == 1 and sight.relays_orders and sight.round < 3:

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from engine.grammar import join_names, upper
 from levels.phrases import shown
-from levels.tasks.arguments.seals import Hop, LastLetter
+from levels.tasks.arguments.seals import NEVER, Hop, LastLetter
 from tui.view.scenes.people import full_name
 from tui.view.scenes.sketch import TENT, Sketch, columns
 from tui.view.tasks.arguments import SketchedView
@@ -39,7 +39,7 @@ class LastLetterView(SketchedView[LastLetter]):
         bottom = min(sketch.height - 1, ys[-1] + 2)
         sketch.write(1, bottom, f"{case.names[case.receiver]} accepts it in round" * wide, "gold")
         for index, x in enumerate(xs):
-            self.target(sketch, x, bottom, index, case.targets[index].removeprefix("round "))
+            self.target(sketch, x, bottom, index, NEVER if case.targets[index] == NEVER else str(index + 1))
 
     def _paint_letter(self, sketch: Sketch, y: int) -> None:
         """The letter. Its seals show their owners' sides only after an answer."""
