@@ -219,6 +219,21 @@ def in_order(day, first, receiver, second):
         assert order.index(first) < order.index(second)
 
 
+@says(r"(.+) cannot answer before he gets (.+), so your delay held up (.+) as well")
+def answer_held_up(day, answerer, question, answer):
+    (late,) = (line for line in day.lines if line.fate == "late")
+    assert day.machine.title(late.message.payload.ident) == question
+    assert day.sent("news", by=day.who(answerer))[0].round >= late.step
+    in_order(day, question, "the guard", answer)
+
+
+@says(r"(.+) already had its number, so (.+) waited for it")
+def waited_for_number(day, letter, reader):
+    (late,) = (line.message for line in day.lines if line.fate == "late")
+    assert (day.machine.title(late.payload.ident), late.receiver) == (letter, day.who(reader))
+    assert news(day, reader).index(letter) > read(day, reader).index(letter) == late.payload.rank - 1
+
+
 @says(r"(.+) had to wait only for (.+), so (.+) could read it")
 def unblocked(day, answer, needs, reader):
     assert set(needs.split(" and ")) <= set(read(day, reader)[: read(day, reader).index(answer)])

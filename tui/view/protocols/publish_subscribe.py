@@ -1,5 +1,6 @@
 """Publish and subscribe: what each reader has read, and in which order."""
 
+import re
 from typing import Any
 
 from engine.day import Line, TimeoutAction
@@ -46,11 +47,23 @@ class PubSubNarrator(Narrator):
     def action(self, deed: TimeoutAction) -> str:
         return f"hears nothing from {self.name(deed.key.peer)}" if isinstance(deed.key, Again) else deed.text
 
+    def is_obvious(self, deed: TimeoutAction) -> bool:
+        return any(line.sent == deed.step for line in self._sent("news")) and not isinstance(deed.key, Again)
+
+    def notes(self, process: int) -> tuple[str, ...] | None:
+        """Without quotation marks, each title fits on one line."""
+        return (
+            tuple(
+                re.sub("[“”]", "", title) for title in self.machine.reads(process, self.states[process]) or ()
+            )
+            or None
+        )
+
     def _read(self, step: Step) -> tuple[MessageId, ...]:
         return step.after.read[len(step.before.read) :] if step.process == self._reader else ()
 
     def result(self, step: Step) -> str:
-        if self.goal == "answer-unblocked" and step.process == self._reader:
+        if step.process == self._reader:
             for packet in {*step.after.held} - {*step.before.held}:
                 return f"holds back {self.machine.title(packet.ident)}"
         if self.goal == "at-most-once" and step in self._overtaking_release():
@@ -79,6 +92,13 @@ class PubSubNarrator(Narrator):
         first, second = map(self.machine.title, self._pair)
         so = "numbered" if judge == _BROKER else "read"
         text = f"{first} reached {self.name(judge)} before {second}, so they were {so} in the right order"
+        late = [step for step in self.steps if step.line and step.line.fate == "late"]
+        for step in (step for step in late if step.payload.ident == self._pair[0]):
+            if self.goal == "causal-order" and step.process in (_BROKER, self.machine.answerer):
+                who = self.name(self.machine.answerer)
+                text = f"{who} cannot answer before he gets {first}, so your delay held up {second} as well"
+            elif judge == _BROKER and step.process != _BROKER:
+                text = f"{first} already had its number, so {self.name(step.process)} waited for it"
         return Cause(text, [step.line for step in both])
 
     def _not_blocked(self) -> Cause | None:

@@ -174,7 +174,7 @@ def test_endings_confirm_the_texts():
     treasury, clerk = endings("the-receipt")[1].people
     assert (treasury.notes[0], clerk.notes[0]) == ("has a receipt", "has paid nothing")
     *_, bruno, guard = endings("the-crier")[1].people
-    assert bruno.notes == guard.notes == ("“Wake up!”", "“Close it!”", "“Open the gate!”")
+    assert bruno.notes == guard.notes == ("Wake up!", "Close it!", "Open the gate!")
 
 
 @pytest.mark.parametrize(

@@ -207,7 +207,8 @@ def _actions(seen: VisibleDay, place: Callable[[Place], Place | None]) -> Iterat
             yield entry.round, Event("restart", "restarts", (End(entry.process),), tone="loyal")
     for deed in seen.day.deeds:
         end = End(deed.process, at=place((0, deed.number)))
-        yield deed.step, Event("action", seen.narrator.action(deed), (end,), tone=colour(deed.process))
+        if end.at or not seen.narrator.is_obvious(deed):
+            yield deed.step, Event("action", seen.narrator.action(deed), (end,), tone=colour(deed.process))
     yield from services.server_steps(seen.task.protocol.machine, seen.day)
     for step in seen.narrator.steps if seen.now.ended else ():
         if text := seen.narrator.result(step):

@@ -61,6 +61,10 @@ class Narrator:
     def action(self, deed: TimeoutAction) -> str:
         return deed.text
 
+    def is_obvious(self, deed: TimeoutAction) -> bool:
+        """Whether the action's messages say it all, so that it needs no row unless it can be selected."""
+        return False
+
     def result(self, step: Step) -> str:
         """What a step brings about, if that belongs to the ending."""
         return ""
