@@ -99,6 +99,8 @@ def check_seals(cause, run, tent):
         held = {"attack", "retreat"} if both else {only.lower()} - {""}
         assert all(run.orders(p) == held for p in run.named(name) or run.loyal)
     assert cause.endswith(f"{run.decisions[tent]}s.")
+    if cause.startswith(("You only repeat", "No different order")):
+        assert {e.payload.order for e in run.on_time if e.peer in run.loyal} == {run.model.inputs[0]}
     if found := re.search(r"(\w+) forwards (\w+) to (\w+)", cause):
         assert run.named(found[3]) == {tent}
         senders = {e.process for e in run.on_time if e.peer == tent and e.payload.order == found[2].lower()}
@@ -181,6 +183,7 @@ def losses(level, stage, tries):
         soak("three-all", 2, check_votes),
         soak("twenty-five-notes", 1, check_votes),
         soak("instant", 1, check_votes),
+        soak("secure", 1, check_seals),
         soak("broken-wax", 2, check_seals),
         soak("shared-seals", 2, check_seals),
         soak("the-stolen-seal", 1, check_seals),
