@@ -114,6 +114,8 @@ def footer(screen: "BoardScreen") -> list[tuple[str, str]]:
             editing, words["cycle"] = ["cycle", *(id for id in editing if id != usual)], words[usual]
         elif "letter-k" in letters and not letters["letter-k"].by_row:
             editing = ["cycle", "letter-k"]
+        elif row and row.verb:
+            words["cycle"] = row.verb
         elif editing == ["cycle"] and slides(view):
             editing, words["right"] = ["right"], "change"
         wanted = ["act", *editing, *["leave"] * view.in_drawer, "up", "move-on", asks, "claim", "next-panel"]

@@ -302,7 +302,9 @@ class PlayScreen(BoardScreen):
             self.close_panel()
             return
         row = self._drafting.row
-        if self.match.step.position.hidden_conflict and "dispatch" in self.board.moves:
+        if self.board.scene and self.board.scene.unfinished and "dispatch" in self.board.moves:
+            self.say(self.board.scene.unfinished, "gold")
+        elif self.match.step.position.hidden_conflict and "dispatch" in self.board.moves:
             self._send(moves.TryOut(), self._after_try_out)
         elif row.place is None or not enter_picks(self):
             self._send(moves.Dispatch())

@@ -36,6 +36,10 @@ class Case(ABC):
     def objection(self, marks: Marks) -> str:
         """Why an answer is wrong, in one sentence about this case; "" if it is right."""
 
+    def unfinished(self, marks: Marks) -> str:
+        """Why these marks are not an answer at all, so that the screen does not submit them; "" if they are."""
+        return ""
+
 
 class Argument(ABC):
     """Deals the cases for one stage. They depend on nothing but the stage, so that saved games replay.

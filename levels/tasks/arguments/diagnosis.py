@@ -17,6 +17,7 @@ from engine.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.protocols.synchronous.majority_vote import Computer, MajorityVote
 from engine.run import Run
 from levels.format.level import Stage, StageTables
+from levels.key_text import KeyText
 from levels.tasks.arguments import Argument, Case, Marks
 
 SOURCE = 0
@@ -51,6 +52,9 @@ class FlightRecord(Case):
         """A part that is wrongly marked, or else wrongly cleared."""
         return min(marks - self.answer or self.answer - marks, default=None)
 
+    def unfinished(self, marks: Marks) -> str:
+        return "" if marks else KeyText("One part is broken. Mark your suspects with {cycle} first.")
+
     def objection(self, marks: Marks) -> str:
         part = self.misjudged(marks)
         if part is None:
@@ -73,8 +77,8 @@ class Diagnosis(Argument):
     role = "the mechanic"
     goal = "Mark every part that could be the broken one"
     rule = (
-        "Exactly one part is broken. A healthy computer steers as it is told. If they compare what they heard,"
-        " it follows the majority."
+        "Exactly one part is broken. Healthy computers steer as they are told, unless they compare what"
+        " they heard: then each follows the majority."
     )
     hints = (
         "Take each part in turn. If only that one were broken, could the ship steer like this?",
@@ -106,7 +110,7 @@ class Diagnosis(Argument):
         answer = frozenset(part for part, flight in enumerate(closest) if flight.steering == steering)
         out = () if agreeing else MajorityVote(size).voted_out(Computer(order, steering))
         return FlightRecord(
-            story=self._story(other, strays),
+            story=self._story(other, strays, agreeing),
             targets=self._names,
             answer=answer,
             lesson=self._lesson(answer),
@@ -117,9 +121,11 @@ class Diagnosis(Argument):
             closest=closest,
         )
 
-    def _story(self, other: Order, strays: tuple[int, ...]) -> str:
+    def _story(self, other: Order, strays: tuple[int, ...], agreeing: bool) -> str:
         who = with_verb([self._names[p] for p in sorted(strays)], f"{other}s", other)
-        return f"This ship is in for repair: {who} against the order. What might be broken?"
+        return (
+            f"On this ship they compare what they {'heard' if agreeing else 'do'}. Yet {who} against the order."
+        )
 
     def _lesson(self, answer: Marks) -> str:
         source, suspect = self._names[SOURCE], self._names[max(answer)]

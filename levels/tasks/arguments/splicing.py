@@ -6,6 +6,7 @@ from random import Random
 from typing import Final, NamedTuple
 
 from levels.format.level import StageTables
+from levels.key_text import KeyText
 from levels.tasks.arguments import Argument, Case, Marks
 
 TODAY: Final = "Friday"
@@ -65,6 +66,13 @@ class Letters(Case):
         """Whether one strip is marked in each column."""
         return sorted(strip.part for strip in self.marked(marks)) == sorted(PARTS)
 
+    def unfinished(self, marks: Marks) -> str:
+        return (
+            ""
+            if self.is_letter(marks)
+            else KeyText("First mark exactly one strip in each column, with {cycle}.")
+        )
+
     def objection(self, marks: Marks) -> str:
         if not self.is_letter(marks):
             return "The lieutenant rejects it: a letter has three strips, one from each column."
@@ -79,8 +87,8 @@ class Splicing(Argument):
     role = "the spy"
     goal = "Forge an order from three strips"
     rule = (
-        "Mark one strip per column. The columns hold day, action and place in a secret order, "
-        "each sealed separately. Old dates are rejected."
+        "One column is the day, one the action and one the place. Send one sealed strip from each. "
+        "Only today's date is accepted."
     )
     hints = (
         "The same word always gives the same cipher. Compare two days on which they did the same thing.",
@@ -114,7 +122,7 @@ class Splicing(Argument):
         found = [strip.word for letter in letters for strip in letter.strips]
         wanted = f"{actions[1]} the {places[1]}"
         return Letters(
-            story=f"You captured today's letter, and saw the old ones obeyed. Make the army {wanted}.",
+            story=f"Today is {TODAY}, and you intercepted Caesar's letter. Make the army {wanted} instead.",
             targets=tuple(f"{day} strip {column}" for day in days for column in range(1, len(PARTS) + 1)),
             answer=frozenset(map(found.index, (TODAY, actions[1], places[1]))),
             lesson=f"They {wanted}. Every seal is real, yet Caesar never gave that order.",

@@ -66,6 +66,15 @@ async def test_a_refused_move_says_why(tmp_path: Path) -> None:
         assert someone.sentence == "At most 2 of these can be delayed."
 
 
+@pytest.mark.parametrize(("where", "keys"), [("four-computers/3", "enter"), ("secure/2", "space enter")])
+async def test_unfinished_marks_are_not_submitted(where: str, keys: str, tmp_path: Path) -> None:
+    async with playing(where, tmp_path) as someone:
+        assert_shows(someone, "space mark")
+        await someone.press(keys)
+        assert someone.sentence == board_of(someone.match).scene.unfinished != ""
+        assert not someone.match.run.now.missed
+
+
 @pytest.mark.parametrize("id", soak_except(SPOILERS, "seal-and-wax"))
 async def test_the_first_board_does_not_show_the_answer(id: str, tmp_path: Path) -> None:
     async with playing(id, tmp_path) as someone:

@@ -19,6 +19,7 @@ class Scene(Body):
         cause: after a failed try, one sentence about what made it fail, computed from that run.
         story: what is happening now, if the introduction to the stage no longer says it.
         covers: the IDs of the panels that the scene replaces. They are left out of the drawer.
+        unfinished: why enter does not submit the drafts yet; "" if it does.
         detail_height: the lines to keep free for a later turn's `detail_pane`, so that the picture stays put.
         MIN_WIDTH: if it exceeds half of the screen, the drawer never opens automatically.
         LONG_FILM: the most frames of an animation, if it needs more than the usual 14.
@@ -30,6 +31,7 @@ class Scene(Body):
     cause: str = field(default="", kw_only=True)
     story: str = field(default="", kw_only=True)
     covers: tuple[str, ...] = field(default=(), kw_only=True)
+    unfinished: str = field(default="", kw_only=True)
     detail_height: int = field(default=0, kw_only=True)
 
     def text(self) -> Sequence[str | Table]:

@@ -41,6 +41,7 @@ def build_scene(snapshot: Snapshot, task: Cases) -> CaseScene:
         cause=task.answer(now) if view.verdict == "wrong" else "",
         headline=view.case.lesson if snapshot.over else "",
         covers=("case",),
+        unfinished="" if now.solved else view.case.unfinished(view.marks),
     )
 
 
@@ -74,4 +75,5 @@ def _rows(snapshot: Snapshot, task: Cases, marks: Marks) -> tuple[Row, ...]:
         # The first enter only marks. The second submits the target under the cursor, even if it has moved.
         return tuple(replace(row, at_once=bool(chosen)) for row in rows)
     ticks = ((place, name, TICKS[place in marks]) for place, name in enumerate(targets))
-    return tuple(choice_row((name, tick), place, tick, TICKS, f"{upper(name)}.") for place, name, tick in ticks)
+    rows = (choice_row((name, tick), place, tick, TICKS, f"{upper(name)}.") for place, name, tick in ticks)
+    return tuple(replace(row, verb="unmark" if row.place in marks else "mark") for row in rows)

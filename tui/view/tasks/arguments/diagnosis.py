@@ -16,10 +16,10 @@ _LINES = 11
 class ShipView(SketchedView[FlightRecord]):
     @property
     def _supposed(self) -> int | None:
-        """The part drawn as broken: one that the player misjudged, or the source after a right answer."""
+        """The part drawn as broken: one that was misjudged, or the first suspect after a right answer."""
         if self.verdict == "open":
             return None
-        return self.case.misjudged(self.marks) or SOURCE
+        return min(self.case.answer) if self.verdict == "right" else self.case.misjudged(self.marks)
 
     @property
     def _design(self) -> str:
@@ -36,20 +36,25 @@ class ShipView(SketchedView[FlightRecord]):
         sketch.centre(middle, top, f"The admiral orders {shown(case.order)}")
         self._paint_part(sketch, middle, top + 1, SOURCE, shape)
         y = top + len(shape) + 2 + wires
-        for x in xs:
-            props.trail(
-                sketch, (middle + (x - middle) // 3, y - wires - 1), (x, y), sketch.glyphs.road, "network"
-            )
         flight = None if part is None else case.closest[part]
+        sketch.stamp(xs[0], y - wires, "─" * (xs[-1] - xs[0]), "network")
+        sketch.stamp(middle, y - wires, "┴", "network")
+        for p, x in enumerate(xs):
+            joint = {xs[0]: "╭", middle: "┼", xs[-1]: "╮"}.get(x, "┬")
+            misled = flight and flight.told[p] != case.order
+            sketch.sprite(x, y - wires, (joint, *"│" * (wires - 1)), "lie bold" if misled else "network")
         self._paint_deck(sketch, xs, y, shape, flight)
         self._paint_hull(sketch, y + len(shape) + 5, width)
 
     def _paint_part(self, sketch: Sketch, x: int, y: int, part: int, shape: tuple[str, ...]) -> None:
-        broken = part == self._supposed
-        sketch.sprite(x, y, shape, "lie" if broken else "plain")
-        cleared = self.verdict == "right" and part not in self.case.answer
-        note = "ruled out: its lies cannot do this" if cleared else "if broken"
-        sketch.write(x + 4, y + len(shape) - 1, f"{sketch.glyphs.left} {note}" * broken, "lie bold")
+        suspects = self.case.answer if self.verdict == "right" else {self._supposed}
+        sketch.sprite(x, y, shape, "lie" if part in suspects else "plain")
+        if part in suspects:
+            certain = self.verdict == "right" and len(suspects) == 1
+            note = "broken" if certain else "if broken" if part == self._supposed else "or this"
+            fits, base = x + 6 + len(note) <= sketch.width, y + len(shape) - 1
+            text = f"{sketch.glyphs.left} {note}" if fits else f"{note} {sketch.glyphs.right}"
+            sketch.write(x + 4 if fits else x - 3 - len(text), base, text, "lie bold")
         self.target(sketch, x, y + len(shape), part)
 
     def _paint_deck(

@@ -32,7 +32,7 @@ class LettersView(SketchedView[Letters]):
                 if self.verdict == "right" and gap > 1:
                     sketch.centre(x, y + 1, strip.word, "muted")
             sketch.write(
-                right, y, letter.effect or "today: not delivered", "plain" if letter.effect else "gold"
+                right, y, letter.effect or "nothing: you have it", "plain" if letter.effect else "gold"
             )
         marked = self.case.marked(self.marks)
         style = {"open": "line", "wrong": "lie", "right": "loyal"}[self.verdict]
