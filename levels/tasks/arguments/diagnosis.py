@@ -17,7 +17,6 @@ from engine.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.protocols.synchronous.majority_vote import Computer, MajorityVote
 from engine.run import Run
 from levels.format.level import Stage, StageTables
-from levels.key_text import KeyText
 from levels.tasks.arguments import Argument, Case, Marks
 
 SOURCE = 0
@@ -53,7 +52,7 @@ class FlightRecord(Case):
         return min(marks - self.answer or self.answer - marks, default=None)
 
     def unfinished(self, marks: Marks) -> str:
-        return "" if marks else KeyText("One part is broken. Mark your suspects with {cycle} first.")
+        return "" if marks else "One part is broken. Mark your suspects first."
 
     def objection(self, marks: Marks) -> str:
         part = self.misjudged(marks)
@@ -123,9 +122,7 @@ class Diagnosis(Argument):
 
     def _story(self, other: Order, strays: tuple[int, ...], agreeing: bool) -> str:
         who = with_verb([self._names[p] for p in sorted(strays)], f"{other}s", other)
-        return (
-            f"On this ship they compare what they {'heard' if agreeing else 'do'}. Yet {who} against the order."
-        )
+        return f"These computers compare what they {'heard' if agreeing else 'do'}. Yet {who} against orders."
 
     def _lesson(self, answer: Marks) -> str:
         source, suspect = self._names[SOURCE], self._names[max(answer)]

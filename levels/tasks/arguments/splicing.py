@@ -6,7 +6,6 @@ from random import Random
 from typing import Final, NamedTuple
 
 from levels.format.level import StageTables
-from levels.key_text import KeyText
 from levels.tasks.arguments import Argument, Case, Marks
 
 TODAY: Final = "Friday"
@@ -67,11 +66,7 @@ class Letters(Case):
         return sorted(strip.part for strip in self.marked(marks)) == sorted(PARTS)
 
     def unfinished(self, marks: Marks) -> str:
-        return (
-            ""
-            if self.is_letter(marks)
-            else KeyText("First mark exactly one strip in each column, with {cycle}.")
-        )
+        return "" if self.is_letter(marks) else "First mark exactly one strip in each column."
 
     def objection(self, marks: Marks) -> str:
         if not self.is_letter(marks):

@@ -1,6 +1,5 @@
 """Publish and subscribe: what each reader has read, and in which order."""
 
-import re
 from typing import Any
 
 from engine.day import Line, TimeoutAction
@@ -45,19 +44,12 @@ class PubSubNarrator(Narrator):
         return what if what not in ("news", "subscribe") and len(self.machine.titled()) == 1 else ""
 
     def action(self, deed: TimeoutAction) -> str:
-        return f"hears nothing from {self.name(deed.key.peer)}" if isinstance(deed.key, Again) else deed.text
-
-    def is_obvious(self, deed: TimeoutAction) -> bool:
-        return any(line.sent == deed.step for line in self._sent("news")) and not isinstance(deed.key, Again)
+        own = "" if any(line.sent == deed.step for line in self._sent("news")) else deed.text
+        return f"hears nothing from {self.name(deed.key.peer)}" if isinstance(deed.key, Again) else own
 
     def notes(self, process: int) -> tuple[str, ...] | None:
-        """Without quotation marks, each title fits on one line."""
-        return (
-            tuple(
-                re.sub("[“”]", "", title) for title in self.machine.reads(process, self.states[process]) or ()
-            )
-            or None
-        )
+        titles = self.machine.reads(process, self.states[process]) or ()
+        return tuple(title.replace("“", "").replace("”", "") for title in titles) or None
 
     def _read(self, step: Step) -> tuple[MessageId, ...]:
         return step.after.read[len(step.before.read) :] if step.process == self._reader else ()

@@ -62,8 +62,6 @@ class Seals(Account):
         relayed = [(p, chain) for p in held for chain in held[p] if (p, chain) in sent]
         if not relayed:
             why = "No different order arrives" if 0 in self.sight.loyal else "The same orders reach them all"
-            if {choice.subject.kind for choice in self.changes} == {"replay"} and 0 in self.sight.loyal:
-                why = "You only repeat today's order"
             return Cause(first, f"{why}, so {result}.")
         told = {t.order for t in self.lies}
         process, chain = max(relayed, key=lambda each: (each[1].order in told, each[1].signers[-1]))

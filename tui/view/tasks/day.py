@@ -169,7 +169,7 @@ def _letters(seen: VisibleDay) -> Panel:
     # An action sorts before the messages that it sends.
     rows = {
         (deed.step, 0, deed.number): row(
-            (0, deed.number), ("", name(deed.process), "", seen.narrator.action(deed), "")
+            (0, deed.number), ("", name(deed.process), "", seen.narrator.action(deed) or deed.text, "")
         )
         for deed in done.deeds
     }

@@ -99,7 +99,7 @@ def check_seals(cause, run, tent):
         held = {"attack", "retreat"} if both else {only.lower()} - {""}
         assert all(run.orders(p) == held for p in run.named(name) or run.loyal)
     assert cause.endswith(f"{run.decisions[tent]}s.")
-    if cause.startswith(("You only repeat", "No different order")):
+    if cause.startswith("No different order"):
         assert {e.payload.order for e in run.on_time if e.peer in run.loyal} == {run.model.inputs[0]}
     if found := re.search(r"(\w+) forwards (\w+) to (\w+)", cause):
         assert run.named(found[3]) == {tent}

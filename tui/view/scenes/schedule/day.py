@@ -150,7 +150,7 @@ def _question(seen: VisibleDay, at: Place) -> str:
     name, (number, action) = seen.narrator.name, at
     if action:
         deed = seen.day.deeds[action - 1]
-        return f"Crash {name(deed.process)} before “{seen.narrator.action(deed)}”?"
+        return f"Crash {name(deed.process)} before “{seen.narrator.action(deed) or deed.text}”?"
     line = seen.day.lines[number - 1]
     text, reader = seen.narrator.texts[number], name(line.message.receiver)
     text = text if text.startswith("“") else f"“{text}”"
@@ -207,8 +207,8 @@ def _actions(seen: VisibleDay, place: Callable[[Place], Place | None]) -> Iterat
             yield entry.round, Event("restart", "restarts", (End(entry.process),), tone="loyal")
     for deed in seen.day.deeds:
         end = End(deed.process, at=place((0, deed.number)))
-        if end.at or not seen.narrator.is_obvious(deed):
-            yield deed.step, Event("action", seen.narrator.action(deed), (end,), tone=colour(deed.process))
+        if (text := seen.narrator.action(deed)) or end.at:
+            yield deed.step, Event("action", text or deed.text, (end,), tone=colour(deed.process))
     yield from services.server_steps(seen.task.protocol.machine, seen.day)
     for step in seen.narrator.steps if seen.now.ended else ():
         if text := seen.narrator.result(step):

@@ -50,8 +50,7 @@ class ShipView(SketchedView[FlightRecord]):
         suspects = self.case.answer if self.verdict == "right" else {self._supposed}
         sketch.sprite(x, y, shape, "lie" if part in suspects else "plain")
         if part in suspects:
-            certain = self.verdict == "right" and len(suspects) == 1
-            note = "broken" if certain else "if broken" if part == self._supposed else "or this"
+            note = "or this" if part != self._supposed else "broken" if self.verdict == "right" else "if broken"
             fits, base = x + 6 + len(note) <= sketch.width, y + len(shape) - 1
             text = f"{sketch.glyphs.left} {note}" if fits else f"{note} {sketch.glyphs.right}"
             sketch.write(x + 4 if fits else x - 3 - len(text), base, text, "lie bold")

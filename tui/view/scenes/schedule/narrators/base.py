@@ -59,11 +59,8 @@ class Narrator:
         return ""
 
     def action(self, deed: TimeoutAction) -> str:
+        """The text of an action; "" if its messages say it all, so that it needs no row."""
         return deed.text
-
-    def is_obvious(self, deed: TimeoutAction) -> bool:
-        """Whether the action's messages say it all, so that it needs no row unless it can be selected."""
-        return False
 
     def result(self, step: Step) -> str:
         """What a step brings about, if that belongs to the ending."""
