@@ -31,15 +31,19 @@ def chart(sight: Visibility) -> Chart | None:
     lost = over and sight.scene.goal is not None and not sight.scene.holds
     cause, letter = _cause(sight) if lost else ("", None)
     for number in range(1, sight.rounds_over + 1):
-        events.append(Event("heading", f"round {number} of {machine.rounds}", tone="muted"))
-        for event in _past(sight, number):
-            # Without a letter to blame, what matters is who crashed.
+        past = list(_past(sight, number))
+        fallen = {event.sources[0].lane for event in past if event.kind == "crash"}
+        events.append(Event("heading", f"round {number} of {machine.rounds}", tone="muted", pinned=True))
+        for event in past:
+            # Without a letter to blame, what matters is who crashed, and whom he still reached.
             marked = (number, event.sources[0].lane) == letter and bool(event.targets)
-            events.append(replace(event, marked=marked if letter else over and event.kind == "crash"))
+            last_words = event.sources[0].lane in fallen
+            events.append(replace(event, marked=marked if letter else over and last_words, pinned=last_words))
     last = max((y for y, event in enumerate(events) if event.kind == "heading"), default=0)
     news, rows = range(last, len(events)), {}
     if batch:
-        events += [Event("heading", f"round {sight.round} of {machine.rounds}", tone="gold"), *_pending(sight)]
+        heading = Event("heading", f"round {sight.round} of {machine.rounds}", tone="gold")
+        events += (replace(event, pinned=True) for event in (heading, *_pending(sight)))
         rows = _rows(sight)
     down = {event.sources[0].lane for event in events if event.kind == "crash"}
     outcome = _outcome(sight)

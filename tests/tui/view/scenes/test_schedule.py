@@ -8,6 +8,7 @@ import pytest
 from levels.session.moves import Dispatch, Draft, NextStage
 from levels.tasks.day import END
 from levels.war_room import Sandbox, example
+from tests.levels.stages import at_stage
 from tests.soak import soak
 from tests.tui.view.boards.reading import of_text, opened, opened_earlier
 from tests.tui.view.scenes.look import boards, picture
@@ -262,6 +263,19 @@ def test_the_state_is_described_in_sentences():
         line.startswith("Anna is at logical time") and "1 of 1 crossings" in line for line in board.describe
     )
     assert board.header.seat == "you: the saboteur"
+
+
+def test_a_folded_chart_keeps_the_last_letters_of_the_crashed():
+    session = at_stage("dominoes", 3)
+    for place, reached in ((3, (2,)), (2, (1,))):
+        options = session.step.position.visible_snapshot.batch[place].options
+        session.play(
+            Draft(place, next(o.label for o in options if getattr(o.action, "reached", ()) == reached))
+        )
+        session.play(Dispatch())
+    shown = picture(board_of(session).scene, 80, 15)
+    assert "not shown" in shown
+    assert all(text in shown for text in ("round 1 of 3", "─ RETREAT ─", "─ both plans ─"))
 
 
 def test_a_quiet_round_is_the_cause_of_agreement():
