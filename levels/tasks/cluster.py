@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, S
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import lru_cache
-from typing import Annotated, Any, Final, Literal, Self
+from typing import Annotated, Any, ClassVar, Final, Literal, Self
 
 from pydantic import Field
 
@@ -46,6 +46,7 @@ _Script = Annotated[tuple[Label, ...], Field(max_length=40)]
 class ClusterTables(TaskTables):
     """`[task]` with kind = "cluster"."""
 
+    unit: ClassVar[str] = "moves"
     kind: Literal["cluster"]
     moves: tuple[Label, ...] = Field(min_length=1, max_length=8, description="The pokes to choose from.")
     turns: int = Field(ge=1, le=8, description="How many moves the player has.")
@@ -97,7 +98,7 @@ class Cluster(Task[State]):
             t: _parse(t, scenario.machine.names) for t in (*terms.start, *terms.moves, *terms.ending)
         }
         pokes = {move: step for move in terms.moves if isinstance(step := self._steps[move], Poke)}
-        self._writes = {move: step.target for move, step in pokes.items() if step.kind == "request"}
+        self.clients = {move: step.target for move, step in pokes.items() if step.kind == "request"}
         self.at = lru_cache(maxsize=4_096)(self._at)
         self._choice = lru_cache(maxsize=4_096)(self._offered)
 
@@ -185,7 +186,7 @@ class Cluster(Task[State]):
         )
         # Random timeouts depend on the number of steps.
         dice = now.steps if self.terms.timeouts is None else 0
-        written = frozenset(move for move in picks if move in self._writes)
+        written = frozenset(move for move in picks if move in self.clients)
         past = written, progress.standings, progress.erased, progress.writes, now.noted
         return State(picks, progress, (len(picks), now.states, now.crashed, moment.groups, due, dice, past))
 
@@ -196,7 +197,7 @@ class Cluster(Task[State]):
         moment, step = state.progress.moment, self._steps[move]
         if not isinstance(step, Poke):
             return True
-        if move in self._writes and move in state.picks:
+        if move in self.clients and move in state.picks:
             return False
         try:
             after = poke(self.clock, moment, step)
@@ -236,7 +237,7 @@ class Cluster(Task[State]):
     def judge(self, now: State, over: bool) -> Judgement:
         if not over:
             return Judgement(None, "you have moves left")
-        return verdict(self.model, now.progress, self.stage.goal, self.terms.entries, [*self._writes.values()])
+        return verdict(self.model, now.progress, self.stage.goal, self.terms.entries, [*self.clients.values()])
 
     def repaired(self, now: State) -> Repaired | None:
         """The same moves in the repaired scenario, in which equal timeouts are random."""

@@ -4,9 +4,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 
 from engine.cached import cached_property
-from engine.cluster.moment import Moment
+from engine.cluster.moment import LEADER, Moment
 from levels.phrases import count, format_sentence
-from levels.stage.cluster_goals import election_text
+from levels.stage.cluster_goals import Progress, election_text
 from levels.stage.snapshot import Snapshot
 from levels.tasks.cluster import Cluster, Picks
 from levels.war_room.promises import property_statuses
@@ -15,6 +15,7 @@ from tui.view.boards import goal
 from tui.view.boards.assemble import as_tab, assemble_board
 from tui.view.boards.rows import option_row
 from tui.view.cluster import panels
+from tui.view.cluster.details import STORY_LENGTH
 from tui.view.cluster.picture import Picture
 from tui.view.panels.body import Body, RenderContext, Row
 from tui.view.panels.drawing import Drawing, Line
@@ -23,7 +24,7 @@ from tui.view.panels.lines import InkLine, Place, plain, width_of
 from tui.view.panels.prose import Prose
 from tui.view.panels.rows import Rows
 from tui.view.panels.scene import Scene
-from tui.view.protocols.raft import RaftDetails
+from tui.view.protocols.raft import RaftDetails, Says
 from tui.view.scenes.film import MAX_TICKS
 from tui.view.scenes.sketch import Sketch
 
@@ -39,7 +40,7 @@ class _Logs(RaftDetails):
             return "If a server hears no leader before its timer runs out, it calls an election."
         (term, name), *others = entries
         second = "".join(f", {other.command} from term {other.term}" for other in others[:1])
-        return f"{name} is from term {term}{second}. Brackets: not known to be committed."
+        return f"{name} is from term {term}{second}. ( ) = not known to be committed."
 
 
 class _Timers(RaftDetails):
@@ -74,12 +75,33 @@ def _details(task: Cluster, moment: Moment) -> RaftDetails:
     return (_Timers if _shows_timers(task) else _Logs)(task.model, moment)
 
 
-def _story(details: RaftDetails) -> str:
+def _story(task: Cluster, details: RaftDetails, move: str) -> str:
     """A majority without a leader may be waiting for the player, so say how its election stands."""
     up = max(map(details.moment.running, details.moment.groups), key=len)
     if len(up) > len(details.states) / 2 and details.model.machine.current_leader(up) is None:
         return " ".join((*details.news()[-1:], format_sentence(election_text(details.model, up))))
-    return details.story()
+    # Leave out heartbeats unless timers are the subject, and the need for a write that the player cannot make.
+    idle = [Says.LEADS] * (not _shows_timers(task)) + [Says.NEEDS_WRITE] * (not task.clients)
+    told = [each for each in (*details.news(), *details.situation()) if getattr(each, "kind", None) not in idle]
+    while told[1:] and len(" ".join(told)) > STORY_LENGTH:
+        told.pop()
+    return " ".join(told) or f"You played “{move}”."
+
+
+def _clients(task: Cluster, progress: Progress) -> InkLine:
+    """What has become of each client's write, in a stage that is about those writes."""
+    spans, states = list[tuple[str, str]](), progress.moment.now.states
+    for client in task.clients.values() if task.terms.entries == "written" else ():
+        entry, text, tone = dict(progress.writes).get(client), "no write yet", "muted"
+        if entry in progress.entries("committed"):
+            text, tone = f"{entry.command} committed", "loyal bold"
+        elif entry and any(entry in state.log for state in states):
+            text, tone = f"waiting for {entry.command}", "gold"
+        elif entry:
+            text, tone = f"{entry.command} is gone", "lie bold"
+        name = "The leader" if client == LEADER else task.model.name(client)
+        spans += ("    " * bool(spans) + f"{name}'s client: ", "plain"), (text, tone)
+    return tuple(spans)
 
 
 def _picture(details: RaftDetails) -> Picture:
@@ -97,6 +119,7 @@ class PokeScene(Scene):
     picks: Picks
     picture: Picture
     rows: tuple[tuple[int, Row], ...]
+    clients: InkLine = ()
 
     def choices(self) -> Mapping[Place, Row]:
         return {(index, 0): row for index, row in self.rows}
@@ -112,7 +135,10 @@ class PokeScene(Scene):
                 lines.append({})
             lines[-1][index] = move
         sketch = Sketch(room, max(_LINES + len(lines), room.height))
-        self._draw_servers(sketch, max(_LINES, room.height - len(lines) - bool(lines)))
+        height = max(_LINES, room.height - len(lines) - bool(lines or self.clients))
+        self._draw_servers(sketch, height)
+        if height < sketch.height - len(lines) and width_of(self.clients) <= room.width:
+            sketch.spans((room.width - width_of(self.clients)) // 2, height, self.clients)
         for y, line in enumerate(lines, sketch.height - len(lines)):
             used = sum(len(move) + 2 for move in line.values())
             space = min(4, (room.width - used) // len(line))
@@ -153,7 +179,8 @@ class PokeScene(Scene):
         if tick >= last:
             return self
         moment = self._film[tick * (len(self._film) - 1) // last]
-        return replace(self, picture=_picture(_details(self.task, moment)))
+        clients = _clients(self.task, self.task.at(self.picks[:-1]).progress)
+        return replace(self, picture=_picture(_details(self.task, moment)), clients=clients)
 
     @cached_property
     def _film(self) -> tuple[Moment, ...]:
@@ -183,7 +210,7 @@ def board(snapshot: Snapshot, task: Cluster) -> Board:
         messages = replace(messages, body=replace(body, rows=tuple(replace(r, place=None) for r in body.rows)))
     pages = [
         Panel("cluster", "Cluster", moves, "main", "The servers, and the moves that you can make.", first=True),
-        messages,
+        messages if details.moment.now.wire else None,
         panels.votes(details),
         panels.outcome(details, property_statuses(task.model, details.moment.now, over=False)),
         as_tab(goal.panel(snapshot, None)),
@@ -205,8 +232,9 @@ def build_scene(snapshot: Snapshot, task: Cluster) -> PokeScene:
     why = format_sentence(judged.why) * over
     story = ""
     if now.picks and not over:
-        story = _story(replace(details, since=task.at(now.picks[:-1]).progress.moment.time))
+        story = _story(
+            task, replace(details, since=task.at(now.picks[:-1]).progress.moment.time), now.picks[-1]
+        )
     cause = "" if judged.reached else why
-    return PokeScene(
-        task, now.picks, _picture(details), rows, headline=why, cause=cause, story=story, covers=("cluster",)
-    )
+    parts = task, now.picks, _picture(details), rows, _clients(task, now.progress)
+    return PokeScene(*parts, headline=why, cause=cause, story=story, covers=("cluster",))

@@ -1,64 +1,47 @@
-"""The task "cluster" as a lecturer writes it and a player sees it."""
+"""The scene of the task "cluster"."""
 
 import pytest
 
-from levels.io.errors import LevelErrors
 from levels.session.moves import Dispatch, Draft
-from tests.tui.view.boards.reading import of_text
+from tests.levels.stages import at_stage
 from tests.tui.view.scenes.look import picture
 from tui.view.game_board import board_of
 
-LEVEL = """
-format = 1
-id = "my-level"
-title = "My level"
-source = "A lecture"
-idea = "An idea."
-theorem = "A theorem."
-scenario = { protocol = "raft", servers = 3 }
-player = { role = "scheduler" }
-goal = { break = "entries-kept" }
-score = { free = true }
-text = { before = "A story.", won = "A lesson." }
-
-[task]
-kind = "cluster"
-timeouts = []
-start = ["time out S1", "wait", "cut off leader", "write to S1"]
-moves = ["time out S3", "write to S3", "heal"]
-turns = 3
-"""
+CUT = "cut off S1 S2"
 
 
-def after(session, move):
-    session.play(Draft(0, move))
-    session.play(Dispatch())
-    return board_of(session).scene
-
-
-def test_a_move_is_animated_and_the_picture_shows_what_was_erased():
-    session = of_text(LEVEL)
-    first = board_of(session).scene
-    assert [row.sets for row in first.choices().values()] == ["time out S3", "heal"]
-    elected = after(session, "time out S3")
-    frames = [elected.frame(first, tick) for tick in range(elected.ticks(first))]
-    assert frames[-1] == elected
-    assert all(any(word in picture(frame) for frame in frames) for word in ("vote?", "yes", "S3 candidate"))
-    assert not after(session, "write to S3").headline
-    assert "← erased A1" in picture(after(session, "heal"))
-    assert session.status == "won"
+def played(level, *moves):
+    session = at_stage(level, 1)
+    for move in moves:
+        session.play(Draft(0, move))
+        session.play(Dispatch())
+    return board_of(session)
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "message"),
+    ("moves", "first", "second"),
     [
-        ('"heal"', '"crash S9"', "there is no “s9”: use S1, S2, S3 or leader"),
-        ('"wait"', '"wait a bit"', "as in “wait 40”"),
-        ('"heal"', '"Time out S3"', "list each move only once"),
-        ("timeouts = []", "timeouts = [200, 300]", "one timeout for all servers, one for each, or none"),
-        ("servers = 3", "servers = 7", "raft with at most 5 servers"),
+        (("write to S1",), "A1 committed", "no write yet"),
+        ((CUT, "write to S1", "write to S5"), "waiting for A1", "E2 committed"),
+        ((CUT, "write to S1", "write to S5", "heal"), "A1 is gone", "E2 committed"),
     ],
 )
-def test_a_mistake_in_the_table_is_explained(old, new, message):
-    with pytest.raises(LevelErrors, match=message):
-        of_text(LEVEL.replace(old, new))
+def test_the_picture_follows_each_clients_write(moves, first, second):
+    shown = picture(played("split-brain", *moves).scene, 80, 15)
+    assert f"S1's client: {first}    S5's client: {second}" in shown
+
+
+def test_the_story_tells_of_both_leaders_and_not_of_heartbeats():
+    assert played("split-brain", CUT).scene.story == (
+        "S5 wins term 2 with the votes of S3, S4 and S5. "
+        "S1 still acts as leader, but cannot commit anything with 2 of 5 servers."
+    )
+
+
+def test_the_attack_on_an_old_entry_does_not_give_away_its_defence():
+    assert played("figure-eight", "restart S4").scene.story == "You played “restart S4”."
+    assert played("figure-eight", "restart S5").scene.story == "S5 overwrites E2, which nobody has committed."
+
+
+def test_a_settled_cluster_has_no_page_of_messages():
+    assert [panel.id for panel in played("split-brain", CUT).panels] == ["cluster", "facts", "outcome", "goal"]
