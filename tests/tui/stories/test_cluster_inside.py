@@ -160,6 +160,12 @@ def test_the_reply_to_a_heartbeat_claims_no_entry():
     assert "accepted, term 1, matches to index 0" in [row.cells[2] for row in page(session, "messages").rows]
 
 
+@pytest.mark.parametrize("time", [5, 30, 55, 75])
+def test_each_message_of_raft_takes_one_line_of_its_panel(time):
+    body = page(after("raft-cluster", "split S5", "timeout S1", time), "messages")
+    assert len(body.draw(RenderContext(36, 13)).lines) == len(body.rows) > 0
+
+
 def test_the_client_is_below_the_picture_and_in_outcome():
     session = after("raft-cluster", 500, "split S1", "write S1", 1_000, "write S2", 200, "write S2")
     lost, confirmed, waiting = (each.name for each in details_of(session.model, now(session)).writes())

@@ -11,6 +11,7 @@ from typing import Any, Final, Literal, NamedTuple
 from zlib import crc32
 
 from engine.cluster.moment import Change, Moment, Poke
+from engine.events import Message
 from engine.grammar import join_names
 from engine.journal import Entry
 from engine.model import Model
@@ -112,6 +113,10 @@ class Details:
         kind += f" {payload.phase}" if hasattr(payload, "phase") else ""
         colour = min(orders_in((payload, kind.lower())), default=_COLOURS[crc32(kind.encode()) % 4])
         return kind, f"{colour} bold"
+
+    def brief(self, message: Message) -> str:
+        """A message's text in the narrow Messages panel."""
+        return self.model.machine.message_text(message.payload)
 
     def writes(self) -> Sequence[Write]:
         """The latest requests of the client, oldest first."""

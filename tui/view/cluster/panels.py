@@ -1,7 +1,7 @@
 """The panels of a running cluster: Messages, Votes, Outcome, Inspect, and who was told what."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final
 
 from engine.events import Message
@@ -10,8 +10,8 @@ from levels.stage.snapshot import PropertyStatus
 from tui.view.board import Panel
 from tui.view.cluster.details import Details
 from tui.view.cluster.fields import field_text
-from tui.view.panels.body import Body, Row
-from tui.view.panels.drawing import Line
+from tui.view.panels.body import Body, RenderContext, Row
+from tui.view.panels.drawing import Drawing, Line
 from tui.view.panels.glyphs import Glyphs
 from tui.view.panels.grid import Cell, GridRow
 from tui.view.panels.lines import Tone
@@ -32,6 +32,13 @@ _STATUS_TONES: Final[dict[str, Tone]] = {"waiting": "gold", "confirmed": "loyal"
 class _WrappedRows(Rows):
     """Long rows wrap instead of widening their page, which would cover the picture."""
 
+    briefs: tuple[tuple[str, ...], ...] = ()
+    """Shorter cells for each row, if any. Plain mode has room for the full ones."""
+
+    def draw(self, room: RenderContext) -> Drawing:
+        rows = tuple(replace(row, cells=cells) for row, cells in zip(self.rows, self.briefs, strict=False))
+        return Rows.draw(replace(self, rows=rows or self.rows), room)
+
     def natural_width(self, glyphs: Glyphs) -> int:
         return self.MIN_WIDTH
 
@@ -43,13 +50,14 @@ def seconds(time: int) -> str:
 def messages(details: Details) -> Panel:
     """The `place` of a row is the message's serial number."""
     machine, moment = details.model.machine, details.moment
-    rows = []
+    rows, briefs = [], []
     for message in moment.now.wire:
-        route = " → ".join(details.named((message.sender, message.receiver)))
-        why = machine.message_text(message.payload)
-        text = f"lost: {why}" if message.serial in moment.lost else why
-        rows.append(Row((str(message.serial), route, text), message.serial, why=why))
-    body: Body = _WrappedRows((), tuple(rows)) if rows else Prose((Line("No message is on its way.", "muted"),))
+        head = str(message.serial), " → ".join(details.named((message.sender, message.receiver)))
+        why, lost = machine.message_text(message.payload), "lost: " * (message.serial in moment.lost)
+        rows.append(Row((*head, lost + why), message.serial, why=why))
+        briefs.append((*head, lost + details.brief(message)))
+    empty = Prose((Line("No message is on its way.", "muted"),))
+    body: Body = _WrappedRows((), tuple(rows), briefs=tuple(briefs)) if rows else empty
     return Panel("messages", "Messages", body, "more", "The messages on their way, each with its number.")
 
 

@@ -135,6 +135,16 @@ class RaftDetails(Details):
                 return "●", "gold"
         return "○", "muted"
 
+    def brief(self, message: Message) -> str:
+        match message.payload:
+            case AppendEntries(entries=entries):
+                what = f"append {log_text(entries)}" if entries else "heartbeat"
+            case Appended(success=success):
+                what = "accepted" if success else "rejected"
+            case other:
+                what = f"vote {'yes' if other.granted else 'no'}" if isinstance(other, Vote) else "elect me"
+        return what if message.serial in self.moment.lost else f"{what}, term {message.payload.term}"
+
     def writes(self) -> Sequence[Write]:
         """A leader answers the client when it commits a write of its own term."""
         led = [record for record in self.moment.now.noted if record.kind == "led"]
