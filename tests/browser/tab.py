@@ -86,7 +86,7 @@ class Tab:
 
     def make_a_move(self) -> None:
         """From a list whose first level is last-word, win its first stage."""
-        self.press("Enter", "stage 1 of 3")
+        self.press("Enter", "captures left 1 of 1")
         self.press("x", "‹capture›")
         self.press("Enter", "Narses slept")
 

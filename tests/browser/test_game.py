@@ -17,7 +17,7 @@ def test_play_reload_submit_and_move_to_another_browser(
     tab.page.get_by_label("Your student ID").fill("ada")
     tab.press("Enter", "Student ID: ada")
     tab.press("Enter", "Two armies besiege")
-    tab.sees("stage 1 of 3")
+    tab.sees("captures left 1 of 1")
     tab.press("x", "‹capture›")
     tab.press("Enter", "Narses slept")
     tab.press("Enter", "Predict:")

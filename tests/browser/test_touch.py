@@ -104,7 +104,7 @@ def test_a_phone_asks_to_be_turned_and_scrolls_by_swiping(browser, url):
     tab.page.set_viewport_size({"width": 844, "height": 390})
     tab.tap("Not now", "You can earn")
     assert "Turn your phone" not in tab.text
-    tab.tap("play", "stage 1 of 3")
+    tab.tap("play", "captures left 1 of 1")
     tab.tap("help", "Captures the selected letter")
     tab.photograph("help")
     for _ in range(2):

@@ -152,7 +152,7 @@ def fitting_keys(
     brief, move = {"claim": "claim impossible"}, {"up": "move"}
 
     def line(ids: Iterable[str], labels: Mapping[str, str]) -> list[tuple[str, str]]:
-        keys = names | symbols if "up" in labels else names
+        keys = names | symbols if "up" in labels or "right" in words else names
         ordered = sorted(ids, key=lambda id: _FOOTER_ORDER.get(id, 0))
         return [*((keys[id], labels.get(id, words[id])) for id in ordered), (keyring.key("help"), "help")]
 

@@ -21,11 +21,11 @@ if TYPE_CHECKING:
 
 
 def slides(board: "BoardView") -> bool:
-    """Whether the selection is a number with nothing beside it, which left and right change."""
+    """Whether the selection is a number or a knob with nothing beside it, which left and right change."""
     view, row = board.selection, board.selection.row
     if view is not board.focused_panel or row is None or row.place is None or row.sets:
         return False
-    return bool(numbers(row.options)) and not (view.neighbour(1, 0) or view.neighbour(-1, 0))
+    return bool(row.slides or numbers(row.options)) and not (view.neighbour(1, 0) or view.neighbour(-1, 0))
 
 
 class DraftEditor:

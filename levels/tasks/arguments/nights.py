@@ -158,15 +158,16 @@ class Nights(Argument):
         duties = {story.duty for story in stories}
         answer = NEITHER if len(duties) > 1 else duties.pop()
         if answer == NEITHER:
-            lesson = "Both stories fit your letters, and they call for opposite decisions."
+            lesson = "Both worlds fit your letters, and they call for opposite decisions."
         elif not alibi:
-            lesson = f"You cannot tell who the traitor is, but in both stories you must {answer}."
+            lesson = f"You cannot tell who the traitor is, but in both worlds you must {answer}."
         elif stories[0].traitor:
             lesson = f"{_FAKES[report]} gives {other} away, so {c} is loyal, and you obey him."
         else:
             lesson = f"{c} sealed both orders. {other} has seen both too, so you {answer} together."
+        news = "no note comes" if report == "silence" else f"your letters {'dis' * (order != claim)}agree"
         return Night(
-            story=f"A new night. {c} or {other} is a traitor. Is one decision right, whoever it is?",
+            story=f"Tonight {news}. {c} or {other} is a traitor. Is one decision right, whoever it is?",
             targets=tuple(each if each == NEITHER else each.upper() for each in ANSWERS),
             answer=frozenset({ANSWERS.index(answer)}),
             lesson=lesson,

@@ -16,6 +16,8 @@ _ALIASES = {"fate": "the saboteur"}
 def header(scene: Snapshot, sight: Visibility | None, told: str = "", clock: str = "") -> Header:
     """Build the header. A task passes `told` to replace the cost, and `clock` to replace the round."""
     par, role = scene.shown_par, _seat(scene, sight)
+    if scene.goal and par == scene.goal.within:
+        par = None  # Every win matches it.
     clock, moment = _clock(scene, sight, clock)
     return Header(
         chapter=scene.chapter,

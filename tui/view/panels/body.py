@@ -28,6 +28,7 @@ class Row:
         verb: the footer label for space on this row; "" for the usual one.
         undoes: whether space takes back the last move, which was made on this row.
         wrong: whether a check rejected the value, so that the row needs a new answer.
+        slides: whether left and right change the value if nothing is beside the row, as they do for a number.
     """
 
     cells: tuple[str, ...]
@@ -47,6 +48,7 @@ class Row:
     undoes: bool = False
     wrong: bool = False
     verb: str = ""
+    slides: bool = False
 
 
 @dataclass(frozen=True, slots=True)

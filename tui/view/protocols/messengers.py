@@ -64,6 +64,8 @@ class MessengersPresenter(Presenter):
                 singly = all(letter.copies == 1 for letter in got)
                 clauses.append(f"{sight.name(p)} got {titles(enough) if singly else plural(count, 'letter')}")
                 deciding.append(enough[-1])
+        if all(self.machine.marches) and sight.model.inputs[0] == ATTACK and not any(g.arrived for g in groups):
+            clauses = ["Neither general got a letter"]
         if len(marching) == 2:
             result = "both armies marched and the city fell"
         else:

@@ -41,7 +41,8 @@ class Dial:
     @property
     def row(self) -> Row:
         why = f"{upper(self.title)}: {shown(self.value)}."
-        return choice_row((self.title, shown(self.value)), self.place, self.value, self.options, why, self.open)
+        row = choice_row((self.title, shown(self.value)), self.place, self.value, self.options, why, self.open)
+        return replace(row, slides=self.options != TICK)
 
     def selected(self, sheet: Sketch) -> bool:
         return sheet.room.cursor == (self.place, 0)

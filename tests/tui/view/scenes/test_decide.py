@@ -57,14 +57,32 @@ def test_dawn_reveals_the_traitor_and_then_both_worlds():
     assert "[R]" in picture(dawn.frame(night, 2))
     assert "ii" in picture(dawn.frame(night, 8))
     assert "ii" not in picture(dawn)
-    assert dawn.story.startswith("C lied, and the loyal L2 counts a tie, so he retreats: you marched alone.")
-    assert "1 : 1 tie, retreats" in picture(dawn)
+    assert dawn.story.startswith(
+        "C lied, and the loyal L2 has seen both orders, so he retreats: you marched alone."
+    )
+    assert "saw both, retreats" in picture(dawn)
+    assert all("← your note: “ATTACK”" in picture(scene) for scene in (night, dawn))
     assert not any(panel.news for panel in board_of(session).panels)
     both = send(session, "retreat")
     assert both.headline == "Either decision can be wrong."
     assert "You disobeyed a loyal commander" in picture(both)
-    assert picture(both).count("traitor") == 2
+    assert picture(both).count("traitor") == picture(both).count("← “ATTACK”") == 2
     assert [panel.id for panel in board_of(session).panels if panel.news] == ["worlds"]
+
+
+def test_each_night_says_how_its_letters_compare_and_draws_your_note():
+    nights = [
+        (board.scene, board.scene.view)
+        for _, board in boards("three-tents")
+        if "Case" in type(board.scene).__name__
+    ]
+    asked = [(scene, view.case) for scene, view in nights if view.verdict == "open"]
+    assert {case.report for _, case in asked} == {"note", "silence"}
+    for scene, case in asked:
+        text = picture(scene)
+        assert f"← your note: “{case.order.upper()}”" in text
+        assert ("no note comes" in scene.story) == ("no note" in text)
+        assert ("disagree" in scene.story) == ("ATTACK”" in text and "RETREAT”" in text)
 
 
 def test_general_who_misreads_sees_only_the_misread_text():

@@ -153,7 +153,7 @@ def test_fixing_one_evening_breaks_the_next_once_it_is_submitted() -> None:
     ("level", "stage", "moves", "cause", "marked"),
     [
         ("last-word", 1, PASS, "Narses got letter 1, so both armies marched", "─ arrived ─"),
-        ("last-word", 2, (CAPTURE, GO), "Narses got no letter, so both armies stayed", "─ captured ─"),
+        ("last-word", 2, (CAPTURE, GO), "Neither general got a letter, so both armies stayed", "─ captured ─"),
         (
             "the-pedlar",
             1,
@@ -194,6 +194,22 @@ def test_a_safe_plan_shows_the_attack_with_the_most_captures() -> None:
     plan = (Draft(0, "1"), Draft(1, "4"), Draft(2, "if he gets a receipt"))
     text = picture(play("the-tired-city", *plan, GO, stage=2))
     assert (text.count("×"), text.count("arrived"), "stays" in text) == (3, 2, False)
+
+
+def test_the_city_counts_down_its_captures_when_the_letters_reach_it() -> None:
+    draft, tried = play("the-tired-city"), play("the-tired-city", GO)
+    assert all("2 captures left" in picture(scene) for scene in (draft, tried.frame(draft, 1)))
+    assert "1 capture left" in picture(tried)
+    assert "captures left" not in picture(play("twenty-envoys"))
+
+
+def test_the_other_letters_are_listed_in_order() -> None:
+    assert re.findall(r"letter (\d) not sent yet", picture(play("last-word", stage=3))) == ["2", "3"]
+
+
+def test_a_par_that_every_win_matches_is_not_in_the_header() -> None:
+    pars = [board_of(at_stage(level, 1)).header.par for level in ("last-word", "the-bridge")]
+    assert pars == ["", "best possible 2"]
 
 
 def test_x_captures_from_bundles_of_different_sizes() -> None:

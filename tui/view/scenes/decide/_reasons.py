@@ -12,6 +12,8 @@ from tui.view.boards.visibility import Visibility, decisions_of
 from tui.view.scenes.decide.camps import Label, Map, Road
 from tui.view.scenes.decide.worlds import by_order, inbox
 
+_BOTH_ORDERS = ("has seen both orders, so he ", "saw both orders, ", "saw both, ")
+
 
 @dataclass(frozen=True)
 class Dawning:
@@ -90,6 +92,8 @@ class Dawning:
         """What a general's decision rests on, as the start of a sentence, of a label and of any shorter one."""
         if ballot := self._ballot(process):
             won, lost = (count := ballot.votes.count(ballot.result)), len(ballot.votes) - count
+            if ballot.tie and won == 1:
+                return _BOTH_ORDERS
             if ballot.tie:
                 return "counts a tie, so he ", f"{won} : {lost} tie, "
             score = f"{number_word(won)} to {number_word(lost) if lost else 'none'}"
@@ -98,7 +102,7 @@ class Dawning:
         if len(held) == 1:
             only = shown(held.pop())
             return f"has seen only {only}, so he ", f"saw only {only}, "
-        return ("has seen both orders, so he ", "saw both orders, ", "saw both, ") if held else ("", "")
+        return _BOTH_ORDERS if held else ("", "")
 
     def _sent(self, sender: int) -> str:
         """The order in a general's first letter to the player, as he wrote it."""

@@ -67,7 +67,10 @@ class Camp:
 
 @dataclass(frozen=True)
 class Road:
-    """A road between two camps. `label` is shown only with three camps; `letter` is animated along it."""
+    """A road between two camps. `label` is shown only with three camps; `letter` is animated along it.
+
+    If it runs `back` along another road, its label goes below the other one, provided that there is room.
+    """
 
     start: int
     end: int
@@ -76,6 +79,7 @@ class Road:
     letter: str = ""
     arrow: bool = True
     visible: bool = True
+    back: bool = False
 
 
 @dataclass(frozen=True)
@@ -134,7 +138,10 @@ class Map:
             if road.label and (progress >= ARRIVAL_PROGRESS or not road.label.late):
                 x, y = between(entrances[road.start], entrances[road.end], 0.5 if road.start else 0.6)
                 span = entrances[1][0] - entrances[2][0]
-                road.label.write(sketch, x, max(y, top), max(3, span - 11 if road.start else span // 2))
+                if road.back:
+                    _write_block(sketch, [road.label], x, [y + 1], span - 12)
+                else:
+                    road.label.write(sketch, x, max(y, top), max(3, span - 11 if road.start else span // 2))
 
     def _centre(self, sketch: Siege, width: int, progress: float) -> Point | None:
         """Draw the card and the largest city that fits between the labels. Return the city's centre, if any."""
@@ -157,6 +164,8 @@ class Map:
         for road, path in zip(self.roads, paths, strict=True):
             if road.visible:
                 sketch.trail(path, road.style, road.arrow)
+                if road.label and road.arrow and road.start == 0 and path:
+                    sketch.put(*path[-1], sketch.glyphs.down, f"{road.style} bold")
         # Soldiers stay near the walls, and clear of roads and labels.
         marches = [
             [(x, y) for x, y in sketch.path(door, city, 2) if abs(x - city[0]) < 14 and abs(y - city[1]) < 4]

@@ -107,7 +107,18 @@ def view(
         roads.append(
             _other_lieutenant_road(sight.model, 3 - general, world or (None if sight.viewers else sight.run))
         )
+        notes = [t for t in inbox(sight, 3 - general) if t.sender == general and general in sight.seats]
+        roads += [
+            own_note(general, 3 - general, note.order) for note in notes if note.order and len(notes) == 1
+        ]
     return Map(tuple(camps), tuple(roads), card=legend(sight, general))
+
+
+def own_note(general: int, other: int, order: str) -> Road:
+    """The road with the player's note to the other lieutenant, who decides by it."""
+    form = "← {}" if general < other else "{} →"
+    label = Label(form.format(f"your note: “{shown(order)}”"), form.format(f"“{shown(order)}”"))
+    return Road(general, other, label, visible=False, back=True)
 
 
 def _other_lieutenant_road(model: Model, other: int, world: Run[Any] | None) -> Road:

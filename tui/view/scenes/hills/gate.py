@@ -108,8 +108,9 @@ class Gate(Scene):
         return [cards[index][0] for index in centres]
 
     def _draw_lists(self, sheet: Sketch, y: int, drawn: set[str]) -> None:
-        """List the other letters by their fate, on a line for each receiver."""
-        for sender in (0, 1):
+        """List the other letters by their fate, on a line for each receiver. The earlier letter comes first."""
+        senders = dict.fromkeys(letter.sender for letter in self.letters if letter.name not in drawn)
+        for line, sender in enumerate(senders, y):
             fates: dict[str, list[LetterGroup]] = {}
             for letter in self.letters:
                 if letter.sender == sender and letter.name not in drawn:
@@ -117,14 +118,12 @@ class Gate(Scene):
             more = any(
                 each.sender == sender and each.name in drawn and each.fate in fates for each in self.letters
             )
-            parts = (
-                [(f"{'Also to' if more else 'To'} {self.camps[1 - sender].name}:", "muted")] if fates else []
-            )
+            parts = [(f"{'Also to' if more else 'To'} {self.camps[1 - sender].name}:", "muted")]
             for at, (fate, group) in enumerate(fates.items()):
                 parts.append((f" {titles(group, noun=not at)} {fate},", _TONES.get(fate, "muted")))
             x = max(0, (sheet.width - sum(cell_len(text) for text, _ in parts)) // 2)
             for text, tone in parts:
-                sheet.write(x, y + sender, text.rstrip(",") if text == parts[-1][0] else text, tone)
+                sheet.write(x, line, text.rstrip(",") if text == parts[-1][0] else text, tone)
                 x += cell_len(text)
 
     def choices(self) -> Mapping[Place, Row]:

@@ -40,12 +40,16 @@ class Lane:
 
 @dataclass(frozen=True, kw_only=True)
 class Roads(PlanView):
-    """`risk` is the percentage of runs in which an army attacks alone, once it is known."""
+    """`risk` is the percentage of runs in which an army attacks alone, once it is known.
+
+    `captures` is the most letters that the city can capture; 0 if they are lost by chance.
+    """
 
     camps: tuple[Camp, ...]
     lanes: tuple[Lane, ...]
     by_chance: bool
     risk: float | None
+    captures: int = 0
 
     def min_height(self, width: int) -> int:
         return 6 + len(self.dials) + 3 * self.by_chance
@@ -54,7 +58,9 @@ class Roads(PlanView):
         spare = sheet.height - self.min_height(sheet.width)
         gap = 2 if spare >= 3 + len(self.dials) else 1
         y = sheet.height - gap * len(self.dials) - 3 * self.by_chance
-        valley.paint(sheet, y, self.camps, (self.progress - _RIDE) / (1 - _RIDE))
+        left = self.captures - sum(lane.captured for lane in self.lanes if self.progress >= _RIDE)
+        city = f" {amount(left, 'captures')} left " * bool(self.captures)
+        valley.paint(sheet, y, self.camps, (self.progress - _RIDE) / (1 - _RIDE), city)
         lanes = {lane.dial: lane for lane in self.lanes}
         for dial in self.dials:
             y += gap
@@ -66,10 +72,8 @@ class Roads(PlanView):
             self._draw_evenings(sheet, y)
 
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        """Each knob has its own line, so up and down never skip one, even at the far end of its road."""
-        if not dy:
-            return super().step(cursor, dx, dy)
-        return (cursor[0] + dy, 0) if 0 <= cursor[0] + dy < len(self.dials) else None
+        """Each knob has its own line, so up and down select one, and left and right change it."""
+        return (cursor[0] + dy, 0) if dy and 0 <= cursor[0] + dy < len(self.dials) else None
 
     def paint_cost(self, sheet: Sketch) -> None:
         sheet.centre(sheet.width // 2, 0, self.cost and f" {self.cost} ", self.cost_style)
@@ -198,4 +202,5 @@ def build(draft: Draft) -> Roads | None:
     if fields["cost"] and isinstance(purse := task.terms.purse, int):
         fields["cost"] = f"{sum(draft.snapshot.spent.values())} of {amount(purse, task.terms.unit)}"
         fields["cost"] += ": over budget" * fields["over_budget"]
-    return Roads(camps=camps, lanes=tuple(lanes), by_chance=by_chance or "loss" in enemy, risk=risk, **fields)
+    fields |= {"by_chance": by_chance or "loss" in enemy, "captures": enemy.get("captures", 0)}
+    return Roads(camps=camps, lanes=tuple(lanes), risk=risk, **fields)

@@ -7,7 +7,7 @@ from levels.phrases import shown
 from levels.tasks.arguments.nights import Night, Story
 from tui.view.panels.lines import wrap
 from tui.view.scenes.decide.camps import Camp, Label, Map, Road, nameplate, paste
-from tui.view.scenes.decide.worlds import TRAITOR
+from tui.view.scenes.decide.worlds import TRAITOR, own_note
 from tui.view.scenes.sketch import Sketch
 from tui.view.tasks.arguments import SketchedView
 
@@ -67,7 +67,7 @@ class NightView(SketchedView[Night]):
         """The three camps, as you see them or as they are in a story."""
         case, (c, you, other) = self.case, self.case.names
         if story is None:
-            note = "forwards the order" if case.signed else f"your note: {shown(case.order)}"
+            note = "forwards the order" if case.signed else "lieutenant"
             words = [Label(text, style="muted") for text in ("commander", note, "lieutenant")]
             styles = ["plain", "gold", "plain"]
             told = Label("hidden from you", "hidden", "gold")
@@ -83,7 +83,7 @@ class NightView(SketchedView[Night]):
         ]
         report = None if story is None and self._letter() else self._report()
         roads = Road(0, 1, self._order(case.order)), Road(0, 2, told, "muted"), Road(2, 1, report)
-        return Map(tuple(camps), roads)
+        return Map(tuple(camps), roads if case.signed else (*roads, own_note(1, 2, case.order)))
 
     def _order(self, order: str) -> Label:
         quoted = f"“{shown(order)}”"
