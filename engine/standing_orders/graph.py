@@ -11,7 +11,7 @@ from itertools import product
 from operator import or_
 from typing import Final
 
-from engine.standing_orders.reductions import clients, twins
+from engine.standing_orders.reductions import clients, crashes_can_wait, twins
 from engine.standing_orders.world import ON_ROAD, Envelope, Move, Numbering, State, World
 
 _BITS: Final = 20
@@ -53,9 +53,10 @@ class Step:
 
 
 class Graph:
-    def __init__(self, world: World, postpone_crashes: bool) -> None:
-        """With `postpone_crashes`, most crashes wait until all letters on the road are for one process."""
-        self._world, self._reorders, self._postpone_crashes = world, world.enemy.reorders, postpone_crashes
+    def __init__(self, world: World) -> None:
+        self._world, self._reorders = world, world.enemy.reorders
+        self.postpones_crashes = crashes_can_wait(world)
+        """Whether most crashes wait until all letters on the road are for one process."""
         self._controls = Numbering[State]()
         *self._shifts, self._road_shift = (_BITS * (1 + at) for at in range(world.machine.processes + 1))
         self._masks: dict[int, int] = {}
@@ -89,7 +90,7 @@ class Graph:
     def steps(self, node: Node, road: Road) -> list[tuple[int, tuple[Step, ...]]]:
         """The steps from a state, in groups, each with the position of its letter or else 0."""
         known, masks, found = self._steps, self._masks, []
-        postpone = self._postpone_crashes and len(set(map(masks.get, road))) > 1
+        postpone = self.postpones_crashes and len(set(map(masks.get, road))) > 1
         for at, envelope in enumerate(road if self._reorders else road[:1]):
             if at and road.index(envelope) < at:
                 continue  # An equal letter has the same steps.

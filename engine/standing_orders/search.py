@@ -14,9 +14,9 @@ from typing import Final
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.standing_orders.graph import Graph, Node, Road, Served, Step, served
-from engine.standing_orders.reductions import crashes_can_wait
 from engine.standing_orders.setup import Orders, Setup
 from engine.standing_orders.syntax import CodeError
+from engine.standing_orders.tidy import tidied
 from engine.standing_orders.trace import Trace, is_idle, play
 from engine.standing_orders.world import Move, State, World
 
@@ -60,13 +60,9 @@ def verdict(setups: Sequence[Setup], orders: Orders, limits: SearchLimits = DEFA
     """Whether orders hold in all these setups. The attack is from the first in which they fail."""
     states, unknown, limits = 0, False, replace(limits, states=limits.states * STATE_FACTOR)
     for setup in setups:
-        world = World(setup, orders)
-        search = _Search(world, limits, states, postpone_crashes := crashes_can_wait(world))
+        search = _Search(World(setup, orders), limits, states)
         try:
             attack = search.run()
-            if postpone_crashes and attack and attack.states[-1].crashes:
-                # An earlier crash needs fewer overtakings, so it is easier to follow.
-                attack = _Search(world, limits, states, False).run() or attack
         except CodeError as error:
             return Verdict(None, states + search.visited, error=error)
         states, unknown = states + search.visited, unknown or search.stopped
@@ -78,10 +74,9 @@ def verdict(setups: Sequence[Setup], orders: Orders, limits: SearchLimits = DEFA
 class _Search:
     """Dijkstra's algorithm over the states, by (tricks, steps, overtakings)."""
 
-    def __init__(self, world: World, limits: SearchLimits, earlier: int, postpone_crashes: bool) -> None:
+    def __init__(self, world: World, limits: SearchLimits, earlier: int) -> None:
         """`earlier` is the number of states that other searches have used of the same limits."""
-        self._world, self._limits, self._earlier = world, limits, earlier
-        self._graph = Graph(world, postpone_crashes)
+        self._world, self._graph, self._limits, self._earlier = world, Graph(world), limits, earlier
         self._routes: dict[Key, _Route] = {}
         """The simplest known way to each state."""
         self._queue, self._ranks = dict[int, list[Key]](), list[int]()
@@ -110,7 +105,8 @@ class _Search:
                     self.stopped = True
                     return None
                 if (last_moves := self._visit(key, route)) is not None:
-                    return play(world, [*self._path(key), *last_moves])
+                    attack = play(world, [*self._path(key), *last_moves])
+                    return tidied(attack) if self._graph.postpones_crashes else attack
         return self._livelock()
 
     def _is_subsumed(self, route: _Route) -> bool:

@@ -28,6 +28,10 @@ class Trace:
     ending: Ending
     failure: Failure | None
 
+    @property
+    def tricks(self) -> int:
+        return sum(map(self.world.tricks, self.states, self.moves))
+
 
 def calm_move(world: World, state: State) -> Move | None:
     """The next move without an enemy: the oldest letter arrives, or else the oldest timer runs out."""

@@ -5,9 +5,10 @@ from random import Random
 
 import pytest
 
-from engine.standing_orders import graph, search
+from engine.standing_orders import graph
 from engine.standing_orders.reductions import clients, crashes_can_wait, twins
 from engine.standing_orders.search import verdict
+from engine.standing_orders.setup import Block, Line
 from engine.standing_orders.world import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
@@ -102,8 +103,18 @@ def test_the_run_that_is_shown_has_its_crash_early():
     assert {move.subject for move in moves} == {0}, "no letter overtakes another"
 
 
+@pytest.mark.soak
+def test_a_crash_after_a_reply_takes_no_step_of_its_own(monkeypatch):
+    night = SCRIBES[4]
+    orders = night.solution | {Block("scribe", "WRITE"): (Line("loyal"), *night.solution["scribe", "WRITE"])}
+    attack = verdict(night.setups[-1:], orders).attack
+    switch_off(monkeypatch)
+    unreduced = verdict(night.setups[-1:], orders).attack
+    assert (attack.tricks, len(attack.moves)) == (1, len(unreduced.moves))
+
+
 def switch_off(monkeypatch):
-    monkeypatch.setattr(search, "crashes_can_wait", lambda _: False)
+    monkeypatch.setattr(graph, "crashes_can_wait", lambda _: False)
     monkeypatch.setattr(graph.Graph, "refunds", lambda *_: [])
     monkeypatch.setattr(graph, "twins", lambda _: ())
     monkeypatch.setattr(graph, "clients", lambda _: ())
@@ -122,7 +133,7 @@ def test_the_simplest_attack_is_as_simple_without_them(at, count, monkeypatch):
 
     def tricks():
         attacks = [verdict([setup], orders).attack for orders in sample for setup in setups]
-        return [each and sum(map(each.world.tricks, each.states, each.moves)) for each in attacks]
+        return [each and each.tricks for each in attacks]
 
     reduced = tricks()
     switch_off(monkeypatch)
