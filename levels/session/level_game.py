@@ -92,7 +92,7 @@ class LevelGame(Game):
         player = stage.player
         # At the end a traitor sees everything, and so why the lies worked or failed.
         own_view = player.sees == "own-view" and not (player.role == "traitor" and position.run.over)
-        return Part(player.role, player.seats, own_view, stage.names.get(YOU, ""))
+        return Part(player.role, player.seats, own_view, stage.names.get(YOU, ""), player.role == "traitor")
 
     def refusal(self, position: Position, kind: MoveKind) -> str | None:
         if kind == "predict":

@@ -57,12 +57,14 @@ class Part:
         seats: the processes that the player holds.
         own_view: whether the player only sees what these processes have seen.
         words: the name of the part in the header, if it does not follow from the role.
+        traitor: whether the header shows the player as a traitor.
     """
 
     role: str
     seats: tuple[int, ...] = ()
     own_view: bool = False
     words: str = ""
+    traitor: bool = False
 
 
 @dataclass(frozen=True, slots=True)

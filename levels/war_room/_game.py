@@ -126,7 +126,8 @@ class WarRoomGame(Game):
         # The city and the scheduler see everything, and so does everybody when the run is over.
         seated = bool(seats) and len(seats) == len(mine)
         own_view = self.setting.sees == "own-view" and seated and not position.run.over
-        return Part("", seats, own_view, "; ".join(names) or "an onlooker")
+        traitor = any(owner.role == "traitor" for owner in mine)
+        return Part("", seats, own_view, "; ".join(names) or "an onlooker", traitor)
 
     def _spent(self, position: Position) -> dict[str, int]:
         total: dict[str, int] = {}

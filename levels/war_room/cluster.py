@@ -10,6 +10,7 @@ from engine.cluster.moment import ImpossiblePoke, Moment, TimedPoke
 from engine.cluster.pokes import poke, run_script
 from engine.configuration import Configuration
 from engine.oracle.question import SearchLimits
+from engine.owner import Owner
 from engine.run import Run
 from levels.format.clock_table import MAX_TIME
 from levels.format.poke_text import parse_poke, poke_text
@@ -206,7 +207,8 @@ class ClusterGame(WarRoomGame):
         return leaves
 
     def part(self, position: Position) -> Part:
-        return Part("", words=self._prepared.part)
+        traitor = any(Owner.of(each).role == "traitor" for each in self.clock.player)
+        return Part("", words=self._prepared.part, traitor=traitor)
 
     def snapshot(self, position: Position, common: Snapshot) -> Snapshot:
         promises = property_statuses(self.model, position.run.now, over=False)

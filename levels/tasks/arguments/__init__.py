@@ -46,6 +46,7 @@ class Argument(ABC):
 
     Attributes:
         role, goal, rule: the player's part ("the defender"), the goal in the header, and the rule on screen.
+        traitor: whether that part is a traitor's.
         hints: the first two hints. The third gives the answer.
         several: whether the player marks any number of targets, rather than picking one.
         length: how many cases in a row win, unless the level sets `cases`.
@@ -53,6 +54,7 @@ class Argument(ABC):
     """
 
     role: str
+    traitor = False
     goal: str
     rule: str
     hints: tuple[str, str]

@@ -79,6 +79,7 @@ class Diary(Case):
 
 class Stamps(Argument):
     role = "the traitor"
+    traitor = True
     goal = "Spoil an attack with a replay"
     rule = (
         "Mark a RETREAT to keep, and an ATTACK to spoil with it. "

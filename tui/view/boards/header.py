@@ -30,7 +30,7 @@ def header(scene: Snapshot, sight: Visibility | None, told: str = "", clock: str
         short_par="" if par is None else f"best {par}",
         role=role,
         short_clock=clock,
-        traitor=scene.part.role == "traitor" and not scene.part.words,
+        traitor=scene.part.traitor,
     )
 
 

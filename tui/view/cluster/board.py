@@ -108,7 +108,15 @@ def board(snapshot: Snapshot, model: Model, moment: Moment) -> Board:
     role, time = snapshot.part.words, panels.seconds(moment.time)
     return LazyBoard(
         header=Header(
-            snapshot.chapter, snapshot.id, snapshot.title, role and f"you: {role}", "", time, verdict, role=role
+            snapshot.chapter,
+            snapshot.id,
+            snapshot.title,
+            role and f"you: {role}",
+            "",
+            time,
+            verdict,
+            role=role,
+            traitor=snapshot.part.traitor,
         ),
         panels=tuple(filter(None, (words, *pages, panels.told(details), mine))),
         moves=snapshot.moves,

@@ -25,7 +25,10 @@ def board(snapshot: Snapshot, task: Cases) -> Board:
     view = _view(snapshot, task)
     case = Rows((), view.rows, above=tuple(map(Line, view.facts())))
     panels = [Panel("case", "This case", case, "main", _HELP, first=True), as_tab(goal.panel(snapshot, None))]
-    seen = replace(snapshot, part=replace(snapshot.part, words=snapshot.part.words or task.argument.role))
+    part = replace(
+        snapshot.part, words=snapshot.part.words or task.argument.role, traitor=task.argument.traitor
+    )
+    seen = replace(snapshot, part=part)
     streak = 0 if now.missed else now.number + now.solved
     built = assemble_board(
         seen, None, panels, "", told=f"{streak} of {task.length} in a row" * (task.length > 1)

@@ -55,8 +55,10 @@ def block_letter(night: Night, block: Block) -> str:
 def board(snapshot: Snapshot, task: StandingOrders) -> Board:
     night, now = task.night, snapshot.run.now
     run = _run(night, now)
-    role = night.words.enemy if now.phase == "attacking" or night.attack_wins else "the strategist"
-    snapshot = replace(snapshot, part=replace(snapshot.part, words=role))
+    attacks = now.phase == "attacking" or night.attack_wins
+    role = night.words.enemy if attacks else "the strategist"
+    traitor = attacks and any(setup.enemy.traitors for setup in night.setups)
+    snapshot = replace(snapshot, part=replace(snapshot.part, words=role, traitor=traitor))
     if now.phase == "attacking":
         snapshot = replace(snapshot, sentence="Break these orders")
     orders = Prose(tuple(_order_lines(night, now.orders)))
