@@ -84,7 +84,8 @@ class Header:
     role: str = ""
     short_clock: str = ""
     short_spent: str = ""
-    traitor: bool = False
+    traitor: bool | None = None
+    """None in a header from a released program, which said so only in `seat`."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -21,7 +21,8 @@ def draw(header: Header, width: int, glyphs: Glyphs, goal: Goal | None = None) -
         return ((spell(text, glyphs), style),) if text else ()
 
     seat = f"You are {header.role}. " if header.role else header.seat and f"{upper(header.seat)}. "
-    you = part(seat, "lie bold" if header.traitor else "gold bold")
+    traitor = "traitor" in seat if header.traitor is None else header.traitor
+    you = part(seat, "lie bold" if traitor else "gold bold")
     gap, par = f" {glyphs.dot} ", header.par
     spent = part(header.spent and gap + header.spent, "plain")
     target, brief = (part(par and gap + text, "muted") for text in (par, header.short_par or par))

@@ -40,7 +40,7 @@ class _Logs(RaftDetails):
             return "If a server hears no leader before its timer runs out, it calls an election."
         (term, name), *others = entries
         second = "".join(f", {other.command} from term {other.term}" for other in others[:1])
-        return f"{name} is from term {term}{second}. ( ) = not known to be committed."
+        return f"{name} is from term {term}{second}. ( ): not known to be committed."
 
 
 class _Timers(RaftDetails):
