@@ -71,11 +71,12 @@ class Graph:
         """Numbers the road's fields. Equal letters from different twins share one."""
         self._parts = [self._mask(each) for each in self._twins]
         """For each twin, the part of a node with the control part, its variables and the letters to it."""
-        self._rest = ~reduce(or_, self._parts, _MASK)
+        self._twin_part = reduce(or_, self._parts, _MASK)
         self._client_part = reduce(or_, map(self._mask, self._clients), _MASK)
         self._unit, self._refunds = cache(self._unit_of), cache(self._refunds_for)
         self._forgotten, self._anonymous = cache(self._without_finished), cache(self._anonymous_part)
         self._anonymous_parts = Numbering[Hashable]()
+        self._representative, self._representatives = cache(self._first_like), dict[Hashable, Node]()
 
     def node(self, state: State, road: Road) -> Node:
         """The order of the timers never limits the enemy, so it is left out."""
@@ -140,15 +141,21 @@ class Graph:
         return [other - control for other in others - {control}]
 
     def key(self, node: Node, road: Road) -> Hashable:
-        """A state without the order of a road that the enemy reorders, and without which twin is which."""
-        if not self._reorders:
-            return node, road
-        return self._symmetric_key(node) if self._twins else node
+        """The same value for states that the search need not tell apart.
 
-    def _symmetric_key(self, node: Node) -> Hashable:
-        """The same value for all nodes that differ only in which twin is which."""
-        parts = map(self._anonymous, map(node.__and__, self._parts), self._twins)
-        return node & self._rest, *sorted(parts)
+        It leaves out the order of a road that the enemy reorders, and which twin is which.
+        """
+        if not self._reorders:
+            return (node, road) if road else self.without_finished_clients(node)
+        if not self._twins:
+            return node
+        part = node & self._twin_part
+        return node - part + self._representative(part)
+
+    def _first_like(self, part: Node) -> Node:
+        """The first part of a node that differs from this one only in which twin is which."""
+        twins = map(self._anonymous, (part & mask for mask in self._parts), self._twins)
+        return self._representatives.setdefault(tuple(sorted(twins)), part)
 
     def _anonymous_part(self, part: Node, twin: int) -> int:
         """A number for a twin's part of a node, which does not say who any of the twins is."""
@@ -196,7 +203,7 @@ class Graph:
         self._unread.clear()
         if receiver in self._twins:
             self._parts[self._twins.index(receiver)] |= self._field(envelope)
-            self._rest &= ~self._field(envelope)
+            self._twin_part |= self._field(envelope)
 
     def _mask(self, process: int | None) -> int:
         return _MASK if process is None else _MASK | _MASK << self._shifts[process]
@@ -212,14 +219,18 @@ class Graph:
         return [(move, self._mask(world.actor(state, move))) for move in world.other_moves(state)]
 
     def _learn(self, node: Node, state: State, moves: Sequence[Move]) -> tuple[Step, ...]:
-        """These moves and their crashes, without those that have the same result as an earlier one."""
+        """These moves and their crashes, without those that have the same result as an earlier one.
+
+        The earlier one never has more tricks. For example, a letter that changes nothing need not be captured.
+        """
         world, steps = self._world, dict[Hashable, Step]()
         seen, before = world.as_goals_see(state), node % (1 << self._road_shift)
         for move in (*moves, *world.crashes(state, moves)):
             after = world.change(state, move)
             sent = after.road[: world.setup.road + 1]  # This jams the road, and more could overflow a field.
-            for envelope in set(sent) - self._masks.keys():
-                self._meet(envelope)
+            for envelope in sent:
+                if envelope not in self._masks:
+                    self._meet(envelope)
             taken = self._unit(state.road[0]) if move.kind in ON_ROAD else 0
             step = Step(
                 world.tricks(state, move),
@@ -230,5 +241,5 @@ class Graph:
                 served(state, move),
                 sent,
             )
-            steps.setdefault((step.tricks, step.change, sent), step)
+            steps.setdefault((step.change, sent), step)
         return tuple(steps.values())
