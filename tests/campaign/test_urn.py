@@ -142,7 +142,7 @@ def test_later_lies_stay_in_their_round_when_an_earlier_one_is_added_or_taken_ba
 
 
 def test_the_first_orders_of_half_the_army_do_beat_any_lone_traitor():
-    for traitor in ("Caesar", "Tertius"):
+    for traitor in ("Caesar", "Titus"):
         for wish in WAX.setups[:2]:
             enemy = Enemy(traitors=(traitor,), lies=2)
             constants = {**FRIEND.setups[0].constants, "WISH": wish.constants["WISH"]}
@@ -157,7 +157,7 @@ def test_each_repair_for_the_third_round_exposes_the_next_hole():
         changed(THIRD_ROUND, NOTE="sealed late:2 twice drop forward"),
         changed(THIRD_ROUND, NOTE="sealed third:1 twice drop forward"),
     ]
-    causes = ("held his ORDER back", "Tertius waited", "not even honest ones", "would not listen")
+    causes = ("held his ORDER back", "Titus waited", "not even honest ones", "would not listen")
     for each, cause in zip(orders, causes, strict=True):
         assert cause in diagnose(THIRD_ROUND, THIRD_ROUND.verdict(each).attack).cause
 
@@ -175,9 +175,9 @@ def test_the_expert_falls_to_a_note_that_is_sent_back():
     *misses, win = attacked(
         EXPERT,
         EXPERT.opening(THIRD_ROUND.solution),
-        (1, "Caesar sends ORDER attack (C) to Secundus"),
+        (1, "Caesar sends ORDER attack (C) to Sextus"),
         (1, "Caesar sends ORDER retreat (C) to Primus"),
-        (2, "Tertius sends NOTE attack (CST) to Secundus"),
+        (2, "Titus sends NOTE attack (CST) to Sextus"),
     )
     assert not any(each.failure for each in misses)
     assert "As I proved" in diagnose(EXPERT, misses[-1]).cause
@@ -189,7 +189,7 @@ def test_the_expert_falls_to_a_note_that_is_sent_back():
     [
         (4, "Varus sends NOTE attack (CTV)", False, "throws it away"),
         (3, "Varus sends NOTE attack (CTV)", False, "only just got past"),
-        (3, "Tertius sends NOTE attack (CT)", True, "not good enough for Secundus"),
+        (3, "Titus sends NOTE attack (CT)", True, "not good enough for Sextus"),
     ],
 )
 def test_the_last_attack_needs_too_few_seals_and_a_round_to_spare(round_, lie, wins, comment):
