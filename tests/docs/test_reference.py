@@ -42,6 +42,12 @@ def test_every_key_has_a_description_or_a_section():
             assert "description" in field or key == "kind" or "$ref" in str(field), (name, key)
 
 
+def test_every_option_has_a_description():
+    for name, command in commands.commands.items():
+        options = [each for each in command.params if isinstance(each, click.Option)]
+        assert [each.opts for each in options if not each.help and not each.hidden] == [], name
+
+
 @pytest.mark.parametrize("page", GUIDES + REFERENCE, ids=lambda page: page.name)
 def test_the_commands_and_flags_in_the_text_exist(page):
     for name, rest in re.findall(r"`strategikon ([a-z]+)([^`]*)`", text(page)):

@@ -289,7 +289,13 @@ def solve(files: tuple[str, ...], **options: Any) -> int:
 
 @commands.command()
 @click.argument("paths", nargs=-1, required=True, metavar="PATH...")
-@click.option("--format", "style", type=click.Choice(["text", "json", "github"]), default="text")
+@click.option(
+    "--format",
+    "style",
+    type=click.Choice(["text", "json", "github"]),
+    default="text",
+    help="json is the same as --json; github prints errors and warnings as annotations for GitHub Actions.",
+)
 @json_flag(help="Print one JSON object per level and per error.")
 @flag("--fix", help="Fill in pars, claim numbers and missing reference solutions.")
 @seconds_option(
