@@ -11,8 +11,9 @@ from itertools import product
 from operator import or_
 from typing import Final
 
-from engine.standing_orders.reductions import clients, crashes_can_wait, twins
-from engine.standing_orders.world import ON_ROAD, Envelope, Move, Numbering, State, World
+from engine.standing_orders.reductions import clients, crashes_can_wait, take_turns, twins
+from engine.standing_orders.state import ON_ROAD, Envelope, Move, Numbering, State
+from engine.standing_orders.world import World
 
 _BITS: Final = 20
 _MASK: Final = (1 << _BITS) - 1
@@ -57,17 +58,19 @@ class Graph:
         self._world, self._reorders = world, world.enemy.reorders
         self.postpones_crashes = crashes_can_wait(world)
         """Whether most crashes wait until all letters on the road are for one process."""
+        self.takes_turns = take_turns(world)
+        """Whether only the receiver of the oldest letter may act."""
         self._controls = Numbering[State]()
         *self._shifts, self._road_shift = (_BITS * (1 + at) for at in range(world.machine.processes + 1))
         self._masks: dict[int, int] = {}
         """Envelope -> the part of a node on which its arrival depends."""
-        self._offers: dict[tuple[int, bool], list[tuple[Move, int]]] = {}
-        """(control part, whether the road is busy) -> the moves that concern no letter, with their masks."""
+        self._offers: dict[tuple[int, Hashable], list[tuple[list[Move], int]]] = {}
+        """(control part, traffic) -> groups of moves that concern no letter on the road, with masks."""
         self._steps: dict[Hashable, tuple[Step, ...]] = {}
         self._unread: dict[int, tuple[frozenset[int], int]] = {}
         """Control part -> the envelopes that nobody reads, and a mask without their fields."""
         self._clients, self._twins = clients(world), twins(world)
-        self._fields = Numbering[Envelope]()
+        self._fields = Numbering[tuple[Envelope, Hashable]]()
         """Numbers the road's fields. Equal letters from different twins share one."""
         self._parts = [self._mask(each) for each in self._twins]
         """For each twin, the part of a node with the control part, its variables and the letters to it."""
@@ -75,6 +78,7 @@ class Graph:
         self._client_part = reduce(or_, map(self._mask, self._clients), _MASK)
         self._unit, self._refunds = cache(self._unit_of), cache(self._refunds_for)
         self._forgotten, self._anonymous = cache(self._without_finished), cache(self._anonymous_part)
+        self._sorting, self._by_channel = cache(self._sorting_of), cache(self._sorted_road)
         self._anonymous_parts = Numbering[Hashable]()
         self._representative, self._representatives = cache(self._first_like), dict[Hashable, Node]()
 
@@ -92,18 +96,22 @@ class Graph:
         """The steps from a state, in groups, each with the position of its letter or else 0."""
         known, masks, found = self._steps, self._masks, []
         postpone = self.postpones_crashes and len(set(map(masks.get, road))) > 1
-        for at, envelope in enumerate(road if self._reorders else road[:1]):
-            if at and road.index(envelope) < at:
-                continue  # An equal letter has the same steps.
+        turn = self.takes_turns and road and not self._controls.values[node & _MASK].agenda and masks[road[0]]
+        for at in self._world.places(road):
+            envelope = road[at]
+            if (at and road.index(envelope) < at) or (turn and masks[envelope] != turn):
+                continue  # An equal letter has the same steps, and another process's must wait.
             if (steps := known.get(cause := (node & masks[envelope], envelope, postpone))) is None:
                 steps = known[cause] = self._letter_steps(node, envelope, postpone)
             found.append((at, steps))
-        busy = bool(road)
-        if (offers := self._offers.get((node & _MASK, busy))) is None:
-            offers = self._offers[node & _MASK, busy] = self._other_moves(self.state(node, road))
-        for move, mask in offers:
-            if (steps := known.get(other := (node & mask, busy, move))) is None:
-                steps = known[other] = self._learn(node, self.state(node, road), [move])
+        traffic = self._world.traffic(road)
+        if (offers := self._offers.get((node & _MASK, traffic))) is None:
+            offers = self._offers[node & _MASK, traffic] = self._other_moves(self.state(node, road))
+        for moves, mask in offers:
+            if turn and mask != turn:
+                continue
+            if (steps := known.get(other := (node & mask, traffic, moves[0]))) is None:
+                steps = known[other] = self._learn(node, self.state(node, road), moves)
             found.append((0, steps))
         return found
 
@@ -131,26 +139,38 @@ class Graph:
         return self.node(self._world.forgetting(state, set(self._clients) - active), ())
 
     def refunds(self, node: Node) -> list[int]:
-        """What to add to a node to give back some of the delays and holds that the enemy has used."""
+        """What to add to a node to give back some of the delays, holds and lies that the enemy has used."""
         return self._refunds(node & _MASK)
 
     def _refunds_for(self, control: int) -> list[int]:
         used = self._controls.values[control]
-        fewer = product(range(used.delays + 1), range(len(used.held), used.holds + 1))
-        others = {self._controls(used._replace(delays=delays, holds=holds)) for delays, holds in fewer}
+        fewer = product(range(used.delays + 1), range(len(used.held), used.holds + 1), range(used.lies + 1))
+        others = {self._controls(used._replace(delays=d, holds=h, lies=lies)) for d, h, lies in fewer}
         return [other - control for other in others - {control}]
 
     def key(self, node: Node, road: Road) -> Hashable:
         """The same value for states that the search need not tell apart.
 
-        It leaves out the order of a road that the enemy reorders, and which twin is which.
+        It leaves out the order of letters as far as the enemy can change it, and which twin is which.
         """
+        node += self._sorting(node & _MASK)
         if not self._reorders:
+            road = self._by_channel(road) if self._world.enemy.channels else road
             return (node, road) if road else self.without_finished_clients(node)
         if not self._twins:
             return node
         part = node & self._twin_part
         return node - part + self._representative(part)
+
+    def _sorted_road(self, road: Road) -> Road:
+        return tuple(sorted(road, key=None if self._reorders else lambda each: self._world.envelope(each)[:2]))
+
+    def _sorting_of(self, control: int) -> int:
+        """What to add to a node to sort the letters for the next round, if their order does not matter."""
+        if not (self._world.setup.whole and (self._reorders or self._world.enemy.channels)):
+            return 0
+        state = self._controls.values[control]
+        return self._controls(state._replace(later=self._sorted_road(state.later))) - control
 
     def _first_like(self, part: Node) -> Node:
         """The first part of a node that differs from this one only in which twin is which."""
@@ -166,7 +186,7 @@ class Graph:
 
         inbox = frozenset(
             (sender, letter, copies)
-            for at, (sender, _, letter) in enumerate(self._fields.values)
+            for at, ((sender, _, letter), _) in enumerate(self._fields.values)
             if (copies := (part >> (self._road_shift + _COUNT_BITS * at)) & _COUNT_MASK)
         )
         control = state._replace(
@@ -190,7 +210,8 @@ class Graph:
         if not self._reorders:
             return 0
         letter = self._world.envelope(envelope)
-        field = self._fields(letter._replace(sender=self._twins[0]) if letter.sender in self._twins else letter)
+        letter = letter._replace(sender=self._twins[0]) if letter.sender in self._twins else letter
+        field = self._fields((letter, self._world.traffic((envelope,))))
         return 1 << self._road_shift + _COUNT_BITS * field
 
     def _field(self, envelope: int) -> int:
@@ -214,9 +235,14 @@ class Graph:
         mask = ~reduce(or_, map(self._field, unread), 0)
         return self._unread.setdefault(node & _MASK, (unread, mask))
 
-    def _other_moves(self, state: State) -> list[tuple[Move, int]]:
-        world = self._world
-        return [(move, self._mask(world.actor(state, move))) for move in world.other_moves(state)]
+    def _other_moves(self, state: State) -> list[tuple[list[Move], int]]:
+        """A whole enemy has many lies, and most have the same result. Those to one process form a group."""
+        world, groups = self._world, dict[Hashable, tuple[list[Move], int]]()
+        for move in world.other_moves(state):
+            mask = self._mask(world.actor(state, move))
+            group = mask if move.kind == "lie" and world.setup.whole else move
+            groups.setdefault(group, ([], mask))[0].append(move)
+        return list(groups.values())
 
     def _learn(self, node: Node, state: State, moves: Sequence[Move]) -> tuple[Step, ...]:
         """These moves and their crashes, without those that have the same result as an earlier one.
@@ -225,8 +251,11 @@ class Graph:
         """
         world, steps = self._world, dict[Hashable, Step]()
         seen, before = world.as_goals_see(state), node % (1 << self._road_shift)
+        unchanged = state._replace(road=())
         for move in (*moves, *world.crashes(state, moves)):
             after = world.change(state, move)
+            if move.kind == "lie" and after._replace(lies=state.lies, lied_to=state.lied_to) == unchanged:
+                continue
             sent = after.road[: world.setup.road + 1]  # This jams the road, and more could overflow a field.
             for envelope in sent:
                 if envelope not in self._masks:

@@ -158,7 +158,7 @@ class OrdersMachine(Machine):
             for role in self.setup.roles
         }
         named = {each.name: each for each in people}
-        return {**self.setup.constants, **named, **groups, "traitors": traitors, "crashes": crashes}
+        return {"now": 0, **self.setup.constants, **named, **groups, "traitors": traitors, "crashes": crashes}
 
     def failing_items(self, goal: Goal, view: Mapping[str, Any]) -> Iterator[Any]:
         """The values of `it` for which a goal fails. A goal without `each` has the single item None."""

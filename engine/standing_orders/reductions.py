@@ -7,13 +7,15 @@ from collections.abc import Collection, Iterator
 from dataclasses import fields
 from typing import Final
 
-from engine.standing_orders.setup import Enemy
+from engine.standing_orders.setup import SEALS, Enemy
 from engine.standing_orders.syntax import Code
 from engine.standing_orders.world import World
 
 _SENDER: Final = "sender"
-_SAFE_IN_ANY_ORDER: Final = ("captures", "delays", "reorders", "crashes", "victims", "restarts", "repeats")
+_ALWAYS_SAFE: Final = ("captures", "reorders", "channels", "crashes", "victims", "restarts", "cuts", "repeats")
+_SAFE_IN_ANY_ORDER: Final = (*_ALWAYS_SAFE, "delays", "any_time")
 _SAFE_FOR_CLIENTS: Final = (*_SAFE_IN_ANY_ORDER, "holds", "traitors")
+_SAFE_IN_TURNS: Final = (*_ALWAYS_SAFE, "traitors", "lies")
 """The powers under which the reductions are safe. A new power switches them off until it is listed here."""
 
 
@@ -23,7 +25,7 @@ def clients(world: World) -> tuple[int, ...]:
     Once a client has no letter under way and no timer, it never acts again.
     """
     lists = [_receivers(world, name) for _, _, code in _lines(world) for name, _ in code.sends]
-    if not _has_only(world, *_SAFE_FOR_CLIENTS) or None in lists:
+    if _is_timed(world) or not _has_only(world, *_SAFE_FOR_CLIENTS) or None in lists:
         return ()
     addressed = frozenset[str]().union(*filter(None, lists))
     return tuple(process for process, name in enumerate(world.machine.names) if name not in addressed)
@@ -56,16 +58,38 @@ def crashes_can_wait(world: World) -> bool:
     return final and _any_order_ends(world) and not _goals_read(world, enemy.victims, "crashes")
 
 
+def take_turns(world: World) -> bool:
+    """Whether it is enough to let each process read all of a round's letters before the next one begins.
+
+    What they send waits for the next round, so they cannot affect each other (partial-order reduction). The
+    exception is a seal, which traitors can use as soon as they have seen it.
+    """
+    setup = world.setup
+    if not (setup.whole and setup.rounds and (world.enemy.reorders or world.enemy.channels)):
+        return False
+    shares_seals = (
+        world.enemy.traitors and setup.sealed and any(SEALS in each for each in setup.letters.values())
+    )
+    watched = any(goal.when == "never" for goal in setup.goals)
+    has_timers = any(code.calls("start_timer") for _, _, code in _lines(world))
+    return _has_only(world, *_SAFE_IN_TURNS) and not (shares_seals or watched or has_timers)
+
+
+def _is_timed(world: World) -> bool:
+    return bool(world.setup.rounds or world.setup.clock)
+
+
 def _any_order_ends(world: World) -> bool:
     """Whether the enemy chooses freely among all letters, and every run ends."""
-    free = _has_only(world, *_SAFE_IN_ANY_ORDER) and not world.setup.targets
+    free = _has_only(world, *_SAFE_IN_ANY_ORDER) and not _is_timed(world)
+    free = free and (world.setup.whole or not world.setup.targets)
     return world.enemy.reorders and free and not world.machine.may_loop()
 
 
 def _has_only(world: World, *powers: str) -> bool:
-    """Whether there are no rounds, and the enemy has no other powers than these."""
+    """Whether the enemy has no other powers than these."""
     others = {each.name for each in fields(Enemy)}.difference(powers)
-    return not world.setup.rounds and all(getattr(world.enemy, each) == getattr(Enemy, each) for each in others)
+    return all(getattr(world.enemy, each) == getattr(Enemy, each) for each in others)
 
 
 def _goals_read(world: World, processes: Collection[str], *others: str) -> bool:
@@ -77,6 +101,8 @@ def _goals_read(world: World, processes: Collection[str], *others: str) -> bool:
 def _are_alike(world: World, group: list[str]) -> bool:
     setup, role = world.setup, world.setup.cast[group[0]]
     if set(group) & set(setup.latecomers) or _goals_read(world, group):
+        return False
+    if any(code.reads & set(group) for code in setup.targets.values()):
         return False
     if any("me" in first.reads for first in setup.roles[role].variables.values()):
         return False

@@ -4,10 +4,13 @@ import gc
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
+from itertools import chain
 from typing import Final
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.standing_orders.asynchronous.search import AsynchronousSearch
+from engine.standing_orders.beyond import random_attack
+from engine.standing_orders.plans import lifted
 from engine.standing_orders.setup import Orders, Setup
 from engine.standing_orders.simplest import SimplestSearch
 from engine.standing_orders.syntax import CodeError
@@ -46,19 +49,52 @@ def _gc_paused() -> Iterator[None]:
 
 @_gc_paused()
 def verdict(setups: Sequence[Setup], orders: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> Verdict:
-    """Whether orders hold in all these setups. The attack is from the first in which they fail."""
-    states, unknown, limits = 0, False, replace(limits, states=limits.states * STATE_FACTOR)
-    grew = ""
-    for setup in setups:
-        search = (AsynchronousSearch if setup.enemy.asynchronous else SimplestSearch)(
-            World(setup, orders), limits, states
-        )
+    """Whether orders hold in all these setups. The attack is the first that is found, in this order:
+
+    1. Each narrow enemy looks for a simple run.
+    2. Each whole enemy tries every run, or every one within its bounds.
+    3. Those with bounds try long random runs beyond them.
+    """
+    searches = _Searches(orders, replace(limits, states=limits.states * STATE_FACTOR))
+    attacks = chain(
+        (searches.attack(World(setup, orders, narrow)) for setup in setups for narrow in setup.narrow),
+        map(searches.any_attack, setups),
+        (
+            random_attack(World(setup, orders), limits)
+            for setup in setups
+            if setup.searched and not searches.stopped
+        ),
+    )
+    try:
+        attack = next(filter(None, attacks), None)
+    except CodeError as error:
+        return Verdict(None, searches.states, error=error)
+    if attack:
+        return Verdict(False, searches.states, attack)
+    return Verdict(None if searches.stopped or limits.stopped else True, searches.states, grew=searches.grew)
+
+
+class _Searches:
+    """Adds up the searches for one verdict. They share its limits."""
+
+    def __init__(self, orders: Orders, limits: SearchLimits) -> None:
+        self._orders, self._limits = orders, limits
+        self.states, self.stopped, self.grew = 0, False, ""
+
+    def attack(self, world: World) -> Trace | None:
+        """An attack by the narrow part of a world's enemy, if it has one."""
+        kind = AsynchronousSearch if world.narrow.enemy.asynchronous else SimplestSearch
+        search = kind(world.narrow, self._limits, self.states)
         try:
-            attack = search.run()
-        except CodeError as error:
-            return Verdict(None, states + search.visited, error=error)
-        states, unknown = states + search.visited, unknown or search.stopped
-        grew = grew or search.grew
-        if attack:
-            return Verdict(False, states, attack)
-    return Verdict(None if unknown else True, states, grew=grew)
+            found = search.run()
+        finally:
+            self.states += search.visited
+        self.stopped, self.grew = self.stopped or search.stopped, self.grew or search.grew
+        return lifted(found, world) if found and world.focus else found
+
+    def any_attack(self, setup: Setup) -> Trace | None:
+        """Ignored letters leave the road. If a process could read them later after all, search again."""
+        found = self.attack(world := World(setup, self._orders, setup.searched))
+        if not found and setup.whole and world.narrow.stopped_ignoring:
+            return self.any_attack(replace(setup, keeps_ignored=True))
+        return found

@@ -1,7 +1,7 @@
 """The player's orders, and everything else that decides how they run: roles, cards, goals and the enemy."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, Final, Literal, NamedTuple
 
 from engine.standing_orders.syntax import Code
@@ -15,6 +15,9 @@ EVENTS: Final = (START, TIMER, RESTART, DAWN)
 
 SEALS: Final = "seals"
 """The field that lists who has sealed a letter. A traitor cannot put a loyal name into it."""
+
+ANY: Final = 99
+"""The budget of a power that has no limit. No run that is played or searched uses this much."""
 
 
 class Line(NamedTuple):
@@ -99,6 +102,9 @@ class Enemy:
         repeats: whether they may send more than one of them to the same process.
         asynchronous: whether it may hold back and copy any number of letters, and let timers run out at any
             moment. `captures` must be None, and there can be no rounds, traitors or latecomers.
+        channels: whether letters may overtake those between other processes. `reorders` includes this.
+        any_time: whether a held letter may arrive, and a latecomer start, while letters are on the road.
+        cuts: whether a crash can also come between the letters of one line.
     """
 
     captures: int | None = 0
@@ -112,6 +118,26 @@ class Enemy:
     lies: int = 0
     repeats: bool = True
     asynchronous: bool = False
+    channels: bool = False
+    any_time: bool = False
+    cuts: bool = False
+
+
+@dataclass(frozen=True, eq=False)
+class Narrow:
+    """A part of a whole enemy. `targets` replaces that of the `Setup`, and `constants` overrides some."""
+
+    enemy: Enemy
+    targets: Mapping[str, Code]
+    constants: Mapping[str, Any] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class Clock:
+    """A letter takes up to `max_delay`. The variable `timer` has the length of a timer when it is started."""
+
+    max_delay: int
+    timer: str
 
 
 @dataclass(frozen=True, eq=False)
@@ -130,10 +156,12 @@ class Setup:
         targets: "capture", "hold" or "lie" -> the condition on a letter's `sender`, `receiver` and `kind`, if
             any. That for a lie can also read the `round` and the `seals`.
         loopback: whether a letter to oneself travels like any other. If not, it is dropped.
-        whole: whether the enemy is a whole fault model. A letter then stays on the road while its receiver
-            ignores it, as that may change.
+        whole: whether the enemy is a whole fault model.
         bounds: role -> how many different letters of one kind each of its processes may send, in the runs
             that are all tried against an asynchronous enemy.
+        keeps_ignored: whether a letter stays on the road while its receiver ignores it, as that may change.
+        narrow: the parts of the enemy that are tried first. They choose the run to show, and never grant a win.
+        searched: the part of the enemy whose runs are all tried, if it has `ANY` lies or delays.
     """
 
     cast: Mapping[str, str]
@@ -152,3 +180,11 @@ class Setup:
     loopback: bool = False
     whole: bool = False
     bounds: Mapping[str, int] = field(default_factory=dict)
+    keeps_ignored: bool = False
+    narrow: tuple[Narrow, ...] = ()
+    searched: Narrow | None = None
+    clock: Clock | None = None
+
+    def narrowed(self, to: Narrow) -> "Setup":
+        constants = {**self.constants, **to.constants}
+        return replace(self, enemy=to.enemy, targets=to.targets, constants=constants, narrow=(), searched=None)

@@ -11,9 +11,11 @@ from typing import Final
 
 from engine.oracle.question import SearchLimits
 from engine.standing_orders.graph import Graph, Node, Road, Served, Step, served
+from engine.standing_orders.growth import is_exhausted, largest_variable
+from engine.standing_orders.state import Move, State
 from engine.standing_orders.tidy import tidied
 from engine.standing_orders.trace import Trace, is_idle, play
-from engine.standing_orders.world import Move, State, World
+from engine.standing_orders.world import World
 
 Key = Hashable
 """See `Graph.key`."""
@@ -59,12 +61,14 @@ class SimplestSearch:
                 if (route := routes[key])[0] < rank or self._is_subsumed(route):
                     continue
                 self.visited += 1
-                if limits.should_stop(self._earlier + self.visited) or self._size > 2 * limits.states:
-                    self.stopped = True
+                too_large = self._size > 2 * limits.states or (world.setup.whole and is_exhausted(world))
+                if limits.should_stop(self._earlier + self.visited) or too_large:
+                    self.stopped, self.grew = True, largest_variable(world) * world.setup.whole
                     return None
                 if (last_moves := self._visit(key, route)) is not None:
                     attack = play(world, [*self._path(key), *last_moves])
-                    return tidied(attack) if self._graph.postpones_crashes else attack
+                    is_shuffled = self._graph.postpones_crashes or self._graph.takes_turns
+                    return tidied(attack) if is_shuffled else attack
         return self._livelock()
 
     def _is_subsumed(self, route: _Route) -> bool:
@@ -88,7 +92,8 @@ class SimplestSearch:
         """Queue the successors of a state. If it fails instead, return any moves that show that."""
         world, graph, routes, reorders = self._world, self._graph, self._routes, self._world.enemy.reorders
         rank, node, road, _, last, _ = route
-        may_fail = not last or last.notable or world.setup.rounds or len(road) > world.setup.road
+        is_timed = world.setup.rounds or world.setup.clock
+        may_fail = not last or last.notable or is_timed or len(road) > world.setup.road
         if may_fail and world.violation(graph.state(node, road)):
             return []
         if not road:
@@ -142,7 +147,8 @@ class SimplestSearch:
         calm = any(not each.road for each in states)
 
         def waiting(state: State) -> Iterator[Served]:
-            yield from (("deliver", each) for each in state.road if self._world.enemy.reorders)
+            enemy = self._world.enemy
+            yield from (("deliver", each) for each in state.road if enemy.reorders or enemy.channels)
             for kind, items in (("timeout", state.timers), ("release", state.held), ("wake", state.asleep[:1])):
                 yield from ((kind, each) for each in items if calm)
 

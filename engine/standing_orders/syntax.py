@@ -74,14 +74,14 @@ class Code:
     def sends(self) -> list[tuple[str, str]]:
         """For each `send`, the name that says to whom ("" for any other expression), and the kind of letter."""
         found = []
-        for node in self._nodes:
+        for node in self.nodes:
             match node:
                 case ast.Call(ast.Name("send"), [receivers, ast.Name(kind)]):
                     found.append((receivers.id if isinstance(receivers, ast.Name) else "", kind))
         return found
 
     def calls(self, name: str) -> bool:
-        functions = (node.func for node in self._nodes if isinstance(node, ast.Call))
+        functions = (node.func for node in self.nodes if isinstance(node, ast.Call))
         return any(isinstance(each, ast.Name) and each.id == name for each in functions)
 
     @property
@@ -94,15 +94,15 @@ class Code:
     @property
     def attributes(self) -> frozenset[str]:
         """The names that follow a dot."""
-        return frozenset(node.attr for node in self._nodes if isinstance(node, ast.Attribute))
+        return frozenset(node.attr for node in self.nodes if isinstance(node, ast.Attribute))
 
     @cached_property
     def names(self) -> tuple[str, ...]:
         """All that it may read or assign to, and a few more."""
-        return tuple(sorted({node.id for node in self._nodes if isinstance(node, ast.Name)}))
+        return tuple(sorted({node.id for node in self.nodes if isinstance(node, ast.Name)}))
 
     @cached_property
-    def _nodes(self) -> list[ast.AST]:
+    def nodes(self) -> list[ast.AST]:
         return [node for each in self.body for node in ast.walk(each)]
 
 

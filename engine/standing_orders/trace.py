@@ -5,7 +5,8 @@ from dataclasses import dataclass
 from itertools import takewhile
 from typing import Final, Literal
 
-from engine.standing_orders.world import Failure, Move, State, World
+from engine.standing_orders.state import Failure, Move, State
+from engine.standing_orders.world import World
 
 MAX_STEPS: Final = 300
 """After this many steps beyond the given moves, a run is cut off without a result."""

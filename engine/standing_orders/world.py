@@ -4,144 +4,64 @@ It differs from the engine's other models in the enemy's powers: a crash can com
 that runs out while letters are on the road counts as a trick.
 """
 
-from collections.abc import Collection, Hashable, Iterator, Sequence
+from collections.abc import Collection, Hashable, Sequence
 from functools import cache
-from itertools import permutations, product
-from typing import Any, Final, Generic, Literal, NamedTuple, TypeVar, get_args
+from typing import Any, Final, get_args
 
 from engine.actions import Choose
+from engine.cached import cached_property
 from engine.configuration import Choice, Option, Subject
 from engine.events import RestartTimer, Send
 from engine.journal import Entry
 from engine.model import Transitions
 from engine.owner import SCHEDULER
-from engine.standing_orders.interpreter import evaluate, items_of
-from engine.standing_orders.machine import LineResult, Variables, machine_of
-from engine.standing_orders.setup import DAWN, RESTART, SEALS, START, TIMER, Block, Letter, Orders, Setup
-from engine.standing_orders.syntax import CodeError
+from engine.standing_orders.clock import Letters, Timeline
+from engine.standing_orders.interpreter import evaluate
+from engine.standing_orders.lies import possible_lies
+from engine.standing_orders.machine import Variables, machine_of
+from engine.standing_orders.setup import (
+    DAWN,
+    RESTART,
+    SEALS,
+    START,
+    TIMER,
+    Block,
+    Letter,
+    Narrow,
+    Orders,
+    Setup,
+)
+from engine.standing_orders.state import ON_ROAD, Envelope, Failure, Kind, Move, Numbering, Reaction, State
 
-T = TypeVar("T", bound=Hashable)
-
-MAX_LIES: Final = 500
-"""The most letters that the traitors may have to choose from."""
 JAM: Final = "jam"
 """The failure in which more letters are sent than fit on the road."""
 
-Kind = Literal["event", "deliver", "wake", "release", "timeout", "bell", "capture", "hold", "lie", "copy"]
 _KINDS: Final = get_args(Kind)
-"""In the order in which a run without an enemy prefers them."""
-ON_ROAD: Final = ("deliver", "capture", "hold")
-"""The moves that take a letter off the road."""
 
 Cause = tuple[int, int, str | int, int]
-"""What decides a reaction: the process, the number of its variables, the event, and the round."""
-
-
-class Envelope(NamedTuple):
-    sender: int
-    receiver: int
-    letter: Letter
-
-
-class State(NamedTuple):
-    """The state of a run. Variables and envelopes are replaced by their numbers, to keep it small.
-
-    Attributes:
-        locals: each process's variables.
-        road: the letters that can arrive now, oldest first.
-        timers: the processes whose timers are running, oldest first.
-        agenda: the (process, event) pairs that come before anything else, such as the starts.
-        captures, delays, holds, crashes, lies: how many the enemy has used. Unlimited captures are not counted.
-        down: the processes that have crashed for good.
-        round: from 1, if there are rounds. It is one more than their number once dawn is due.
-        later: the letters for the next round.
-        seen: the sealed letters that the traitors have received.
-        held: the letters that the enemy holds back, oldest first.
-        asleep: the latecomers who have not started yet.
-        deaf: the (process, kind of letter) pairs that are ignored.
-        lied_to: the processes that have had their one lie, if the enemy has no `repeats`.
-    """
-
-    locals: tuple[int, ...]
-    road: tuple[int, ...] = ()
-    timers: tuple[int, ...] = ()
-    agenda: tuple[tuple[int, str], ...] = ()
-    captures: int = 0
-    delays: int = 0
-    holds: int = 0
-    crashes: int = 0
-    lies: int = 0
-    down: frozenset[int] = frozenset()
-    round: int = 0
-    later: tuple[int, ...] = ()
-    seen: frozenset[Letter] = frozenset()
-    held: tuple[int, ...] = ()
-    asleep: tuple[int, ...] = ()
-    deaf: frozenset[tuple[int, str]] = frozenset()
-    lied_to: frozenset[int] = frozenset()
-
-
-class Move(NamedTuple):
-    """One step of a run.
-
-    Attributes:
-        kind: "event" runs the first item of the agenda, "wake" starts a latecomer, "release" delivers a
-            held letter, "copy" holds back a copy of a letter, and "bell" ends a round.
-        subject: a position on the road or in `held`, a process, or an index into `World.lies`.
-        crash: the process crashes after this many lines of its block; None if it does not.
-    """
-
-    kind: Kind
-    subject: int = 0
-    crash: int | None = None
-
-    @property
-    def label(self) -> str:
-        """Its name in saved games."""
-        return f"{self.kind} {self.subject}" + ("" if self.crash is None else f", crash after {self.crash}")
-
-
-class Failure(NamedTuple):
-    """The id of the goal that fails, and the item that it fails for."""
-
-    goal: str
-    item: Any = None
-
-
-class Reaction(NamedTuple):
-    """A process's reaction: its `event`, the `envelope` if that is a letter, and the lines that run."""
-
-    process: int
-    event: str
-    envelope: Envelope | None
-    lines: tuple[LineResult, ...]
+"""What decides a reaction: the process, the number of its variables, the event, and the round or time."""
 
 
 def _without(items: tuple[int, ...], at: int) -> tuple[int, ...]:
     return items[:at] + items[at + 1 :]
 
 
-class Numbering(Generic[T]):
-    """Gives each distinct value a small number."""
-
-    def __init__(self) -> None:
-        self.values: list[T] = []
-        self._numbers: dict[T, int] = {}
-
-    def __call__(self, value: T) -> int:
-        number = self._numbers.setdefault(value, len(self.values))
-        if number == len(self.values):
-            self.values.append(value)
-        return number
-
-
 class World(Transitions[State]):
     """Its methods raise `CodeError` if a card or a goal does."""
 
-    def __init__(self, setup: Setup, orders: Orders) -> None:
-        self.setup, self.orders, self.enemy = setup, orders, setup.enemy
+    def __init__(
+        self, setup: Setup, orders: Orders, focus: Narrow | None = None, like: "World | None" = None
+    ) -> None:
+        """`focus` is the enemy of `narrow`. The states of a world `like` this one are valid in both."""
+        self.setup, self.orders, self.enemy, self.focus = setup, orders, setup.enemy, focus
         self.machine = machine = machine_of(setup, orders)
-        self._variables, self._envelopes = Numbering[Variables](), Numbering[Envelope]()
+        self._variables: Numbering[Variables] = like._variables if like else Numbering()
+        self._letters: Letters = like._letters if like else Numbering()
+        self._timeline = setup.clock and Timeline(setup.clock, machine, self._letters)
+        self.met: set[tuple[int, int]] = set()
+        """Each process with each of the variables that it has had so far."""
+        self.stopped_ignoring = False
+        """Whether a process has begun to read a kind of letter again. It may have missed some then."""
         self.traitors = tuple(map(machine.names.index, self.enemy.traitors))
         self._victims = frozenset(map(machine.names.index, self.enemy.victims))
         # A reaction depends only on the process's own state, so few are ever computed.
@@ -154,6 +74,11 @@ class World(Transitions[State]):
         self._read_by_goals = frozenset[str]().union(*(code.attributes for code in codes))
         self._like: dict[tuple[int, Variables], int] = {}
 
+    @cached_property
+    def narrow(self) -> "World":
+        """The same world with only the part of the enemy that is in `focus`."""
+        return World(self.setup.narrowed(self.focus), self.orders, like=self) if self.focus else self
+
     def variables(self, state: State) -> list[Variables]:
         return [self._variables.values[number] for number in state.locals]
 
@@ -161,11 +86,12 @@ class World(Transitions[State]):
         return self._variables.values[local]
 
     def envelope(self, number: int) -> Envelope:
-        return self._envelopes.values[number]
+        return self._letters.values[number][0]
 
     def view(self, state: State) -> dict[str, Any]:
         """The names that a goal can read."""
-        return self.machine.view(self.variables(state), tuple(state.down), state.crashes)
+        names = self.machine.view(self.variables(state), tuple(state.down), state.crashes)
+        return names | {"now": state.round} if self._timeline else names
 
     def initial(self) -> State:
         return self._initial()
@@ -178,7 +104,7 @@ class World(Transitions[State]):
         return first._replace(deaf=first.deaf.union(*deaf))
 
     def _deaf_to(self, process: int, local: int) -> frozenset[tuple[int, str]]:
-        kinds = () if self.setup.whole else self.machine.ignored(process, self._variables.values[local])
+        kinds = () if self.setup.keeps_ignored else self.machine.ignored(process, self.values_of(local))
         return frozenset((process, kind) for kind in kinds)
 
     def _due_for(self, event: str, down: frozenset[int]) -> tuple[tuple[int, str], ...]:
@@ -191,7 +117,7 @@ class World(Transitions[State]):
 
     def moves(self, state: State) -> list[Move]:
         """All possible moves. If the run goes on by itself, the first is what happens without an enemy."""
-        places = range(len(state.road) if self.enemy.reorders else min(1, len(state.road)))
+        places = self.places(state.road)
         moves = [*(move for at in places for move in self.letter_moves(state, at)), *self.other_moves(state)]
         moves.sort(key=lambda move: _KINDS.index(move.kind))
         if state.held and 0 < len(state.asleep) < len(self.setup.latecomers):
@@ -201,6 +127,17 @@ class World(Transitions[State]):
         if self.enemy.asynchronous and not state.agenda:
             moves += (Move(kind, at) for kind in ("hold", "copy") for at in places)
         return moves
+
+    def places(self, road: tuple[int, ...]) -> Sequence[int]:
+        """The positions of the letters that may arrive next."""
+        if self.enemy.channels and not self.enemy.reorders:
+            channels = [self.envelope(each)[:2] for each in road]
+            return [at for at, each in enumerate(channels) if channels.index(each) == at]
+        return range(len(road) if self.enemy.reorders else min(1, len(road)))
+
+    def traffic(self, road: tuple[int, ...]) -> Hashable:
+        """All that `other_moves` depends on in a road, unless the enemy is asynchronous."""
+        return self._timeline.deadline(road) if self._timeline else bool(road)
 
     def letter_moves(self, state: State, at: int) -> list[Move]:
         """What can happen to the letter at a position on the road, if it is its turn."""
@@ -225,16 +162,17 @@ class World(Transitions[State]):
         if state.agenda:
             return [Move("event")]
         moves = []
-        if not state.road:
+        if not state.road or self.enemy.any_time:
             moves += [Move("wake", process) for process in state.asleep[:1]]
             moves += [Move("release", at) for at in range(len(state.held))]
         # To do this more often, an asynchronous enemy holds letters back. It could otherwise jam the road.
         has_room = self.enemy.asynchronous and 2 * len(state.road) <= self.setup.road
-        if not state.road or has_room or state.delays < self.enemy.delays:
+        if not state.road or has_room or self._timeline or state.delays < self.enemy.delays:
             moves += [Move("timeout", process) for process in state.timers]
-        if not state.road and 0 < state.round <= self.setup.rounds:
+        round_is_over = not state.road and 0 < state.round <= self.setup.rounds
+        if round_is_over or (self._timeline and self._timeline.can_pass(state)):
             moves.append(Move("bell"))
-        if state.lies < self.enemy.lies and state.round <= self.setup.rounds:
+        if state.lies < self.enemy.lies and (self._timeline or state.round <= self.setup.rounds):
             moves += [
                 Move("lie", at)
                 for at, number in enumerate(self.lies(state))
@@ -244,34 +182,39 @@ class World(Transitions[State]):
         return moves
 
     def crashes(self, state: State, moves: Sequence[Move]) -> list[Move]:
-        """These moves with a crash after each number of lines, if the enemy can cause one."""
+        """These moves with a crash at each moment of their reactions, if the enemy can cause one."""
         causes = ((move, self._cause(state, move)) for move in moves if state.crashes < self.enemy.crashes)
         return [
-            move._replace(crash=lines)
+            move._replace(crash=crash)
             for move, cause in causes
             if cause and cause[0] in self._victims
-            for lines in range(self.line_count(cause) + 1)
+            for crash in (*range(self.line_count(cause) + 1), *self._react(*cause).cuts() * self.enemy.cuts)
         ]
 
     def tricks(self, state: State, move: Move) -> int:
         """How many of the enemy's powers a move uses. Choosing which letter comes first is free."""
-        trick = move.kind in ("capture", "hold", "lie", "copy") or (move.kind == "timeout" and bool(state.road))
+        trick = move.kind in ("capture", "hold", "lie", "copy") or self.is_delay(state, move)
         return trick + (move.crash is not None)
+
+    def is_delay(self, state: State, move: Move) -> bool:
+        """Whether a move keeps the letters on the road waiting."""
+        return bool(state.road) and move.kind == ("bell" if self._timeline else "timeout")
 
     def _cause(self, state: State, move: Move) -> Cause | None:
         """The arguments of `_reaction` for a move; None if nobody reacts."""
         event: str | int
         match move.kind:
             case "deliver" | "release" | "lie":
-                letters = {"deliver": state.road, "release": state.held}.get(move.kind) or self.lies(state)
-                process, event = self.envelope(letters[move.subject]).receiver, letters[move.subject]
+                event = self.letters_for(state, move)[move.subject]
+                process = self.envelope(event).receiver
             case "timeout" | "wake":
                 process, event = move.subject, TIMER if move.kind == "timeout" else START
             case "event":
                 process, event = state.agenda[0]
             case _:
                 return None
-        return process, state.locals[process], event, min(state.round, self.setup.rounds)
+        time = state.round if self._timeline else min(state.round, self.setup.rounds)
+        return process, state.locals[process], event, time
 
     def actor(self, state: State, move: Move) -> int | None:
         """The process that reacts in a move."""
@@ -288,7 +231,7 @@ class World(Transitions[State]):
 
     def _reaction(self, process: int, local: int, event: str | int, round_: int) -> Reaction:
         """`event` is a name, or the number of an envelope."""
-        given, envelope = {"round": round_}, None
+        given, envelope = {"round": min(round_, self.setup.rounds)}, None
         if isinstance(event, int):
             envelope = self.envelope(event)
             event, given = (
@@ -302,20 +245,23 @@ class World(Transitions[State]):
         self, cause: Cause, crash: int | None
     ) -> tuple[int, tuple[int, ...], bool | None, frozenset[Letter]]:
         """The new variables, the letters to loyal processes, the timer, and the sealed letters to traitors."""
-        process, local, *_ = cause
-        lines, timer = self._react(*cause).lines[:crash], None
+        process, local, _, time = cause
+        lines, timer = self._react(*cause).until(crash).lines, None
+        due = time + self.setup.clock.max_delay if self.setup.clock else 0
         variables = lines[-1].variables if lines else self._variables.values[local]
         sent, seen = [], set()
         for command in (command for line in lines for command in line.commands):
             if not isinstance(command, Send):
                 timer = isinstance(command, RestartTimer)
             elif command.receiver not in self.traitors:
-                sent.append(self._envelopes(Envelope(process, command.receiver, command.payload)))
+                sent.append(self._letters((Envelope(process, command.receiver, command.payload), due)))
             elif self.setup.sealed and SEALS in self.setup.letters[command.payload.kind]:
                 seen.add(command.payload)
         if crash is not None:
             variables, timer = self.machine.after_crash(process, variables), False
-        return self._variables(variables), tuple(sent), timer, frozenset(seen)
+        self.met.add((process, after := self._variables(variables)))
+        self.stopped_ignoring |= not self._deaf(process, local) <= self._deaf(process, after)
+        return after, tuple(sent), timer, frozenset(seen)
 
     def after(self, state: State, move: Move) -> State:
         """The state after one of `moves`."""
@@ -326,6 +272,8 @@ class World(Transitions[State]):
 
     def change(self, state: State, move: Move) -> State:
         """Like `after`, but the road has only the letters that the move puts on it."""
+        if move.kind == "bell" and self._timeline:
+            return self._timeline.passed(state)._replace(road=())
         if move.kind == "bell" and state.round == self.setup.rounds:
             return state._replace(round=state.round + 1, later=(), agenda=self._due(DAWN, state.down))
         if move.kind == "bell":
@@ -348,7 +296,7 @@ class World(Transitions[State]):
             locals=(*state.locals[:process], local, *state.locals[process + 1 :]),
             timers=timers,
             agenda=agenda,
-            delays=state.delays + (move.kind == "timeout" and bool(state.road)),
+            delays=state.delays + self.is_delay(state, move),
             crashes=state.crashes + (move.crash is not None),
             lies=state.lies + (move.kind == "lie"),
             lied_to=state.lied_to | {process}
@@ -359,9 +307,11 @@ class World(Transitions[State]):
             asleep=state.asleep[move.kind == "wake" :],
             deaf=state.deaf - self._deaf(process, cause[1]) | self._deaf(process, local),
         )
+        if self._timeline and timer is not None:
+            changed = self._timeline.with_timer(changed, process, self.values_of(local), timer)
         held = _without(state.held, move.subject) if move.kind == "release" else state.held
-        at_once = not state.round or cause[2] == START
-        later = state.later + sent * (not at_once and state.round < self.setup.rounds)
+        at_once = not self.setup.rounds or cause[2] == START
+        later = changed.later + sent * (not at_once and state.round < self.setup.rounds)
         road, later, held = (self.readable(changed, each) for each in (sent * at_once, later, held))
         return changed._replace(road=road, later=later, held=held)
 
@@ -380,52 +330,28 @@ class World(Transitions[State]):
         return self._lies(state.seen, state.down)
 
     def _possible_lies(self, seen: frozenset[Letter], down: frozenset[int]) -> tuple[int, ...]:
-        machine, found = self.machine, list[int]()
-        receivers = [p for p in range(machine.processes) if p not in (*self.traitors, *down)]
-        for traitor in self.traitors:
-            for kind, fields in self.setup.roles[machine.role_ids[traitor]].lies.items():
-                readers = [p for p in receivers if self.orders[Block(machine.role_ids[p], kind)]]
-                if not readers:
-                    continue
-                names = [name for name in self.setup.letters[kind] if name != SEALS]
-                choices = [
-                    items_of(evaluate(fields[name], self.setup.constants, machine.meter)) for name in names
-                ]
-                for values in product(*(each if isinstance(each, tuple) else (each,) for each in choices)):
-                    for letter in self._sealed(kind, dict(zip(names, values, strict=True)), traitor, seen):
-                        found += (self._envelopes(Envelope(traitor, to, letter)) for to in readers)
-                        if len(found) > MAX_LIES:
-                            message = f"the traitors have over {MAX_LIES} lies to choose from: give them fewer"
-                            raise CodeError(message, origin=("roles", machine.role_ids[traitor], "lies"))
-        return tuple(found)
+        return tuple(self._letters((each, 0)) for each in possible_lies(self.machine, seen, down))
 
-    def _sealed(
-        self, kind: str, content: dict[str, Any], traitor: int, seen: frozenset[Letter]
-    ) -> Iterator[Letter]:
-        """The letters with this content. Traitors can seal any initial part of a chain that they have seen."""
-        fields, own = self.setup.letters[kind], self.machine.names[traitor]
-        chains: set[tuple[str, ...]] = {()}
-        for letter in seen if SEALS in fields else ():
-            values = dict(zip(self.setup.letters[letter.kind], letter.values, strict=True))
-            if isinstance(chain := values.pop(SEALS), tuple) and values == content:
-                chains |= {chain[:end] for end in range(len(chain) + 1) if own not in chain[:end]}
-        sealed: set[tuple[str, ...]] = set()
-        for chain in chains:
-            others = [name for name in self.enemy.traitors if name not in (*chain, own) and SEALS in fields]
-            sealed |= {(*chain, *more, own) for n in range(len(others) + 1) for more in permutations(others, n)}
-        for chain in items_of(frozenset(sealed)) if self.setup.sealed else [()]:
-            yield Letter(kind, tuple(chain if name == SEALS else content[name] for name in fields))
+    def letters_for(self, state: State, move: Move) -> tuple[int, ...]:
+        """The letters among which the subject of a move is a position; () if it concerns no letter."""
+        if move.kind == "lie":
+            return self.lies(state)
+        return state.held if move.kind == "release" else state.road * (move.kind in (*ON_ROAD, "copy"))
 
     # Goals.
 
     def violation(self, state: State) -> Failure | None:
         """What has gone wrong for good."""
-        failure = self._failure("never", self.as_goals_see(state), state.down, state.crashes)
+        failure = self._judged("never", state)
         return failure or (Failure(JAM) if len(state.road) + len(state.later) > self.setup.road else None)
 
     def unmet(self, state: State) -> Failure | None:
         """What would be wrong if the run ended here."""
-        return self._failure("at-the-end", self.as_goals_see(state), state.down, state.crashes)
+        return self._judged("at-the-end", state)
+
+    def _judged(self, when: str, state: State) -> Failure | None:
+        time = state.round if self._timeline else 0
+        return self._failure(when, self.as_goals_see(state), state.down, state.crashes, time)
 
     def as_goals_see(self, state: State) -> tuple[int, ...]:
         return self._all_visible(state.locals)
@@ -451,9 +377,9 @@ class World(Transitions[State]):
         return self._like.setdefault((process, read), local)
 
     def _failure_of(
-        self, when: str, locals: tuple[int, ...], down: frozenset[int], crashes: int
+        self, when: str, locals: tuple[int, ...], down: frozenset[int], crashes: int, time: int
     ) -> Failure | None:
-        view = self.view(State(locals, down=down, crashes=crashes))
+        view = self.view(State(locals, down=down, crashes=crashes, round=time))
         goals = (goal for goal in self.setup.goals if goal.when == when)
         return next((Failure(g.id, item) for g in goals for item in self.machine.failing_items(g, view)), None)
 

@@ -107,7 +107,7 @@ def steps_of(trace: Trace) -> Iterator[Record]:
         if not (reaction := world.reaction(state, move._replace(kind="deliver") if captured else move)):
             continue
         who, envelope = machine.names[reaction.process], reaction.envelope
-        results = () if captured else reaction.lines[: move.crash]
+        results = () if captured else reaction.until(move.crash).lines
         cards = tuple(
             line.card for line in world.orders[Block(machine.role_ids[reaction.process], reaction.event)]
         )

@@ -6,10 +6,12 @@ from itertools import compress
 from typing import Final, NamedTuple
 
 from engine.grammar import join_names, upper
+from engine.standing_orders.plans import planned
 from engine.standing_orders.setup import Block, Enemy
+from engine.standing_orders.state import ON_ROAD, Cut, Move, State
 from engine.standing_orders.syntax import CodeError
 from engine.standing_orders.trace import Trace, calm_move, play
-from engine.standing_orders.world import ON_ROAD, Move, World
+from engine.standing_orders.world import World
 from levels.format.orders.faults import bounds_text
 from levels.format.orders.night import Night
 from levels.format.orders.tables import Words
@@ -57,12 +59,15 @@ class Trick(NamedTuple):
         if (reaction := world.reaction(state, move)) is None:
             verb = {"capture": "Capture", "hold": "Hold back", "copy": "Keep a copy of"}.get(move.kind)
             purpose = ", to repeat it later" * (move.kind == "copy")
-            return f"{verb} {letters[move.subject]}{purpose}" if verb else "End the round"
+            waiting = "Let time pass" if world.setup.clock else "End the round"
+            return f"{verb} {letters[move.subject]}{purpose}" if verb else waiting
         who = night.name(world.machine.names[reaction.process])
         if move.crash is not None:
             lines = world.orders[Block(world.machine.role_ids[reaction.process], reaction.event)]
             when = "after the last line"
-            if not move.crash and reaction.envelope:
+            if isinstance(move.crash, Cut):
+                when = f"in line {int(move.crash)}, after {count(move.crash.letters, 'letter')}"
+            elif not move.crash and reaction.envelope:
                 when = "while opening the letter, which is then lost"
             elif move.crash < len(reaction.lines):
                 when = f"before line {move.crash + 1}, “{night.text(lines[move.crash])}”"
@@ -143,13 +148,27 @@ def tricks(trace: Trace) -> Iterator[Trick]:
     for at, (state, made) in enumerate(zip(trace.states, trace.moves, strict=False)):
         # A mistake in a card ends the list for this step. `check` reports it.
         with suppress(CodeError):
-            for move in trace.world.moves(state):
+            for move in _focused(trace.world, state):
                 if _plain(move) in (move, _plain(made)):
                     trace.world.reaction(state, move)
                     trick = Trick(at, move)
                     # A lie can be told again, unless that only displaces the first one.
                     if move != made or (move.kind == "lie" and trick.applied_to(trace).moves != trace.moves):
                         yield trick
+
+
+def _focused(world: World, state: State) -> list[Move]:
+    """All moves, beginning with those that the night is about: its narrow enemy's, or else the plain ones."""
+    narrow, enemy = world.narrow, world.enemy
+    first = {planned(narrow, state, move): at for at, move in enumerate(narrow.moves(state))}
+
+    def rank(move: Move) -> tuple[bool, int]:
+        overtakes = move.kind == "deliver" and move.subject > 0
+        incidental = overtakes and (not enemy.reorders or (world.setup.whole and world.setup.rounds > 0))
+        subtle = incidental or isinstance(move.crash, Cut) or (move.kind == "release" and bool(state.road))
+        return subtle, first.get(planned(world, state, move), len(first))
+
+    return sorted(world.moves(state), key=rank)
 
 
 def trick_menu(night: Night, trace: Trace, offered: Sequence[Trick]) -> dict[str, Trick | dict[int, Trick]]:
@@ -270,7 +289,7 @@ def powers_used(trace: Trace) -> Enemy:
     last, moves = trace.states[-1], trace.moves
     return Enemy(
         captures=sum(move.kind == "capture" for move in moves),
-        delays=last.delays,
+        delays=sum(map(trace.world.is_delay, trace.states, moves)),
         holds=last.holds,
         reorders=any(move.kind in ON_ROAD and move.subject for move in moves),
         crashes=last.crashes,
@@ -294,8 +313,8 @@ def enemy_texts(night: Night) -> list[str]:
 
 def runs_text(night: Night) -> str:
     """What the search of a night covers, as in "every run with 1 lie, or with 1 crash"."""
-    if bounds := bounds_text(night.setups[0]):
-        return f"every run under this rule in which {bounds}"
+    if night.faults:
+        return f"every run {bounds_text(night) or 'under this rule'}"
     limited = any(setup.targets or not setup.enemy.repeats for setup in night.setups)
     return f"every {'permitted ' * limited}run with {', or with '.join(enemy_texts(night))}"
 

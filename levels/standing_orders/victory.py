@@ -12,13 +12,14 @@ from levels.format.orders.night import Night
 from levels.standing_orders.tricks import possible_part, powers_used
 
 _QUICK: Final = SearchLimits(states=200)
+_SHOWS: Final = SearchLimits(states=10_000)
 """An illustration is not worth waiting for."""
 
 
 def victory_runs(night: Night, orders: Orders, last_attack: Trace | None) -> tuple[Trace, ...]:
     """The simplest run for each goal that the night `shows`, or else the attack that has won it."""
     setups = ([replace(each, goals=(goal,), prompt=False) for each in night.setups] for goal in night.shows)
-    if found := tuple(filter(None, (verdict(each, orders).attack for each in setups))):
+    if found := tuple(filter(None, (verdict(each, orders, _SHOWS).attack for each in setups))):
         return found
     if last_attack and (night.attack_wins or night.impossible):
         return (last_attack,)

@@ -407,6 +407,7 @@ SPLIT = {
     "engine.oracle.signed.position": "engine.oracle.signed.final_orders",
     "engine.protocols.oral.eig_tree": "engine.orders",
     "engine.standing_orders.search": "engine.standing_orders.simplest",
+    "engine.standing_orders.world": "engine.standing_orders.lies",
     "levels.advice.solver": "levels.stage.solution",
     "levels.certification.certificate": "tui.view.certification",
     "levels.classroom.grading.platform_runs": "levels.classroom.grading._platform_script",

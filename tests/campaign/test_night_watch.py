@@ -9,8 +9,9 @@ import pytest
 
 from engine.standing_orders.search import verdict
 from engine.standing_orders.setup import Block, Line
+from engine.standing_orders.state import Move
 from engine.standing_orders.trace import play
-from engine.standing_orders.world import Move, World
+from engine.standing_orders.world import World
 from levels.io.toml_source import source_of
 from levels.standing_orders.explain import diagnose, steps_of
 from levels.standing_orders.tricks import longer_hold, tricks

@@ -8,8 +8,9 @@ import pytest
 
 from engine.standing_orders.search import verdict
 from engine.standing_orders.setup import Block, Line
+from engine.standing_orders.state import Move
 from engine.standing_orders.trace import play
-from engine.standing_orders.world import Move, World
+from engine.standing_orders.world import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain import explain, steps_of

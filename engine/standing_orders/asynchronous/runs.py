@@ -6,8 +6,9 @@ from typing import Final
 from engine.standing_orders.asynchronous.progress import Outcome, Progress
 from engine.standing_orders.asynchronous.steps import Act, Locals, Steps, replaced
 from engine.standing_orders.setup import TIMER
+from engine.standing_orders.state import Move, State
 from engine.standing_orders.trace import Trace, play
-from engine.standing_orders.world import Move, State, World
+from engine.standing_orders.world import World
 
 MAX_WORK: Final = 300_000
 """The most acts to perform while shrinking a run."""

@@ -1,6 +1,5 @@
 """Puts the parts of the search together, from the quickest to the most thorough."""
 
-from collections import defaultdict
 from contextlib import suppress
 from dataclasses import replace
 from functools import cache
@@ -13,6 +12,7 @@ from engine.standing_orders.asynchronous.progress import Outcome, Progress
 from engine.standing_orders.asynchronous.runs import unfinished_run, unsafe_run
 from engine.standing_orders.asynchronous.safety import ALL, Reduction, Safety
 from engine.standing_orders.asynchronous.steps import Locals, Steps
+from engine.standing_orders.growth import is_exhausted, largest_variable
 from engine.standing_orders.simplest import SimplestSearch
 from engine.standing_orders.trace import Trace, play
 from engine.standing_orders.world import JAM, World
@@ -49,22 +49,20 @@ class AsynchronousSearch:
         try:
             return self.simple_attack() or self.long_attack() or self.attack_within_bounds()
         except _LimitError:
-            self.stopped, self.grew = True, self._largest_variable()
+            self.stopped, self.grew = True, largest_variable(self._world)
             return None
 
     def _spend(self, steps: int) -> None:
-        meter = self._world.machine.meter
         self._steps_taken += steps
         while self._steps_taken >= STEPS_PER_STATE:
             self._steps_taken, self.visited = self._steps_taken - STEPS_PER_STATE, self.visited + 1
-            # The interpreter's own limit would blame whichever line happens to run.
-            if self._limits.should_stop(self._earlier + self.visited) or meter.used > 0.9 * meter.limit:
+            if self._limits.should_stop(self._earlier + self.visited) or is_exhausted(self._world):
                 raise _LimitError
 
     def simple_attack(self) -> Trace | None:
         """The run with the fewest tricks, if it needs no held letter and at most two early timers."""
         world = self._world
-        narrow = replace(world.setup, enemy=replace(world.enemy, asynchronous=False, delays=2))
+        narrow = replace(world.setup, enemy=replace(world.enemy, asynchronous=False, any_time=False, delays=2))
         limits = replace(self._limits, states=min(NARROW_STATES, self._limits.states))
         search = SimplestSearch(World(narrow, world.orders), limits, self._earlier)
         attack = search.run()
@@ -103,14 +101,3 @@ class AsynchronousSearch:
         if found and found[1] is Outcome.ENDLESS and not self.stopped:
             self.stopped, self.grew = True, "after the enemy stops, the run neither ends nor gets the work done"
         return bool(found and found[1] is Outcome.FAILS)
-
-    def _largest_variable(self) -> str:
-        world, values = self._world, defaultdict[tuple[int, str], set[object]](set)
-        for process, number in {local[:2] for local in (*self._bounded.locals, *self._free.locals)}:
-            names = world.setup.roles[world.machine.role_ids[process]].variables
-            for name, value in zip(names, world.values_of(number), strict=True):
-                values[process, name].add(value)
-        if not values:
-            return ""
-        process, name = max(sorted(values), key=lambda each: len(values[each]))
-        return f"{world.machine.names[process]}'s “{name}” took {len(values[process, name]):,} different values"

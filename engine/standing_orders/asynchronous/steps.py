@@ -5,7 +5,8 @@ from functools import cache
 from typing import NamedTuple
 
 from engine.standing_orders.setup import RESTART, START, TIMER, Block, Letter
-from engine.standing_orders.world import Failure, Numbering, State, World
+from engine.standing_orders.state import Failure, Numbering, State
+from engine.standing_orders.world import World
 
 Event = int | str
 """The number of an envelope, or the name of any other event."""

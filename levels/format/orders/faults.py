@@ -1,76 +1,187 @@
-"""Derives a night's enemy and its rule from the fault model, so that they always agree."""
+"""Puts a night's fault model into words, so that the rule on the screen always agrees with the enemy."""
 
-from collections.abc import Iterator
-from dataclasses import replace
+from collections.abc import Iterator, Sequence
 
 from engine.grammar import join_names, upper
-from engine.standing_orders.asynchronous.long_runs import RUNS
-from engine.standing_orders.setup import Setup
-from levels.format.orders.tables import EnemyTable, FaultsTable, NightTable, Words
+from engine.standing_orders import beyond
+from engine.standing_orders.asynchronous import long_runs
+from engine.standing_orders.interpreter import evaluate, items_of, text_of
+from engine.standing_orders.setup import ANY, SEALS, TIMER, Setup
+from levels.format.orders.night import Night
+from levels.format.orders.tables import FaultsTable, Words
 from levels.io.problems import join_words
+from levels.phrases import count
+
+_NUMBERS = ("no", "one", "two", "three", "four", "five", "six", "seven", "eight")
+_MAX_LISTED = 8
+"""The most values of a lie that are listed one by one."""
 
 
-def narrow_part(night: NightTable) -> EnemyTable:
-    """The powers of a night's fault model that any enemy can have."""
-    faults = night.faults
-    assert faults is not None
-    return EnemyTable(
-        captures=0 if faults.letters == "reliable" else "any",
-        reorders=faults.letters == "asynchronous",
-        crashes=faults.crashes,
-        victims=faults.victims or tuple(night.cast or ()),
-        restarts=faults.restarts,
+def rule_of(faults: FaultsTable, setups: Sequence[Setup], words: Words) -> str:
+    """A short sentence for each kind of fault. `details_of` says what they mean, and what cannot happen."""
+    setup = setups[0]
+    parts = (*_traitors(faults, setup, words), *_letters(faults, setup, words), *_crashes(setup, words))
+    return " ".join(f"{upper(each)}." for each in parts) or "Every letter arrives on time."
+
+
+def _number(number: int) -> str:
+    return _NUMBERS[number] if number < len(_NUMBERS) else str(number)
+
+
+def _names(names: Sequence[str], words: Words, joint: str) -> str:
+    return join_words([words.names.get(each, each) for each in names], joint)
+
+
+def _letters(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
+    if faults.asynchronous:
+        yield "any letter may be lost, late or repeated"
+    if faults.order == "sent" and not (setup.rounds or faults.late):
+        yield "letters keep their order"
+    overtaken = faults.order == "any" and not setup.rounds
+    if faults.max_delay:
+        yield f"letters take up to {faults.max_delay} {words.time}" + ", in any order" * overtaken
+    limited, unlimited = list[str](), list[str]()
+    for fate, most, scope in (("lost", faults.lost, faults.lost_only), ("late", faults.late, faults.late_only)):
+        if most == "any" and not scope:
+            unlimited.append(fate)
+        elif most:
+            limited.append(_some_letters(most, scope, fate, setup, words))
+    # A letter that can be as late as the enemy likes is of course overtaken.
+    unlimited += ["overtaken"] * (overtaken and not faults.max_delay and "late" not in unlimited)
+    fates = join_words(unlimited, "or") if unlimited else ""
+    yield from limited[:-1]
+    if limited:
+        yield limited[-1] + f", and any {fates}" * bool(fates)
+    elif fates:
+        yield f"any letter may be {fates}"
+
+
+def _some_letters(most: int | str, scope: Sequence[str], fate: str, setup: Setup, words: Words) -> str:
+    """As in "two letters from Anna may be late"."""
+    letters, items = "letter" if most == 1 else "letters", [each.split() for each in scope]
+    owners = [f"{words.names.get(each[0], each[0])}'s" for each in items if each[0] in setup.cast]
+    groups = [f"{'of ' * (most != 'any')}{join_names(owners)} letters"] * bool(owners)
+    groups += (f"{letters} from {words.names.get(each[1], each[1])}" for each in items if each[0] == "from")
+    groups += (f"{each[0]} {letters}" for each in items if each[0] in setup.letters)
+    amount = f"{_number(most)} " if isinstance(most, int) else ""
+    groups += (f"{letters} other than {each[1]}" for each in items if each[0] == "not")
+    return f"{amount}{join_names(groups) or letters} may be {fate}"
+
+
+def _crashes(setup: Setup, words: Words) -> Iterator[str]:
+    enemy, roles = setup.enemy, {setup.cast[each] for each in setup.enemy.victims}
+    if not enemy.crashes:
+        return
+    peers = [name for name, role in setup.cast.items() if role in roles]
+    if len(roles) == 1 < len(peers) == len(enemy.victims) and not (enemy.restarts and enemy.crashes > 1):
+        yield f"{_number(enemy.crashes)} {roles.pop()}{'s' * (enemy.crashes > 1)} may {words.crash}"
+        return
+    who = "anybody" if len(enemy.victims) == len(setup.cast) > 1 else _names(enemy.victims, words, "or")
+    if enemy.crashes > 1:
+        yield f"{who} may {words.crash}, {enemy.crashes} times in all"
+    else:
+        yield f"{who} may {words.crash}" + (
+            ", but only one" if len(enemy.victims) > 1 else " once" * enemy.restarts
+        )
+
+
+def _traitors(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
+    if not faults.traitors:
+        return
+    suspects, most = faults.suspects or tuple(setup.cast), faults.traitors
+    if len(suspects) == most:
+        who = _names(suspects, words, "and")
+    elif len(suspects) == len(setup.cast):
+        who = f"{_number(most)} traitor{'s' * (most > 1)}"
+    else:
+        who = f"{_number(most)} of " * (most > 1) + _names(suspects, words, "and" if most > 1 else "or")
+    if isinstance(faults.lies, int):
+        what = f"{_number(faults.lies)} letter{'s' * (faults.lies != 1)}"
+    else:
+        what = "anything" if faults.lies == "any" else "one letter to each"
+    yield (
+        f"{who} may send {what}" + ", on time" * bool(faults.on_time) + ", but no copies" * (not faults.copies)
     )
 
 
-def with_faults(setup: Setup, faults: FaultsTable) -> Setup:
-    enemy = replace(setup.enemy, asynchronous=faults.letters == "asynchronous")
-    return replace(setup, enemy=enemy, whole=True, bounds=faults.bounds)
-
-
-def rule_of(setup: Setup, words: Words) -> str:
-    """One or two short sentences. `details_of` spells them out."""
-    letters = "Letters arrive in order, and on time."
-    if setup.enemy.asynchronous:
-        letters = "Any letter may be lost, late or repeated."
-    elif setup.enemy.captures is None:
-        letters = "Any letter may be lost. The others arrive in order, and on time."
-    return f"{letters} {_crashes(setup, words)}".strip()
-
-
-def _crashes(setup: Setup, words: Words) -> str:
-    enemy = setup.enemy
-    if not enemy.crashes:
-        return ""
-    names = [words.names.get(each, each) for each in enemy.victims]
-    who = "anybody" if len(names) == len(setup.cast) > 1 else join_words(names, "or")
-    if enemy.crashes > 1:
-        times = f", {enemy.crashes} times in all"
-    else:
-        times = ", but only one" if len(names) > 1 else " once" * enemy.restarts
-    return f"{upper(who)} may {words.crash}{times}."
-
-
-def bounds_text(setup: Setup) -> str:
-    """As in "each general sends up to 2 different letters of a kind"; "" if there are no bounds."""
-    bounds = setup.bounds.items()
-    each = [
-        f"each {role} sends up to {most} different letter{'s' * (most > 1)} of a kind" for role, most in bounds
-    ]
-    return join_names(each)
-
-
-def details_of(setup: Setup, words: Words) -> Iterator[str]:
-    """What a rule means, and what a win under it proves."""
-    enemy, who = setup.enemy, upper(words.enemy)
-    if enemy.asynchronous:
-        yield f"Letters may overtake each other, and any {words.timer} may run out at any moment."
-    if enemy.crashes:
-        then = "The victim restarts at once" if enemy.restarts else "The victim never restarts"
-        yield f"A {words.crash} can come before, between or after any lines. {then}."
-    if enemy.asynchronous:
-        yield f"Whenever {words.enemy} stops, the work must get done, even if the last letters are lost."
-    elif enemy.captures is None:
-        yield f"{who} stops in the end, and the work must then get done."
+def bounds_text(night: Night) -> str:
+    """The limits of the exhaustive search, as in "with up to 3 lies"; "" if it has none."""
+    setup = night.setups[0]
     if setup.bounds:
-        yield f"The search covers every run in which {bounds_text(setup)}, and {RUNS} longer random runs."
+        each = (
+            f"each {role} sends up to {count(n, 'different letter')} of a kind"
+            for role, n in setup.bounds.items()
+        )
+        return f"in which {join_names(list(each))}"
+    searched = next((each.searched.enemy for each in night.setups if each.searched), setup.enemy)
+    limits = [count(searched.lies, "lie")] * any(each.enemy.lies == ANY for each in night.setups)
+    limits += [count(searched.delays, "early timeout")] * (setup.enemy.delays == ANY and _has_timer(night))
+    return f"with up to {join_names(limits)}" if limits else ""
+
+
+def _has_timer(night: Night) -> bool:
+    return any(block.event == TIMER for block in night.headings)
+
+
+def details_of(night: Night) -> Iterator[str]:
+    """What a night's rule means, every restriction on its enemy, and what a win proves."""
+    faults, setup, words = night.faults, night.setups[0], night.words
+    assert faults is not None
+    yield from _road_details(faults, night)
+    if faults.latecomers:
+        when = "at any moment" if faults.late == "any" else "when the road is empty"
+        yield f"{upper(_names(faults.latecomers, words, 'and then'))} may start later, {when}."
+    if faults.crashes:
+        then = "The victim restarts at once" if faults.restarts else "The victim never restarts"
+        yield f"A {words.crash} can come before, between or after any lines, or between two letters. {then}."
+    if faults.traitors:
+        yield from _traitor_details(faults, night)
+    if faults.asynchronous:
+        yield f"Whenever {words.enemy} stops, the work must get done, even if the last letters are lost."
+    elif "any" in (faults.lost, faults.late) and _has_timer(night):
+        yield f"{upper(words.enemy)} stops in the end, and the work must then get done."
+    if setup.prompt and _has_timer(night):
+        yield f"While nothing is lost or late, nobody may have to wait for the {words.timer}."
+    if bounds := bounds_text(night):
+        runs = long_runs.RUNS if faults.asynchronous else beyond.RUNS
+        yield f"The search covers every run {bounds}, and {runs} longer random runs."
+
+
+def _road_details(faults: FaultsTable, night: Night) -> Iterator[str]:
+    timer, anything = night.words.timer, faults.asynchronous
+    if absent := ["lost"] * (not (faults.lost or anything)) + ["repeated"] * (not anything):
+        yield f"No {'loyal ' * bool(faults.traitors)}letter is {join_words(absent, 'or')}."
+    late = ", unless one is late" * (faults.late not in (0, "any"))
+    if night.setups[0].enemy.reorders:
+        yield "Letters may overtake each other."
+    elif faults.order == "channel":
+        yield f"Letters with the same sender and receiver keep their order{late}."
+    else:
+        yield f"All letters arrive in the order in which they were sent{late}."
+    if night.setups[0].rounds:
+        yield "The first letters arrive in round 1, and every answer in the round after its cause."
+    if faults.late not in (0, "any"):
+        yield "A late letter arrives only when no other is on the road."
+    if _has_timer(night) and not faults.max_delay:
+        when = "at any moment" if anything or faults.late == "any" else "only when the road is empty"
+        yield f"Any {timer} may run out {when}."
+
+
+def _traitor_details(faults: FaultsTable, night: Night) -> Iterator[str]:
+    setup = night.setups[0]
+    roles = dict.fromkeys(each.cast[name] for each in night.setups for name in each.enemy.traitors)
+    kinds = {role: setup.roles[role].lies for role in roles}
+    written = (f"{join_words(list(own), 'or')} as a {role}" for role, own in kinds.items() if own)
+    yield f"A traitor may stay silent, or write {join_names(list(written))}. His letters arrive at once."
+    if faults.on_time:
+        yield f"On time means {join_names([f'{kind} in round {at}' for kind, at in faults.on_time.items()])}."
+    fields = {name: code for own in kinds.values() for each in own.values() for name, code in each.items()}
+    for name, code in fields.items():
+        values = items_of(evaluate(code, setup.constants))
+        texts = list(dict.fromkeys(map(text_of, values if isinstance(values, tuple) else (values,))))
+        if len(texts) > _MAX_LISTED:
+            yield f"As the {name}, he tries {len(texts)} different values."
+        elif any(texts):
+            yield f"As the {name}, he tries {join_names([each or 'nothing' for each in texts])}."
+    if setup.sealed and any(SEALS in each for each in setup.letters.values()):
+        yield f"He cannot forge a loyal seal, {'but can pass one on' if faults.copies else 'or pass one on'}."

@@ -8,7 +8,7 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.standing_orders.search import Verdict, verdict
 from engine.standing_orders.setup import Block, Goal, Line, Orders, Setup
 from engine.standing_orders.syntax import Code, Template
-from levels.format.orders.tables import Words
+from levels.format.orders.tables import FaultsTable, Words
 
 MAX_LINES: Final = 10
 """The most lines in one block."""
@@ -73,10 +73,11 @@ class Night:
         headings: those of the blocks on the board, which are the `open` ones and the others with lines.
         cards: all of them. The player may use those in the `hand`, of which some are `new` since last night.
         given: the blocks that tonight replaces, whatever the player had written in them.
-        setups: one for each enemy.
+        setups: one for each enemy, or for each situation under the fault model.
         earlier: the setups of the night before.
         consequences: goal -> the sentence for its failure.
         wrong: name -> orders that the enemy must refute.
+        faults: the fault model; None if the night only has narrow enemies.
     """
 
     number: int
@@ -104,6 +105,12 @@ class Night:
     words: Words
     solution: Orders
     wrong: Mapping[str, Orders]
+    faults: FaultsTable | None = None
+
+    @property
+    def all_setups(self) -> tuple[Setup, ...]:
+        """The `setups`, and those of their narrow enemies."""
+        return *self.setups, *(each.narrowed(narrow) for each in self.setups for narrow in each.narrow)
 
     def offered(self, block: Block) -> tuple[Line, ...]:
         """The lines that the player may write in a block."""

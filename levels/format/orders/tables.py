@@ -32,6 +32,12 @@ _NOT_PLAYED: Final = (
     "wrong",
 )
 
+_NEEDS: Final = {
+    "lost_only": "lost", "late_only": "late", "max_delay": "timer", "timer": "max_delay", "victims": "crashes",
+    "suspects": "traitors", "lies": "traitors", "copies": "traitors", "on_time": "traitors",
+}  # fmt: skip
+"""A key of `FaultsTable` -> one without which it means nothing."""
+
 
 class RoleTable(Table):
     """`[roles.NAME]`: the events that a kind of process reacts to, and its variables."""
@@ -130,6 +136,7 @@ class Words(Table):
 
     enemy: Label = Field("the enemy", description="What the enemy is called.")
     timer: Label = Field("timer", description="What a timer is called.")
+    time: Label = Field("minutes", description="The unit of time, if a night has a clock.")
     crash: Label = Field("crash", description="The verb for a crash.")
     crashes: Label = Field("crashes", description="The same verb after a name.")
     names: Annotated[dict[Name, Label], Field(max_length=16)] = Field(
@@ -171,31 +178,79 @@ class EnemyTable(Table):
     constants: Assignments = Field(default_factory=dict, description="Replace the night's constants.")
 
 
+Amount = Budget | Literal["any"]
+Scope = Annotated[tuple[Label, ...], Field(max_length=8)]
+
+
 class FaultsTable(Table):
     """A night's `faults`: its fault model. All of it applies at once, and the night's rule is made from it."""
 
-    letters: Literal["reliable", "lossy", "asynchronous"] = Field(
-        description="`reliable` letters arrive once, in the order sent, and before any timer runs out. "
-        "Any number of `lossy` ones may be lost. `asynchronous` ones may also be late, overtaken or repeated, "
-        "and a timer may run out at any moment."
+    order: Literal["sent", "channel", "any"] = Field(
+        "channel",
+        description="All letters keep the order `sent`; or those with the same sender and receiver do; or none, as always in rounds.",
     )
-    crashes: Budget = Field(0, description="How many crashes there may be. Letters cannot be `reliable` then.")
+    lost: Amount = Field(0, description="How many letters may be lost.")
+    lost_only: Scope = Field(
+        (), description="Which ones: `Anna` (to or from her), `from Anna`, a kind, or `not` and a kind."
+    )
+    late: Annotated[int, Field(ge=0, le=16)] | Literal["any"] = Field(
+        0,
+        description="How many letters may be held back, to arrive at some time when the road is empty. With "
+        "`any`, there is no limit on delays, and a timer may run out at any moment.",
+    )
+    late_only: Scope = Field((), description="Which ones, as in `lost_only`. It needs a number in `late`.")
+    asynchronous: bool = Field(
+        False, description="In place of the keys above: any letter may be lost, late, overtaken or repeated."
+    )
+    max_delay: Annotated[int, Field(ge=1, le=1000)] | None = Field(
+        None, description="In place of `late`: the most time that a letter takes. Goals can then read `now`."
+    )
+    timer: Name | None = Field(None, description="With `max_delay`: the variable that has a timer's length.")
+    crashes: Budget = Field(0, description="How many crashes there may be.")
     victims: Names = Field((), description="The processes that can crash. Default: all.")
     restarts: bool = Field(True, description="Whether a crashed process restarts.")
+    traitors: Annotated[int, Field(ge=0, le=4)] = Field(0, description="How many traitors there are.")
+    suspects: Names = Field((), description="Who they can be. Every choice is tried. Default: all.")
+    lies: Amount | Literal["one each"] = Field(
+        "any", description="How many letters they may send: in all, or one to each process."
+    )
+    copies: bool = Field(True, description="Whether they may pass on a seal that they have seen.")
+    on_time: Annotated[dict[Name, Budget], Field(max_length=16)] = Field(
+        default_factory=dict, description="For a kind of letter, the only round in which they may send it."
+    )
+    latecomers: Names = Field(
+        (), description="Processes that start one after the other. Unless `late` is `any`, on an empty road."
+    )
     bounds: Annotated[dict[Name, Annotated[int, Field(ge=1, le=8)]], Field(max_length=8)] = Field(
         default_factory=dict,
-        description="For a role that can always send something new, such as a higher ballot: the most "
-        "different letters of each kind that one of its processes may send in the exhaustive search.",
+        description="The limits of the exhaustive search: `lies`; early `timeouts`; or if `asynchronous`, "
+        "for a role, the different letters of each kind that one of its processes sends.",
+    )
+    first: Annotated[tuple[EnemyTable, ...], Field(max_length=8)] = Field(
+        (), description="Narrow enemies that are tried first. They have no power that the fault model lacks."
     )
 
     @model_validator(mode="after")
     def _fits_together(self) -> Self:
-        # Between the letters of one `send`, a crash is the same as losing the later ones.
-        if self.crashes and self.letters == "reliable":
-            raise ValueError('a crash can lose letters: write letters = "lossy", or remove “crashes”')
-        if self.bounds and self.letters != "asynchronous":
-            raise ValueError("only asynchronous letters need “bounds”: remove them")
+        given = self.model_fields_set
+        if self.asynchronous and (keys := given - {"asynchronous", "crashes", "victims", "restarts", "bounds"}):
+            raise ValueError(f"“asynchronous” cannot be combined with “{min(keys)}”: remove one of them")
+        for key, needed in _NEEDS.items():
+            if key in given and not getattr(self, needed):
+                raise ValueError(f"“{key}” needs “{needed}”: add that, or remove it")
+        if self.late and self.max_delay:
+            raise ValueError("“max_delay” says how late letters can be: remove “late”")
+        if self.late_only and self.late == "any":
+            raise ValueError("“late_only” needs a number in “late”: write one, or remove it")
         return self
+
+
+class CaseTable(Table):
+    """An item of a night's `cases`: a situation in which the orders must hold."""
+
+    cast: Cast | None = Field(None, description="Replaces the night's cast.")
+    constants: Assignments = Field(default_factory=dict, description="Replace the night's constants.")
+    loyal: bool = Field(False, description="Whether there are no traitors in this case.")
 
 
 class NightTable(Table):
@@ -235,6 +290,15 @@ class NightTable(Table):
     faults: FaultsTable | None = Field(
         None, description="The fault model, in place of `enemies` and `rule`. It needs format 2."
     )
+    inputs: Assignments | None = Field(
+        None, description="With `faults`: constants, each with code for a tuple of values. All are tried."
+    )
+    cases: Annotated[tuple[CaseTable, ...], Field(max_length=8)] | None = Field(
+        None, description="With `faults`: several situations, each of which is tried with all `inputs`."
+    )
+    patient: bool | None = Field(
+        None, description="Whether orders may wait for a timer although nothing has gone wrong."
+    )
     open: Annotated[tuple[Label, ...], Field(min_length=1)] | None = Field(
         None,
         description="The blocks that the player may change, as `role.event`. One that a later night closes "
@@ -272,6 +336,9 @@ class OrdersFile(Head):
     format: Literal[1, 2] = Field(  # type: ignore[assignment]  # Other levels have only format 1.
         description="2 for new levels. Format 1 drops a letter to oneself, and `check` is more lenient."
     )
+    to_self: bool = Field(
+        True, description="Whether `send` delivers to the sender too, if named. In format 1 it never does."
+    )
     text: LevelText
     words: Words = Words()
     letters: Annotated[dict[Name, Names], Field(max_length=16)] = Field(
@@ -296,6 +363,7 @@ class OrdersFile(Head):
         night = dict.fromkeys(NightTable.model_fields.keys() - _NOT_PLAYED, True)
         include: Any = {
             "letters": True,
+            "to_self": True,
             "roles": {"__all__": {"memory", "kept", "lies", "ignores"}},
             "cards": {"__all__": card},
             "goals": {"__all__": {"never", "at_the_end", "each"}},

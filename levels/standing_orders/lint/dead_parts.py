@@ -61,7 +61,9 @@ def _dead_cards(nights: Sequence[Night]) -> Iterator[Problem]:
         path = ("cards", id_)
         if id_ in live:
             if _writes_to_self(card.code) and not nights[0].setups[0].loopback:
-                message = "in format 1, a letter to oneself is dropped: write format = 2 to have it delivered"
+                message = (
+                    "a letter to oneself is dropped: to have it delivered, write format = 2 and no “to_self”"
+                )
                 yield Problem((*path, "code"), message)
         elif any(id_ in _cards_in(night, block) for night in nights for block in night.cards[id_].blocks):
             events = ", ".join(sorted(block.event for block in card.blocks))
@@ -160,6 +162,6 @@ def _possible(situation: Situation, fact: str) -> set[object] | None:
         "sent": sent,
         "captured": [True] * (is_letter and enemy.captures != 0),
         "crashed": [True] * bool(enemy.crashes and people.intersection(enemy.victims)),
-        "early": [True] * bool(block.event == TIMER and (enemy.delays or enemy.asynchronous)),
+        "early": [True] * bool(block.event == TIMER and (enemy.delays or enemy.asynchronous or setup.clock)),
     }
     return set(known[fact]) if fact in known else None

@@ -30,8 +30,8 @@ class Access:
         first, cards = night.setups[0], night.cards.values()
         codes = [code for card in cards if any(each.role == role for each in card.blocks) for code in card.code]
         read = {name for code in codes for name in code.reads}
-        names = {name for setup in night.setups for name in setup.constants}
-        secrets = {n for n in names - read if len({each.constants.get(n) for each in night.setups}) > 1}
+        names = {name for setup in night.all_setups for name in setup.constants}
+        secrets = {n for n in names - read if len({each.constants.get(n) for each in night.all_setups}) > 1}
         variables = first.roles[role].variables
         fields = {name for each in first.letters.values() for name in each}
         constants = (names | read) - {*secrets, *variables, *fields, "sender", "me", "round"}

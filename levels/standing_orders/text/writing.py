@@ -7,7 +7,7 @@ from textwrap import wrap
 from typing import Final
 
 from engine.standing_orders.interpreter import items_of
-from engine.standing_orders.setup import TIMER, Block, Line, Orders, Setup
+from engine.standing_orders.setup import Block, Line, Orders, Setup
 from engine.standing_orders.syntax import FUNCTIONS
 from levels.format.campaign import shipped
 from levels.format.level import Level
@@ -38,10 +38,8 @@ def command_for(level: Level, file: str) -> str:
 
 def assumptions(night: Night) -> str:
     """The whole rule of a night, with every restriction on its enemies."""
-    if night.setups[0].whole:
-        waiting = f"While nothing is lost or late, nobody may have to wait for the {night.words.timer}."
-        has_timer = any(block.event == TIMER for block in night.headings)
-        return " ".join((night.rule, *details_of(night.setups[0], night.words), *[waiting] * has_timer))
+    if night.faults:
+        return " ".join((night.rule, *details_of(night)))
     powers = dict.fromkeys(powers_text(each.enemy, night.words) + _restrictions(each) for each in night.setups)
     return f"The orders must survive {'; and separately, '.join(powers)}."
 
@@ -144,7 +142,9 @@ def _role(night: Night, id_: str) -> Iterator[str]:
         texts = (f"{n} = {code.source}" + f"  ({notes.get(n)})" * (n in notes) for n, code in variables.items())
         yield from _list(label, texts)
     values = {
-        name: dict.fromkeys(literal(each.constants[name]) for each in night.setups if name in each.constants)
+        name: dict.fromkeys(
+            literal(each.constants[name]) for each in night.all_setups if name in each.constants
+        )
         for name in sorted(access.constants)
     }
     named = (f"{name} = {' or '.join(own)}" for name, own in values.items() if own and repr(name) not in own)
@@ -184,6 +184,8 @@ def _reference(night: Night) -> Iterator[str]:
     if not night.setups[0].sealed:
         yield "# Tonight, letters arrive with empty seals."
     yield from _list("Other commands", ["stop() ends the block; start_timer(); cancel_timer()"])
+    if clock := night.setups[0].clock:
+        yield f"# Before start_timer(), set “{clock.timer}” to its length in {clean(night.words.time)}."
     own = "me" + ", round" * any(setup.rounds for setup in night.setups)
     yield from _list("Other names", [f"{own}; when a letter arrives, its fields and its sender"])
     yield "# Declare variables of your own, which a crash resets, like this:"

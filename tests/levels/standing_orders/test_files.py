@@ -65,8 +65,8 @@ def test_a_mistake_is_reported_at_its_line_with_a_remedy(old, new, message):
     [
         ("format = 2", "format = 1", "to use “faults”, write format = 2"),
         (
-            'faults = { letters = "lossy" }',
-            'faults = { letters = "lossy" }\nrule = "Any."',
+            'faults = { lost = "any" }',
+            'faults = { lost = "any" }\nrule = "Any."',
             "remove “enemies” and",
         ),
         ('title = "Three riders"', 'title = "Three riders"\nrule = "Any."', "cannot have “rule”"),

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from engine.cached import cached_property
 from engine.grammar import join_names, upper
+from levels.format.orders.faults import bounds_text
 from levels.format.orders.night import Night
 from levels.standing_orders.text.check import Checked
 from levels.standing_orders.text.nights import writable
@@ -36,7 +37,7 @@ class Report:
         states = f"{self.checked.verdict.states:,} state" + "s" * (self.checked.verdict.states != 1)
         if self.checked.verdict.holds is None:
             return f"No verdict: the search gave up after {states}."
-        within = " within the bounds" * bool(self.night.setups[0].bounds)
+        within = " within the bounds" * bool(bounds_text(self.night))
         return "Your orders fail." if self.run else f"Your orders hold in every run{within} ({states})."
 
     def notes(self) -> Iterator[str]:
@@ -102,7 +103,7 @@ class Report:
         if self.run is None:
             return [first, self.headline, *self.notes()]
         steps = [f"  {each}" for each in self.steps()]
-        which = "A" if self.night.setups[0].enemy.asynchronous else "The simplest"
+        which = "A" if self.night.faults else "The simplest"
         return [first, self.headline + f" {which} failing run:" * bool(steps), *steps, self.conclusion()]
 
     def as_object(self) -> dict[str, object]:

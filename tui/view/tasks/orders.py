@@ -7,7 +7,7 @@ from string import ascii_lowercase
 from typing import Final
 
 from engine.grammar import upper
-from engine.standing_orders.setup import TIMER, Block, Enemy, Orders, Setup
+from engine.standing_orders.setup import ANY, TIMER, Block, Enemy, Orders, Setup
 from levels.format.orders.faults import details_of
 from levels.format.orders.night import MAX_LINES, Night
 from levels.key_text import KeyText
@@ -98,7 +98,7 @@ def _spent(night: Night, now: OrdersState) -> str:
     return ", ".join(
         f"{name} {getattr(used, key)} of {most}"
         for name, key in limits.items()
-        if (most := getattr(enemy, key))
+        if (most := getattr(enemy, key)) not in (0, ANY)
     )
 
 
@@ -201,19 +201,20 @@ def _code_lines(night: Night, orders: Orders) -> Iterator[Line]:
 def _night_lines(night: Night) -> Iterator[Line]:
     yield Line(night.story)
     yield Line(night.rule, "network")
-    if night.setups[0].whole:
-        yield from (Line(each, "network") for each in details_of(night.setups[0], night.words))
-    for powers in () if night.setups[0].whole else enemy_texts(night):
-        yield Line(f"{'You may use' if night.attack_wins else 'Your orders must survive'} {powers}.", "network")
-    if any(setup.enemy.holds for setup in night.setups):
-        yield Line("A held letter arrives only when no other is on the road.", "network")
-    if any(block.event == TIMER for block in night.headings):
-        yield Line(
-            f"While nothing is lost or late, nobody may have to wait for the {night.words.timer}.", "network"
-        )
+    yield from (Line(each, "network") for each in (details_of if night.faults else _enemy_details)(night))
     calm = " while nobody interferes" * night.setups[0].enemy.asynchronous
     yield Line(f"The road holds {night.setups[0].road} letters{calm}.", "network")
     yield Line(f"At most {MAX_LINES} lines fit under one heading.", "network")
+
+
+def _enemy_details(night: Night) -> Iterator[str]:
+    """For a night that has only narrow enemies."""
+    for powers in enemy_texts(night):
+        yield f"{'You may use' if night.attack_wins else 'Your orders must survive'} {powers}."
+    if any(setup.enemy.holds for setup in night.setups):
+        yield "A held letter arrives only when no other is on the road."
+    if any(block.event == TIMER for block in night.headings):
+        yield f"While nothing is lost or late, nobody may have to wait for the {night.words.timer}."
 
 
 def _messages(run: Run | None) -> Panel:

@@ -135,7 +135,11 @@ def _missing_in(run: Run, journey: Journey) -> int | None:
         return None
     trace, reaction, receiver = run.trace, run.reactions[journey.sent], journey.envelope.receiver
     bells = [at for at, move in enumerate(trace.moves) if move.kind == "bell" and at > journey.sent]
-    due = bells[0] if bells and reaction and reaction.event != START else journey.sent
+    due = (
+        bells[0]
+        if bells and trace.world.setup.rounds and reaction and reaction.event != START
+        else journey.sent
+    )
     if receiver in trace.world.traitors and trace.states[due].round < trace.world.setup.rounds:
         return due
     if run.fate_text(journey) != "lost":
@@ -174,7 +178,9 @@ def _step_event(run: Run, step: int) -> Event:
         overdue = not journey.is_copy and (journey.held is not None or (journey.late and not run.crowded))
         return replace(event, kind="arrival", text=f"{event.text} late") if overdue else event
     if reaction is None:
-        return Event("option", f"end of round {run.trace.states[step].round}", (End(0, at=at),), tone="muted")
+        return Event(
+            "option", run.bell_text(step, "end of round {}", "after {} {}"), (End(0, at=at),), tone="muted"
+        )
     deeds = run.main_deeds(step) if run.crowded and reaction.event != START else ()
     text = deeds[-1] if deeds else run.event_text(reaction)
     return Event("action", text, (End(reaction.process, label, at=at),), tone="gold" if deeds else "muted")

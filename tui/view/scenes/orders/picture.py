@@ -7,8 +7,9 @@ from typing import Final
 
 from engine.standing_orders.interpreter import Record
 from engine.standing_orders.setup import Enemy, Orders
+from engine.standing_orders.state import Envelope, Failure, State
 from engine.standing_orders.syntax import CodeError
-from engine.standing_orders.world import Envelope, Failure, State, World
+from engine.standing_orders.world import World
 from levels.format.orders.night import Night
 from levels.standing_orders.portraits import Portrait, portraits
 from tui.view.panels.lines import wrap

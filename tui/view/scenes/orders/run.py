@@ -11,9 +11,9 @@ from engine.events import Send
 from engine.grammar import join_names, upper
 from engine.standing_orders.interpreter import fill
 from engine.standing_orders.setup import DAWN, RESTART, START, TIMER, Block
+from engine.standing_orders.state import ON_ROAD, Envelope, Reaction
 from engine.standing_orders.syntax import CodeError, Template
 from engine.standing_orders.trace import Trace
-from engine.standing_orders.world import ON_ROAD, Envelope, Reaction
 from levels.format.orders.night import Card, Night
 from levels.standing_orders.explain import Explanation, explain
 from tui.view.panels.lines import Place
@@ -77,7 +77,7 @@ class Run:
         whole = (
             (world.reaction(state, move), move) for state, move in zip(trace.states, trace.moves, strict=False)
         )
-        return tuple(each and each._replace(lines=each.lines[: move.crash]) for each, move in whole)
+        return tuple(each and each.until(move.crash) for each, move in whole)
 
     def block(self, step: int) -> Block | None:
         """The block that runs in a step, or that would have run if its letter had not been captured."""
@@ -198,7 +198,7 @@ class Run:
         reaction, journey, words = self.reactions[step], self.journey_ending(step), self.night.words
         if reaction is None:
             if journey is None:
-                return f"Round {self.trace.states[step].round} ends."
+                return self.bell_text(step, "Round {} ends.", "Now {} {} have passed.")
             verb = "copies" if journey.is_copy else "holds back" if journey.held == step else "captures"
             to = self.name(journey.envelope.receiver)
             return f"{upper(words.enemy)} {verb} {self._described(journey)}{f' to {to}' * self.crowded}."
@@ -213,6 +213,12 @@ class Run:
         done = join_names([*deeds, *[words.crashes] * (self.trace.moves[step].crash is not None)])
         subject = ", who" if journey else f", and {who}"
         return f"{text}{subject} {done}." if done else f"{text}."
+
+    def bell_text(self, step: int, round_ends: str, time_is: str) -> str:
+        """One of two formats: with the round that ends in a step, or with the time after it and its unit."""
+        if self.trace.world.setup.clock:
+            return time_is.format(self.trace.states[step + 1].round, self.night.words.time)
+        return round_ends.format(self.trace.states[step].round)
 
     def fate_text(self, journey: Journey) -> str:
         world, receiver = self.trace.world, journey.envelope.receiver

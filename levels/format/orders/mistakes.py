@@ -1,0 +1,37 @@
+"""Reports a mistake in a file of standing orders at its key, as a `CodeError`."""
+
+from collections.abc import Callable, Collection, Iterator
+from contextlib import contextmanager
+from difflib import get_close_matches
+from typing import NoReturn, TypeVar
+
+from engine.standing_orders.syntax import CodeError, Vocabulary
+from levels.io.toml_positions import Path
+
+T = TypeVar("T")
+
+
+def refuse(path: Path, message: str) -> NoReturn:
+    raise CodeError(message, origin=path)
+
+
+def known(name: str, names: Collection[str], what: str, path: Path) -> str:
+    if name not in names:
+        close = get_close_matches(name, names, 1)
+        remedy = f"did you mean “{close[0]}”?" if close else f"use {', '.join(names)}" if names else "remove it"
+        refuse(path, f"there is no {what} “{name}” here: {remedy}")
+    return name
+
+
+@contextmanager
+def _at(path: Path) -> Iterator[None]:
+    """Give a place to errors that have none."""
+    try:
+        yield
+    except CodeError as error:
+        raise CodeError(str(error), error.line, error.origin or path) from None
+
+
+def parsed(parse: Callable[[str, Vocabulary, Path], T], source: str, words: Vocabulary, path: Path) -> T:
+    with _at(path):
+        return parse(source, words, path)
