@@ -63,6 +63,7 @@ class World(Transitions[State]):
         self.stopped_ignoring = False
         """Whether a process has begun to read a kind of letter again. It may have missed some then."""
         self.traitors = tuple(map(machine.names.index, self.enemy.traitors))
+        self._alone = tuple(map(machine.names.index, setup.alone))
         self._victims = frozenset(map(machine.names.index, self.enemy.victims))
         # A reaction depends only on the process's own state, so few are ever computed.
         self._react, self.effects = cache(self._reaction), cache(self._effects_of)
@@ -163,7 +164,8 @@ class World(Transitions[State]):
             return [Move("event")]
         moves = []
         if not state.road or self.enemy.any_time:
-            moves += [Move("wake", process) for process in state.asleep[:1]]
+            waiting = self._alone if state.road or state.held else ()
+            moves += [Move("wake", process) for process in state.asleep[:1] if process not in waiting]
             moves += [Move("release", at) for at in range(len(state.held))]
         # To do this more often, an asynchronous enemy holds letters back. It could otherwise jam the road.
         has_room = self.enemy.asynchronous and 2 * len(state.road) <= self.setup.road

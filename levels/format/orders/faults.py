@@ -128,9 +128,10 @@ def details_of(night: Night) -> Iterator[str]:
     faults, setup, words = night.faults, night.setups[0], night.words
     assert faults is not None
     yield from _road_details(faults, night)
-    if faults.latecomers:
+    for name in faults.latecomers:
         when = "at any moment" if faults.late == "any" else "when the road is empty"
-        yield f"{upper(_names(faults.latecomers, words, 'and then'))} may start later, {when}."
+        when = "when no letter is under way" if name in faults.alone else when
+        yield f"{upper(words.names.get(name, name))} starts later, {when}."
     if faults.crashes:
         then = "The victim restarts at once" if faults.restarts else "The victim never restarts"
         yield f"A {words.crash} can come before, between or after any lines, or between two letters. {then}."

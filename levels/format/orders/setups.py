@@ -155,6 +155,7 @@ class Situations:
             setup,
             enemy=_enemy(faults, setup),
             latecomers=faults.latecomers,
+            alone=tuple(known(name, faults.latecomers, "latecomer", (*path, "alone")) for name in faults.alone),
             targets=self._targets(conditions, path),
             whole=True,
             bounds=faults.bounds if faults.asynchronous else {},

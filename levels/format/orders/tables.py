@@ -34,7 +34,7 @@ _NOT_PLAYED: Final = (
 
 _NEEDS: Final = {
     "lost_only": "lost", "late_only": "late", "max_delay": "timer", "timer": "max_delay", "victims": "crashes",
-    "suspects": "traitors", "lies": "traitors", "copies": "traitors", "on_time": "traitors",
+    "suspects": "traitors", "lies": "traitors", "copies": "traitors", "alone": "latecomers", "on_time": "traitors",
 }  # fmt: skip
 """A key of `FaultsTable` -> one without which it means nothing."""
 
@@ -220,6 +220,9 @@ class FaultsTable(Table):
     )
     latecomers: Names = Field(
         (), description="Processes that start one after the other. Unless `late` is `any`, on an empty road."
+    )
+    alone: Names = Field(
+        (), description="The latecomers who wait until no letter is under way, not even a late one."
     )
     bounds: Annotated[dict[Name, Annotated[int, Field(ge=1, le=8)]], Field(max_length=8)] = Field(
         default_factory=dict,
