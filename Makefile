@@ -15,7 +15,7 @@ ARGS ?=
 # If this is set, every subprocess that a test starts recompiles the whole game.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: play quick test browser soak lint bench mutants snapshots pictures docs clean ready
+.PHONY: play quick test test-first-half test-second-half browser soak lint bench mutants snapshots pictures docs clean ready
 
 # `ready STAMP=...` creates the virtual environment, or recreates it if it is broken.
 ready:
@@ -35,8 +35,21 @@ quick: ready
 	$(BIN)/ruff check .
 	$(BIN)/python -m pytest -x -n $(JOBS) --dist worksteal $(QUICK) $(ARGS)
 
+# With two jobs, each runs half of the tests. That takes less CPU time than xdist, where every worker collects
+# all the tests and repeats the searches that they share. Each half prints its own summary.
+FIRST_HALF := tests/tui tests/test_architecture.py
 test: lint
+ifeq ($(JOBS),2)
+	@$(MAKE) --no-print-directory --keep-going -j 2 test-first-half test-second-half
+else
 	$(BIN)/python -m pytest -n $(JOBS) --dist worksteal
+endif
+
+test-first-half:
+	$(BIN)/python -m pytest $(FIRST_HALF)
+
+test-second-half:
+	$(BIN)/python -m pytest $(addprefix --ignore=,$(FIRST_HALF))
 
 # Builds the page and plays it in the Chromium on PATH.
 browser: STAMP = browser
