@@ -11,6 +11,8 @@ from pathlib import Path
 import grimp
 import pytest
 
+from tests.sources import nodes_of
+
 ROOT = Path(__file__).parents[1]
 LAYERS = ("engine", "levels", "tui")
 HOOK = {f"strategikon.released{part}" for part in ("", "._warn", ".members", ".mocking", ".modules", ".moved")}
@@ -20,7 +22,7 @@ HOOK = {f"strategikon.released{part}" for part in ("", "._warn", ".members", ".m
 def sources():
     """Path -> the nodes of its syntax tree."""
     files = (file for layer in LAYERS for file in (ROOT / layer).rglob("*.py"))
-    return {file.relative_to(ROOT): list(ast.walk(ast.parse(file.read_bytes()))) for file in files}
+    return {file.relative_to(ROOT): nodes_of(file) for file in files}
 
 
 def is_private(name):

@@ -15,6 +15,7 @@ from levels.player_data.home import Home
 from levels.session import opening
 from tests.earlier_levels import earlier_level
 from tests.soak import soak
+from tests.sources import nodes_of
 from tests.tui.stories.player import Player
 from tui.app import StrategikonApp
 from tui.input.keymap import KeyBindings
@@ -56,10 +57,9 @@ def test_the_defaults_match_the_keymap():
 
 
 def texts_in(file):
-    source = file.read_text("utf-8")
     if file.suffix == ".toml":
-        return source.splitlines()
-    nodes = list(ast.walk(ast.parse(source)))
+        return file.read_text("utf-8").splitlines()
+    nodes = nodes_of(file)
     docstrings = {node.value for node in nodes if isinstance(node, ast.Expr)}
     return [str(node.value) for node in nodes if isinstance(node, ast.Constant) and node not in docstrings]
 
