@@ -6,6 +6,7 @@ picture is the module of the same name in `tui/view/tasks/arguments`. The task `
 
 from abc import ABC, abstractmethod
 from dataclasses import dataclass
+from functools import cache
 from importlib import import_module
 from pkgutil import iter_modules
 from typing import ClassVar
@@ -80,7 +81,12 @@ class Argument(ABC):
 
 
 def arguments() -> tuple[str, ...]:
-    return tuple(sorted(module.name for module in iter_modules(__path__) if not module.name.startswith("_")))
+    return _modules_in(*__path__)
+
+
+@cache
+def _modules_in(*folders: str) -> tuple[str, ...]:
+    return tuple(sorted(module.name for module in iter_modules(folders) if not module.name.startswith("_")))
 
 
 def argument_class(name: str) -> type[Argument]:

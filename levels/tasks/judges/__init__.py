@@ -3,6 +3,7 @@
 from abc import ABC, abstractmethod
 from collections.abc import Mapping
 from dataclasses import KW_ONLY, dataclass, field
+from functools import cache
 from importlib import import_module
 from pkgutil import iter_modules
 from typing import Any, ClassVar
@@ -123,7 +124,12 @@ class Judge(ABC):
 
 
 def judges() -> tuple[str, ...]:
-    return tuple(sorted(module.name for module in iter_modules(__path__)))
+    return _modules_in(*__path__)
+
+
+@cache
+def _modules_in(*folders: str) -> tuple[str, ...]:
+    return tuple(sorted(module.name for module in iter_modules(folders)))
 
 
 def judge_class(name: str) -> type[Judge]:
