@@ -6,6 +6,7 @@ reason, because a text that names the wrong general would be worse than having n
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import lru_cache
 from typing import Any, Final
 
 from levels.classroom.seat_tables import (
@@ -145,9 +146,8 @@ class Exchange:
         if self._link.fullmatch(value):
             # The title of a knob that adds a link.
             return self._single_name.sub(lambda found: self._names[seats[self._seats[found[0]]]], value)
-        pairs = ((name, self._names[new]) for name, new in zip(self._names, seats, strict=True))
-        given = {given_name(old): given_name(new) for old, new in pairs if given_name(old) != old}
-        text = re.sub(r"\w+", lambda word: given.get(word[0], word[0]), value)
+        given = _given_names(tuple(self._names), tuple(seats))
+        text = re.sub(r"\w+", lambda word: given.get(word[0], word[0]), value) if given else value
         return self._named.sub(lambda found: self._new_names(found, seats), text)
 
     def _new_names(self, found: re.Match[str], seats: Seats) -> str:
@@ -160,6 +160,13 @@ class Exchange:
             new.sort()
         names = iter(new)
         return self._single_name.sub(lambda _: self._names[next(names)], found[0])
+
+
+@lru_cache(maxsize=1)
+def _given_names(names: tuple[str, ...], seats: tuple[int, ...]) -> Mapping[str, str]:
+    """Old given name -> new given name, for the generals who have one."""
+    pairs = ((name, names[new]) for name, new in zip(names, seats, strict=True))
+    return {given_name(old): given_name(new) for old, new in pairs if given_name(old) != old}
 
 
 def seat_groups(level: Level, linked: Iterable[frozenset[int]] = ()) -> tuple[tuple[int, ...], ...]:
