@@ -44,10 +44,12 @@ def pytest_collection_finish() -> None:
 
 
 @pytest.fixture(autouse=True, scope="module")
-def _collect_garbage() -> Iterator[None]:
+def _collect_garbage(request: pytest.FixtureRequest) -> Iterator[None]:
     """Free a module's garbage and freeze the rest, so that later collections do not scan it again."""
     yield
-    gc.collect()
+    # These tests fill large caches and leave few cycles, so a collection would find little.
+    if not request.module.__name__.startswith(("tests.engine.", "tests.campaign.")):
+        gc.collect()
     gc.freeze()
 
 
