@@ -2,6 +2,7 @@
 
 import textwrap
 from collections.abc import Iterator
+from dataclasses import replace
 
 import pytest
 
@@ -128,7 +129,9 @@ def test_the_oracle_agrees_and_the_reference_earns_every_star(id: str) -> None:
 @pytest.mark.usefixtures("few_shortcuts")
 @pytest.mark.parametrize("id", [id for id in shipped().ids if id not in SCRIPTED_LESSON])
 def test_every_level_passes_certification(id: str) -> None:
-    certificate = certify(level(id), plays=1)
+    # Night 7 of `scribes` takes over 20 seconds. The soak test below certifies the whole level.
+    each = replace(level(id), stages=level(id).stages[:6]) if id == "scribes" else level(id)
+    certificate = certify(each, plays=1)
     assert certificate.findings == ()
     assert certificate.stars == 3
 

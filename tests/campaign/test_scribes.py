@@ -74,7 +74,15 @@ def test_every_failure_has_a_cause(at, count):
         assert 0 < len(explain(night, attack).cause) <= 150, attack.world.orders
 
 
-@pytest.mark.parametrize("length", [1, soak(2)])
+@pytest.mark.parametrize(
+    "wrong", ["follow the rival", "write again with the old rank", "write again without asking"]
+)
+def test_a_general_who_does_not_ask_again_loses(wrong):
+    assert verdicts_of(RETRY)(RETRY.wrong[wrong]).holds is False
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("length", [1, 2])
 def test_a_retry_wins_only_if_it_asks_with_a_rank_of_its_own(length):
     refused, retry = Block("general", "REFUSED"), Line("retry", 1)
     for lines in product(RETRY.offered(refused), repeat=length):
