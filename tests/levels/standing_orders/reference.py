@@ -11,11 +11,11 @@ from types import SimpleNamespace
 
 State = namedtuple(
     "State",
-    "people road timers agenda used down round later seen held asleep lied_to",
-    defaults=((), (), frozenset()),
+    "people road timers agenda used down round later seen held asleep lied_to now sand",
+    defaults=((), (), frozenset(), 0, frozenset()),
 )
 Used = namedtuple("Used", "captures delays holds crashes lies")
-Letter = namedtuple("Letter", "sender receiver kind fields")
+Letter = namedtuple("Letter", "sender receiver kind fields age", defaults=(0,))
 
 FUNCTIONS = {
     "count": lambda items, item: items.count(item),
@@ -25,6 +25,10 @@ FUNCTIONS = {
 
 
 class StopError(Exception):
+    pass
+
+
+class TooLargeError(Exception):
     pass
 
 
@@ -57,7 +61,9 @@ def reachable(start, edges):
 
 
 class Reference:
-    def __init__(self, setup, orders):
+    def __init__(self, setup, orders, tick=1):
+        """With a clock, letters age by `tick`, and `State.sand` has the time that is left of each timer."""
+        self.tick = tick
         self.setup, self.orders, self.enemy = setup, orders, setup.enemy
         self.loyal = [name for name in setup.cast if name not in self.enemy.traitors]
         self.reads, self.may = cache(self.reads), cache(self.may)
@@ -112,13 +118,21 @@ class Reference:
                 state = state._replace(agenda=self.due("restart", [name]) + state.agenda)
             else:
                 state = state._replace(down=state.down | {name})
-            for variables, sent, _ in results:
+            for variables, sent in self.moments(results):
                 pairs = zip(variables, self.fresh(name), strict=True)
                 left = tuple(old if old[0] in self.role(name).kept else first for old, first in pairs)
                 yield 1, self.changed(state, name, event, left, sent, False)
 
+    def moments(self, results):
+        """The variables and the letters sent at each point where a crash can come."""
+        before = 0
+        for variables, sent, _ in results:
+            first = min(before + 1, len(sent)) if self.enemy.cuts else len(sent)
+            yield from ((variables, sent[:count]) for count in range(first, len(sent) + 1))
+            before = len(sent)
+
     def changed(self, state, name, event, variables, sent, timer):
-        seen = {each.fields for each in sent if each.receiver not in self.loyal}
+        seen = {(each.kind, each.fields) for each in sent if each.receiver not in self.loyal}
         sent = tuple(each for each in sent if each.receiver in self.loyal)
         road, later = state.road, state.later
         if not self.setup.rounds or event == "start":
@@ -134,6 +148,9 @@ class Reference:
             ]
             for part in (road, later, state.held)
         )
+        if self.setup.clock and timer is not None:
+            own = {(name, dict(variables)[self.setup.clock.timer])} if timer else set()
+            state = state._replace(sand=frozenset(each for each in state.sand if each[0] != name) | own)
         return state._replace(
             people=tuple(people.items()),
             held=tuple(held),
@@ -145,7 +162,7 @@ class Reference:
 
     def reads(self, letter, variables):
         code = self.role(letter.receiver).ignores.get(letter.kind)
-        return not (code and self.value(code, **dict(variables)))
+        return self.setup.whole or not (code and self.value(code, **dict(variables)))
 
     def may(self, trick, letter, **names):
         code = self.setup.targets.get(trick)
@@ -157,7 +174,8 @@ class Reference:
         found = set()
         for traitor in self.enemy.traitors:
             for kind, fields in self.role(traitor).lies.items():
-                for values in product(*map(self.value, fields.values())):
+                copies = [[dict(each)[key] for key in fields] for own, each in seen if own == kind]
+                for values in [*product(*map(self.value, fields.values())), *copies * self.setup.whole]:
                     content = dict(zip(fields, values, strict=True))
                     letters = [content]
                     if "seals" in self.setup.letters[kind]:
@@ -169,7 +187,11 @@ class Reference:
 
     def chains(self, traitor, content, seen):
         """Every chain of seals in which the part up to the last loyal seal has been seen."""
-        known = [each["seals"] for each in map(dict, seen) if each == content | {"seals": each.get("seals")}]
+        known = [
+            each["seals"]
+            for each in (dict(fields) for _, fields in seen)
+            if each == content | {"seals": each.get("seals")}
+        ]
         for chain in (each for n in range(1, 5) for each in permutations(self.setup.cast, n)):
             end = max((at + 1 for at, name in enumerate(chain) if name in self.loyal), default=0)
             if chain[-1] == traitor and (not end or any(each[:end] == chain[:end] for each in known)):
@@ -184,7 +206,10 @@ class Reference:
                 for each in self.react(state._replace(agenda=state.agenda[1:]), *state.agenda[0])
             )
             return
-        for at, letter in enumerate(state.road if enemy.reorders else state.road[:1]):
+        for at, letter in enumerate(state.road):
+            ahead = [each for each in state.road[:at] if each[:2] == letter[:2] or not enemy.channels]
+            if ahead and not enemy.reorders:
+                continue
             rest = state._replace(road=state.road[:at] + state.road[at + 1 :])
             yield from ((letter, *each) for each in self.react(rest, letter.receiver, letter.kind, letter))
             if used.holds < enemy.holds and self.may("hold", letter):
@@ -200,14 +225,19 @@ class Reference:
             elif used.captures < enemy.captures:
                 yield None, 1, rest._replace(used=used._replace(captures=used.captures + 1))
         early = bool(state.road)
-        for name in () if early else state.asleep[:1]:
+        for name in () if early and not enemy.any_time else state.asleep[:1]:
+            if name in self.setup.alone and (state.road or state.held):
+                continue
             rest = state._replace(asleep=state.asleep[1:])
             yield from ((("wake", name), *each) for each in self.react(rest, name, "start"))
-        for at, letter in enumerate(() if early else state.held):
+        for at, letter in enumerate(() if early and not enemy.any_time else state.held):
             rest = state._replace(held=state.held[:at] + state.held[at + 1 :])
             yield from (
                 (("held", letter), *each) for each in self.react(rest, letter.receiver, letter.kind, letter)
             )
+        if self.setup.clock:
+            yield from self.clock_steps(state)
+            return
         for name in state.timers if used.delays + early <= enemy.delays else ():
             rest = state._replace(timers=state.timers - {name}, used=used._replace(delays=used.delays + early))
             yield from ((name, tricks + early, after) for tricks, after in self.react(rest, name, "timer"))
@@ -224,13 +254,25 @@ class Reference:
                 (None, 1 + tricks, after) for tricks, after in self.react(rest, lie.receiver, lie.kind, lie)
             )
 
-    def fails(self, when, people, down, crashes):
+    def clock_steps(self, state):
+        due = [name for name, left in state.sand if not left]
+        for name in due:
+            rest = state._replace(timers=state.timers - {name}, sand=state.sand - {(name, 0)})
+            yield from ((name, *each) for each in self.react(rest, name, "timer"))
+        overdue = any(each.age == self.setup.clock.max_delay for each in state.road)
+        if not due and not overdue and (state.road or state.sand):
+            time = self.tick if state.road else min(left for _, left in state.sand)
+            road = tuple(each._replace(age=each.age + time) for each in state.road)
+            sand = frozenset((name, left - time) for name, left in state.sand)
+            yield "time", bool(road), state._replace(now=state.now + time, road=road, sand=sand)
+
+    def fails(self, when, people, down, crashes, now=0):
         names = {
             name: SimpleNamespace(name=name, alive=name not in down, **dict(each)) for name, each in people
         }
         for role in self.setup.roles:
             names[f"{role}s"] = [names[name] for name in self.loyal if self.setup.cast[name] == role]
-        names.update(traitors=self.enemy.traitors, crashes=crashes)
+        names.update(traitors=self.enemy.traitors, crashes=crashes, now=now)
         return any(
             self.value(goal.fails, **names, it=item)
             for goal in self.setup.goals
@@ -239,11 +281,11 @@ class Reference:
         )
 
     def undone(self, state):
-        return self.fails("at-the-end", state.people, state.down, state.used.crashes)
+        return self.fails("at-the-end", state.people, state.down, state.used.crashes, state.now)
 
     def broken(self, state):
         jammed = len(state.road) + len(state.later) > self.setup.road
-        return jammed or self.fails("never", state.people, state.down, state.used.crashes)
+        return jammed or self.fails("never", state.people, state.down, state.used.crashes, state.now)
 
     def starves(self, calm):
         """Whether the steps without tricks have a fair cycle through a state with work undone."""
@@ -258,13 +300,18 @@ class Reference:
             letters = [letter for letter in state.road if all(letter in each.road for each in cycle)]
             timers = [name for name in state.timers if all(name in each.timers for each in cycle)]
             timers += [("wake", name) for name in state.asleep[:1]] + [("held", each) for each in state.held]
-            waiting = letters * self.enemy.reorders + timers * any(not each.road for each in cycle)
+            waiting = letters * (self.enemy.reorders or self.enemy.channels) + timers * any(
+                not each.road for each in cycle
+            )
             if served and served.issuperset(waiting):
                 return True
         return False
 
-    def fewest_tricks(self):
-        """The number of tricks in the simplest run that fails; None if the orders hold."""
+    def fewest_tricks(self, most=None):
+        """The number of tricks in the simplest run that fails; None if the orders hold.
+
+        Raises `TooLargeError` after `most` states.
+        """
         people, nothing = tuple((name, self.fresh(name)) for name in self.setup.cast), frozenset()
         early = [name for name in self.loyal if name not in self.setup.latecomers]
         agenda, first_round = self.due("start", early), min(1, self.setup.rounds)
@@ -277,13 +324,20 @@ class Reference:
                 if state in visited:
                     continue
                 visited.add(state)
+                if len(visited) == most:
+                    raise TooLargeError
                 if self.broken(state):
                     return tricks
                 calm[state] = []
                 for turn, cost, after in self.steps(state):
                     (layers.setdefault(tricks + cost, []) if cost else layer).append(after)
                     calm[state] += [] if cost else [(turn, after)]
-                idle = not tricks and state.timers and not (state.road or state.agenda or state.asleep)
+                idle = (
+                    self.setup.prompt
+                    and not tricks
+                    and state.timers
+                    and not (state.road or state.agenda or state.asleep)
+                )
                 if (idle or not calm[state]) and self.undone(state):
                     return tricks
             if self.starves(calm):

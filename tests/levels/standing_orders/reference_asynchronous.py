@@ -2,13 +2,9 @@
 
 from collections import namedtuple
 
-from tests.levels.standing_orders.reference import Reference
+from tests.levels.standing_orders.reference import Reference, TooLargeError
 
 State = namedtuple("State", "people sent timers agenda down crashes")
-
-
-class TooLargeError(Exception):
-    pass
 
 
 class AsynchronousReference(Reference):

@@ -15,14 +15,20 @@ from engine.standing_orders.trace import IDLE, play
 from engine.standing_orders.world import World
 from engine.timing.asynchronous import Asynchronous
 from engine.timing.synchronous import Rounds
-from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.io.toml_source import source_of
 from tests.levels.standing_orders.examples import nights, nights_in, random_orders
 from tests.levels.standing_orders.reference import Reference
+from tests.released.versions import released_level
 from tests.soak import soak
 
-PAYMASTER, URN = nights("old-paymaster"), (*nights("urn"), *nights("half-the-army")[1:3])
+
+def released(level):
+    """Its nights list their `enemies`. `test_whole_enemy` has those with a fault model."""
+    return nights_of(released_level(level, "1912e0c9"))
+
+
+PAYMASTER, URN = nights("old-paymaster"), (*released("urn"), *released("half-the-army")[1:3])
 
 
 def named(failure):
@@ -123,14 +129,14 @@ def test_so_do_held_letters_and_latecomers_among_timers(count):
 )
 @pytest.mark.timeout(1800)  # The second method has no reductions, and takes minutes on the sixth night.
 def test_so_does_paxos_with_ignored_and_spared_letters(at, count):
-    night, rng = nights_of(shipped().level("scribes"))[at], Random(at + count)
+    night, rng = released("scribes")[at], Random(at + count)
     sample = [night.solution, *(random_orders(night, rng) for _ in range(count))]
     assert {compared(setup, orders) for orders in sample for setup in night.setups} == {True, False}
 
 
 @pytest.mark.sample(every=5)
 @pytest.mark.parametrize("count", [2, soak(100)])
-@pytest.mark.parametrize("night", nights("granary"), ids=lambda night: night.title)
+@pytest.mark.parametrize("night", released("granary"), ids=lambda night: night.title)
 def test_so_do_leases_with_held_letters_and_dead_holders(night, count):
     rng = Random(night.number)
     for orders in (night.solution, *(random_orders(night, rng) for _ in range(count))):
@@ -140,7 +146,7 @@ def test_so_do_leases_with_held_letters_and_dead_holders(night, count):
 @pytest.mark.parametrize("count", [soak(30)])
 @pytest.mark.parametrize("level", ["march-at-dawn", "night-watch", "autopilot", "open-sesame", "group-chat"])
 def test_so_do_the_other_levels(level, count):
-    for night in nights_of(shipped().level(level)):
+    for night in released(level):
         rng = Random(night.number)
         edited = () if night.attack_wins else (random_orders(night, rng) for _ in range(count))
         for orders in (night.solution, *edited):
