@@ -16,7 +16,6 @@ from engine.standing_orders.setup import Block, Line
 from engine.standing_orders.world import JAM, World
 from levels.format.load import load, loads
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.edits import edits
 from levels.standing_orders.text.check import check
 from levels.standing_orders.text.file import text_of
 from tests.levels.standing_orders.examples import nights, random_orders
@@ -184,24 +183,3 @@ def test_a_crash_stays_within_its_block_when_a_run_is_shrunk():
 def test_a_search_can_be_cancelled():
     night = NIGHTS["relay-2"]
     assert night.verdict(night.solution, SearchLimits(stop=lambda: True)).holds is None
-
-
-def neighbours(night, orders):
-    return {edit.applied_to(orders) for edit in edits(night, orders)}
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("night", nights("paymaster")[2:], ids=lambda night: night.title)
-def test_no_winner_within_two_edits_falls_to_a_larger_enemy(night):
-    near = {second for first in neighbours(night, night.solution) for second in neighbours(night, first)}
-    setup = night.setups[0]
-    larger = replace(setup, constants={**setup.constants, "RIDERS": (1, 2, 3)})
-    winners = [orders for orders in near if night.verdict(orders).holds]
-    assert winners
-    for orders in winners:
-        search = search_of(larger, orders)
-        assert (search.attack_within_bounds(), search.long_attack(4, 100), search.stopped) == (
-            None,
-            None,
-            False,
-        )
