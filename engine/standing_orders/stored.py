@@ -1,0 +1,55 @@
+"""Converts a verdict to plain data and back, so that it can be saved or sent to another process."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any, get_args
+
+from engine.standing_orders.search import Verdict
+from engine.standing_orders.setup import Orders, Setup
+from engine.standing_orders.syntax import CodeError
+from engine.standing_orders.trace import IDLE, Ending, Trace
+from engine.standing_orders.world import Failure, Move, World
+
+
+def to_data(verdict: Verdict, setups: Sequence[Setup]) -> dict[str, Any]:
+    """A verdict on these setups, as data that JSON can hold."""
+    data: dict[str, Any] = {"holds": verdict.holds, "states": verdict.states, "grew": verdict.grew}
+    if error := verdict.error:
+        data["error"] = [str(error), error.line, error.origin]
+    if attack := verdict.attack:
+        data["attack"] = {
+            "setup": setups.index(attack.world.setup),
+            "moves": list(map(list, attack.moves)),
+            "ending": attack.ending,
+            "failure": repr(attack.failure),
+        }
+    return data
+
+
+def from_data(data: Any, setups: Sequence[Setup], orders: Orders) -> Verdict | None:
+    """The verdict, with its attack replayed. None if the data is damaged, or the attack does not work."""
+    try:
+        holds, states, grew = data["holds"], int(data["states"]), str(data["grew"])
+        if holds is False:
+            return Verdict(False, states, _replayed(data["attack"], setups, orders), grew=grew)
+        if holds is None and "error" in data:
+            message, line, origin = data["error"]
+            return Verdict(None, states, error=CodeError(message, int(line), tuple(origin)), grew=grew)
+        return Verdict(holds, states, grew=grew) if holds is True or holds is None else None
+    except (LookupError, TypeError, ValueError, OverflowError, CodeError):
+        return None
+
+
+def _replayed(attack: Mapping[str, Any], setups: Sequence[Setup], orders: Orders) -> Trace:
+    """`trace.play` would not do: it continues after the last move, so it would extend a loop or leave it."""
+    world, moves = World(setups[attack["setup"]], orders), list[Move]()
+    states = [world.initial()]
+    for move in attack["moves"]:
+        possible = world.moves(states[-1])
+        moves.append(possible[possible.index(Move(*move))])
+        states.append(world.after(states[-1], moves[-1]))
+    unmet = list(filter(None, map(world.unmet, states)))
+    failures = (world.violation(states[-1]), *unmet, *(Failure(IDLE, each.item) for each in unmet))
+    failure = {repr(each): each for each in failures if each}[attack["failure"]]
+    if attack["ending"] not in get_args(Ending):
+        raise ValueError("unknown ending")
+    return Trace(world, tuple(moves), tuple(states), attack["ending"], failure)
