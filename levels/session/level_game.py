@@ -349,7 +349,9 @@ class LevelGame(Game):
             return ended_by_claim.game.debrief(ended_by_claim, limits)
         won, turns = position.status == "won", self.turns(position.stage)
         shortest = self.oracle.shortest(position, limits)
-        solved = range(len(self.level.stages) if won else 0)
+        # A night has no proof to show, so the author's orders for the earlier ones need no search.
+        stages = range(len(self.level.stages) if won else 0)
+        solved = [position.stage if self.level.has_nights else stage for stage in stages]
         ended = Ended(
             won,
             claimed=won and position.argued,

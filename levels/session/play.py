@@ -12,6 +12,7 @@ from levels.session.level_cache import LevelCache
 from levels.session.level_game import LevelGame
 from levels.session.move_rules import Refused
 from levels.session.position import Position, Step
+from levels.stage.job_limits import job_limits
 from levels.stage.letters import possible_forgeries
 from levels.stage.turns import Stopped
 
@@ -45,10 +46,9 @@ def play(
     # A move that shares its kind with another, such as Goto, has conditions of its own.
     if move.kind and move.kind == move.name:
         run_moves.require_move(position, move.kind)
-    if position.viewing and (viewed := position.viewing.apply(position, move, limits)):
-        step = Step(viewed)
-    else:
-        step = _apply(position, move, limits, answers)
+    with job_limits(limits):
+        viewed = position.viewing and position.viewing.apply(position, move, limits)
+        step = Step(viewed) if viewed else _apply(position, move, limits, answers)
     if answers:
         run_moves.judge_plan(step.position, limits, sent=False)
     return step

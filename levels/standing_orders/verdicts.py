@@ -1,12 +1,13 @@
 """Caches the verdicts of a night for all of its games, since many students submit the same orders."""
 
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Final
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.standing_orders.search import Verdict
 from engine.standing_orders.setup import Orders
 from levels.format.orders.night import Night
+from levels.stage.job_limits import run_search
 
 MAX_CACHED: Final = 256
 
@@ -17,9 +18,11 @@ class Verdicts:
         self._known: dict[Orders, Verdict] = {}
 
     def __call__(self, orders: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> Verdict:
+        """Raises `Stopped` if the search is cancelled through `job_limits`."""
+        return self._known.get(orders) or run_search(partial(self._search, orders), limits)
+
+    def _search(self, orders: Orders, limits: SearchLimits) -> Verdict:
         """A search that was cancelled, or had other limits than a player's, is cached only if it finished."""
-        if known := self._known.get(orders):
-            return known
         verdict = self._night.verdict(orders, limits)
         if verdict.holds is not None or (limits.states == DEFAULT_LIMITS.states and not limits.stopped):
             if len(self._known) >= MAX_CACHED:
@@ -28,4 +31,4 @@ class Verdicts:
         return verdict
 
 
-verdicts_of = lru_cache(maxsize=32)(Verdicts)
+verdicts_of = lru_cache(maxsize=64)(Verdicts)

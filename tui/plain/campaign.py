@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from engine.grammar import quantity
+from engine.oracle.question import DEFAULT_LIMITS
 from levels.format import campaign as packs
 from levels.format.campaign import Card, Pack
 from levels.format.exam_file import exam_seed
@@ -55,7 +56,8 @@ def _resumed(
     game: PlainGame, matches: Matches, home: Home, pack: Pack, level: Level, left: Unfinished
 ) -> Session | None:
     try:
-        return matches.resume(left.path, level, home, chapter_name(pack, level.id))
+        limits = DEFAULT_LIMITS if game.scripted else game.progress_limits("Loading the game …")
+        return matches.resume(left.path, level, home, chapter_name(pack, level.id), limits)
     except (Busy, TranscriptError, Refused) as error:
         game.say(f"{level.title}: {error}")
         return None

@@ -33,6 +33,8 @@ WORDS = (
 )
 SLOW_SEARCH_STATES = 4_096
 """The number of positions searched before a "thinking" message is printed."""
+PROGRESS_STATES = 20_000
+"""How often that message is followed by the number of positions, unless the input is a script."""
 WATCH_PROMPT = "Find out how, or type watch to see it step by step: that costs a star."
 
 # Shortcuts: the full-screen keys that briefings mention, where they also make sense here.
@@ -198,17 +200,32 @@ class PlainGame(Narrator):
         self.say(f"Stage {match.stage + 1}.")
         self.print_opening(board_of(match))
 
-    def _play_move(self, match: Session, move: moves.Move) -> Step:
-        """Play a move or query, printing a one-time notice if the oracle is slow."""
+    def progress_limits(self, notice: str = "Thinking …") -> SearchLimits:
+        """Limits that print a notice once a search is slow, and then its progress."""
         announced = False
 
         def on_progress(states: int) -> None:
             nonlocal announced
             if states >= SLOW_SEARCH_STATES and not announced:
                 announced = True
-                self.line("Thinking …")
+                self.line(notice)
+            elif states and not states % PROGRESS_STATES and not self.scripted:
+                self.line(f"{states:,} positions …")
 
-        step = match.play(move, SearchLimits(on_progress=on_progress))
+        return SearchLimits(on_progress=on_progress)
+
+    def _play_move(self, match: Session, move: moves.Move) -> Step:
+        """Play a move or query. Ctrl+C cancels a run of standing orders, or a hint about them."""
+        searches = match.level and match.level.has_nights and isinstance(move, moves.Dispatch | moves.Hint)
+        if self.scripted or not searches:
+            step = match.play(move, self.progress_limits())
+        else:
+            try:
+                step = match.compute_step(move, self.progress_limits("Thinking … Ctrl+C stops the search."))
+            except KeyboardInterrupt:
+                self.line()
+                raise self._refused("The search was stopped.") from None
+            match.commit(step)
         self.begun |= step.record is not None
         return step
 

@@ -6,13 +6,20 @@ from dataclasses import dataclass
 from textual.content import Content
 from textual.message import Message
 from textual.widgets import Static
+from textual.worker import get_current_worker
 
+from engine.oracle.question import SearchLimits
 from levels.classroom.export import NothingPlayed, NotWritten, write_submission
 from levels.classroom.pack import Pack
 from levels.player_data.home import Home
+from levels.stage.job_limits import job_limits
+from levels.stage.turns import Stopped
 from tui.look.rich_text import prose
-from tui.platform import IN_BROWSER, run_job
+from tui.platform import IN_BROWSER, run_job, yield_to_ui
 from tui.screens.dialogs import Notice
+from tui.screens.worker import throttled
+
+_REPLAYING = "Replaying your attempts …"
 
 
 class HandInScreen(Notice):
@@ -20,12 +27,12 @@ class HandInScreen(Notice):
 
     @dataclass
     class Written(Message):
-        """Writing has finished. `lines` holds the results or the error."""
+        """`lines` holds the progress, the results or the error."""
 
         lines: Sequence[str]
 
     def __init__(self, pack: Pack, home: Home) -> None:
-        super().__init__("Submit", ["Replaying your attempts …"])
+        super().__init__("Submit", [_REPLAYING])
         self._pack, self._home = pack, home
 
     def on_mount(self) -> None:
@@ -34,12 +41,24 @@ class HandInScreen(Notice):
 
     def _write(self) -> None:
         lines: Sequence[str]
+        thread = get_current_worker()
+
+        def stop() -> bool:
+            yield_to_ui()
+            return thread.is_cancelled
+
+        def report(states: int) -> None:
+            self.post_message(self.Written([f"{_REPLAYING} {states:,} positions"]))
+
         try:
-            written = write_submission(self._pack, self._home)
+            with job_limits(SearchLimits(stop=stop, on_progress=throttled(report))):
+                written = write_submission(self._pack, self._home)
             told, folder = written.told, "your downloads." if IN_BROWSER else written.file.absolute().parent
             if IN_BROWSER and not self._home.student:
                 told = f"{written.file} has no student ID. Click Student ID, then save your submission again."
             lines = (*written.results, "", told, f"It is in {folder}")
+        except Stopped:
+            return
         except (NothingPlayed, NotWritten) as problem:
             lines = (f"{problem}.",)
         self.post_message(self.Written(lines))

@@ -21,6 +21,7 @@ from levels.session.moves import Move
 from levels.session.play import play
 from levels.session.position import Position, Step
 from levels.session.session import Session
+from levels.stage.job_limits import job_limits
 from tui.input.keymap import BY_ID
 from tui.input.order import OrderedInput
 from tui.notices import Notices
@@ -73,9 +74,13 @@ class _Job:
     outcome: Future[Callable[[], object]] = field(default_factory=Future)
     """The callback to run on the UI thread, bound to the result or error."""
     searched: int = 0
+    limit: int = MAX_STATES
+    """The number of positions at which the progress bar is full."""
     announced: bool = False
     awaited: bool = False
     """Whether a command continues when the job ends, so that all keys wait for it."""
+    notice: str = ""
+    """What the status line says while it is awaited."""
     held: events.Key | None = None
     """The key that waits for this job."""
 
@@ -190,6 +195,10 @@ class Worker:
                 failed(refused)
 
         self.start(work, commit, wait, failed)
+        if self._job is not None and position.level and position.level.has_nights:
+            from engine.standing_orders.search import STATE_FACTOR
+
+            self._job.limit *= STATE_FACTOR
 
     def start(
         self,
@@ -213,7 +222,7 @@ class Worker:
         """Make keys wait for the background job, because the last key needs its result."""
         if (job := self._job) is not None:
             job.awaited = job.announced = True
-            self._app.blocker = self
+            job.notice, self._app.blocker = notice, self
             self._show_progress(job, notice)
 
     def holds(self, event: events.Key) -> bool:
@@ -294,7 +303,9 @@ class Worker:
             stop=stop, on_progress=throttled(partial(self._screen.call_later, self._report, job))
         )
         try:
-            job.outcome.set_result(partial(then, work(limits)))
+            with job_limits(limits):
+                result = work(limits)
+            job.outcome.set_result(partial(then, result))
         except Exception as error:
             job.outcome.set_result(partial(failed, error))
         self._screen.call_later(self._finish, job)
@@ -318,9 +329,11 @@ class Worker:
                 job.wait.slow()
             self._resume_input()
         if job.wait.text:
-            filled = "#" * min(BAR_WIDTH, BAR_WIDTH * job.searched // MAX_STATES)
+            filled = "#" * min(BAR_WIDTH, BAR_WIDTH * job.searched // job.limit)
             bar = f" [{filled:.<{BAR_WIDTH}}] {job.searched:,} positions" if job.searched else ""
             self._show_progress(job, f"{job.wait.text} …{bar}; {{leave}} stops it.")
+        elif job.notice and job.searched:
+            self._show_progress(job, f"{job.notice} {job.searched:,} positions")
 
     def _show_progress(self, job: _Job, text: str) -> None:
         self._notices.show(self._screen, text, "network", about=lambda: job is self._job, timed=False)

@@ -8,6 +8,7 @@ from textual import events
 from engine.standing_orders.setup import Block
 from levels.format.orders.night import Night
 from levels.player_data.transcript import read_transcript
+from levels.session import moves
 from levels.session.opening import replay
 from levels.standing_orders.verdicts import verdicts_of
 from tests.tui.stories.player import player
@@ -175,4 +176,32 @@ async def test_a_slow_search_shows_its_progress_and_escape_cancels_it(tmp_path, 
             await you.press("escape")
             assert cancelled.wait(10)
         assert (you.sentence, you.match.run.picks) == ("The search was stopped.", ())
+    verdicts_of.cache_clear()
+
+
+async def test_the_searches_of_a_hint_show_their_progress_and_escape_cancels_them(tmp_path, monkeypatch):
+    cancelled, search = Event(), Night.verdict
+
+    def endless(night, orders, limits):
+        # The oracle is passed its limits for the author's orders, but a hint also tries the player's.
+        while orders != night.solution and not limits.stopped:
+            limits.on_progress(150_000)
+            cancelled.wait(0.01)
+        if limits.stopped:
+            cancelled.set()
+        return search(night, orders, limits)
+
+    verdicts_of.cache_clear()
+    async with player(tmp_path) as you:
+        await you.play("paymaster")
+        monkeypatch.setattr(Night, "verdict", endless)
+        for _ in you.match.level.hints_for(0):
+            you.match.move({"move": "hint"})
+        you.app.screen._oracle.ask(moves.Hint(), pytest.fail, "Finding a hint")
+        while "150,000" not in you.sentence:
+            await you.pilot.pause()
+        assert "[######......]" in you.sentence
+        await you.press("escape")
+        assert cancelled.wait(10)
+        assert you.sentence == "The search was stopped."
     verdicts_of.cache_clear()
