@@ -100,7 +100,7 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
         NotWritten: the file cannot be written, or exists already.
     """
     plays = home.plays()
-    replayed = {level.id: _attempts(level, plays) for level in pack.levels}
+    replayed = {level.id: _attempts(level, plays, home) for level in pack.levels}
     attempts = {level.id: _best(level, replayed[level.id]) for level in pack.levels}
     started = [each for id, best in attempts.items() if best for each in _to_export(pack, best, replayed[id])]
     by_student = f" by {home.student}" if home.student else ""
@@ -152,20 +152,20 @@ def _is_earlier_export(file: Path, pack: Pack, student: str) -> bool:
 def best_attempts(pack: Pack, home: Home) -> dict[str, Attempt | None]:
     """The student's best attempt by level ID; None if not started. `home` must have this pack selected."""
     plays = home.plays()
-    return {id: best_attempt(pack.level(id), plays) for id in pack.ids}
+    return {id: best_attempt(pack.level(id), plays, home) for id in pack.ids}
 
 
-def best_attempt(level: Level, plays: Mapping[Path, GameSummary]) -> Attempt | None:
+def best_attempt(level: Level, plays: Mapping[Path, GameSummary], home: Home | None = None) -> Attempt | None:
     """The best of these games when replayed, preferring the latest on a tie; None if there are none.
 
-    For an exam, the first completed attempt counts, because it reveals the answers.
+    For an exam, the first completed attempt counts, because it reveals the answers. `home` caches the verdicts.
     """
-    return _best(level, _attempts(level, plays))
+    return _best(level, _attempts(level, plays, home))
 
 
-def _attempts(level: Level, plays: Mapping[Path, GameSummary]) -> list[Attempt]:
+def _attempts(level: Level, plays: Mapping[Path, GameSummary], home: Home | None) -> list[Attempt]:
     files = (file for file, play in plays.items() if play.header.level == level.id and play.moves)
-    return [attempt for file in files if (attempt := _attempt(file, level))]
+    return [attempt for file in files if (attempt := _attempt(file, level, home))]
 
 
 def _best(level: Level, attempts: Sequence[Attempt]) -> Attempt | None:
@@ -173,11 +173,11 @@ def _best(level: Level, attempts: Sequence[Attempt]) -> Attempt | None:
     return first or max(reversed(attempts), key=_rank, default=None)
 
 
-def _attempt(file: Path, level: Level) -> Attempt | None:
+def _attempt(file: Path, level: Level, home: Home | None) -> Attempt | None:
     """Replay a game; None if it is unreadable or belongs to another version of the level."""
     try:
         transcript = read_transcript(file)
-        replayed = replay(transcript, level.as_homework())
+        replayed = replay(transcript, level.as_homework(), verdicts=home.verdicts if home else None)
     except (Refused, TranscriptError):
         return None
     won = replayed.won and replayed.whole

@@ -1,8 +1,8 @@
 """The folder with a player's transcripts, progress and settings.
 
 It contains `transcripts/` with one file for each game, `progress.json` with their summaries, `student.json`,
-`settings.json`, and `signs.txt` with the symbols already explained. If something cannot be read or
-written, the game continues, and `Home.warning` reports it.
+`settings.json`, `signs.txt` with the symbols already explained, and the cache `verdicts/`. If something cannot
+be read or written, the game continues, and `Home.warning` reports it.
 """
 
 import os
@@ -33,6 +33,7 @@ from levels.player_data.transcript import (
     read_transcript,
     time_text,
 )
+from levels.player_data.verdict_cache import VerdictCache
 
 _STUDENTS_BYTES: Final = 64 * 2**10
 _STUDENTS: Final = "student.json"
@@ -49,6 +50,7 @@ class Home:
             may use the same pack ID.
         signs: the symbols and terms that have been explained to the player.
         sent: what really happened in the games that were sent to a friend.
+        verdicts: the cached verdicts on the player's standing orders.
     """
 
     def __init__(self, path: str | os.PathLike[str]) -> None:
@@ -73,6 +75,7 @@ class Home:
         self.is_reworded: Callable[[Header], bool] = lambda header: False
         self.levels: frozenset[str] = frozenset()
         self.sent = SentLetters(self._records)
+        self.verdicts = VerdictCache(self.path / "verdicts")
         self.signs = KnownSymbols(self.path / "signs.txt", self._warn, self.personal)
 
     @classmethod

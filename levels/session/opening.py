@@ -3,7 +3,7 @@
 import os
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any, Final, TypeVar
+from typing import TYPE_CHECKING, Any, Final, TypeVar
 
 from engine.machine import RULES
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
@@ -21,7 +21,11 @@ from levels.session.move_rules import Refused
 from levels.session.moves import Helped
 from levels.session.session import Session
 from levels.session.stars import Score
+from levels.stage.job_limits import job_limits
 from levels.stage.turns import Stopped
+
+if TYPE_CHECKING:
+    from levels.standing_orders.stored_verdicts import VerdictStore
 
 C = TypeVar("C", bound=Session)
 Record = Mapping[str, Any]
@@ -52,10 +56,19 @@ def open_match(
     if level.dealer:
         deal = deal_of(level.dealer, header.student or header.play)
         header, level = replace(header, pack=level.dealer, deal=deal), level.with_deal(deal)
-    recorder = home.begin(header)
+    level, recorder = with_verdicts(level, home.verdicts), home.begin(header)
     session = recording_session(lambda record: LevelSession(level, seed, chapter, record, patience), recorder)
     _carry_help(session, home)
     return session
+
+
+def with_verdicts(level: Level, store: "VerdictStore | None") -> Level:
+    """The level, with the verdicts on its standing orders cached in `store`, which it trusts."""
+    if store is None or not level.has_nights:
+        return level
+    from levels.standing_orders.stored_verdicts import with_store
+
+    return with_store(level, store)
 
 
 def _carry_help(session: LevelSession, home: Home) -> None:
@@ -74,7 +87,7 @@ def resume(
     """Resume a saved game, with the version of the level that it was started with.
 
     Raises:
-        levels.stage.turns.Stopped: `patience.stop` cancelled an agent's move.
+        levels.stage.turns.Stopped: `patience.stop` cancelled an agent's move or a search.
         Refused: the game does not match the level or the rules, or a recorded move cannot be made.
         levels.player_data.recorder.Busy: the game is open in another window.
         levels.player_data.transcript.TranscriptError: the transcript cannot be read.
@@ -87,9 +100,11 @@ def resume(
         form, seed = level_for_transcript(transcript.header, level), transcript.header.seed
         if transcript.header.pack and any(stage.rules_in_doubt for stage in form.stages):
             form = form.with_stage_rules(_replay_as_played(transcript, form, LevelCache)[1].stage_rules)
-        session = recording_session(
-            lambda record: LevelSession(form, seed, chapter, record, patience), recorder, transcript.moves
-        )
+        form = with_verdicts(form, home.verdicts)
+        with job_limits(patience):
+            session = recording_session(
+                lambda record: LevelSession(form, seed, chapter, record, patience), recorder, transcript.moves
+            )
     except (Refused, Stopped):
         recorder.close()
         raise
@@ -188,13 +203,17 @@ class Replayed:
 
 
 def replay(
-    transcript: Transcript, level: Level, workings: Callable[[Level, int], LevelCache] = LevelCache
+    transcript: Transcript,
+    level: Level,
+    workings: Callable[[Level, int], LevelCache] = LevelCache,
+    verdicts: "VerdictStore | None" = None,
 ) -> Replayed:
     """Replay a transcript, or raise `Refused` as `level_for_transcript` does.
 
-    To replay many in sequence, pass a `SharedLevelCache` as `workings`.
+    To replay many in sequence, pass a `SharedLevelCache` as `workings`. See `with_verdicts` for `verdicts`.
     """
-    return _replay_as_played(transcript, level_for_transcript(transcript.header, level), workings)[0]
+    form = with_verdicts(level_for_transcript(transcript.header, level), verdicts)
+    return _replay_as_played(transcript, form, workings)[0]
 
 
 def _replay_as_played(

@@ -6,8 +6,9 @@ from levels.player_data.home import Home
 from levels.player_data.transcript import Transcript, TranscriptError, read_transcript
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
-from levels.session.opening import level_for_transcript
+from levels.session.opening import level_for_transcript, with_verdicts
 from levels.session.recorded_play import RecordedLevel
+from levels.stage.job_limits import job_limits
 
 NONE = "You have not finished an attempt at this level yet."
 
@@ -18,13 +19,16 @@ def open_replay(
     chapter: str = "",
     patience: SearchLimits = DEFAULT_LIMITS,
     quiet: bool = False,
+    home: Home | None = None,
 ) -> RecordedLevel:
-    """Open a saved game as a read-only replay. See `Recording` for `quiet`.
+    """Open a saved game as a read-only replay. See `Recording` for `quiet`. `home` caches the verdicts.
 
     Raises `Refused` if the game does not match the level or the rules, and `Stopped` if cancelled.
     """
     form, seed = level_for_transcript(transcript.header, level), transcript.header.seed
-    return RecordedLevel(LevelSession(form, seed, chapter, patience=patience), transcript.moves, quiet)
+    form = with_verdicts(form, home.verdicts if home else None)
+    with job_limits(patience):
+        return RecordedLevel(LevelSession(form, seed, chapter, patience=patience), transcript.moves, quiet)
 
 
 def open_last_replay(
@@ -42,7 +46,7 @@ def open_last_replay(
     quiet, why = not home.progress().won(level.id), NONE
     for _, path in sorted(plays, reverse=True):
         try:
-            found = open_replay(read_transcript(path), level, chapter, patience, quiet)
+            found = open_replay(read_transcript(path), level, chapter, patience, quiet, home)
         except (Refused, TranscriptError) as wrong:
             why = str(wrong)
             continue

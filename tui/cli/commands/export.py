@@ -166,11 +166,11 @@ def _best(id: str, home: Home) -> Attempt | None:
     shipped = campaign.shipped()
     if shipped.has(id):
         home.pack, home.digests = "", frozenset()
-        return best_attempt(shipped.level(id), home.plays())
+        return best_attempt(shipped.level(id), home.plays(), home)
     if not (id.endswith(".toml") or os.path.exists(id)):
         raise file_error("", shipped.unknown_level_message(id))
     homework = open_homework(id)
     if not homework.single:
         raise file_error(id, f"a pack must be exported on its own: export {id}")
     select_homework(home, homework)
-    return best_attempt(homework.levels[0], home.plays())
+    return best_attempt(homework.levels[0], home.plays(), home)
