@@ -20,7 +20,7 @@ def to_data(verdict: Verdict, setups: Sequence[Setup]) -> dict[str, Any]:
             "setup": setups.index(attack.world.setup),
             "moves": list(map(list, attack.moves)),
             "ending": attack.ending,
-            "failure": repr(attack.failure),
+            "failure": attack.failure and _name(attack.failure),
         }
     return data
 
@@ -39,6 +39,11 @@ def from_data(data: Any, setups: Sequence[Setup], orders: Orders) -> Verdict | N
         return None
 
 
+def _name(failure: Failure) -> str:
+    """A process is named without its variables: those that no goal reads depend on the order of the search."""
+    return repr((failure.goal, getattr(failure.item, "name", failure.item)))
+
+
 def _replayed(attack: Mapping[str, Any], setups: Sequence[Setup], orders: Orders) -> Trace:
     """`trace.play` would not do: it continues after the last move, so it would extend a loop or leave it."""
     world, moves = World(setups[attack["setup"]], orders), list[Move]()
@@ -49,7 +54,7 @@ def _replayed(attack: Mapping[str, Any], setups: Sequence[Setup], orders: Orders
         states.append(world.after(states[-1], moves[-1]))
     unmet = list(filter(None, map(world.unmet, states)))
     failures = (world.violation(states[-1]), *unmet, *(Failure(IDLE, each.item) for each in unmet))
-    failure = {repr(each): each for each in failures if each}[attack["failure"]]
+    failure = {_name(each): each for each in failures if each}[attack["failure"]]
     if attack["ending"] not in get_args(Ending):
         raise ValueError("unknown ending")
     return Trace(world, tuple(moves), tuple(states), attack["ending"], failure)
