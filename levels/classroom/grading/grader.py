@@ -6,7 +6,7 @@ The result recorded in a file is only checked. What the moves actually do is wha
 import hashlib
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any, Final, Literal
+from typing import TYPE_CHECKING, Any, Final, Literal
 
 from levels.classroom.grading._downloads import parse_path
 from levels.classroom.grading._owners import Owners, Source, owners_of, player_id
@@ -31,6 +31,9 @@ from levels.session.move_rules import Refused
 from levels.session.opening import Replayed, replay
 from levels.session.practice import FULL_SERIES
 from levels.session.stars import stars_so_far
+
+if TYPE_CHECKING:
+    from levels.standing_orders.stored_verdicts import VerdictStore
 
 Verdict = Literal["ok", "other-student", "other-level", "edited", "unfinished", "missing", "unreadable"]
 
@@ -135,6 +138,9 @@ class Grader:
     losing moves.
     """
 
+    verdicts: "VerdictStore | None" = None
+    """Set in a worker process, to share verdicts with the others. It must never be a player's cache."""
+
     def __init__(
         self,
         homework: Homework,
@@ -236,7 +242,7 @@ class Grader:
         level, expected, played = found
         try:
             form = self.homework.pack.under_own_rules(played) if header.deal and self.homework.pack else played
-            replayed = replay(play, form.as_homework(), self._level_cache)
+            replayed = replay(play, form.as_homework(), self._level_cache, self.verdicts)
         except Refused as refused:
             return replace(attempt, verdict="other-level", reason=_as_clause(str(refused)))
         attempt = self._with_result(attempt, replayed, play.moves)

@@ -2,13 +2,17 @@
 
 A submission that exceeds a limit or crashes Python affects only its own worker. It is reported, and grading
 continues.
+
+The workers share their verdicts on standing orders through the parent, which keeps them in memory. The first
+worker that needs a verdict searches for it. Others wait for it, and leave their cores to other submissions.
 """
 
 import os
 import signal
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
+from math import inf
 from multiprocessing import get_context
 from multiprocessing.connection import Connection, wait
 from pathlib import Path
@@ -22,17 +26,49 @@ from levels.io.sanitize import clean
 SECONDS: Final = 60.0
 MEMORY: Final = 2 * 2**30
 """The limits for one submission. A typical one needs a few milliseconds and 100 MiB."""
+SEARCH_FACTOR: Final = 10
+"""Each search of standing orders has the full time limit. A submission may use this many limits on them."""
 
+_WORKERS_PER_CORE: Final = 2
+"""The limit on workers, including those that wait for a verdict."""
 _START_SECONDS: Final = 120.0
 _EXIT_SECONDS: Final = 2.0
 """How long a worker may take to start, and to exit before it is killed."""
+
+
+@dataclass(frozen=True)
+class _Wanted:
+    """A worker asks for a verdict. If the reply is None, it must search and send `_Found`."""
+
+    key: str
+
+
+@dataclass(frozen=True)
+class _Found:
+    key: str
+    data: Any
+
+
+class _ParentStore:
+    """The `VerdictStore` of a worker."""
+
+    def __init__(self, pipe: Connection) -> None:
+        self._pipe = pipe
+
+    def get(self, key: str) -> Any:
+        self._pipe.send(_Wanted(key))
+        return self._pipe.recv()
+
+    def put(self, key: str, data: Any) -> None:
+        self._pipe.send(_Found(key, data))
 
 
 class _Worker:
     """A process that grades one submission at a time.
 
     `busy` is the current submission and its number, or None. `started` is set once the game has loaded, which
-    does not count towards the time limit. `deadline` is when the next message is due.
+    does not count towards the time limit. `deadline` is when the next message is due. `wants` is the key of the
+    verdict that it waits for, and `searches` that of the one that it searches for; otherwise they are "".
     """
 
     def __init__(self, grader: Grader, others: "list[_Worker]") -> None:
@@ -46,13 +82,44 @@ class _Worker:
         self.busy: tuple[int, Submission] | None = None
         self.started = False
         self.deadline = 0.0
+        self.wants = self.searches = ""
+        self._since = self._replay_left = self._search_left = 0.0
+
+    @property
+    def running(self) -> bool:
+        return self.busy is not None and not self.wants
 
     def begin(self, number: int, submission: Submission, seconds: float) -> None:
         self.busy = number, submission
-        self.deadline = monotonic() + (seconds if self.started else _START_SECONDS)
+        self._replay_left, self._search_left = seconds, seconds * SEARCH_FACTOR
+        self.start_clock(seconds)
+        self.send(submission)
+
+    def send(self, message: object) -> None:
         # If the worker has died, `_answer` reports it.
         with suppress(OSError):
-            self.pipe.send(submission)
+            self.pipe.send(message)
+
+    def start_clock(self, seconds: float, searches: str = "") -> None:
+        self.wants, self.searches, self._since = "", searches, monotonic()
+        left = min(seconds, self._search_left) if searches else self._replay_left
+        self.deadline = self._since + (left if self.started else _START_SECONDS)
+
+    def stop_clock(self, wants: str = "") -> None:
+        if self.searches:
+            self._search_left -= monotonic() - self._since
+        else:
+            self._replay_left -= monotonic() - self._since
+        self.wants, self.searches, self.deadline = wants, "", inf
+
+    def timeout_text(self, seconds: float) -> str:
+        if not self.started:
+            return f"the grading process did not start within {_START_SECONDS:g} s"
+        if not self.searches:
+            return f"replaying it took longer than {seconds:g} s"
+        if self._search_left < seconds:
+            return f"checking all of its orders took longer than {seconds * SEARCH_FACTOR:g} s"
+        return f"checking one set of its orders took longer than {seconds:g} s"
 
     def end(self, *, kill: bool = False) -> None:
         self.pipe.close()
@@ -70,16 +137,19 @@ def grade_all(
     """Grade submissions, and yield each with its number as soon as it is done.
 
     `hand_ins` is read lazily. `processes=0` means one per core, and `seconds` is the limit per submission.
+    Waiting for a verdict does not count towards it. For searches, see `SEARCH_FACTOR`.
     """
-    max_workers = processes or os.cpu_count() or 1
+    cores = processes or os.cpu_count() or 1
     workers: list[_Worker] = []
+    verdicts: dict[str, Any] = {}
     numbered = enumerate(hand_ins)
     more = True
     try:
         while True:
-            while more:
+            _reply_to_waiting(workers, verdicts, cores, seconds)
+            while more and sum(worker.running for worker in workers) < cores:
                 idle = next((worker for worker in workers if worker.busy is None), None)
-                if idle is None and len(workers) == max_workers:
+                if idle is None and len(workers) == cores * _WORKERS_PER_CORE:
                     break
                 following = next(numbered, None)
                 if following is None:
@@ -99,31 +169,49 @@ def grade_all(
                     continue
                 assert worker.busy is not None
                 number, submission = worker.busy
-                graded = _answer(worker, worker.pipe in ready, seconds)
-                if graded is None:
-                    worker.started, worker.deadline = True, monotonic() + seconds
-                    continue
-                if isinstance(graded, Graded):
-                    worker.busy = None
-                else:
-                    workers.remove(worker)
-                    worker.end(kill=True)
-                    # The file name can still identify the student.
-                    graded = grader.grade(replace(submission, raw=b"", problem=graded))
-                yield number, graded
+                match _answer(worker) if worker.pipe in ready else worker.timeout_text(seconds):
+                    case None:
+                        worker.started = True
+                        worker.start_clock(seconds)
+                    case _Wanted(key):
+                        worker.stop_clock(wants=key)
+                    case _Found(key, data):
+                        verdicts[key] = data
+                        worker.stop_clock()
+                        worker.start_clock(seconds)
+                    case Graded() as graded:
+                        worker.busy = None
+                        verdicts.setdefault(worker.searches, None)
+                        worker.stop_clock()
+                        yield number, graded
+                    case str(problem):
+                        verdicts.setdefault(worker.searches, None)
+                        workers.remove(worker)
+                        worker.end(kill=True)
+                        # The file name can still identify the student.
+                        yield number, grader.grade(replace(submission, raw=b"", problem=problem))
     finally:
         for worker in workers:
             worker.end(kill=worker.busy is not None)
 
 
-def _answer(worker: _Worker, ready: bool, seconds: float) -> Graded | str | None:
-    """The worker's result, the reason why there is none, or None if it only reports that it has started."""
-    if not ready and not worker.started:
-        return f"the grading process did not start within {_START_SECONDS:g} s"
-    if not ready:
-        return f"replaying it took longer than {seconds:g} s"
+def _reply_to_waiting(workers: list[_Worker], verdicts: dict[str, Any], cores: int, seconds: float) -> None:
+    """While a core is free, give a worker its verdict, or let it search if no other is doing so.
+
+    A verdict of None marks a search that never finished. Nobody waits for that one again.
+    """
+    for worker in workers:
+        if not (key := worker.wants) or sum(each.running for each in workers) >= cores:
+            continue
+        if key in verdicts or all(each.searches != key for each in workers):
+            worker.start_clock(seconds, searches="" if verdicts.get(key) else key)
+            worker.send(verdicts.get(key))
+
+
+def _answer(worker: _Worker) -> Graded | _Wanted | _Found | str | None:
+    """The worker's message, the reason why it has no result, or None if it only reports that it has started."""
     try:
-        answer: Graded | str | None = worker.pipe.recv()
+        answer: Graded | _Wanted | _Found | str | None = worker.pipe.recv()
     except (EOFError, OSError):
         worker.process.join(_EXIT_SECONDS)
         failure = "crashed" if worker.started else "could not start"
@@ -138,6 +226,7 @@ def _work(pipe: Connection, grader: Grader, ours: list[Connection]) -> None:
     # Ctrl+C reaches every process in the terminal. The parent stops the workers.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     _limit_memory()
+    grader.verdicts = _ParentStore(pipe)
     with suppress(OSError):
         pipe.send(None)
     while True:
