@@ -96,5 +96,5 @@ class _Searches:
         """Ignored letters leave the road. If a process could read them later after all, search again."""
         found = self.attack(world := World(setup, self._orders, setup.searched))
         if not found and setup.whole and world.narrow.stopped_ignoring:
-            return self.any_attack(replace(setup, keeps_ignored=True))
+            return self.any_attack(setup.keeping_ignored)
         return found

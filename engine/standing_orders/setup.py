@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Final, Literal, NamedTuple
 
+from engine.cached import cached_property
 from engine.standing_orders.syntax import Code
 
 START: Final = "start"
@@ -186,6 +187,10 @@ class Setup:
     narrow: tuple[Narrow, ...] = ()
     searched: Narrow | None = None
     clock: Clock | None = None
+
+    @cached_property
+    def keeping_ignored(self) -> "Setup":
+        return replace(self, keeps_ignored=True)
 
     def narrowed(self, to: Narrow) -> "Setup":
         constants = {**self.constants, **to.constants}

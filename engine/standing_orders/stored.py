@@ -4,10 +4,11 @@ from collections.abc import Mapping, Sequence
 from typing import Any, get_args
 
 from engine.standing_orders.search import Verdict
-from engine.standing_orders.setup import Orders, Setup
+from engine.standing_orders.setup import Narrow, Orders, Setup
+from engine.standing_orders.state import Failure, Move
 from engine.standing_orders.syntax import CodeError
 from engine.standing_orders.trace import IDLE, Ending, Trace
-from engine.standing_orders.world import Failure, Move, World
+from engine.standing_orders.world import World
 
 
 def to_data(verdict: Verdict, setups: Sequence[Setup]) -> dict[str, Any]:
@@ -16,9 +17,11 @@ def to_data(verdict: Verdict, setups: Sequence[Setup]) -> dict[str, Any]:
     if error := verdict.error:
         data["error"] = [str(error), error.line, error.origin]
     if attack := verdict.attack:
+        whole = attack.world.whole or attack.world
         data["attack"] = {
-            "setup": setups.index(attack.world.setup),
-            "moves": list(map(list, attack.moves)),
+            "world": _worlds(setups).index((whole.setup, whole.focus)),
+            "narrow": attack.world is not whole,
+            "moves": [move.label for move in attack.moves],
             "ending": attack.ending,
             "failure": attack.failure and _name(attack.failure),
         }
@@ -39,6 +42,12 @@ def from_data(data: Any, setups: Sequence[Setup], orders: Orders) -> Verdict | N
         return None
 
 
+def _worlds(setups: Sequence[Setup]) -> list[tuple[Setup, Narrow | None]]:
+    """The setup and the focus of each world that a verdict may search."""
+    both = (each for setup in setups for each in (setup, setup.keeping_ignored))
+    return [(setup, focus) for setup in both for focus in (setup.searched, *setup.narrow)]
+
+
 def _name(failure: Failure) -> str:
     """A process is named without its variables: those that no goal reads depend on the order of the search."""
     return repr((failure.goal, getattr(failure.item, "name", failure.item)))
@@ -46,11 +55,12 @@ def _name(failure: Failure) -> str:
 
 def _replayed(attack: Mapping[str, Any], setups: Sequence[Setup], orders: Orders) -> Trace:
     """`trace.play` would not do: it continues after the last move, so it would extend a loop or leave it."""
-    world, moves = World(setups[attack["setup"]], orders), list[Move]()
-    states = [world.initial()]
-    for move in attack["moves"]:
-        possible = world.moves(states[-1])
-        moves.append(possible[possible.index(Move(*move))])
+    setup, focus = _worlds(setups)[attack["world"]]
+    whole = World(setup, orders, focus)
+    world = whole.narrow if attack["narrow"] else whole
+    states, moves = [world.initial()], list[Move]()
+    for label in attack["moves"]:
+        moves.append({move.label: move for move in world.moves(states[-1])}[label])
         states.append(world.after(states[-1], moves[-1]))
     unmet = list(filter(None, map(world.unmet, states)))
     failures = (world.violation(states[-1]), *unmet, *(Failure(IDLE, each.item) for each in unmet))

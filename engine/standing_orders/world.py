@@ -50,13 +50,13 @@ class World(Transitions[State]):
     """Its methods raise `CodeError` if a card or a goal does."""
 
     def __init__(
-        self, setup: Setup, orders: Orders, focus: Narrow | None = None, like: "World | None" = None
+        self, setup: Setup, orders: Orders, focus: Narrow | None = None, whole: "World | None" = None
     ) -> None:
-        """`focus` is the enemy of `narrow`. The states of a world `like` this one are valid in both."""
-        self.setup, self.orders, self.enemy, self.focus = setup, orders, setup.enemy, focus
+        """`focus` is the enemy of `narrow`. A narrow world shares its states with the `whole` one."""
+        self.setup, self.orders, self.enemy, self.focus, self.whole = setup, orders, setup.enemy, focus, whole
         self.machine = machine = machine_of(setup, orders)
-        self._variables: Numbering[Variables] = like._variables if like else Numbering()
-        self._letters: Letters = like._letters if like else Numbering()
+        self._variables: Numbering[Variables] = whole._variables if whole else Numbering()
+        self._letters: Letters = whole._letters if whole else Numbering()
         self._timeline = setup.clock and Timeline(setup.clock, machine, self._letters)
         self.met: set[tuple[int, int]] = set()
         """Each process with each of the variables that it has had so far."""
@@ -78,7 +78,7 @@ class World(Transitions[State]):
     @cached_property
     def narrow(self) -> "World":
         """The same world with only the part of the enemy that is in `focus`."""
-        return World(self.setup.narrowed(self.focus), self.orders, like=self) if self.focus else self
+        return World(self.setup.narrowed(self.focus), self.orders, whole=self) if self.focus else self
 
     def variables(self, state: State) -> list[Variables]:
         return [self._variables.values[number] for number in state.locals]

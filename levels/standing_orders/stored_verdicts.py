@@ -28,7 +28,7 @@ class VerdictStore(Hashable, Protocol):
         """Save the result of the search that followed `get`."""
 
 
-@dataclass(frozen=True, eq=False)
+@dataclass(frozen=True, eq=False, kw_only=True)
 class _StoredNight(Night):
     original: Night
     store: VerdictStore

@@ -1,6 +1,7 @@
 """Chooses the runs that illustrate a win."""
 
 from dataclasses import replace
+from functools import partial
 from typing import Final
 
 from engine.oracle.question import SearchLimits
@@ -9,6 +10,7 @@ from engine.standing_orders.setup import Orders
 from engine.standing_orders.trace import Trace, play
 from engine.standing_orders.world import World
 from levels.format.orders.night import Night
+from levels.stage.job_limits import run_search
 from levels.standing_orders.tricks import possible_part, powers_used
 
 _QUICK: Final = SearchLimits(states=200)
@@ -19,7 +21,9 @@ _SHOWS: Final = SearchLimits(states=10_000)
 def victory_runs(night: Night, orders: Orders, last_attack: Trace | None) -> tuple[Trace, ...]:
     """The simplest run for each goal that the night `shows`, or else the attack that has won it."""
     setups = ([replace(each, goals=(goal,), prompt=False) for each in night.setups] for goal in night.shows)
-    if found := tuple(filter(None, (verdict(each, orders, _SHOWS).attack for each in setups))):
+    if found := tuple(
+        filter(None, (run_search(partial(verdict, each, orders), _SHOWS).attack for each in setups))
+    ):
         return found
     if last_attack and (night.attack_wins or night.impossible):
         return (last_attack,)

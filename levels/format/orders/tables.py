@@ -34,7 +34,8 @@ _NOT_PLAYED: Final = (
 
 _NEEDS: Final = {
     "lost_only": "lost", "late_only": "late", "max_delay": "timer", "timer": "max_delay", "victims": "crashes",
-    "suspects": "traitors", "lies": "traitors", "copies": "traitors", "alone": "latecomers", "on_time": "traitors",
+    "suspects": "traitors", "lies": "traitors", "copies": "traitors", "on_time": "traitors",
+    "alone": "latecomers",
 }  # fmt: skip
 """A key of `FaultsTable` -> one without which it means nothing."""
 
@@ -187,7 +188,8 @@ class FaultsTable(Table):
 
     order: Literal["sent", "channel", "any"] = Field(
         "channel",
-        description="All letters keep the order `sent`; or those with the same sender and receiver do; or none, as always in rounds.",
+        description="`sent`: all letters keep their order. `channel`: those with the same sender and receiver "
+        "do. `any`: none do, as always within a round.",
     )
     lost: Amount = Field(0, description="How many letters may be lost.")
     lost_only: Scope = Field(

@@ -1,4 +1,4 @@
-"""No orders within two edits of a solution win their night, and then fall to a larger enemy of the same kind."""
+"""No orders within two edits of a solution win their night, and then fall to a larger enemy."""
 
 from collections import defaultdict
 from dataclasses import replace

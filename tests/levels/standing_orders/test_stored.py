@@ -46,7 +46,8 @@ def restored(verdict, night, orders):
 
 def described(night, verdict):
     run = verdict.attack
-    attack = run and (run.world.setup, run.moves, run.ending, explain(night, run).text, list(tricks(run)))
+    where = run and (run.world.enemy, run.world.setup.constants, run.world.focus)
+    attack = run and (where, run.moves, run.ending, explain(night, run).text, list(tricks(run)))
     return verdict.holds, verdict.states, verdict.grew, attack
 
 
