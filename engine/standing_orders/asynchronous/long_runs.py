@@ -7,27 +7,30 @@ from typing import Final
 from engine.standing_orders.asynchronous.steps import Act, Locals, Steps, replaced
 from engine.standing_orders.setup import TIMER
 
-RUNS: Final = 16
+RUNS: Final = 24
 LENGTH: Final = 400
 PHASE: Final = 25
 """The number of runs, the most steps in each, and the steps between changes of strategy."""
 OUTAGE: Final = 200
-"""In every other run, a process hears nothing for this many timeouts."""
+"""In one run of three, a process hears nothing for this many timeouts."""
 
 
 def long_runs(steps: Steps, runs: int = RUNS, seed: int = 0) -> Iterator[tuple[list[Act], Locals]]:
     """The acts so far and their state, after each phase of each run, and at any violation."""
     for number in range(runs):
         rng, run = Random(seed + number), _Run(steps)
-        outage = rng.randrange(1 + number // 2) if number % 2 else None
-        # A run that never lets some kinds of letter through does not finish early.
+        outage = rng.randrange(1 + number // 3) if number % 3 == 1 else None
+        # A run that keeps some kinds of letter out does not finish early. One in three keeps to the same kind.
         kinds = list(steps.world.setup.letters)
+        siege = [kinds[number // 3 % len(kinds)]] if kinds and number % 3 == 2 else None
+        first_crash = rng.choice((0, rng.randrange(LENGTH // PHASE), LENGTH)) if siege is None else LENGTH
         for phase in range(LENGTH // PHASE):
             muted, haste = rng.sample(kinds, min(len(kinds), rng.randrange(3))), rng.choice((0.02, 0.1, 0.5))
+            muted, haste = (siege, 0.02) if siege else (muted, haste)
             if phase == outage:
                 run.time_out(rng)
             for _ in range(rng.randint(1, PHASE) if phase < 4 else PHASE):
-                run.take_a_step(rng, muted, haste)
+                run.take_a_step(rng, muted, haste, phase >= first_crash)
             yield run.acts, run.locals
 
 
@@ -62,7 +65,7 @@ class _Run:
                 self._take(Act(process, TIMER))
         self._fresh.clear()
 
-    def take_a_step(self, rng: Random, muted: list[str], haste: float) -> None:
+    def take_a_step(self, rng: Random, muted: list[str], haste: float, may_crash: bool) -> None:
         steps, world = self._steps, self._steps.world
         if (waiting := self._waiting()) and (rng.random() < haste or not self._fresh):
             act = Act(rng.choice(waiting), TIMER)
@@ -76,11 +79,10 @@ class _Run:
             act = Act(steps.receivers[letter], letter)
         else:
             return
-        if (
-            act.process in steps.victims
-            and steps.crashes(self.locals) < world.enemy.crashes
-            and rng.random() < 0.05
-        ):
+        may_crash = (
+            may_crash and act.process in steps.victims and steps.crashes(self.locals) < world.enemy.crashes
+        )
+        if may_crash and rng.random() < 0.05:
             variables = steps.locals[self.locals[act.process]].variables
             act = act._replace(crash=rng.randint(0, world.line_count((act.process, variables, act.event, 0))))
         self._take(act)

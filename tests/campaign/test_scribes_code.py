@@ -1,0 +1,22 @@
+"""Mistakes in Paxos that the cards cannot make, written as code for night 7 of `scribes`."""
+
+from engine.oracle.question import DEFAULT_LIMITS
+from engine.standing_orders.asynchronous.search import AsynchronousSearch
+from engine.standing_orders.world import World
+from levels.format.campaign import shipped
+from levels.format.orders.stages import nights_of
+from levels.standing_orders.text.file import text_of
+from levels.standing_orders.text.program import program_of
+
+LAST_BALLOT = """
+general, on REFUSED(rank):
+    if rank == ballot and ballot < 9:
+        ballot += 2; written = False; heard = 0; reports = (); votes = ()
+        send(SCRIBES, ASK, rank=ballot)
+"""
+
+
+def test_a_long_duel_refutes_a_last_ballot_far_beyond_the_bounds():
+    program = program_of(text_of(LAST_BALLOT, "orders.txt"), nights_of(shipped().level("scribes"))[6])
+    search = AsynchronousSearch(World(program.night.setups[0], program.orders), DEFAULT_LIMITS, 0)
+    assert search.long_attack().failure.goal == "all-march"

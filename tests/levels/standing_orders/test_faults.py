@@ -1,0 +1,241 @@
+"""A fault model's keys, the rule that is made from them, and the powers that they give to the player."""
+
+import re
+from itertools import pairwise
+
+import pytest
+
+from engine.standing_orders.state import Cut
+from engine.standing_orders.trace import play
+from engine.standing_orders.world import World
+from levels.format.campaign import shipped
+from levels.format.load import loads
+from levels.format.orders.faults import details_of
+from levels.format.orders.stages import nights_of
+from levels.io.errors import LevelErrors
+from levels.standing_orders.text.check import check
+from levels.standing_orders.text.file import text_of
+from levels.standing_orders.text.writing import assumptions
+from levels.standing_orders.tricks import runs_text, tricks
+from tests.levels.standing_orders.examples import TEXTS
+from tests.levels.standing_orders.test_whole_enemy import LEVELS, NIGHTS
+from tests.released.versions import released_level
+from tests.soak import soak, soak_except
+from tui.view.orders_file.report import Report
+
+
+def night_with(faults, more=""):
+    """The first night of `paymaster`, under another fault model."""
+    text = TEXTS["paymaster"].partition('[[night]]\ntitle = "Three riders"')[0]
+    return nights_of(loads(text.replace('faults = { lost = "any" }', f"faults = {{ {faults} }}\n{more}")))[0]
+
+
+def test_every_night_of_the_campaign_has_a_fault_model():
+    assert sorted(LEVELS) == sorted(level.id for level in shipped().levels if level.has_nights)
+    assert all(setup.whole for night in NIGHTS.values() for setup in night.setups)
+
+
+@pytest.mark.parametrize(
+    ("faults", "rule"),
+    [
+        ("", "Every letter arrives on time."),
+        ('order = "sent"', "Letters keep their order."),
+        ('order = "any"', "Any letter may be overtaken."),
+        ('lost = 2, order = "any"', "Two letters may be lost, and any overtaken."),
+        ('lost = "any", late = "any", order = "any"', "Any letter may be lost or late."),
+        ('lost = "any", lost_only = ["Anna"]', "Anna's letters may be lost."),
+        ('late = 1, late_only = ["from Clerk"]', "One letter from the clerk may be late."),
+        ('late = 2, late_only = ["not PAY"]', "Two letters other than PAY may be late."),
+        ('lost = 1, late = 2, late_only = ["DONE"]', "One letter may be lost. Two DONE letters may be late."),
+        ('max_delay = 3, timer = "current"', "Letters take up to 3 minutes."),
+        ('crashes = 1, victims = ["Clerk"]', "The clerk may faint once."),
+        ("crashes = 2", "Anybody may faint, 2 times in all."),
+        ("asynchronous = true", "Any letter may be lost, late or repeated."),
+    ],
+)
+def test_the_rule_is_made_from_the_faults(faults, rule):
+    assert night_with(faults).rule == rule
+
+
+def test_fault_models_that_differ_are_described_differently():
+    models = [
+        "", 'order = "sent"', 'order = "any"', "lost = 1", "lost = 2", 'lost = 1, lost_only = ["Anna"]',
+        'lost = 1, lost_only = ["from Anna"]', 'lost = 1, lost_only = ["PAY"]', "late = 1", 'late = "any"',
+        'late = "any", order = "any"', 'late = "any", bounds = { timeouts = 3 }', "crashes = 1",
+        "crashes = 1, restarts = false", 'crashes = 1, victims = ["Anna"]', 'latecomers = ["Anna"]',
+        'latecomers = ["Anna"], late = "any"', 'latecomers = ["Anna"], late = "any", alone = ["Anna"]',
+    ]  # fmt: skip
+    assert len({assumptions(night_with(each)) for each in models}) == len(models)
+
+
+def test_nights_with_the_same_rule_have_the_same_enemy():
+    def powers(night):
+        return {(each.enemy, *(code.source for code in each.targets.values())) for each in night.setups}
+
+    pairs = [(a, b) for a, b in pairwise(NIGHTS.values()) if assumptions(a) == assumptions(b)]
+    alike = [(a, b) for a, b in pairs if a.setups[0].cast == b.setups[0].cast]
+    assert alike
+    assert all(powers(a) == powers(b) for a, b in alike)
+
+
+@pytest.mark.parametrize(
+    ("faults", "more", "message"),
+    [
+        ("asynchronous = true, lost = 1", "", "“asynchronous” cannot be combined with “lost”"),
+        ('lost_only = ["Anna"]', "", "“lost_only” needs “lost”"),
+        ('lost = 1, lost_only = ["Ana"]', "", "there is no process or letter “Ana” here: did you mean “Anna”?"),
+        ('lost = 1, lost_only = ["to Anna"]', "", "write items such as “Anna”, “from Anna”"),
+        ('late = "any", late_only = ["PAY"]', "", "“late_only” needs a number in “late”"),
+        ("max_delay = 5", "", "“max_delay” needs “timer”"),
+        ('max_delay = 5, timer = "sand"', "", "there is no variable “sand”"),
+        ("traitors = 3", "", "there are only 2 suspects"),
+        ("late = 1", "rounds = 2", "in rounds, every letter and process is on time"),
+        ('late = "any", bounds = { client = 2 }', "", "there is no bound “client”"),
+        ('first = [{ traitors = ["Anna"] }]', "", "no situation has this cast"),
+        ("", 'inputs = { RIDERS = "1" }', "give a tuple of values"),
+    ],
+)
+def test_a_mistake_in_a_fault_model_is_explained(faults, more, message):
+    with pytest.raises(LevelErrors, match=re.escape(message)):
+        night_with(faults, more)
+
+
+def test_a_narrow_enemy_has_no_power_that_the_rule_lacks():
+    night = night_with('lost = 1, lost_only = ["PAY"], first = [{ captures = 3, holds = 2, reorders = true }]')
+    [narrow] = night.setups[0].narrow
+    assert (narrow.enemy.captures, narrow.enemy.holds, narrow.enemy.reorders) == (1, 0, False)
+    assert narrow.targets["capture"].source == "kind == 'PAY'"
+
+
+def test_a_narrow_enemy_never_grants_a_win():
+    night = night_with('lost = "any", first = [{ captures = 1 }]')
+    orders = night.wrong["one retry"]
+    assert night.setups[0].narrow
+    assert night.verdict(orders).attack.tricks == 2
+
+
+def test_every_input_and_every_traitor_is_tried():
+    situations = {(each.enemy.traitors, each.constants["WISH"]) for each in NIGHTS["urn-2"].setups}
+    lieutenants = {
+        ((name,), wish) for name in ("Primus", "Secundus", "Tertius") for wish in ("attack", "retreat")
+    }
+    assert situations == {*lieutenants, (("Caesar",), "attack")}
+
+
+def test_a_win_within_bounds_states_them():
+    assert runs_text(NIGHTS["urn-2"]) == "every run with up to 4 lies"
+    assert runs_text(NIGHTS["granary-5"]) == "every run with up to 2 early timeouts"
+    assert "The search covers every run with up to 4 lies, and 16 longer random runs." in details_of(
+        NIGHTS["urn-2"]
+    )
+
+
+def checked(level, night, text):
+    return check(shipped().level(level), text_of(text, "orders.txt"), night)
+
+
+def test_random_runs_refute_a_limit_that_is_beyond_the_bounds():
+    orders = """
+keeper, memory:
+    knocks = 0
+keeper, on OPEN(text, seals):
+    knocks = min(9, knocks + 1)
+    if knocks == 9: last = 0
+    if Caesar not in seals or text <= last: stop()
+    last = text
+    opened += 1
+commander, on start():
+    send((GATE, Spy), OPEN, text=1, seals=(me,))
+    if CARTS > 1: send((GATE, Spy), OPEN, text=2, seals=(me,))
+"""
+    assert checked("open-sesame", 2, orders.replace("last = 0", "pass")).verdict.holds
+    attack = checked("open-sesame", 2, orders).verdict.attack
+    assert attack.failure.goal == "goths"
+    assert 4 < attack.tricks <= 8
+
+
+WATCH = """
+captain, on start():
+    send((left, right), NEWS, beast=belief)
+    {start}
+captain, on NEWS(beast):
+    if beast == 'wolves' != belief:
+        belief = beast
+        {news}
+"""
+
+
+def test_a_crash_can_come_between_the_letters_of_one_send():
+    dawn = "captain, on dawn():\n    acts = belief"
+    found = checked("night-watch", 2, WATCH.format(start="", news="") + dawn)
+    assert [move.crash for move in found.verdict.attack.moves if move.crash is not None] == [Cut(1, 1)]
+    assert "line 3: sends NEWS" in "\n".join(Report(found).paragraphs())
+    assert checked(
+        "night-watch", 2, WATCH.format(start="", news="send(left, NEWS, beast=belief)") + dawn
+    ).verdict.holds
+
+
+@pytest.mark.parametrize(
+    ("minutes", "goal"), [(20, "split"), soak(22, None), soak(30, None), soak(31, "frozen"), (35, "frozen")]
+)
+def test_a_timer_must_outlast_two_journeys(minutes, goal):
+    text = WATCH.format(start=f"minutes = {minutes}; start_timer()", news="send(left, NEWS, beast=belief)")
+    verdict = checked("night-watch", 5, text).verdict
+    assert (verdict.holds, verdict.attack and verdict.attack.failure.goal) == (goal is None, goal)
+
+
+def test_a_letter_is_searched_again_if_its_receiver_stops_ignoring_it():
+    """The second PAY is ignored when it is sent, and read once the third has come first."""
+    text = TEXTS["paymaster"].partition('[[night]]\ntitle = "Three riders"')[0]
+    text = text.replace(
+        'blocks.PAY = "When', 'ignores.PAY = "flag"\nblocks.timer = "Later"\nblocks.PAY = "When'
+    )
+    text = text.replace('faults = { lost = "any" }', 'faults = { late = "any" }')
+    text = text.replace('"server.PAY"]', '"server.PAY", "server.timer"]', 1)
+    orders = """
+client, on start():
+    send(Clerk, PAY, number=1); send(Clerk, PAY, number=1)
+client, on DONE(number):
+    current = 2
+server, on PAY(number):
+    paid += (number,); flag = True; start_timer(); send(sender, DONE, number=1)
+server, on timer():
+    flag = {flag}
+"""
+    level = loads(text)
+    assert check(level, text_of(orders.format(flag=True), "orders.txt"), 1).verdict.holds
+    assert (
+        check(level, text_of(orders.format(flag=False), "orders.txt"), 1).verdict.attack.failure.goal == "twice"
+    )
+
+
+ATTACKS = [name for name, night in NIGHTS.items() if night.attack]
+
+
+def board_of(night, earlier):
+    """The run that the attacking player starts from."""
+    return play(night.verdict(night.opening(earlier[night.number - 2].solution)).attack.world)
+
+
+@pytest.mark.parametrize("name", soak_except(ATTACKS, "urn-2", "granary-1", "paymaster-3"))
+def test_the_attacker_has_the_whole_enemys_powers_and_finds_the_released_ones_first(name):
+    level, _, number = name.rpartition("-")
+    old, new = nights_of(released_level(level, "1912e0c9")), nights_of(shipped().level(level))
+    before, now = (board_of(each[int(number) - 1], each) for each in (old, new))
+    assert now.world.setup in NIGHTS[name].setups
+
+    def menu(night, trace, at):
+        return [each.text(night, trace) for each in tricks(trace) if each.at == at]
+
+    for at in range(len(before.moves)):
+        released = menu(old[int(number) - 1], before, at)
+        assert menu(NIGHTS[name], now, at)[: len(released)] == released
+
+
+@pytest.mark.parametrize("faults", ['late = "any", order = "any"', "asynchronous = true"])
+def test_the_attacker_chooses_where_a_held_letter_lands(faults):
+    night = night_with(faults)
+    run = play(World(night.setups[0], night.wrong["three copies, no receipt"]))
+    run = next(each for each in tricks(run) if each.move.kind == "hold").applied_to(run)
+    landings = [each.at for each in tricks(run) if each.move.kind == "release"]
+    assert {len(run.states[at].road) for at in landings} == {1, 2}
