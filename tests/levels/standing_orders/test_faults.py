@@ -229,6 +229,8 @@ def test_the_attacker_has_the_whole_enemys_powers_and_finds_the_released_ones_fi
 
     for at in range(len(before.moves)):
         released = menu(old[int(number) - 1], before, at)
+        if name == "granary-4":  # Only Anna's letters can be late now. No attack could use one of Bruno's.
+            released = [each for each in released if "Bruno" not in each]
         assert menu(NIGHTS[name], now, at)[: len(released)] == released
 
 

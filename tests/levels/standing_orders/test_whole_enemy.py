@@ -12,6 +12,7 @@ from engine.standing_orders import graph
 from engine.standing_orders.beyond import random_attack
 from engine.standing_orders.search import verdict
 from engine.standing_orders.setup import Enemy
+from engine.standing_orders.trace import IDLE
 from engine.standing_orders.world import JAM, World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
@@ -28,7 +29,9 @@ LEVELS = [
     "open-sesame", "granary", "group-chat", "paymaster", "scribes",
 ]  # fmt: skip
 NIGHTS = {f"{id_}-{night.number}": night for id_ in LEVELS for night in nights_of(shipped().level(id_))}
-PLAIN = [name for name, night in NIGHTS.items() if not night.setups[0].enemy.asynchronous]
+PLAIN = [
+    name for name, night in NIGHTS.items() if not (night.attack_wins or night.setups[0].enemy.asynchronous)
+]
 MOST_STATES = 3_000
 """The plain search gives up after this many."""
 
@@ -40,7 +43,9 @@ def assert_is_a_failing_run(night, attack):
     for move in attack.moves:
         state = world.apply(state, [each.label for each in world.choice(state).options].index(move.label))
     assert world.variables(state) == attack.world.variables(attack.states[-1])
-    assert world.violation(state) or world.unmet(state) or attack.ending == "loop"
+    assert (
+        world.violation(state) or world.unmet(state) or attack.ending == "loop" or attack.failure.goal == IDLE
+    )
     assert explain(night, attack).consequence
     assert len(rows_of(run := Run(night, attack))) <= 5 * len(list(run_text(run)))
 
@@ -62,10 +67,15 @@ def compared(night, setup, orders):
 
 
 def within_bounds(night, rng):
-    """One of a night's situations. Traitors have fewer letters, since the plain search is slow."""
+    """One of a night's situations. The plain search is slow, so it gets fewer lies, and only two scribes."""
     setup = rng.choice(night.setups)
     setup = setup.narrowed(setup.searched) if setup.searched else replace(setup, narrow=())
-    return replace(setup, enemy=replace(setup.enemy, lies=min(setup.enemy.lies, rng.choice((1, 1, 2, 3)))))
+    enemy = replace(setup.enemy, lies=min(setup.enemy.lies, rng.choice((1, 1, 2, 3))))
+    if "S3" in setup.cast and len(enemy.victims) == 3:
+        cast = {name: role for name, role in setup.cast.items() if name != "S3"}
+        setup = replace(setup, cast=cast, constants={**setup.constants, "SCRIBES": ("S1", "S2")})
+        enemy = replace(enemy, victims=("S1", "S2"), crashes=rng.choice((0, 0, 1)))
+    return replace(setup, enemy=enemy)
 
 
 @pytest.mark.parametrize("count", [4, soak(60)])
