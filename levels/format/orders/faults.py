@@ -159,13 +159,17 @@ def _road_details(faults: FaultsTable, night: Night) -> Iterator[str]:
         yield f"Letters with the same sender and receiver keep their order{late}."
     else:
         yield f"All letters arrive in the order in which they were sent{late}."
-    if night.setups[0].rounds:
-        yield "The first letters arrive in round 1, and every answer in the round after its cause."
+    if rounds := night.setups[0].rounds:
+        yield f"The first letters arrive in round 1, and answers a round later. Dawn follows round {rounds}."
     if faults.late not in (0, "any"):
         yield "A late letter arrives only when no other is on the road."
     if _has_timer(night) and not faults.max_delay:
-        when = "at any moment" if anything or faults.late == "any" else "only when the road is empty"
-        yield f"Any {timer} may run out {when}."
+        early = anything or faults.late == "any"
+        yield (
+            f"Any {timer} may run out at any moment."
+            if early
+            else f"No {timer} runs out until the road is empty."
+        )
 
 
 def _traitor_details(faults: FaultsTable, night: Night) -> Iterator[str]:
@@ -181,8 +185,8 @@ def _traitor_details(faults: FaultsTable, night: Night) -> Iterator[str]:
         values = items_of(evaluate(code, setup.constants))
         texts = list(dict.fromkeys(map(text_of, values if isinstance(values, tuple) else (values,))))
         if len(texts) > _MAX_LISTED:
-            yield f"As the {name}, he tries {len(texts)} different values."
+            yield f"For “{name}”, he tries {len(texts)} different values."
         elif any(texts):
-            yield f"As the {name}, he tries {join_names([each or 'nothing' for each in texts])}."
+            yield f"For “{name}”, he tries {join_names([each or 'nothing' for each in texts])}."
     if setup.sealed and any(SEALS in each for each in setup.letters.values()):
         yield f"He cannot forge a loyal seal, {'but can pass one on' if faults.copies else 'or pass one on'}."
