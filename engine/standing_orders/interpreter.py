@@ -114,9 +114,9 @@ def _sort_key(value: Any) -> tuple[int, Any]:
 
 def _size(value: Any) -> int:
     """The number of items, nested ones included. A value's parts are always small, so this is quick."""
-    if isinstance(value, tuple | frozenset):
+    if type(value) is tuple or type(value) is frozenset:  # Several times as fast as `isinstance` with a union.
         return 1 + sum(map(_size, value))
-    return 1 + len(value) // 16 if isinstance(value, str) else 1
+    return 1 + len(value) // 16 if type(value) is str else 1
 
 
 def _set_depth(value: Any) -> int:

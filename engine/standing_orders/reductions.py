@@ -55,7 +55,7 @@ def crashes_can_wait(world: World) -> bool:
     """
     enemy = world.enemy
     final = enemy.crashes == 1 and not enemy.restarts
-    return final and _any_order_ends(world) and not _goals_read(world, enemy.victims, "crashes")
+    return final and _any_order_ends(world) and not goals_read(world, enemy.victims, "crashes")
 
 
 def take_turns(world: World) -> bool:
@@ -92,7 +92,7 @@ def _has_only(world: World, *powers: str) -> bool:
     return all(getattr(world.enemy, each) == getattr(Enemy, each) for each in others)
 
 
-def _goals_read(world: World, processes: Collection[str], *others: str) -> bool:
+def goals_read(world: World, processes: Collection[str], *others: str) -> bool:
     """Whether a goal reads one of these processes, their roles, or the other names."""
     names = {*processes, *(f"{world.setup.cast[each]}s" for each in processes), *others}
     return any(code.reads & names for goal in world.setup.goals for code in (goal.fails, goal.each) if code)
@@ -100,7 +100,7 @@ def _goals_read(world: World, processes: Collection[str], *others: str) -> bool:
 
 def _are_alike(world: World, group: list[str]) -> bool:
     setup, role = world.setup, world.setup.cast[group[0]]
-    if set(group) & set(setup.latecomers) or _goals_read(world, group):
+    if set(group) & set(setup.latecomers) or goals_read(world, group):
         return False
     if any(code.reads & set(group) for code in setup.targets.values()):
         return False

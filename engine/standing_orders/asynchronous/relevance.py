@@ -1,14 +1,14 @@
-"""Finds the letters that a process may still react to. The search drops all others from the road.
+"""Explores each process alone, under every letter that anybody could ever send it.
 
-It explores each process alone, under every letter that anybody could ever send it. That is more than any run
-delivers, so a letter that changes nothing here changes nothing in any run.
+That is more than any run delivers, so a letter that changes nothing here changes nothing in any run. The search
+drops such letters from the road.
 """
 
 from collections import defaultdict
 from collections.abc import Callable
 from typing import Final
 
-from engine.standing_orders.asynchronous.steps import Steps
+from engine.standing_orders.asynchronous.steps import Event, Step, Steps
 from engine.standing_orders.syntax import CodeError
 
 MAX_STATES: Final = 2_000
@@ -16,33 +16,44 @@ MAX_STEPS: Final = 100_000
 MAX_WORK: Final = 1_500_000
 """Limits on the exploration, which may find endless states that no run reaches. Every letter is kept then."""
 
+LocalGraph = dict[int, dict[Event, tuple[Step, ...]]]
+"""State -> each event that it reacts to -> the steps. There are none if the code fails."""
 
-def relevant_letters(steps: Steps, spend: Callable[[int], None]) -> dict[int, int] | None:
-    """State -> the letters that it, or any later state of its process, reacts to. None at a limit."""
-    relevant, before = dict.fromkeys(steps.initial, 0), defaultdict[int, set[int]](set)
+
+def local_graph(steps: Steps, spend: Callable[[int], None]) -> LocalGraph:
+    """Empty at a limit."""
+    graph: LocalGraph = {local: {} for local in steps.initial}
     tried: dict[int, int] = {}
     sent, taken, size = 0, 0, (0, 0)
-    while size != (size := (len(relevant), sent)):
-        for local in (queue := list(relevant)):
+    while size != (size := (len(graph), sent)):
+        for local in (queue := list(graph)):
             events = steps.events(local, sent & ~tried.get(local, 0))
             tried[local] = sent
             spend(len(events))
             taken += len(events)
-            if taken > MAX_STEPS or len(relevant) > MAX_STATES or steps.world.machine.meter.used > MAX_WORK:
-                return None
+            if taken > MAX_STEPS or len(graph) > MAX_STATES or steps.world.machine.meter.used > MAX_WORK:
+                return {}
             for event in events:
                 try:
-                    choices = steps.choices(local, event)
+                    if choices := steps.choices(local, event):
+                        graph[local][event] = choices
                 except CodeError:
-                    choices = None  # The search reports it, if a run gets there.
-                if choices != () and isinstance(event, int):
-                    relevant[local] |= 1 << event
-                for step in choices or ():
+                    graph[local][event] = choices = ()  # The search reports it, if a run gets there.
+                for step in choices:
                     sent |= step.bits
-                    before[step.after].add(local)
-                    if step.after not in relevant:
-                        relevant[step.after] = 0
+                    if step.after not in graph:
+                        graph[step.after] = {}
                         queue.append(step.after)
+    return graph
+
+
+def relevant_letters(graph: LocalGraph) -> dict[int, int]:
+    """State -> the letters that it, or any later state of its process, reacts to."""
+    relevant, before = {}, defaultdict[int, set[int]](set)
+    for local, events in graph.items():
+        relevant[local] = sum(1 << event for event in events if isinstance(event, int))
+        for step in (step for choices in events.values() for step in choices):
+            before[step.after].add(local)
     for local in (queue := list(relevant)):
         for earlier in before[local]:
             if relevant[local] & ~relevant[earlier]:

@@ -1,24 +1,26 @@
 """Visits every state that an asynchronous enemy can reach within the bounds, to find a broken "never" goal.
 
-A state is each process's own, and the set of letters sent so far. Three reductions keep their number small.
+A state is each process's own, and the set of letters sent so far. Four reductions keep their number small.
 None of them knows the protocol, and each can be switched off to test it.
 """
 
 from collections import deque
 from collections.abc import Callable, Iterator
-from functools import cache, reduce
+from functools import cache, partial, reduce
 from itertools import filterfalse, product
 from operator import or_
 from typing import Final, Literal, NamedTuple, get_args
 
-from engine.standing_orders.asynchronous.relevance import relevant_letters
+from engine.standing_orders.asynchronous.relevance import local_graph, relevant_letters
 from engine.standing_orders.asynchronous.steps import Act, Locals, Steps, replaced
+from engine.standing_orders.asynchronous.symmetry import Symmetry, symmetries
 
-Reduction = Literal["relevance", "postponing", "subsumption"]
+Reduction = Literal["relevance", "postponing", "subsumption", "symmetry"]
 """
 - relevance: a letter is dropped once its receiver will never react to it again.
 - postponing: a step that nobody can notice waits until its process takes one that somebody can.
 - subsumption: of two states that differ only in their letters, one that has all of the other's is enough.
+- symmetry: of two states that differ only in which of some equal processes is which, one is enough.
 """
 ALL: Final = frozenset[Reduction](get_args(Reduction))
 
@@ -59,25 +61,32 @@ class Safety:
     ) -> None:
         """`spend` is told of all work, in steps. It raises an exception to end the search."""
         self._steps, self._spend, self._reductions = steps, spend, reductions
-        self._relevant = (relevant_letters(steps, spend) if "relevance" in reductions else None) or {}
+        graph = local_graph(steps, spend) if reductions & {"relevance", "symmetry"} else {}
+        self._relevant = relevant_letters(graph) if "relevance" in reductions else {}
+        self._symmetries = symmetries(steps, graph) if "symmetry" in reductions else []
+        self._first_image = cache(self._first_image_of)
         self._reach = cache(self._reach_of)
         self._states: dict[Locals, dict[int, Reached]] = {}
+        """The states that no other covers, by the locals and the road of their `_images`."""
         self.visited = 0
 
-    def stops(self) -> Iterator[tuple[Reached, Locals]]:
-        """After a search, all that the processes can reach, with a state whose silent steps lead there."""
+    def stops(self) -> Iterator[tuple[Locals, Callable[[], list[Act]]]]:
+        """After a search, all that the processes can reach, each with a function for the acts that lead there."""
         seen = set[Locals]()
         for state in (state for roads in self._states.values() for state in roads.values()):
             if self._steps.urgent(state.locals) is None:
                 every = list(product(*(each.silent for each in self._reaches(state))))
                 self._spend(1 + len(every) // 4)
-                yield from ((state, locals) for locals in filterfalse(seen.__contains__, every))
-                seen.update(every)
+                for locals in filterfalse(seen.__contains__, every):
+                    for symmetry in (None, *self._symmetries):
+                        if (image := symmetry.locals(locals) if symmetry else locals) not in seen:
+                            seen.add(image)
+                            yield image, partial(self._run_to, state, locals, symmetry)
 
-    def run_to(self, state: Reached, locals: Locals) -> list[Act]:
-        """The acts that lead to one of the `stops`."""
+    def _run_to(self, state: Reached, locals: Locals, symmetry: Symmetry | None) -> list[Act]:
         pairs = zip(self._reaches(state), locals, strict=True)
-        return [*state.run(), *(act for reach, end in pairs for act in reach.silent[end])]
+        acts = [*state.run(), *(act for reach, end in pairs for act in reach.silent[end])]
+        return list(map(symmetry.act, acts)) if symmetry else acts
 
     def _reaches(self, state: Reached) -> list[Reach]:
         """One for each process."""
@@ -109,7 +118,8 @@ class Safety:
         self._is_new(first)
         while queue:
             state = queue.popleft()
-            if state.road not in self._states[state.locals]:
+            locals, [road, *_] = self._images(state)
+            if road not in self._states[locals]:
                 continue
             self.visited += 1
             if self._steps.violation(state.locals):
@@ -130,13 +140,27 @@ class Safety:
                     found.append(Reached(replaced(locals, process, after), letters, acts, state))
         return found
 
+    def _images(self, state: Reached) -> tuple[Locals, list[int]]:
+        """The first locals that a symmetry turns a state's into, and the road under each symmetry that does."""
+        locals, found = self._first_image(state.locals)
+        return locals, [each.road(state.road) if each else state.road for each in found]
+
+    def _first_image_of(self, locals: Locals) -> tuple[Locals, list[Symmetry | None]]:
+        images = {each: each.locals(locals) if each else locals for each in (None, *self._symmetries)}
+        first = min(images.values())
+        return first, [each for each, image in images.items() if image == first]
+
     def _is_new(self, state: Reached) -> bool:
         """Records it, if so."""
-        roads, road = self._states.setdefault(state.locals, {}), state.road
-        if roads and road not in roads and "subsumption" in self._reductions:
+        locals, images = self._images(state)
+        roads = self._states.setdefault(locals, {})
+        if not roads.keys().isdisjoint(images):
+            return False
+        if roads and "subsumption" in self._reductions:
             self._spend(len(roads) // 4)
-            if any(road | each == each for each in roads):
+            if any(road | each == each for each in roads for road in images):
                 return False
-            for smaller in [each for each in roads if road | each == road]:
+            for smaller in {each for each in roads for road in images if road | each == road}:
                 del roads[smaller]
-        return roads.setdefault(road, state) is state
+        roads[images[0]] = state
+        return True

@@ -81,9 +81,9 @@ class AsynchronousSearch:
         if broken := safety.violation():
             return unsafe_run(self._free, broken.run())
         free = cache(lambda local: self._free.number(bounded.locals[local]._replace(written=frozenset())))
-        for state, locals in safety.stops():
+        for locals, acts in safety.stops():
             if self._is_stuck(tuple(map(free, locals))):
-                return unfinished_run(self._free, self._progress, safety.run_to(state, locals))
+                return unfinished_run(self._free, self._progress, acts())
         return None
 
     def long_attack(self, *runs_and_seed: int) -> Trace | None:

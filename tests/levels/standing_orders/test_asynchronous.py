@@ -76,13 +76,13 @@ def test_verdicts_agree_with_a_plain_search(night, count):
 
 @pytest.mark.sample(every=3)
 @pytest.mark.parametrize("count", [8, soak(100)])
-@pytest.mark.parametrize("night", soak_except(["relay-2", "relay-3", "relay-4", "paymaster-7"], "paymaster-7"))
+@pytest.mark.parametrize("night", soak_except(["relay-2", "relay-3", "relay-4", "paymaster-7"], "relay-4"))
 @pytest.mark.parametrize("reduction", list(REDUCTIONS)[1:])
 def test_each_reduction_is_sound_alone(reduction, night, count):
     assert len(compared(NIGHTS[night], REDUCTIONS[reduction], count)) > 1
 
 
-@pytest.mark.parametrize("reduction", sorted(ALL))
+@pytest.mark.parametrize("reduction", sorted(ALL - {"symmetry"}))
 def test_each_reduction_saves_states(reduction):
     night, visited = NIGHTS["relay-1"], []
     orders = night.wrong["store later"] | {Block("writer", "start"): (Line("wait"),)}
@@ -93,6 +93,30 @@ def test_each_reduction_saves_states(reduction):
         assert safety.violation() is None
         visited.append(safety.visited)
     assert visited[0] < visited[1]
+
+
+def visited_in(night, reductions):
+    safety = Safety(Steps(World(night.setups[0], night.solution), {}), lambda work: None, reductions)
+    safety.violation()
+    return safety.visited, {locals for locals, _ in safety.stops()}
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "is_symmetric"),
+    [
+        ("", "", True),
+        ('victims = ["B", "C"]', 'victims = ["B"]', False),
+        ("send((B, C), PUT", "send(B, PUT", False),
+        ("acks |= {sender}", "acks |= {sender} - {B}", False),
+        ("stored = seen", "stored = seen * (me == B)", False),
+        ("A.alive and A.sure < 2", "A.sure < 2 or B.stored > 2", False),
+    ],
+)
+def test_symmetry_saves_states_unless_something_tells_processes_apart(old, new, is_symmetric):
+    night = relay_with((old, new))[3]
+    (reduced, stops), (plain, all_stops) = (visited_in(night, frozenset(each)) for each in (["symmetry"], []))
+    assert (reduced < plain) is is_symmetric
+    assert len(stops) == len(all_stops)
 
 
 PATIENT = """
