@@ -83,8 +83,9 @@ def without_solution(level: Level, move_hints: bool = True) -> dict[str, Any]:
 
 def _night_for_students(night: dict[str, Any], move_hints: bool) -> dict[str, Any]:
     """Hints that give the move lead to the solution, or to the wrong designs if no orders can hold."""
-    needed = ("wrong" if night.get("impossible") else "solution") if move_hints else None
-    return {key: value for key, value in night.items() if key == needed or key not in ("solution", "wrong")}
+    needed = ("wrong" if night.get("impossible") else "solution", "lessons") if move_hints else ()
+    spoilers = {"solution", "wrong", "lessons"}.difference(needed)  # A lesson's condition lists winning lines.
+    return {key: value for key, value in night.items() if key not in spoilers}
 
 
 def _stage_without_solution(tables: dict[str, Any]) -> dict[str, Any]:

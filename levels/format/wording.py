@@ -110,7 +110,9 @@ def _parts(data: Any) -> list[Any]:
 
 
 def _blocks(night: Data) -> Iterator[list[str]]:
-    for orders in (night.get("given", {}), night.get("solution", {}), *night.get("wrong", {}).values()):
+    designs = night.get("given", {}), night.get("solution", {}), *night.get("wrong", {}).values()
+    conditions = (lesson.get(key, {}) for lesson in night.get("lessons", ()) for key in ("has", "lacks"))
+    for orders in (*designs, *conditions):
         yield from orders.values()
 
 

@@ -1,7 +1,9 @@
 """The debrief of a level: the result and its reasons, the player's run, the proof, and the theorem."""
 
 from dataclasses import dataclass, field, replace
+from typing import Any
 
+from engine.run import Run
 from levels.format.campaign import shipped
 from levels.format.level import Level
 from levels.format.placeholders import fill_outcome
@@ -9,7 +11,7 @@ from levels.phrases import shown
 from levels.session.stars import Star
 from levels.stage.snapshot import PropertyStatus, Snapshot
 from levels.stage.solution import Solution
-from levels.stage.task import Answered, Repaired
+from levels.stage.task import Answered, Repaired, Task
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -95,6 +97,8 @@ def repair_lines(repaired: Repaired) -> tuple[str, ...]:
 def debrief(level: Level, ended: Ended) -> Debrief:
     won = ended.won
     tables = level.stages[ended.snapshot.number]
+    lesson = task_lesson(ended.snapshot.model, ended.snapshot.run) if won else None
+    text = lesson or closing_text(level, ended.snapshot.number, won)
     return Debrief(
         won=won,
         headline=_headline(ended, tables.goal.name),
@@ -103,10 +107,10 @@ def debrief(level: Level, ended: Ended) -> Debrief:
         proof=_proof(level, ended.solutions),
         best=_best(ended.solutions[ended.snapshot.number]) if won else (),
         par=tables.goal.par if won else None,
-        idea="" if won and _contains_idea(level.text.won, level.idea) else level.idea,
+        idea="" if won and _contains_idea(text, level.idea) else level.idea,
         theorem=level.theorem,
         source=level.source,
-        text=fill_outcome(closing_text(level, ended.snapshot.number, won), _outcome(ended)),
+        text=fill_outcome(text, _outcome(ended)),
         snapshot=ended.snapshot,
         bet=_bet(level, ended),
         repaired=repair_lines(ended.repaired) if ended.repaired is not None else (),
@@ -118,6 +122,11 @@ def debrief(level: Level, ended: Ended) -> Debrief:
 
 def _outcome(ended: Ended) -> str:
     return impossible_text(ended.sentence) if ended.claimed else ended.why
+
+
+def task_lesson(model: object, run: Run[Any]) -> str | None:
+    """The text for a won stage, if its task has one for the player's answer."""
+    return model.lesson(run.now) if isinstance(model, Task) else None
 
 
 def closing_text(level: Level, stage: int, won: bool) -> str:

@@ -246,6 +246,10 @@ class Task(Transitions[C]):
         """The stage that follows a win, if it builds on the player's answer; otherwise the `written` one."""
         return written
 
+    def lesson(self, now: C) -> str | None:
+        """The text for a win, if it depends on the player's answer; None for the stage's or level's `won`."""
+        return None
+
     def audience_result(self, now: C) -> AudienceResult | None:
         """The result of the last choice for an audience; None reports only whether the goal is reached."""
         return None

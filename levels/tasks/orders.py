@@ -90,6 +90,9 @@ class StandingOrders(Task[OrdersState]):
         assert isinstance(written.task, NightTask)
         return stage_of(written.task.night, now.orders)
 
+    def lesson(self, now: OrdersState) -> str | None:
+        return self.night.lesson_for(now.orders)
+
     # The transition relation.
 
     def initial(self) -> OrdersState:

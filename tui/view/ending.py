@@ -4,7 +4,14 @@ from dataclasses import dataclass
 
 from levels.format.placeholders import fill_outcome
 from levels.session import par
-from levels.session.debrief import CLAIM_CONFIRMED, as_sentence, closing_text, impossible_text, repair_lines
+from levels.session.debrief import (
+    CLAIM_CONFIRMED,
+    as_sentence,
+    closing_text,
+    impossible_text,
+    repair_lines,
+    task_lesson,
+)
 from levels.session.position import Step
 from levels.session.stars import Star
 from levels.stage.playable import PlayableStage
@@ -56,15 +63,16 @@ def ending(step: Step) -> Ending:
         headline = scene.cause
     if won:
         headline = as_sentence(fill_outcome(level.stages[stage].goal.done, why)) or headline
+    lesson = task_lesson(position.turns.model, position.run) if won else None
     if position.status == "between":
         here = level.stages[stage].text
         title = f"Stage {stage + 1} of {len(level.stages)} won"
         texts.append("\n".join(repair_lines(position.repaired)) if position.repaired else "")
-        texts.append((here and here.won) or "")
+        texts.append(lesson or (here and here.won) or "")
     else:
         lost = "Defeat" if level.once else NOT_YET
         title = "Your result" if position.answers else "Victory" if won else lost
-        texts.append(closing_text(level, stage, won))
+        texts.append(lesson or closing_text(level, stage, won))
         if won and level.subtitle:
             texts[-1] = f"{level.subtitle}. {texts[-1]}"
     texts = [without_shell_commands(fill_outcome(text, why)) for text in texts]

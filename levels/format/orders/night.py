@@ -60,6 +60,31 @@ class Figure:
     notes: tuple[tuple[Code, Template], ...]
 
 
+Pattern = Mapping[Block, tuple[frozenset[Line], ...]]
+"""Block -> for each line that a condition names, the lines that match it."""
+
+
+@dataclass(frozen=True, eq=False)
+class Lesson:
+    """See `LessonTable`."""
+
+    has: Pattern
+    lacks: Pattern
+    says: str
+
+    def fits(self, orders: Orders) -> bool:
+        for block, wanted in self.has.items():
+            last = -1
+            for at, each in enumerate(wanted):
+                places = [place for place, line in enumerate(orders[block]) if line in each]
+                # The n-th mention of a line stands for its n-th use.
+                unused = places[wanted[:at].count(each) :]
+                if not unused or unused[0] < last:
+                    return False
+                last = unused[0]
+        return all(each.isdisjoint(orders[block]) for block, banned in self.lacks.items() for each in banned)
+
+
 @dataclass(frozen=True, eq=False)
 class Night:
     """A stage, with everything that it inherits from the nights before.
@@ -78,6 +103,7 @@ class Night:
         consequences: goal -> the sentence for its failure.
         wrong: name -> orders that the enemy must refute.
         faults: the fault model; None if the night only has narrow enemies.
+        lessons: those that replace `lesson` for some orders.
     """
 
     number: int
@@ -106,6 +132,7 @@ class Night:
     solution: Orders
     wrong: Mapping[str, Orders]
     faults: FaultsTable | None = None
+    lessons: tuple[Lesson, ...] = ()
 
     @property
     def all_setups(self) -> tuple[Setup, ...]:
@@ -130,6 +157,10 @@ class Night:
             block: tuple(line for line in last_night[block] if line.card in self.hand) for block in self.open
         }
         return last_night | kept | self.given
+
+    def lesson_for(self, orders: Orders) -> str | None:
+        """The first conditional lesson that fits winning orders; None if the general one applies."""
+        return next((each.says for each in self.lessons if each.fits(orders)), None)
 
     def verdict(self, orders: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> Verdict:
         return verdict(self.setups, orders, limits)

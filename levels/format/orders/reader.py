@@ -18,7 +18,17 @@ from engine.standing_orders.trace import IDLE
 from engine.standing_orders.world import JAM, World
 from levels.format.orders.faults import rule_of
 from levels.format.orders.mistakes import known, parsed, refuse
-from levels.format.orders.night import MAX_LINES, NEAR_MISS, STEP_ATTRIBUTES, Card, Diagnosis, Figure, Night
+from levels.format.orders.night import (
+    MAX_LINES,
+    NEAR_MISS,
+    STEP_ATTRIBUTES,
+    Card,
+    Diagnosis,
+    Figure,
+    Lesson,
+    Night,
+    Pattern,
+)
 from levels.format.orders.setups import Situations, values_of
 from levels.format.orders.tables import CardTable, CaseTable, EnemyTable, NightTable, OrdersFile, OrdersTable
 from levels.io.errors import LevelErrors
@@ -205,9 +215,10 @@ class _Reader:
     def _block(self, name: str, path: Path) -> Block:
         return self._blocks[known(name, self._blocks, "block", path)]
 
-    def _lines(
-        self, table: OrdersTable, cards: Mapping[str, Card], path: Path
-    ) -> dict[Block, tuple[Line, ...]]:
+    def _pattern(
+        self, table: OrdersTable, cards: Mapping[str, Card], path: Path, *, exact: bool = False
+    ) -> Pattern:
+        """Unless it must be `exact`, a card without a setting stands for all of its settings."""
         blocks = {}
         for name, texts in table.items():
             block, lines = self._block(name, (*path, name)), []
@@ -217,12 +228,27 @@ class _Reader:
                 id_, _, setting = (part.strip() for part in text.partition(":"))
                 fitting = [each for each, card in cards.items() if block in card.blocks]
                 settings = cards[known(id_, fitting, "card", (*path, name, at))].settings
-                if setting not in settings:
+                if setting not in settings and (setting or exact):
                     choices = " or ".join(f"“{id_}: {each}”" if each else f"“{id_}”" for each in settings)
                     refuse((*path, name, at), f"write {choices}")
-                lines.append(Line(id_, settings.index(setting)))
+                lines.append(
+                    frozenset(Line(id_, n) for n, each in enumerate(settings) if setting in ("", each))
+                )
             blocks[block] = tuple(lines)
         return blocks
+
+    def _lines(
+        self, table: OrdersTable, cards: Mapping[str, Card], path: Path
+    ) -> dict[Block, tuple[Line, ...]]:
+        pattern = self._pattern(table, cards, path, exact=True)
+        return {block: tuple(map(min, lines)) for block, lines in pattern.items()}
+
+    def _lessons(self, night: NightTable, hand: Mapping[str, Card], path: Path) -> Iterator[Lesson]:
+        for at, table in enumerate(night.lessons):
+            if self._file.format == 1:
+                refuse(path, "to use “lessons”, write format = 2")
+            has = self._pattern(table.has, hand, (*path, at, "has"))
+            yield Lesson(has, self._pattern(table.lacks, hand, (*path, at, "lacks")), table.says)
 
     def _reads(self, cards: Mapping[str, Card]) -> dict[str, set[str]]:
         """Role -> the names that its cards and the first values of its variables read."""
@@ -293,6 +319,7 @@ class _Reader:
                 goal=table.goal,
                 rule=rule_of(table.faults, setups, file.words) if table.faults else table.rule or "",
                 lesson=table.lesson,
+                lessons=tuple(self._lessons(table, tonight, (*path, "lessons"))),
                 attack=table.attack,
                 removed=table.removed,
                 attack_wins=table.attack_wins,

@@ -23,6 +23,7 @@ _NOT_PLAYED: Final = (
     "title",
     "story",
     "lesson",
+    "lessons",
     "goal",
     "rule",
     "attack",
@@ -258,12 +259,38 @@ class CaseTable(Table):
     loyal: bool = Field(False, description="Whether there are no traitors in this case.")
 
 
+class LessonTable(Table):
+    """`[[night.lessons]]`: a lesson that is true of only some winning orders."""
+
+    has: OrdersTable = Field(
+        default_factory=dict,
+        description="Lines that each block must have, first used in this order. A card without a setting "
+        "matches all of its settings.",
+    )
+    lacks: OrdersTable = Field(default_factory=dict, description="Lines of which each block must have none.")
+    says: Prose = Field(
+        description="Shown instead of the night's `lesson`, or of `text.won` in the last night."
+    )
+
+    @model_validator(mode="after")
+    def _has_condition(self) -> Self:
+        if not any((*self.has.values(), *self.lacks.values())):
+            raise ValueError("needs a line in “has” or “lacks”: add one, or move this text to “lesson”")
+        return self
+
+
 class NightTable(Table):
     """`[[night]]`: one stage. A key whose default is None keeps its value from the night before."""
 
     title: Title = Field(description="The night's name.")
     story: Prose = Field(description="What has changed since last night.")
-    lesson: Prose = Field(description="Shown after a win. The last night needs one too, but shows `text.won`.")
+    lesson: Prose = Field(
+        description="Shown after a win, so it must be true of all winning orders. The last night needs one "
+        "too, but shows `text.won`."
+    )
+    lessons: Annotated[tuple[LessonTable, ...], Field(max_length=8)] = Field(
+        (), description="Lessons with a condition. The first that fits the orders is shown. It needs format 2."
+    )
     goal: Sentence | None = Field(None, description="The goal as the player reads it.")
     rule: Sentence | None = Field(None, description="What the enemy may do, as the player reads it.")
     attack: Sentence | None = Field(

@@ -41,6 +41,7 @@ WORDING = fields(
     DiagnosisTable="says assumption",
     FigureTable="name notes",
     Words="enemy timer crash crashes names terms",
+    LessonTable="says",
     NightTable="title story lesson goal rule attack removed wrong",
 )
 
@@ -88,7 +89,8 @@ NAMES = fields(
 )
 """IDs, and names that the game or the level's code looks up."""
 
-REPEATS = fields(Knob="start", Reference="picks cells", HallOption="picks", NightTable="given solution")
+_LINES = fields(NightTable="given solution", LessonTable="has lacks")
+REPEATS = _LINES | fields(Knob="start", Reference="picks cells", HallOption="picks")
 """These repeat the labels of options, and follow them."""
 
 
@@ -153,7 +155,7 @@ def reworded(level: Level, *wanted: str) -> Level:
         value = table[key]
         if field == "Knob.start" and "KnobChoice.label" in wanted and "choices" in table:
             table[key] = _other(value)
-        if field in ("NightTable.given", "NightTable.solution") and "CardTable.settings" in wanted:
+        if field in _LINES and "CardTable.settings" in wanted:
             table[key] = _lines(value)
         if field == "NightTable.wrong" and "CardTable.settings" in wanted:
             table[key] = value = {name: _lines(blocks) for name, blocks in value.items()}

@@ -39,6 +39,8 @@ class NightPages:
         """Whether the author's orders hold, or fail if the night is about that."""
         self._asked = missing_line(night, self._opening) if self.is_sound and self._repairs else None
         self.ballot = self._asked.ballot if self._asked else None
+        self.lesson = night.lesson_for(night.solution)
+        """The conditional lesson for the orders on the slides, if any."""
         self._attack: list[Page] = []
         self._answers: list[list[Page]] = []
         self._ending: list[Page] | None = None

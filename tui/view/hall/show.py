@@ -169,8 +169,10 @@ class Show:
             yield from self._result_pages(number)
         if level.bet is not None:
             yield self._guess_result(BET)
-        yield from paragraphs(self._victory_text(self._stages[-1], level.text.won), "What it means")
-        if level.idea.rstrip(".").lower() not in " ".join(level.text.won.split()).lower():
+        last = self._nights.get(len(level.stages) - 1)
+        won = (last and last.lesson) or level.text.won
+        yield from paragraphs(self._victory_text(self._stages[-1], won), "What it means")
+        if level.idea.rstrip(".").lower() not in " ".join(won.split()).lower():
             yield from paragraphs(level.idea, "What it means")
         yield Page("end", big="Questions?")
 
@@ -213,7 +215,8 @@ class Show:
         for vote, each in self._guesses.items():
             if isinstance(each, Prediction) and answered_in(self.level, each) == number:
                 yield self._guess_result(vote)
-        yield from paragraphs(self._victory_text(number, stage.text.won if stage.text else None))
+        lesson = night.lesson if night and number < len(self.level.stages) - 1 else None
+        yield from paragraphs(self._victory_text(number, lesson or (stage.text.won if stage.text else None)))
 
     def _victory_text(self, number: int, text: str | None) -> str:
         """Fill in a victory text with the outcome of the oracle's solution, or of the first winning option.

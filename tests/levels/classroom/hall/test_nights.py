@@ -94,11 +94,16 @@ def test_an_option_loses_if_and_only_if_the_enemy_breaks_the_orders_that_it_desc
 
 @every_level
 def test_runs_and_lessons_are_about_the_orders_on_the_slides(id):
+    def stage_lesson(night):
+        """The last night's conditional lesson replaces the closing text instead."""
+        is_last = night.number == len(presented(id)[0])
+        return (not is_last and night.lesson_for(night.solution)) or night.lesson
+
     lessons = 0
     for page, night, orders in followed(id):
         if page.film and not page.head.startswith("With "):
             assert page.film.after.run.trace.world.orders == orders
-        elif page.lines and words(night.lesson).startswith(page.lines[0]):
+        elif page.lines and words(stage_lesson(night)).startswith(page.lines[0]):
             lessons += 1
             assert orders == night.solution
     assert lessons == len(presented(id)[0])
