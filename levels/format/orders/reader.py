@@ -78,15 +78,11 @@ class _Reader:
 
     def __init__(self, tables: OrdersFile) -> None:
         self._file = tables
-        enemies: list[EnemyTable | CaseTable] = [
-            each
-            for night in tables.night
-            for each in (
-                *(night.enemies or ()),
-                *(night.cases or ()),
-                *(night.faults.first if night.faults else ()),
-            )
-        ]
+        enemies: list[EnemyTable | CaseTable] = []
+        for night in tables.night:
+            enemies += night.enemies or ()
+            enemies += night.cases or ()
+            enemies += night.faults.first if night.faults else ()
         casts = [*(night.cast for night in tables.night), *(enemy.cast for enemy in enemies)]
         self._people = {name: name for cast in casts for name in cast or ()}
         self._constants = set(self._people).union(
