@@ -19,13 +19,17 @@ VERDICTS = {
     for table in sorted(HERE.glob("data-*/orders/verdicts.json"))
     for name, verdict in json.loads(table.read_text(encoding="utf-8")).items()
 }
+CORRECTED = {f"data-1912e0c9/orders/open-sesame-{night}-right.txt" for night in (3, 4)}
+"""Wrong wins: with no question open, these accept a YES for the empty word, which the spy can now ask for."""
 SCRIPTS = [file.relative_to(HERE).as_posix() for file in sorted(HERE.glob("data-*/orders/*.script"))]
 
 
 @pytest.mark.parametrize("file", soak_except(VERDICTS, *(each for each in VERDICTS if "-1-" in each)))
 def test_a_file_of_orders_keeps_its_verdict(file):
     level, holds = VERDICTS[file]
-    assert check(shipped().level(level), read_text(str(HERE / file))).verdict.holds is holds
+    assert check(shipped().level(level), read_text(str(HERE / file))).verdict.holds is (
+        holds and file not in CORRECTED
+    )
 
 
 @pytest.mark.parametrize("file", soak_except(SCRIPTS, "data-1912e0c9/orders/urn.script"))

@@ -98,7 +98,7 @@ def _spent(night: Night, now: OrdersState) -> str:
     return ", ".join(
         f"{name} {getattr(used, key)} of {most}"
         for name, key in limits.items()
-        if (most := getattr(enemy, key)) not in (0, ANY)
+        if (most := getattr(enemy, key)) not in (0, None, ANY)
     )
 
 
