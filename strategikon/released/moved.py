@@ -407,7 +407,7 @@ SPLIT = {
     "engine.oracle.signed.position": "engine.oracle.signed.final_orders",
     "engine.protocols.oral.eig_tree": "engine.orders",
     "engine.standing_orders.search": "engine.standing_orders.simplest",
-    "engine.standing_orders.world": "engine.standing_orders.lies",
+    "engine.standing_orders.world": "engine.standing_orders.lies engine.standing_orders.state",
     "levels.advice.solver": "levels.stage.solution",
     "levels.certification.certificate": "tui.view.certification",
     "levels.classroom.grading.platform_runs": "levels.classroom.grading._platform_script",
@@ -415,6 +415,7 @@ SPLIT = {
     "levels.format.level": "levels.format.cast levels.format.level_schema levels.format.script_lines "
     "levels.format.stage_tables",
     "levels.format.load": "levels.format.level_folder",
+    "levels.format.orders.reader": "levels.format.orders.mistakes",
     "levels.player_data.home": "levels.player_data.progress levels.player_data.recorder",
     "levels.session.level_session": "levels.session.level_game levels.session.move_rules "
     "levels.session.session",
