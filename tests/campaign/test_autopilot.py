@@ -14,7 +14,7 @@ from levels.standing_orders.explain import diagnose
 from levels.standing_orders.portraits import portraits
 from levels.standing_orders.tricks import tricks
 from levels.standing_orders.victory import victory_runs
-from tests.levels.standing_orders.examples import nights_in
+from tests.levels.standing_orders.examples import against, nights_in
 from tui.view.scenes.orders.diagram import rows_of
 from tui.view.scenes.orders.run import Run
 
@@ -30,9 +30,11 @@ def at_dawn(night, *texts):
 
 
 def attacked(night, orders, *lies):
+    """Each lie is told at the end of the round in which such a letter is due."""
     trace = play(World(night.setups[0], orders))
     for lie in lies:
-        *_, trick = (each for each in tricks(trace) if each.text(night, trace).endswith(lie))
+        due = (each for each in tricks(trace) if trace.states[each.at].round == 1 + ("COPY" in lie))
+        *_, trick = (each for each in due if each.text(night, trace).endswith(lie))
         trace = trick.applied_to(trace)
     return trace
 
@@ -77,8 +79,10 @@ def test_a_false_copy_must_pass_the_filter_and_cross_the_edge_of_the_rounding(fe
 @pytest.mark.sample(every=3)
 @pytest.mark.parametrize("broken", ["Ada", "Bea", "Cy"])
 def test_the_median_of_the_tray_survives_any_broken_computer(broken):
-    for night, setup in ((UPDATE, COFFEE.setups[0]), (UPDATE, UPDATE.setups[1]), (BITS, BITS.setups[1])):
-        assert verdict([replace(setup, enemy=replace(setup.enemy, traitors=(broken,)))], night.solution).holds
+    """Against the lies that beat Dr. Smug. The last two nights try each broken computer with their own lies."""
+    [setup] = COFFEE.setups
+    assert verdict([against(setup, replace(setup.enemy, traitors=(broken,)))], UPDATE.solution).holds
+    assert all((broken,) in [each.enemy.traitors for each in night.setups] for night in (UPDATE, BITS))
 
 
 @pytest.mark.sample(every=3)
@@ -93,13 +97,13 @@ def test_input_agreement_needs_a_deadline_and_one_value_from_each_sender(event, 
 def test_the_finished_autopilot_survives_several_letters_in_any_round(broken):
     setup = BITS.setups[1]
     enemy = replace(setup.enemy, traitors=(broken,), lies=3)
-    stronger = replace(setup, enemy=enemy, constants={**setup.constants, "LIES": (0, 800)}, targets={})
+    stronger = against(setup, enemy, constants={**setup.constants, "LIES": (0, 800)})
     assert verdict([stronger], BITS.solution).holds
 
 
 @pytest.mark.parametrize("night", [UPDATE, BITS], ids=lambda night: night.title)
 def test_the_guard_works_if_all_three_altimeters_read_the_same(night):
-    setup = night.setups[2]
+    setup = next(each for each in night.setups if not each.enemy.traitors)
     assert verdict([replace(setup, constants={**setup.constants, "KNOWN": (530, 530)})], night.solution).holds
 
 

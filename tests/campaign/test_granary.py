@@ -10,7 +10,7 @@ from engine.standing_orders.setup import Block, Enemy, Line
 from engine.standing_orders.trace import play
 from levels.standing_orders.explain import explain
 from levels.standing_orders.tricks import crash_before, next_delay, tricks
-from tests.levels.standing_orders.examples import nights, random_orders
+from tests.levels.standing_orders.examples import against, nights, random_orders
 from tests.soak import soak
 
 LOCK, LEASE, AIRTIGHT, FENCE, BY_THE_BOOK = NIGHTS = nights("granary")
@@ -43,7 +43,7 @@ def written(night, changes):
 
 def survives_more(night, orders):
     setup = replace(night.setups[0], cast=LOCK.setups[-1].cast, latecomers=(), targets={})
-    return verdict([replace(setup, enemy=enemy) for enemy in STRONGER[night]], orders).holds
+    return verdict([against(setup, enemy) for enemy in STRONGER[night]], orders).holds
 
 
 @pytest.mark.sample(every=9)

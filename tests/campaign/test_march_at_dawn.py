@@ -138,7 +138,7 @@ def test_one_bet_in_eight_wins_and_the_others_point_towards_it():
 
 
 def test_capturing_any_one_letter_splits_the_generals_on_just_that_roll():
-    world = World(DIE.setups[-1], DIE.solution)
+    world = World(DIE.setups[0], DIE.solution)
     start, *deliveries = play(world).moves
     assert len(deliveries) == 4
     for at, move in enumerate(deliveries):

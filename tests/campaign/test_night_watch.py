@@ -72,7 +72,7 @@ def test_other_correct_orders_are_accepted(night, news):
         (FOG, "one letter is enough", "did not wait for Anna"),
         (FOG, "act, then listen", "acted first"),
         (WINTER, "shorter than a letter", "A letter can take 10"),
-        (WINTER, "time for one letter", "second-hand"),
+        (WINTER, "time for one letter", "had been passed on"),
         (WINTER, "to be on the safe side", "half an hour"),
         (WINTER, "only passing on", "With no clock"),
         (WINTER, "only the hourglass", "Anna fell between two letters"),

@@ -46,15 +46,20 @@ def test_the_word_may_be_forgotten_after_the_gate_has_opened():
     assert NAP.verdict(NAP.solution | {Block("keeper", "YES"): lines}).holds
 
 
-def test_the_named_answer_survives_a_spy_with_more_letters_in_any_order():
-    setup = BACK_GATE.setups[1]
+def copyist(night):
+    """The setup of the narrow enemy who only copies letters."""
+    return night.setups[0].narrowed(night.setups[0].narrow[1])
+
+
+def test_the_named_answer_survives_three_copies_in_any_order():
+    setup = copyist(BACK_GATE)
     stronger = replace(setup, enemy=replace(setup.enemy, lies=3, reorders=True))
     assert verdict([stronger], BACK_GATE.solution).holds
 
 
 @pytest.mark.parametrize("night", [NAP, BACK_GATE], ids=lambda night: night.title)
 def test_a_sealed_blank_word_does_not_open_a_gate_that_has_asked_nothing(night):
-    setup = night.setups[1]
+    setup = copyist(night)
     blank = {**setup.constants, "WORDS": ("",), "NAMES": ("", "Janus")}
     stronger = replace(setup, enemy=replace(setup.enemy, lies=3), constants=blank, targets={})
     assert verdict([stronger], night.solution).holds

@@ -16,7 +16,7 @@ from levels.standing_orders.explain import diagnose
 from levels.standing_orders.tricks import tricks
 from levels.standing_orders.victory import victory_runs
 from levels.tasks.orders import StandingOrders
-from tests.levels.standing_orders.examples import nights, random_orders
+from tests.levels.standing_orders.examples import against, nights, random_orders
 from tests.soak import soak
 from tui.view.scenes.orders.picture import first_picture
 
@@ -61,13 +61,9 @@ def test_other_correct_orders_are_accepted(night, blocks):
 
 
 def stronger(night):
-    """More letters, in any order, and other traitors. Only the limits in the night's rule remain."""
-    loyal_caesar, lies = night.setups[:2], 3 + (night in (CHEAT, WAX))
-    for setup in night.setups[:3]:
-        targets = setup.targets if night is FOUR else {}
-        yield replace(setup, enemy=replace(setup.enemy, lies=lies, reorders=True), targets=targets)
-    for setup in loyal_caesar:
-        yield replace(setup, enemy=replace(setup.enemy, traitors=("Primus",), lies=2))
+    """One more lie than the search covers, if it has a bound. The other setups only rename the traitors."""
+    for setup in (each for each in night.setups[:3] if each.searched):
+        yield against(setup, replace(setup.enemy, lies=setup.searched.enemy.lies + 1))
 
 
 @pytest.mark.sample(every=2)
@@ -150,14 +146,14 @@ def test_the_first_orders_of_half_the_army_do_beat_any_lone_traitor():
         for wish in WAX.setups[:2]:
             enemy = Enemy(traitors=(traitor,), lies=2)
             constants = {**FRIEND.setups[0].constants, "WISH": wish.constants["WISH"]}
-            setup = replace(FRIEND.setups[0], enemy=enemy, constants=constants, goals=wish.goals, targets={})
+            setup = against(FRIEND.setups[0], enemy, constants=constants, goals=wish.goals)
             assert verdict([setup], FRIEND.solution).holds
 
 
 @pytest.mark.parametrize("night", [THIRD_ROUND, EXPERT], ids=title)
 @pytest.mark.parametrize("round_", [2, 3])
 def test_a_note_needs_a_different_signer_for_each_round(night, round_):
-    """The rule of Dolev-Strong. The game's traitors never send chains such as (C) or (CTT) in a NOTE."""
+    """The rule of Dolev-Strong. The game's traitors never send a chain such as (CTT)."""
     machine = machine_of(night.setups[2], night.solution)
     primus = machine.names.index("Primus")
     empty = machine.begin(primus)

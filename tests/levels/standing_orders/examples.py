@@ -1,5 +1,6 @@
 """The levels of standing orders, and ways to vary them."""
 
+from dataclasses import replace
 from functools import cache
 from importlib.resources import files
 from pathlib import Path
@@ -33,6 +34,11 @@ def nights_in(source):
 @cache
 def nights(level):
     return nights_in(source(level))
+
+
+def against(setup, enemy, **changes):
+    """A setup with only this enemy. A plain `replace` would leave the search with parts of the old one."""
+    return replace(setup, enemy=enemy, narrow=(), searched=None, **changes)
 
 
 def random_orders(night, rng):

@@ -71,10 +71,12 @@ def test_a_mistake_is_reported_at_its_line_with_a_remedy(old, new, message):
         ),
         ('title = "Three riders"', 'title = "Three riders"\nrule = "Any."', "cannot have “rule”"),
         ('title = "Three riders"', 'title = "Three riders"\nenemies = [{}]', "this night needs"),
-        ('"lossy" }', '"lossy" }\nrounds = 2', "cannot have “rounds”"),
-        ('"lossy" }', '"reliable", crashes = 1 }', "a crash can lose letters"),
-        ('"lossy" }', '"lossy", bounds = { client = 2 } }', "only asynchronous letters need “bounds”"),
-        ('"asynchronous" }', '"asynchronous", bounds = { clint = 2 } }', "did you mean “client”?"),
+        ("asynchronous = true }", "asynchronous = true }\nrounds = 2", "write rounds = 0"),
+        ('lost = "any"', 'lost = "any", asynchronous = true', "cannot be combined with “lost”"),
+        ('lost = "any"', 'lost = "any", bounds = { client = 2 }', "there is no bound “client”"),
+        ('lost = "any"', 'lost_only = ["PAY"]', "“lost_only” needs “lost”"),
+        ('lost = "any"', 'lost = "any", lost_only = ["from Clark"]', "did you mean “Clerk”?"),
+        ("asynchronous = true }", "asynchronous = true, bounds = { clint = 2 } }", "did you mean “client”?"),
         ('["Clerk"] }', '["Clark"] }', "did you mean “Clerk”?"),
     ],
 )
@@ -86,17 +88,17 @@ def test_a_fault_model_that_does_not_fit_is_refused(old, new, message):
 @pytest.mark.parametrize(
     ("faults", "rule"),
     [
-        ('"reliable"', "Letters arrive in order, and on time."),
-        ('"lossy", crashes = 2', "The others arrive in order, and on time. Anybody may faint, 2 times in all."),
+        ("", "Every letter arrives on time."),
+        ('lost = "any", crashes = 2', "Any letter may be lost. Anybody may faint, 2 times in all."),
         (
-            '"asynchronous", crashes = 1',
+            "asynchronous = true, crashes = 1",
             "Any letter may be lost, late or repeated. Anybody may faint, but only one.",
         ),
-        ('"asynchronous", crashes = 1, victims = ["Clerk"]', "repeated. The clerk may faint once."),
+        ('asynchronous = true, crashes = 1, victims = ["Clerk"]', "repeated. The clerk may faint once."),
     ],
 )
 def test_the_rule_is_made_from_the_fault_model(faults, rule):
-    first, second, *_ = nights_in(source("paymaster", '"lossy"', faults))
+    first, second, *_ = nights_in(source("paymaster", 'lost = "any"', faults))
     assert first.rule.endswith(rule)
     assert second.rule == first.rule
 

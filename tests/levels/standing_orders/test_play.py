@@ -154,15 +154,19 @@ def test_a_level_with_broken_code_is_refused_or_can_be_played_without_a_crash(co
                 board_of(session).scene.draw(RenderContext(80, 16))
 
 
-def test_a_search_that_gives_up_is_no_win(monkeypatch):
+@pytest.mark.parametrize(
+    ("level", "feedback"),
+    [("paymaster", "Undecided, which is not a win: "), ("old-paymaster", "No verdict: the search gave up ")],
+)
+def test_a_search_that_gives_up_is_no_win(monkeypatch, level, feedback):
     monkeypatch.setattr(
         Night, "verdict", lambda night, orders, _: verdict(night.setups, orders, SearchLimits(1))
     )
-    session = LevelSession(level_in(source("paymaster")))
+    session = LevelSession(level_in(source(level)))
     while (label := session.turns.model.hint(session.run, {}, 3).label) != "run":
         make(session, label)
     make(session, "run")
-    assert (session.status, session.feedback[:31]) == ("playing", "No verdict: the search gave up ")
+    assert (session.status, session.feedback[: len(feedback)]) == ("playing", feedback)
 
 
 def test_a_card_that_fails_is_no_win():
