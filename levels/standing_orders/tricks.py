@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from itertools import compress
 from typing import Final, NamedTuple
 
@@ -159,16 +160,27 @@ def tricks(trace: Trace) -> Iterator[Trick]:
 
 def _focused(world: World, state: State) -> list[Move]:
     """All moves, beginning with those that the night is about: its narrow enemy's, or else the plain ones."""
-    narrow, enemy = world.narrow, world.enemy
+    narrow = world.narrow
     first = {planned(narrow, state, move): at for at, move in enumerate(narrow.moves(state))}
 
     def rank(move: Move) -> tuple[bool, int]:
-        overtakes = move.kind == "deliver" and move.subject > 0
-        incidental = overtakes and (not enemy.reorders or (world.setup.whole and world.setup.rounds > 0))
-        subtle = incidental or isinstance(move.crash, Cut) or (move.kind == "release" and bool(state.road))
-        return subtle, first.get(planned(world, state, move), len(first))
+        return _is_subtle(world, state, move), first.get(planned(world, state, move), len(first))
 
     return sorted(world.moves(state), key=rank)
+
+
+def _is_subtle(world: World, state: State, move: Move) -> bool:
+    """Whether the fault model allows a move, but no night is about it."""
+    overtakes = move.kind == "deliver" and move.subject > 0
+    incidental = overtakes and (not world.enemy.reorders or (world.setup.whole and world.setup.rounds > 0))
+    return incidental or isinstance(move.crash, Cut) or (move.kind == "release" and bool(state.road))
+
+
+def main_steps(trace: Trace) -> list[int]:
+    """The steps that have a trick which is not a subtle one, or else those that have any."""
+    found = list(tricks(trace))
+    main = [each for each in found if not _is_subtle(trace.world, trace.states[each.at], each.move)]
+    return sorted({each.at for each in main or found})
 
 
 def trick_menu(night: Night, trace: Trace, offered: Sequence[Trick]) -> dict[str, Trick | dict[int, Trick]]:
@@ -287,9 +299,11 @@ def trick_towards(attack: Trace, trace: Trace) -> Trick | None:
 def powers_used(trace: Trace) -> Enemy:
     """The weakest enemy that can make this run."""
     last, moves = trace.states[-1], trace.moves
+    steps = zip(trace.states, moves, strict=False)
+    early_starts = sum(move.kind == "wake" and bool(state.road) for state, move in steps)
     return Enemy(
         captures=sum(move.kind == "capture" for move in moves),
-        delays=sum(map(trace.world.is_delay, trace.states, moves)),
+        delays=sum(map(trace.world.is_delay, trace.states, moves)) + early_starts,
         holds=last.holds,
         reorders=any(move.kind in ON_ROAD and move.subject for move in moves),
         crashes=last.crashes,
@@ -302,6 +316,12 @@ def is_within(used: Enemy, allowed: Enemy) -> bool:
     captures = allowed.captures is None or (used.captures is not None and used.captures <= allowed.captures)
     timing = () if allowed.asynchronous else ("delays", "holds", "reorders", "asynchronous")
     return captures and all(getattr(used, key) <= getattr(allowed, key) for key in (*timing, "crashes", "lies"))
+
+
+def could_make(enemy: Enemy, trace: Trace) -> bool:
+    """Whether another enemy could make a run. It also needs the right victims, and the right moments."""
+    world = World(replace(trace.world.setup, enemy=enemy), trace.world.orders)
+    return is_within(powers_used(trace), enemy) and tuple(possible_part(world, trace.moves)) == trace.moves
 
 
 def enemy_texts(night: Night) -> list[str]:

@@ -14,7 +14,7 @@ from levels.key_text import KeyText
 from levels.phrases import count, format_sentence
 from levels.stage.snapshot import Snapshot
 from levels.standing_orders.explain import explain
-from levels.standing_orders.tricks import enemy_texts, is_within, powers_used
+from levels.standing_orders.tricks import could_make, enemy_texts, is_within, powers_used
 from levels.standing_orders.victory import victory_runs
 from levels.tasks.orders import OrdersState, StandingOrders
 from tui.view.board import Board, Panel
@@ -125,7 +125,7 @@ def _cause(run: Run) -> str:
     if used == Enemy():
         # A traitor's silence is a move too, although it uses no power.
         note = f"{enemy} did not have to do anything." * (not any(each.enemy.traitors for each in night.setups))
-    elif any(is_within(used, each.enemy) for each in night.earlier if _differs_in_powers(each, setup)):
+    elif any(could_make(each.enemy, run.trace) for each in night.earlier if _differs_in_powers(each, setup)):
         note = f"{enemy} needed only last night's tricks."
     return f"{run.explanation.cause or run.explanation.consequence} {note}".strip()
 

@@ -113,6 +113,7 @@ def picture_in(run: Run, index: int) -> Picture:
         variables[reaction.process] = reaction.lines[lines - 1].variables
     crashing = reaction.process if reaction and over and trace.moves[step].crash is not None else None
     names = world.machine.view(variables, tuple(state.down), state.crashes)
+    names |= {"now": state.round} if world.setup.clock else {}
     # The letter of this step is off the road as soon as a line has run.
     arrived = reaction and reaction.envelope and lines and not over and trace.moves[step].kind == "deliver"
     at = trace.moves[step].subject if arrived else len(state.road)
@@ -134,10 +135,12 @@ def _picture(
         people = portraits(night, world.setup.cast, names)
     except CodeError:
         people = tuple(Portrait(night.name(each), each, notes=("?",)) for each in cast)
-    running = {cast[process] for process in state.timers}
+    # With a clock, `later` has no letters, but the timers that are not due yet.
+    timers, later = (state.later, ()) if world.setup.clock else ((), state.later)
+    running = {cast[process] for process in (*state.timers, *(world.envelope(each).sender for each in timers))}
     note = (f"{night.words.timer} running",)
     people = tuple(each._replace(notes=each.notes + note * (each.process in running)) for each in people)
     crashed = tuple(name for process, name in enumerate(cast) if process in (*state.down, crashing))
-    road = tuple(map(world.envelope, (*state.road, *state.later)))
+    road = tuple(map(world.envelope, (*state.road, *later)))
     asleep = tuple(cast[process] for process in state.asleep)
     return Picture(world, night.words.enemy, people, road, crashed, failure, asleep)

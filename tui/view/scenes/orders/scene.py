@@ -7,7 +7,7 @@ from typing import ClassVar, Final
 from engine.cached import cached_property
 from engine.standing_orders.setup import Block
 from levels.format.orders.night import Night
-from levels.standing_orders.tricks import tricks
+from levels.standing_orders.tricks import main_steps
 from levels.tasks.orders import OrdersState
 from tui.view.panels.body import Body, RenderContext, Row
 from tui.view.panels.drawing import Drawing, Spot
@@ -72,7 +72,7 @@ class OrdersScene(Scene):
     def start(self) -> Place | None:
         if self.run and self.now.phase == "attacking":
             # The first arrival of a letter in which the player can interfere, or else any such step.
-            possible = sorted({each.at for each in tricks(self.run.trace)})
+            possible = main_steps(self.run.trace)
             arrivals = [each.ended for each in self.run.journeys if each.ended and each.ended in possible]
             return self.run.places[[*arrivals, *possible, 0][0]]
         if self.run and (self.now.phase == "won" or self.now.news in ("refuted", "broken")):

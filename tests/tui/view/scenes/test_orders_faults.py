@@ -1,0 +1,88 @@
+"""What the board of standing orders shows of a whole fault model: its many moves, its clock, its crashes."""
+
+from functools import cache
+
+import pytest
+
+from engine.standing_orders.setup import Enemy
+from engine.standing_orders.state import Cut, Move
+from engine.standing_orders.trace import play
+from engine.standing_orders.world import World
+from levels.format.campaign import shipped
+from levels.format.orders.stages import nights_of
+from levels.standing_orders.tricks import could_make, powers_used, tricks
+from levels.tasks.orders import OrdersState
+from tests.levels.standing_orders.examples import against
+from tui.view.orders_file.run_text import run_text
+from tui.view.panels.body import RenderContext
+from tui.view.scenes.orders.picture import picture_in
+from tui.view.scenes.orders.run import Run
+from tui.view.scenes.orders.scene import OrdersScene
+from tui.view.tasks.orders import _spent
+
+
+@cache
+def night_of(level, number):
+    return nights_of(shipped().level(level))[number - 1]
+
+
+def calm_run(night):
+    return play(World(night.setups[0], night.solution))
+
+
+def attacking(night, trace):
+    return OrdersScene(night, OrdersState("attacking", trace.world.orders, trace), Run(night, trace))
+
+
+@pytest.mark.parametrize(("level", "number", "kind"), [("autopilot", 4, "lie"), ("scribes", 8, "hold")])
+def test_an_attack_begins_at_a_step_with_the_trick_that_the_night_is_about(level, number, kind):
+    night = night_of(level, number)
+    scene = attacking(night, trace := calm_run(night))
+    step = scene.run.frames[scene.start()[0]].step
+    assert kind in {each.move.kind for each in tricks(trace) if each.at == step}
+
+
+def test_a_new_victim_is_not_one_of_last_nights_tricks():
+    night = night_of("scribes", 3)
+    [earlier], calm, verdicts = night.earlier, calm_run(night), {}
+    for trick in (each for each in tricks(calm) if each.kind == "crash"):
+        victim = calm.world.machine.names[calm.world.actor(calm.states[trick.at], trick.move)]
+        verdicts.setdefault(victim, could_make(earlier.enemy, trick.applied_to(calm)))
+    assert verdicts == {"S1": False, "S2": False, "S3": True}
+
+
+def test_starting_a_latecomer_while_letters_are_on_the_road_counts_as_interfering():
+    calm = calm_run(night_of("granary", 1))
+    early = next(each for each in tricks(calm) if each.move.kind == "wake")
+    assert powers_used(calm) == Enemy()
+    assert powers_used(early.applied_to(calm)) == Enemy(delays=1)
+
+
+def test_with_a_clock_the_picture_shows_running_timers_and_knows_the_time():
+    night = night_of("night-watch", 5)
+    run = Run(night, play(World(night.setups[0], night.wrong["to be on the safe side"])))
+    first, last = (picture_in(run, run.places[step][0]) for step in (0, -2))
+    assert "hourglass running" in first.people[0].notes
+    assert [each.letter.kind for each in first.road] == ["NEWS", "NEWS"]
+    assert "ICICLE" not in first.people[0].notes
+    assert "ICICLE" in last.people[0].notes
+
+
+def test_a_crash_between_two_letters_of_a_line_shows_only_the_first():
+    night = night_of("urn", 1)
+    setup = night.setups[0]
+    enemy = Enemy(crashes=1, victims=("Caesar",), restarts=False, cuts=True)
+    trace = play(World(against(setup, enemy), night.solution), [Move("event", crash=Cut(1, 1))])
+    scene = attacking(night, trace)
+    assert [each.envelope.receiver for each in scene.run.sent_in(0)] == [1]
+    assert next(line for line in run_text(scene.run) if "sends" in line).endswith("to Primus")
+    for cursor in scene.run.places:
+        assert scene.draw(RenderContext(78, 17, cursor=cursor)).lines
+
+
+@pytest.mark.parametrize(
+    ("level", "number", "spent"), [("paymaster", 3, ""), ("urn", 2, ""), ("granary", 3, "held 0 of 2")]
+)
+def test_only_limited_powers_are_counted(level, number, spent):
+    night = night_of(level, number)
+    assert _spent(night, OrdersState("attacking", night.solution, calm_run(night))) == spent
