@@ -30,10 +30,13 @@ from levels.session.opening import open_match, replay, resume
 from tests.levels import samples
 from tests.levels.classroom.grading.plays import play
 from tests.levels.format.text_fields import CODE, NAMES, REPEATS, WORDING, places, reworded, string_fields
+from tests.released.versions import released_level
 from tests.soak import soak_except
 
 KEY = b"0123456789abcdef"
 RELEASED_GAMES = Path(__file__).parents[2] / "released/data-1912e0c9/games"
+OLD_URN = "old-urn"
+"""The sample in format 1, whose nights have a `rule` of their own."""
 
 
 def edited(level, old, new):
@@ -52,7 +55,10 @@ def with_names(level, **names):
 @cache
 def sample(id):
     """A campaign level, with the texts that none of them has. It is a lecturer's own, under another ID."""
-    data = {**deepcopy(dict(shipped().level(id).data)), "id": f"my-{id}", "summary": "A note."}
+    level = released_level("urn", "1912e0c9") if id == OLD_URN else shipped().level(id)
+    data = {**deepcopy(dict(level.data)), "id": f"my-{id}", "summary": "A note."}
+    if "night" in data:
+        data["words"] = {"time": "hours", **data.get("words", {})}
     for stage in data.get("stage", [data]):
         if "play" in stage.get("claim", {}):
             stage["claim"] |= {"question": "Show why.", "text": {"rules": "Pick one."}}
@@ -100,14 +106,14 @@ def test_every_string_field_is_classified():
 @pytest.mark.soak
 @pytest.mark.parametrize("field", sorted(WORDING))
 def test_rewording_one_field_keeps_the_mark(field):
-    id = next(id for id in SAMPLES if field in fields_in(id))
+    id = next(id for id in (*SAMPLES, OLD_URN) if field in fields_in(id))
     level = reworded(sample(id), field)
     assert level.digest != sample(id).digest
     assert mark(win(id), level) == ("ok", True, 3)
 
 
 def test_the_samples_have_every_kind_of_wording():
-    assert WORDING - set().union(*map(fields_in, SAMPLES)) == set()
+    assert WORDING - set().union(*map(fields_in, (*SAMPLES, OLD_URN))) == set()
 
 
 @pytest.mark.sample(every=3)

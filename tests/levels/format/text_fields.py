@@ -40,7 +40,7 @@ WORDING = fields(
     GoalTable="says",
     DiagnosisTable="says assumption",
     FigureTable="name notes",
-    Words="enemy timer crash crashes names terms",
+    Words="enemy timer time crash crashes names terms",
     LessonTable="says",
     NightTable="title story lesson goal rule attack removed wrong",
 )
@@ -52,7 +52,8 @@ CODE = fields(
     DiagnosisTable="when",
     FigureTable="each happy",
     EnemyTable="captures_only holds_only lies_only constants",
-    NightTable="constants",
+    CaseTable="constants",
+    NightTable="constants inputs",
     ClusterTables="moves start ending",
     InboxTask="line",
     TodayTask="day",
@@ -84,7 +85,8 @@ NAMES = fields(
     DiagnosisTable="goal line block",
     FigureTable="role",
     EnemyTable="victims traitors latecomers cast",
-    FaultsTable="victims bounds",
+    FaultsTable="lost_only late_only timer victims suspects on_time latecomers alone bounds",
+    CaseTable="cast",
     NightTable="impossible shows cast goals open new retire cards",
 )
 """IDs, and names that the game or the level's code looks up."""
