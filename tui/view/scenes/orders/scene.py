@@ -162,6 +162,8 @@ class OrdersScene(Scene):
             (related, False, first.height, 0),
             (night.open, False, first.height, 0),
             (everything, False, 0, 0),
+            (night.open, False, 0, 0),
+            (everything, False, 0, 0),  # It has to scroll anyway.
         ):
             columns = [listing.draw(half, column, spaced) for half in self._halves(blocks)]
             height = max(len(each.lines) for each in columns)
