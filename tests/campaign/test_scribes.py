@@ -1,6 +1,5 @@
 """`scribes` accepts Paxos in its usual forms, accepts nothing weaker, and ends with the duel."""
 
-from dataclasses import replace
 from itertools import product
 from random import Random
 
@@ -48,13 +47,8 @@ def test_other_correct_acceptors_win(change):
 
 
 @pytest.mark.soak
-def test_orders_that_are_praised_as_paxos_survive_other_enemies_too():
-    late_letter, _ = PAXOS.setups
-    others = [
-        *IN_TURN.setups,
-        *AT_ONCE.setups,
-        replace(late_letter, targets={"capture": late_letter.targets["capture"]}),
-    ]
+def test_orders_that_win_night_6_also_win_the_two_nights_before():
+    others = [*IN_TURN.setups, *AT_ONCE.setups]
     rng = Random(5)
     accepted = {each for each in (random_orders(PAXOS, rng) for _ in range(160)) if PAXOS.verdict(each).holds}
     assert len(accepted) > 3

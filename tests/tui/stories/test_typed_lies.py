@@ -25,7 +25,7 @@ async def test_a_number_is_typed_corrected_or_clicked(tmp_path):
         for _ in range(4):
             you.skip_stage()
         await you.press("enter enter")
-        assert you.screen.options[:-1] == ("Radar sends HEIGHT … to Ada",)
+        assert you.screen.options[:-1] == tuple(f"Radar sends HEIGHT … to {to}" for to in ("Ada", "Bea", "Cy"))
         await you.press("enter 7 1 0")
         assert "710 (the nearest on offer is 700)" in you.shown()
         await you.press("enter")
@@ -33,9 +33,9 @@ async def test_a_number_is_typed_corrected_or_clicked(tmp_path):
         await you.press("enter enter")
         await you.pilot.click(Choices, offset=(4, 2))
         await you.settled()
-        assert heights(you.match) == [("Ada", 100)]
+        assert heights(you.match) == [("Ada", 100), ("Ada", 700)]  # Ada reads only the first.
         await you.press("enter enter 5 9 backspace 0 0 enter")
-        assert heights(you.match) == [("Ada", 500)]
+        assert heights(you.match) == [("Ada", 500), ("Ada", 100), ("Ada", 700)]
         assert "All three computers divide by zero" in you.shown()
         assert "yes" not in you.shown()  # The line that crashes is not a question.
 
