@@ -85,7 +85,7 @@ def test_the_median_of_the_tray_survives_any_broken_computer(broken):
     assert all((broken,) in [each.enemy.traitors for each in night.setups] for night in (UPDATE, BITS))
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.soak
 @pytest.mark.parametrize(("event", "check"), [("HEIGHT", "deadline"), ("HEIGHT", "once"), ("COPY", "once")])
 def test_input_agreement_needs_a_deadline_and_one_value_from_each_sender(event, check):
     block = Block("computer", event)

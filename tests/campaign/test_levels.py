@@ -126,11 +126,14 @@ def test_the_oracle_agrees_and_the_reference_earns_every_star(id: str) -> None:
     assert certificate.stars == 3
 
 
+QUICK_NIGHTS = {"half-the-army": 2, "autopilot": 4, "scribes": 6}
+"""The later nights of these levels take 10 seconds or more. The soak test below certifies them too."""
+
+
 @pytest.mark.usefixtures("few_shortcuts")
 @pytest.mark.parametrize("id", [id for id in shipped().ids if id not in SCRIPTED_LESSON])
 def test_every_level_passes_certification(id: str) -> None:
-    # Night 7 of `scribes` takes over 20 seconds. The soak test below certifies the whole level.
-    each = replace(level(id), stages=level(id).stages[:6]) if id == "scribes" else level(id)
+    each = replace(level(id), stages=level(id).stages[: QUICK_NIGHTS[id]]) if id in QUICK_NIGHTS else level(id)
     certificate = certify(each, plays=1)
     assert certificate.findings == ()
     assert certificate.stars == 3
