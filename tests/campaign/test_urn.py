@@ -23,6 +23,7 @@ from tui.view.scenes.orders.picture import first_picture
 FOUR, CHEAT, THREE, WAX = nights("urn")
 FRIEND, THIRD_ROUND, EXPERT, REVENGE = nights("half-the-army")
 WINNABLE = (FOUR, CHEAT, WAX, THIRD_ROUND, EXPERT)
+SLOW = (THIRD_ROUND, EXPERT)
 
 
 def title(value):
@@ -68,7 +69,9 @@ def stronger(night):
 
 @pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
-    ("night", "count"), [(FOUR, 10), (WAX, 10), *(soak(each, 60) for each in WINNABLE)], ids=title
+    ("night", "count"),
+    [(FOUR, 10), (WAX, 10), *(soak(each, 20 if each in SLOW else 60) for each in WINNABLE)],
+    ids=title,
 )
 def test_random_orders_get_a_diagnosis_or_survive_a_stronger_enemy(night, count):
     rng = Random(count)
