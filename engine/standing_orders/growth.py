@@ -11,7 +11,7 @@ def is_exhausted(world: World) -> bool:
 
 
 def largest_variable(world: World) -> str:
-    """Names the variable that has had the most values; "" if there are none."""
+    """Names the variable that has had the most values; "" if none has changed."""
     values = defaultdict[tuple[int, str], set[object]](set)
     for process, number in world.met:
         names = world.setup.roles[world.machine.role_ids[process]].variables
@@ -20,4 +20,5 @@ def largest_variable(world: World) -> str:
     if not values:
         return ""
     process, name = max(sorted(values), key=lambda each: len(values[each]))
-    return f"{world.machine.names[process]}'s “{name}” took {len(values[process, name]):,} different values"
+    count = len(values[process, name])
+    return f"{world.machine.names[process]}'s “{name}” took {count:,} different values" * (count > 1)

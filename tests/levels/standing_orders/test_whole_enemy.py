@@ -108,7 +108,7 @@ def random_enemy(setup, rng):
 @pytest.mark.parametrize("count", [5, soak(200)])
 @pytest.mark.parametrize(
     "name",
-    soak_except(["paymaster-2", "group-chat-4", "granary-1", "scribes-2", "urn-1", "night-watch-4"], "urn-1"),
+    soak_except(["paymaster-2", "group-chat-4", "granary-1", "urn-1", "night-watch-4"], "urn-1"),
 )
 def test_so_do_random_fault_models(name, count):
     night, rng, outcomes = NIGHTS[name], Random(count), Counter()
