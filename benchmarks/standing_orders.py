@@ -17,9 +17,7 @@ from levels.format.orders.night import Night
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.edits import edits
 
-VARIATIONS: Final = 200
-BOUNDED_VARIATIONS: Final = 30
-"""For a night with `bounds`, where every win takes seconds."""
+VARIATIONS: Final = 20
 
 
 def figures() -> Iterator[Figure]:
@@ -48,8 +46,8 @@ def _paxos() -> Figure:
 
 def _sample(night: Night) -> list[Orders]:
     """In a night that the player's attack wins, the orders cannot be changed."""
-    rng, count = Random(night.number), BOUNDED_VARIATIONS if night.setups[0].bounds else VARIATIONS
-    edited = (_edited(night, rng) for _ in range(0 if night.attack_wins else count))
+    rng = Random(night.number)
+    edited = (_edited(night, rng) for _ in range(0 if night.attack_wins else VARIATIONS))
     return list(dict.fromkeys((night.solution, *edited)))
 
 

@@ -92,7 +92,7 @@ class PackTables(Table):
     """`pack.toml`."""
 
     format: Literal[1, 2] = Field(
-        description="2 for new homework; 1 for homework that an earlier release handed out."
+        description="2 for new homework. A pack that says 1 stays in format 1, and grades as it did."
     )
     id: Id = Field(description="Lower-case words joined by hyphens.")
     title: Title = Field(description="The name that students see.")

@@ -71,7 +71,7 @@ class Safety:
         self.visited = 0
 
     def stops(self) -> Iterator[tuple[Locals, Callable[[], list[Act]]]]:
-        """After a search, all that the processes can reach, each with a function for the acts that lead there."""
+        """After a search, all that the processes can reach, each with a function that gives the way there."""
         seen = set[Locals]()
         for state in (state for roads in self._states.values() for state in roads.values()):
             if self._steps.urgent(state.locals) is None:
