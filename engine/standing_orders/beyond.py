@@ -34,16 +34,18 @@ def _random_moves(world: World, rng: Random) -> Iterator[Move]:
     """The enemy likes to repeat its last trick, which finds the limit of any counter."""
     state, eagerness, habit = world.initial(), rng.choice((0.2, 0.5, 0.9)), rng.random()
     last, left = None, TRICKS
+    # Some tricks hide what others would find. For example, a dead process never runs out of retries.
+    unused = rng.sample(("crash", "capture", "hold"), rng.randint(0, 3))
     for _ in range(MAX_STEPS):
         moves = world.moves(state)
         if world.violation(state) or not moves:
             return
-        tricks = [each for each in moves if world.tricks(state, each)]
+        tricks = [each for each in moves if world.tricks(state, each) and _kind(each) not in unused]
         free = [each for each in moves if not world.tricks(state, each)]
         if left and tricks and (not free or rng.random() < eagerness):
             again = [each for each in tricks if planned(world, state, each) == last]
-            kind = rng.choice(sorted({(each.kind, each.crash is None) for each in tricks}))
-            alike = [each for each in tricks if (each.kind, each.crash is None) == kind]
+            kind = rng.choice(sorted(set(map(_kind, tricks))))
+            alike = [each for each in tricks if _kind(each) == kind]
             move = rng.choice(again if again and rng.random() < habit else alike)
             last, left = planned(world, state, move), left - 1
         elif free:
@@ -52,6 +54,10 @@ def _random_moves(world: World, rng: Random) -> Iterator[Move]:
             return
         yield move
         state = world.after(state, move)
+
+
+def _kind(trick: Move) -> str:
+    return trick.kind if trick.crash is None else "crash"
 
 
 def _shrunk(world: World, plan: list[Move]) -> Trace:

@@ -13,23 +13,32 @@ from engine.standing_orders.syntax import CodeError
 MAX_LIES: Final = 500
 """The most letters that the traitors may have to choose from."""
 
+Chain = tuple[str, ...]
+"""The seals of a letter."""
 
-def possible_lies(machine: OrdersMachine, seen: frozenset[Letter], down: frozenset[int]) -> list[Envelope]:
-    """Those that some process has orders for. `seen` and `down` are as in `State`."""
-    setup, found = machine.setup, list[Envelope]()
+
+def possible_lies(
+    machine: OrdersMachine, seen: frozenset[Letter], down: frozenset[int], round_: int
+) -> list[Envelope]:
+    """Those that some process has orders for. The arguments are as in `State`."""
+    setup, plain, odd = machine.setup, list[Envelope](), list[Envelope]()
     traitors = tuple(map(machine.names.index, setup.enemy.traitors))
     receivers = [p for p in range(machine.processes) if p not in (*traitors, *down)]
     for traitor in traitors:
-        role = machine.role_ids[traitor]
+        role, own = machine.role_ids[traitor], machine.names[traitor]
         for kind in setup.roles[role].lies:
             readers = [p for p in receivers if machine.orders[Block(machine.role_ids[p], kind)]]
             for content in _contents(machine, role, kind, seen) if readers else ():
-                for letter in _sealed(setup, kind, content, machine.names[traitor], seen):
-                    found += (Envelope(traitor, to, letter) for to in readers)
-                    if len(found) > MAX_LIES:
-                        message = f"the traitors have over {MAX_LIES} lies to choose from: give them fewer"
-                        raise CodeError(message, origin=("roles", role, "lies"))
-    return found
+                chains = _chains(setup, kind, content, own, seen)
+                for found, seals in ((plain, chains), (odd, _odd_chains(setup, chains, round_))):
+                    for chain in seals:
+                        values = (chain if name == SEALS else content[name] for name in setup.letters[kind])
+                        letter = Letter(kind, tuple(values))
+                        found += (Envelope(traitor, to, letter) for to in readers)
+                if len(plain) + len(odd) > MAX_LIES:
+                    message = f"the traitors have over {MAX_LIES} lies to choose from: give them fewer"
+                    raise CodeError(message, origin=("roles", role, "lies"))
+    return plain + odd
 
 
 def _contents(
@@ -51,19 +60,24 @@ def _contents(
     yield from (dict(zip(names, values, strict=True)) for values in items_of(copies))
 
 
-def _sealed(
-    setup: Setup, kind: str, content: dict[str, Any], own: str, seen: frozenset[Letter]
-) -> Iterator[Letter]:
-    """The letters with this content. Traitors can seal any initial part of a chain that they have seen."""
-    fields = setup.letters[kind]
-    chains: set[tuple[str, ...]] = {()}
-    for letter in seen if SEALS in fields else ():
+def _chains(setup: Setup, kind: str, content: dict[str, Any], own: str, seen: frozenset[Letter]) -> list[Chain]:
+    """Traitors can add their seals to any initial part of a chain that they have seen on this content."""
+    if not setup.sealed or SEALS not in setup.letters[kind]:
+        return [()]
+    known: set[Chain] = {()}
+    for letter in seen:
         values = dict(zip(setup.letters[letter.kind], letter.values, strict=True))
         if isinstance(chain := values.pop(SEALS), tuple) and values == content:
-            chains |= {chain[:end] for end in range(len(chain) + 1) if own not in chain[:end]}
-    sealed: set[tuple[str, ...]] = set()
-    for chain in chains:
-        others = [name for name in setup.enemy.traitors if name not in (*chain, own) and SEALS in fields]
+            known |= {chain[:end] for end in range(len(chain) + 1) if own not in chain[:end]}
+    sealed: set[Chain] = set()
+    for chain in known:
+        others = [name for name in setup.enemy.traitors if name not in (*chain, own)]
         sealed |= {(*chain, *more, own) for n in range(len(others) + 1) for more in permutations(others, n)}
-    for chain in items_of(frozenset(sealed)) if setup.sealed else [()]:
-        yield Letter(kind, tuple(chain if name == SEALS else content[name] for name in fields))
+    return list(items_of(frozenset(sealed)))
+
+
+def _odd_chains(setup: Setup, chains: list[Chain], round_: int) -> list[Chain]:
+    """A whole enemy can repeat his seal up to the round's number, or leave it off if anonymous."""
+    sealed = [each for each in chains if each and setup.whole]
+    padded = [each + each[-1:] * (round_ - len(each)) for each in sealed if len(each) < round_]
+    return padded + [each[:-1] for each in sealed if setup.anonymous]

@@ -161,6 +161,7 @@ class Setup:
         bounds: role -> how many different letters of one kind each of its processes may send, in the runs
             that are all tried against an asynchronous enemy.
         alone: the latecomers who wait until no letter is on the road or held, whatever the enemy can do.
+        anonymous: whether nothing shows who brought a letter, so that a traitor need not seal it.
         keeps_ignored: whether a letter stays on the road while its receiver ignores it, as that may change.
         narrow: the parts of the enemy that are tried first. They choose the run to show, and never grant a win.
         searched: the part of the enemy whose runs are all tried, if it has `ANY` lies or delays.
@@ -183,6 +184,7 @@ class Setup:
     whole: bool = False
     bounds: Mapping[str, int] = field(default_factory=dict)
     alone: tuple[str, ...] = ()
+    anonymous: bool = False
     keeps_ignored: bool = False
     narrow: tuple[Narrow, ...] = ()
     searched: Narrow | None = None

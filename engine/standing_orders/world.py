@@ -329,10 +329,10 @@ class World(Transitions[State]):
 
     def lies(self, state: State) -> tuple[int, ...]:
         """The envelopes that the traitors can send."""
-        return self._lies(state.seen, state.down)
+        return self._lies(state.seen, state.down, min(state.round, self.setup.rounds))
 
-    def _possible_lies(self, seen: frozenset[Letter], down: frozenset[int]) -> tuple[int, ...]:
-        return tuple(self._letters((each, 0)) for each in possible_lies(self.machine, seen, down))
+    def _possible_lies(self, seen: frozenset[Letter], down: frozenset[int], round_: int) -> tuple[int, ...]:
+        return tuple(self._letters((each, 0)) for each in possible_lies(self.machine, seen, down, round_))
 
     def letters_for(self, state: State, move: Move) -> tuple[int, ...]:
         """The letters among which the subject of a move is a position; () if it concerns no letter."""

@@ -126,7 +126,7 @@ def test_the_oracle_agrees_and_the_reference_earns_every_star(id: str) -> None:
     assert certificate.stars == 3
 
 
-QUICK_NIGHTS = {"half-the-army": 2, "autopilot": 4, "scribes": 6}
+QUICK_NIGHTS = {"half-the-army": 2, "autopilot": 4, "open-sesame": 3, "scribes": 5}
 """The later nights of these levels take 10 seconds or more. The soak test below certifies them too."""
 
 

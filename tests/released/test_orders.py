@@ -19,8 +19,11 @@ VERDICTS = {
     for table in sorted(HERE.glob("data-*/orders/verdicts.json"))
     for name, verdict in json.loads(table.read_text(encoding="utf-8")).items()
 }
-CORRECTED = {f"data-1912e0c9/orders/open-sesame-{night}-right.txt" for night in (3, 4)}
-"""Wrong wins: with no question open, these accept a YES for the empty word, which the spy can now ask for."""
+CORRECTED = {
+    f"data-1912e0c9/orders/{night}-right.txt"
+    for night in ("open-sesame-3", "open-sesame-4", "half-the-army-2", "half-the-army-3")
+}
+"""Wrong wins. Two accept a YES for the empty word, and two count seals instead of different signers."""
 SCRIPTS = [file.relative_to(HERE).as_posix() for file in sorted(HERE.glob("data-*/orders/*.script"))]
 
 

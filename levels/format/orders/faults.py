@@ -40,20 +40,14 @@ def _letters(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
     overtaken = faults.order == "any" and not setup.rounds
     if faults.max_delay:
         yield f"letters take up to {faults.max_delay} {words.time}" + ", in any order" * overtaken
-    limited, unlimited = list[str](), list[str]()
-    for fate, most, scope in (("lost", faults.lost, faults.lost_only), ("late", faults.late, faults.late_only)):
-        if most == "any" and not scope:
-            unlimited.append(fate)
-        elif most:
-            limited.append(_some_letters(most, scope, fate, setup, words))
-    # A letter that can be as late as the enemy likes is of course overtaken.
-    unlimited += ["overtaken"] * (overtaken and not faults.max_delay and "late" not in unlimited)
-    fates = join_words(unlimited, "or") if unlimited else ""
-    yield from limited[:-1]
-    if limited:
-        yield limited[-1] + f", and any {fates}" * bool(fates)
-    elif fates:
-        yield f"any letter may be {fates}"
+    powers = (("lost", faults.lost, faults.lost_only), ("late", faults.late, faults.late_only))
+    unlimited = [fate for fate, most, scope in powers if most == "any" and not scope]
+    limited = ((fate, most, scope) for fate, most, scope in powers if most and fate not in unlimited)
+    yield from (_some_letters(most, scope, fate, setup, words) for fate, most, scope in limited)
+    if unlimited:
+        yield f"any letter may be {join_words([*unlimited, *['overtaken'] * overtaken], 'or')}"
+    elif overtaken and not faults.max_delay:
+        yield "letters arrive in any order"
 
 
 def _some_letters(most: int | str, scope: Sequence[str], fate: str, setup: Setup, words: Words) -> str:
@@ -98,7 +92,7 @@ def _traitors(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
     if isinstance(faults.lies, int):
         what = f"{_number(faults.lies)} letter{'s' * (faults.lies != 1)}"
     else:
-        what = "anything" if faults.lies == "any" else "one letter to each"
+        what = "any number of lies" if faults.lies == "any" else "one letter to each"
     yield (
         f"{who} may send {what}" + ", on time" * bool(faults.on_time) + ", but no copies" * (not faults.copies)
     )
@@ -138,11 +132,14 @@ def details_of(night: Night) -> Iterator[str]:
     if faults.traitors:
         yield from _traitor_details(faults, night)
     if faults.asynchronous:
-        yield f"Whenever {words.enemy} stops, the work must get done, even if the last letters are lost."
+        yield (
+            f"Whenever {words.enemy} stops interfering, the work must get done, "
+            "even if the last letters are lost."
+        )
     elif "any" in (faults.lost, faults.late) and _has_timer(night):
-        yield f"{upper(words.enemy)} stops in the end, and the work must then get done."
+        yield f"{upper(words.enemy)} stops interfering in the end, and the work must then get done."
     if setup.prompt and _has_timer(night):
-        yield f"While nothing is lost or late, nobody may have to wait for the {words.timer}."
+        yield f"If {words.enemy} does nothing, the orders must not wait for the {words.timer}."
     if bounds := bounds_text(night):
         runs = long_runs.RUNS if faults.asynchronous else beyond.RUNS
         yield f"The search covers every run {bounds}, and {runs} longer random runs."
@@ -153,11 +150,11 @@ def _road_details(faults: FaultsTable, night: Night) -> Iterator[str]:
     if absent := ["lost"] * (not (faults.lost or anything)) + ["repeated"] * (not anything):
         yield f"No {'loyal ' * bool(faults.traitors)}letter is {join_words(absent, 'or')}."
     late = ", unless one is late" * (faults.late not in (0, "any"))
-    if night.setups[0].enemy.reorders:
+    if anything or night.setups[0].rounds:
         yield "Letters may overtake each other."
     elif faults.order == "channel":
         yield f"Letters with the same sender and receiver keep their order{late}."
-    else:
+    elif faults.order == "sent":
         yield f"All letters arrive in the order in which they were sent{late}."
     if rounds := night.setups[0].rounds:
         yield f"The first letters arrive in round 1, and answers a round later. Dawn follows round {rounds}."
@@ -176,7 +173,9 @@ def _traitor_details(faults: FaultsTable, night: Night) -> Iterator[str]:
     setup = night.setups[0]
     roles = dict.fromkeys(each.cast[name] for each in night.setups for name in each.enemy.traitors)
     kinds = {role: setup.roles[role].lies for role in roles}
-    written = (f"{join_words(list(own), 'or')} as a {role}" for role, own in kinds.items() if own)
+    written = (
+        join_words(list(own), "or") + f" as a {role}" * (len(kinds) > 1) for role, own in kinds.items() if own
+    )
     yield f"A traitor may stay silent, or write {join_names(list(written))}. His letters arrive at once."
     if faults.on_time:
         yield f"On time means {join_names([f'{kind} in round {at}' for kind, at in faults.on_time.items()])}."
@@ -190,3 +189,8 @@ def _traitor_details(faults: FaultsTable, night: Night) -> Iterator[str]:
             yield f"For “{name}”, he tries {join_names([each or 'nothing' for each in texts])}."
     if setup.sealed and any(SEALS in each for each in setup.letters.values()):
         yield f"He cannot forge a loyal seal, {'but can pass one on' if faults.copies else 'or pass one on'}."
+        if faults.anonymous:
+            yield "He need not add his own, and nobody can see who brought a letter."
+        else:
+            repeats = ", which he may repeat until there is one for each round" * (setup.rounds > 1)
+            yield f"His letters end with his own seal{repeats}."

@@ -149,7 +149,7 @@ class Situations:
         conditions = {
             "capture": _condition(faults.lost_only, setup, (*path, "lost_only")),
             "hold": _condition(faults.late_only, setup, (*path, "late_only")),
-            "lie": " and ".join([*rounds, *["len(seals) < 2"] * (not faults.copies)]) or None,
+            "lie": " and ".join([*rounds, *["set(seals) <= {sender}"] * (not faults.copies)]) or None,
         }
         return replace(
             setup,
@@ -157,6 +157,7 @@ class Situations:
             latecomers=faults.latecomers,
             alone=tuple(known(name, faults.latecomers, "latecomer", (*path, "alone")) for name in faults.alone),
             targets=self._targets(conditions, path),
+            anonymous=faults.anonymous,
             whole=True,
             bounds=faults.bounds if faults.asynchronous else {},
             keeps_ignored=faults.asynchronous,

@@ -36,7 +36,7 @@ _NOT_PLAYED: Final = (
 _NEEDS: Final = {
     "lost_only": "lost", "late_only": "late", "max_delay": "timer", "timer": "max_delay", "victims": "crashes",
     "suspects": "traitors", "lies": "traitors", "copies": "traitors", "on_time": "traitors",
-    "alone": "latecomers",
+    "anonymous": "traitors", "alone": "latecomers",
 }  # fmt: skip
 """A key of `FaultsTable` -> one without which it means nothing."""
 
@@ -218,6 +218,10 @@ class FaultsTable(Table):
         "any", description="How many letters they may send: in all, or one to each process."
     )
     copies: bool = Field(True, description="Whether they may pass on a seal that they have seen.")
+    anonymous: bool = Field(
+        False,
+        description="Whether they need not add their own seal. A player's code cannot read `sender` then.",
+    )
     on_time: Annotated[dict[Name, Budget], Field(max_length=16)] = Field(
         default_factory=dict, description="For a kind of letter, the only round in which they may send it."
     )

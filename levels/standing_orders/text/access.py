@@ -15,7 +15,8 @@ class Access:
 
     Attributes:
         constants: those that its code may read, including the names in the cast.
-        secrets: the constants that differ between tonight's enemies, and that none of its cards reads.
+        secrets: the constants that differ between tonight's enemies, and that none of its cards reads. Also
+            `sender`, if letters are anonymous.
         judged: its variables that tonight's goals read.
         records: those of `judged` that its cards only add to. They stand for what has happened in the world.
     """
@@ -32,6 +33,7 @@ class Access:
         read = {name for code in codes for name in code.reads}
         names = {name for setup in night.all_setups for name in setup.constants}
         secrets = {n for n in names - read if len({each.constants.get(n) for each in night.all_setups}) > 1}
+        secrets |= {"sender"} if first.anonymous else set()
         variables = first.roles[role].variables
         fields = {name for each in first.letters.values() for name in each}
         constants = (names | read) - {*secrets, *variables, *fields, "sender", "me", "round"}
@@ -58,7 +60,8 @@ class Access:
                     message = "records what has happened, and only the goals can read it: use another variable"
                     raise CodeError(f"“{each.id}” {message}", each.lineno)
                 if each.id in self.secrets:
-                    raise CodeError(f"this role does not know “{each.id}”: learn it from a letter", each.lineno)
+                    remedy = "check the seals" if each.id == "sender" else "learn it from a letter"
+                    raise CodeError(f"this role does not know “{each.id}”: {remedy}", each.lineno)
 
 
 def assignments(statements: Iterable[ast.AST]) -> Iterator[tuple[str, ast.stmt]]:

@@ -98,6 +98,7 @@ def create(path: Path, content: bytes) -> bool:
 def file_text(level: Level, night: Night, orders: Orders, file: str) -> str:
     lines = [
         *_comment(f"{level.title}, night {night.number}: {night.title}"),
+        *_comment(night.story),
         *_comment(f"Goal: {night.goal.rstrip('.')}. {assumptions(night)}"),
         "#",
         "# Edit the code under the headings, and check it with:",
@@ -186,8 +187,9 @@ def _reference(night: Night) -> Iterator[str]:
     yield from _list("Other commands", ["stop() ends the block; start_timer(); cancel_timer()"])
     if clock := night.setups[0].clock:
         yield f"# Before start_timer(), set “{clock.timer}” to its length in {clean(night.words.time)}."
+    sender = "" if night.setups[0].anonymous else " and its sender"
     own = "me" + ", round" * any(setup.rounds for setup in night.setups)
-    yield from _list("Other names", [f"{own}; when a letter arrives, its fields and its sender"])
+    yield from _list("Other names", [f"{own}; when a letter arrives, its fields{sender}"])
     yield "# Declare variables of your own, which a crash resets, like this:"
     yield from (f"#   {role}, memory:", "#       mine = set()")
     if any(setup.enemy.crashes for setup in night.setups):

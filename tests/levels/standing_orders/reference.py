@@ -170,7 +170,7 @@ class Reference:
             code, sender=letter.sender, receiver=letter.receiver, kind=letter.kind, **names
         )
 
-    def lies(self, seen):
+    def lies(self, seen, round_):
         found = set()
         for traitor in self.enemy.traitors:
             for kind, fields in self.role(traitor).lies.items():
@@ -179,7 +179,12 @@ class Reference:
                     content = dict(zip(fields, values, strict=True))
                     letters = [content]
                     if "seals" in self.setup.letters[kind]:
-                        chains = self.chains(traitor, content, seen)
+                        chains = list(self.chains(traitor, content, seen))
+                        chains += [chain[:-1] for chain in chains if self.setup.anonymous] + [
+                            (*chain, *[traitor] * round_)[:round_]
+                            for chain in chains
+                            if self.setup.whole and len(chain) < round_
+                        ]
                         letters = [content | {"seals": chain * self.setup.sealed} for chain in chains]
                     for letter, to in product(letters, self.loyal):
                         found.add(Letter(traitor, to, kind, tuple(sorted(letter.items()))))
@@ -245,7 +250,9 @@ class Reference:
             awake = [name for name in self.loyal if name not in state.down]
             agenda = self.due("dawn", awake) if state.round == rounds else ()
             yield "bell", 0, state._replace(round=state.round + 1, road=state.later, later=(), agenda=agenda)
-        for lie in self.lies(state.seen) if used.lies < enemy.lies and state.round <= rounds else ():
+        for lie in (
+            self.lies(state.seen, state.round) if used.lies < enemy.lies and state.round <= rounds else ()
+        ):
             if lie.receiver in state.lied_to or not self.may("lie", lie, round=state.round, **dict(lie.fields)):
                 continue
             lied_to = state.lied_to if enemy.repeats else state.lied_to | {lie.receiver}

@@ -40,9 +40,9 @@ def test_every_night_of_the_campaign_has_a_fault_model():
     [
         ("", "Every letter arrives on time."),
         ('order = "sent"', "Letters keep their order."),
-        ('order = "any"', "Any letter may be overtaken."),
-        ('lost = 2, order = "any"', "Two letters may be lost, and any overtaken."),
-        ('lost = "any", late = "any", order = "any"', "Any letter may be lost or late."),
+        ('order = "any"', "Letters arrive in any order."),
+        ('lost = 2, order = "any"', "Two letters may be lost. Letters arrive in any order."),
+        ('lost = "any", late = "any", order = "any"', "Any letter may be lost, late or overtaken."),
         ('lost = "any", lost_only = ["Anna"]', "Anna's letters may be lost."),
         ('late = 1, late_only = ["from Clerk"]', "One letter from the clerk may be late."),
         ('late = 2, late_only = ["not PAY"]', "Two letters other than PAY may be late."),
@@ -124,7 +124,7 @@ def test_every_input_and_every_traitor_is_tried():
 
 def test_a_win_within_bounds_states_them():
     assert runs_text(NIGHTS["urn-2"]) == "every run with up to 4 lies"
-    assert runs_text(NIGHTS["granary-5"]) == "every run with up to 2 early timeouts"
+    assert runs_text(NIGHTS["granary-5"]) == "every run with up to 8 early timeouts"
     assert "The search covers every run with up to 4 lies, and 16 longer random runs." in details_of(
         NIGHTS["urn-2"]
     )
@@ -152,6 +152,33 @@ commander, on start():
     attack = checked("open-sesame", 2, orders).verdict.attack
     assert attack.failure.goal == "goths"
     assert 4 < attack.tricks <= 8
+
+
+@pytest.mark.parametrize("check", ["seals != (Caesar,)", "Spy in seals", "len(seals) != 1"])
+def test_the_spy_can_pass_a_letter_on_unchanged_or_leave_it_unsealed(check):
+    orders = f"keeper, on OPEN(text, seals):\n    if {check}: stop()\n    opened += 1"
+    assert checked("open-sesame", 3, orders).verdict.attack.failure.goal == "goths"
+
+
+def test_nobody_can_see_who_brought_an_anonymous_letter():
+    with pytest.raises(LevelErrors, match="this role does not know “sender”: check the seals"):
+        checked("open-sesame", 3, "keeper, on OPEN(text, seals):\n    if sender == Caesar: opened += 1")
+
+
+def test_a_traitor_can_seal_a_letter_twice():
+    orders = """
+lieutenant, on ORDER(order, seals):
+    if round > 1: stop()
+    urn = sorted(set(urn) | {order})
+    send(ARMY, NOTE, order=order, seals=seals + (me,))
+lieutenant, on NOTE(order, seals):
+    if len(seals) < 2: stop()
+    urn = sorted(set(urn) | {order})
+lieutenant, on dawn():
+    acts = 'attack' if urn == ('attack',) else 'retreat'
+"""
+    assert checked("urn", 4, orders.replace("len(seals)", "len(set(seals))")).verdict.holds
+    assert checked("urn", 4, orders).verdict.holds is False
 
 
 WATCH = """

@@ -24,9 +24,11 @@ WRITTEN = [name for name, night in NIGHTS.items() if not (night.attack_wins or n
 MORE = {
     "paymaster": {"RIDERS": (1, 2, 3)},
     "autopilot-1": {"LIES": (-1, 0, 1, 300, 399, 400, 401, 500, 599, 600, 601, 700, 50000, 50001, 99999)},
+    "autopilot-5": {"LIES": (0, 200, 500, 530, 800, 99999)},
+    "autopilot-6": {"LIES": (0, 500, 530, 800, 32000, 32768)},
     "autopilot-3": {"LIES": (0, 299, 300, 400, 499, 500, 501, 600, 700, 5000)},
 }
-"""Larger situations, by level or by night."""
+"""Larger situations, by level or by night. The last nights of `autopilot` trade values for the extra lie."""
 
 
 def larger(name, setup):
@@ -38,6 +40,16 @@ def larger(name, setup):
     enemy = setup.searched.enemy
     enemy = replace(enemy, lies=enemy.lies + bool(enemy.lies), delays=enemy.delays + bool(enemy.delays))
     return replace(setup, searched=replace(setup.searched, enemy=enemy))
+
+
+def situations(night):
+    """One choice of traitors for each choice of roles. Only in `autopilot` do cards tell them apart."""
+    first = {}
+    for setup in night.setups:
+        first.setdefault(
+            (*(setup.cast[each] for each in setup.enemy.traitors), *setup.cast), setup.enemy.traitors
+        )
+    return [each for each in night.setups if each.enemy.traitors in first.values() or "Radar" in each.cast]
 
 
 def effects(machine, *cause):
@@ -65,7 +77,7 @@ class Survivor:
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(OrdersMachine, "run_block", recorded)
             patch.setattr("engine.standing_orders.machine.MAX_TOTAL_WORK", 10**12)
-            setups = [larger(name, each) for each in night.setups]
+            setups = [larger(name, each) for each in situations(night)]
             found = verdict(setups, orders, LIMITS)
             assert found.holds, (orders, found.attack and found.attack.failure, found.grew)
             for world in (World(each, orders) for each in setups):
@@ -116,5 +128,4 @@ def test_no_winner_within_two_edits_falls_to_a_larger_enemy(name):
             attacks.insert(0, (found.attack.world.setup, found.attack.moves))
         elif found.holds:
             survivors.append(Survivor(name, night, orders))
-    print(name, len(near), len(survivors), len(attacks))
     assert attacks

@@ -198,7 +198,7 @@ class Run:
         reaction, journey, words = self.reactions[step], self.journey_ending(step), self.night.words
         if reaction is None:
             if journey is None:
-                return self.bell_text(step, "Round {} ends.", "Now {} {} have passed.")
+                return self.bell_text(step, "Round {} ends.", "The clock shows {} {}.")
             verb = "copies" if journey.is_copy else "holds back" if journey.held == step else "captures"
             to = self.name(journey.envelope.receiver)
             return f"{upper(words.enemy)} {verb} {self._described(journey)}{f' to {to}' * self.crowded}."
@@ -217,7 +217,8 @@ class Run:
     def bell_text(self, step: int, round_ends: str, time_is: str) -> str:
         """One of two formats: with the round that ends in a step, or with the time after it and its unit."""
         if self.trace.world.setup.clock:
-            return time_is.format(self.trace.states[step + 1].round, self.night.words.time)
+            time, unit = self.trace.states[step + 1].round, self.night.words.time
+            return time_is.format(time, unit.removesuffix("s") if time == 1 else unit)
         return round_ends.format(self.trace.states[step].round)
 
     def fate_text(self, journey: Journey) -> str:
