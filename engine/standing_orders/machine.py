@@ -16,6 +16,8 @@ from engine.standing_orders.syntax import Code, CodeError
 
 MAX_TOTAL_WORK: Final = 3_000_000
 """The most operations that one machine may spend on its cards and goals."""
+ASYNCHRONOUS_FACTOR: Final = 3
+"""That search gets more, as it tries every letter in every state of a process."""
 _CACHED_LINES: Final = 20_000
 
 Variables = tuple[Any, ...]
@@ -38,7 +40,8 @@ class OrdersMachine(Machine):
     verdicts = ()
 
     def __init__(self, setup: Setup, orders: Orders) -> None:
-        self.setup, self.orders, self.meter = setup, orders, Meter(MAX_TOTAL_WORK)
+        self.setup, self.orders = setup, orders
+        self.meter = Meter(MAX_TOTAL_WORK * (ASYNCHRONOUS_FACTOR if setup.enemy.asynchronous else 1))
         self.names, self.role_ids = tuple(setup.cast), tuple(setup.cast.values())
         self.processes, self.rounds = len(self.names), setup.rounds
         self._roles = [setup.roles[role] for role in self.role_ids]

@@ -1,10 +1,13 @@
 """Mistakes in Paxos that the cards cannot make, written as code for night 7 of `scribes`."""
 
+import pytest
+
 from engine.oracle.question import DEFAULT_LIMITS
 from engine.standing_orders.asynchronous.search import AsynchronousSearch
 from engine.standing_orders.world import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
+from levels.standing_orders.text.check import check
 from levels.standing_orders.text.file import text_of
 from levels.standing_orders.text.program import program_of
 
@@ -20,3 +23,11 @@ def test_a_long_duel_refutes_a_last_ballot_far_beyond_the_bounds():
     program = program_of(text_of(LAST_BALLOT, "orders.txt"), nights_of(shipped().level("scribes"))[6])
     search = AsynchronousSearch(World(program.night.setups[0], program.orders), DEFAULT_LIMITS, 0)
     assert search.long_attack().failure.goal == "all-march"
+
+
+@pytest.mark.soak
+def test_votes_from_different_ballots_do_not_make_a_majority():
+    text = LAST_BALLOT.replace(" and ballot < 9", "").replace("; votes = ()", "")
+    assert (
+        check(shipped().level("scribes"), text_of(text, "orders.txt"), 7).verdict.attack.failure.goal == "split"
+    )

@@ -13,7 +13,7 @@ from engine.standing_orders.syntax import CodeError
 
 MAX_STATES: Final = 6_000
 MAX_STEPS: Final = 400_000
-MAX_WORK: Final = 2_000_000
+MAX_WORK: Final = 6_000_000
 """Limits on the exploration, which may find endless states that no run reaches. Every letter is kept then."""
 
 LocalGraph = dict[int, dict[Event, tuple[Step, ...]]]
