@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from engine.grammar import join_names, upper
+from engine.grammar import join_names, quantity, upper
 from engine.standing_orders import beyond
 from engine.standing_orders.asynchronous import long_runs
 from engine.standing_orders.interpreter import evaluate, items_of, text_of
@@ -10,7 +10,6 @@ from engine.standing_orders.setup import ANY, SEALS, TIMER, Setup
 from levels.format.orders.night import Night
 from levels.format.orders.tables import FaultsTable, Words
 from levels.io.problems import join_words
-from levels.phrases import count
 
 _NUMBERS = ("no", "one", "two", "three", "four", "five", "six", "seven", "eight")
 _MAX_LISTED = 8
@@ -103,13 +102,13 @@ def bounds_text(night: Night) -> str:
     setup = night.setups[0]
     if setup.bounds:
         each = (
-            f"each {role} sends up to {count(n, 'different letter')} of a kind"
+            f"each {role} sends up to {quantity(n, 'different letter')} of a kind"
             for role, n in setup.bounds.items()
         )
         return f"in which {join_names(list(each))}"
     searched = next((each.searched.enemy for each in night.setups if each.searched), setup.enemy)
-    limits = [count(searched.lies, "lie")] * any(each.enemy.lies == ANY for each in night.setups)
-    limits += [count(searched.delays, "early timeout")] * (setup.enemy.delays == ANY and _has_timer(night))
+    limits = [quantity(searched.lies, "lie")] * any(each.enemy.lies == ANY for each in night.setups)
+    limits += [quantity(searched.delays, "early timeout")] * (setup.enemy.delays == ANY and _has_timer(night))
     return f"with up to {join_names(limits)}" if limits else ""
 
 
