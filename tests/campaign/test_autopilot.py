@@ -43,6 +43,7 @@ def computers(trace):
     return [each.fields for each in trace.world.view(trace.states[-1])["computers"]]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "lines",
     [

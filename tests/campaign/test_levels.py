@@ -126,8 +126,8 @@ def test_the_oracle_agrees_and_the_reference_earns_every_star(id: str) -> None:
     assert certificate.stars == 3
 
 
-QUICK_NIGHTS = {"half-the-army": 2, "autopilot": 4, "open-sesame": 3, "scribes": 5}
-"""The later nights of these levels take 10 seconds or more. The soak test below certifies them too."""
+QUICK_NIGHTS = {"urn": 2, "night-watch": 4, "half-the-army": 2, "autopilot": 2, "granary": 4, "scribes": 4}
+"""The later nights of these levels take several seconds. The soak test below certifies them too."""
 
 
 @pytest.mark.usefixtures("few_shortcuts")

@@ -84,6 +84,7 @@ def test_a_mistake_gets_its_own_diagnosis(night, design, cause):
     assert cause in diagnose(night, night.verdict(night.wrong[design]).attack).cause
 
 
+@pytest.mark.soak
 def test_the_expert_falls_only_to_two_crashes_in_two_rounds():
     [setup] = EXPERT.setups
     assert EXPERT.verdict(EXPERT.solution).attack.states[-1].crashes == 2

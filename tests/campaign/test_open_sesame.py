@@ -41,6 +41,7 @@ def test_each_classic_mistake_is_named(night, design, cause):
     assert cause in diagnose(night, night.verdict(night.wrong[design]).attack).cause
 
 
+@pytest.mark.soak
 def test_the_word_may_be_forgotten_after_the_gate_has_opened():
     lines = (Line("match"), Line("sealed", 1), Line("open"), Line("forget"))
     assert NAP.verdict(NAP.solution | {Block("keeper", "YES"): lines}).holds

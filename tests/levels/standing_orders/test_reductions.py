@@ -120,6 +120,7 @@ def switch_off(monkeypatch):
     monkeypatch.setattr(graph, "clients", lambda _: ())
 
 
+@pytest.mark.soak
 @pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("at", "count"), [(0, 10), (1, 10), (6, 4), soak(0, 200), soak(3, 60), soak(4, 20), soak(5, 10)]

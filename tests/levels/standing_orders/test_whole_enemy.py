@@ -79,9 +79,7 @@ def within_bounds(night, rng):
 
 
 @pytest.mark.parametrize("count", [4, soak(60)])
-@pytest.mark.parametrize(
-    "name", soak_except(PLAIN, "march-at-dawn-3", "urn-2", "night-watch-2", "open-sesame-2", "granary-4")
-)
+@pytest.mark.parametrize("name", soak_except(PLAIN, "march-at-dawn-3", "urn-2", "open-sesame-2"))
 def test_each_night_agrees_with_a_plain_search(name, count):
     night, rng = NIGHTS[name], Random(count)
     sample = [night.solution, *(random_orders(night, rng) for _ in range(count))]
