@@ -135,7 +135,7 @@ class Narrow:
 
 @dataclass(frozen=True)
 class Clock:
-    """A letter takes up to `max_delay`. The variable `timer` has the length of a timer when it is started."""
+    """A letter takes up to `max_delay`. The block that starts a timer leaves its length in variable `timer`."""
 
     max_delay: int
     timer: str
