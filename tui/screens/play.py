@@ -30,7 +30,7 @@ from tui.view.ending import NOT_YET
 from tui.widgets.panel import PanelView
 
 if TYPE_CHECKING:
-    from tui.screens._orders_editor import OrdersEditor
+    from tui.screens._orders_keys import OrdersKeys
     from tui.screens._result import Result
 
 EVALUATING_STATUS = "Trying this plan"
@@ -46,15 +46,15 @@ class PlayScreen(BoardScreen):
     _looked_at: object = None
     """The run in which the player last moved the cursor."""
     _predicting: PredictionPrompt | None = None
-    _editor: "OrdersEditor | None" = None
+    _orders: "OrdersKeys | None" = None
     """Set in a level of standing orders, which has keys of its own."""
 
     def __init__(self, match: Session) -> None:
         super().__init__(match)
         if match.level and match.level.has_nights:
-            from tui.screens._orders_editor import OrdersEditor
+            from tui.screens._orders_keys import OrdersKeys
 
-            self._editor, self.SCOPE = OrdersEditor(self), "orders"
+            self._orders, self.SCOPE = OrdersKeys(self), "orders"
             others = (each for _, each in self._bindings if each.id not in BY_ID)
             self._bindings = BindingsMap([*others, *bindings("orders")])
 
@@ -122,12 +122,12 @@ class PlayScreen(BoardScreen):
         return "debrief" if self.result else self.SCOPE
 
     def footer_keys(self) -> list[tuple[str, str]]:
-        shown = self.result or self._predicting or (None if self._films.playing else self._editor)
+        shown = self.result or self._predicting or (None if self._films.playing else self._orders)
         return shown.footer() if shown else super().footer_keys()
 
     def button_labels(self) -> dict[str, str]:
         """The labels of the touch buttons that depend on the moment; "" if the command does not apply."""
-        return self._editor.button_labels() if self._editor else {}
+        return self._orders.button_labels() if self._orders else {}
 
     def update_status(self) -> None:
         if self.result is None or (self.view.in_drawer and self.panel and self.panel.why):
@@ -218,15 +218,15 @@ class PlayScreen(BoardScreen):
             self._withdraw("The search was stopped, so your claim was withdrawn. Play on.")
 
     def _wait_for(self, kind: MoveKind | None) -> Wait:
-        wait = self._editor.wait if self._editor and kind == "dispatch" else super()._wait_for(kind)
+        wait = self._orders.wait if self._orders and kind == "dispatch" else super()._wait_for(kind)
         if wait is QUICK and isinstance(self.match.run.model, Plan):
             return Wait(EVALUATING_STATUS, "input")
         return wait
 
     def _batch(self) -> object:
         """The player keeps editing a failed plan, so it does not count as a new round."""
-        if self._editor:
-            return self._editor.turn
+        if self._orders:
+            return self._orders.turn
         if self.board.scene and isinstance(self.match.run.model, Plan):
             return self.match.stage, self.match.status
         return super()._batch()
@@ -245,7 +245,7 @@ class PlayScreen(BoardScreen):
     def inactive_commands(self) -> set[str]:
         """The ids of the unavailable commands, including those that do not apply at the cursor."""
         usual = self._inactive_commands()
-        return self._editor.inactive(usual) if self._editor else usual
+        return self._orders.inactive(usual) if self._orders else usual
 
     def _inactive_commands(self) -> set[str]:
         if self.result is not None:
@@ -267,7 +267,7 @@ class PlayScreen(BoardScreen):
         return edits and self._drafting.pending is not None and not self._worker.queued
 
     def _run_command(self, id: str) -> None:
-        if any(each and each.run(id) for each in (self.result or self._predicting, self._editor)):
+        if any(each and each.run(id) for each in (self.result or self._predicting, self._orders)):
             return
         if not id.startswith("panel-") and self._drafting.stop_typing() and id in ("act", "leave"):
             self.say(f"That number is not allowed here. The value is still {self._drafting.row.value}.", "gold")
@@ -380,8 +380,8 @@ class PlayScreen(BoardScreen):
     def _clicked(self, panel: str, node: int) -> None:
         if self._predicting and self.view.panel_view(panel) is self.view.hand:
             self._predicting.click(node)
-        elif self._editor and self.view.panel_view(panel) is self.view.stage:
-            self._editor.click(node)
+        elif self._orders and self.view.panel_view(panel) is self.view.stage:
+            self._orders.click(node)
         else:
             super()._clicked(panel, node)
 
@@ -395,7 +395,7 @@ class PlayScreen(BoardScreen):
             self._worker.after_current_job(lambda: self._drafting.set(place, label))
         else:
             self._worker.after_current_job(
-                partial(self._run_command, "cycle") if self._editor else self.do_cycle
+                partial(self._run_command, "cycle") if self._orders else self.do_cycle
             )
 
 

@@ -1,0 +1,155 @@
+"""The keys and the footer of standing orders. Editing and attacking each have a module of their own."""
+
+from functools import partial
+from typing import TYPE_CHECKING, Final
+
+from textual.content import Content
+
+from engine.grammar import upper
+from engine.standing_orders.trace import Trace
+from levels.io.errors import LevelErrors
+from levels.standing_orders.text.writing import save, saved_text
+from tui.input.keymap import fit
+from tui.screens._board_keys import tab_labels
+from tui.screens._orders_attack import TRICKS, Attacking
+from tui.screens._orders_code import CodeNotice
+from tui.screens._orders_editing import EDITS, Editing
+from tui.screens._orders_mode import OrdersMode
+from tui.screens.dialogs import Notice
+from tui.screens.worker import Wait
+from tui.view.panels.glyphs import spell
+from tui.view.panels.prose import Prose
+from tui.view.scenes.orders.scene import TOOLS
+
+if TYPE_CHECKING:
+    from tui.screens.play import PlayScreen
+
+_STYLES: Final = {"muted": "$muted", "network": "$network bold", "gold": "$gold"}
+_OWN: Final = frozenset((*EDITS, *TRICKS, "last-run"))
+
+
+class OrdersKeys(OrdersMode):
+    def __init__(self, screen: "PlayScreen") -> None:
+        super().__init__(screen)
+        self._editing, self._attack = Editing(screen), Attacking(screen)
+
+    @property
+    def _mode(self) -> Editing | Attacking:
+        return self._attack if self._attacking else self._editing
+
+    # What the screen shows.
+
+    @property
+    def turn(self) -> object:
+        """The cursor starts afresh when this changes: after a new run, but not after an edit or a trick."""
+        now = self._scene.now
+        return self._screen.match.stage, now.phase, None if self._attacking else now.trace
+
+    @property
+    def wait(self) -> Wait:
+        return Wait(f"{upper(self._scene.night.words.enemy)} is trying every run", "input", has_count=False)
+
+    def _labels(self) -> dict[str, str]:
+        """Command id -> label, for the commands that do something here. The most important come first."""
+        return self._mode.labels() if self._screen.takes_moves else {}
+
+    def footer(self) -> list[tuple[str, str]]:
+        screen, keyring, idle = self._screen, self._screen.game.keyring, self._screen.inactive_commands()
+        own = {"leave": "close"} if screen.covered else self._labels()
+        # The scene has the keys that move a line, and enter also leaves the run.
+        own = {id: text for id, text in own.items() if id not in TOOLS and (id != "last-run" or self._line)}
+        others = {
+            "hint": "hint",
+            "undo": "undo",
+            "next-panel": tab_labels(self._view)[1],
+            "code": "code",
+            "go-live": "live",
+        }
+        labels = own | {id: text for id, text in others.items() if id not in idle} | {"help": "help"}
+        arrows = {"up": "↑↓←→" if self._line else "↑↓", "right": "←→"}
+        if keyring.changed.keys() & {"up", "right"}:
+            arrows = {}
+        return fit(
+            [(arrows.get(id) or keyring.key(id), text) for id, text in labels.items()], screen.size.width - 2
+        )
+
+    def button_labels(self) -> dict[str, str]:
+        labels = self._labels()
+        return {id: labels.get(id, "") for id in ("remove", "last-run", *["interrupt"] * self._attacking)}
+
+    def inactive(self, usual: set[str]) -> set[str]:
+        """The unavailable commands, given those of an ordinary board."""
+        useful = {*self._labels(), *["add-line"] * self._editing.at_end_of_block}
+        return (usual | _OWN) - useful
+
+    # Commands.
+
+    def run(self, id: str) -> bool:
+        """Run a command. Returns False if the screen should handle it instead."""
+        screen = self._screen
+        if id == "code":
+            self._show_code()
+        elif id == "save-orders":
+            self._save()
+        elif id == "go-live":
+            self._go_live()
+        elif id == "act" and screen.takes_moves and not screen.covered:
+            self._mode.act()
+        elif id not in _OWN:
+            return False
+        elif refusal := self._refusal(id):
+            screen.say(refusal, "gold")
+        else:
+            self._mode.run(id)
+        return True
+
+    def click(self, tool: int) -> None:
+        self._screen.action_command(TOOLS[tool])
+
+    def _refusal(self, id: str) -> str:
+        scene = self._scene
+        if not self._screen.takes_moves:
+            return self._screen.match.refusal("set") or "Answer the question first."
+        if self._screen.covered:
+            return "Close this page first, with {leave}."
+        if scene.now.phase == "invited":
+            return f"First be {scene.night.words.enemy}: press {{act}}."
+        if self._attacking:
+            return "" if id in (*TRICKS, "cycle") else "You can change the orders after this attack."
+        if id == "last-run":
+            return "" if scene.run else "You have not run these orders yet."
+        return "" if id in EDITS else f"Only {scene.night.words.enemy} can do that."
+
+    def _show_code(self) -> None:
+        [code] = [panel.body for panel in self._screen.board.panels if panel.id == "code"]
+        assert isinstance(code, Prose)
+        glyphs = self._screen.game.glyphs
+        lines = [Content.styled(spell(each.text, glyphs), _STYLES.get(each.tone, "")) for each in code.lines]
+        self._screen.app.push_screen(CodeNotice(lines, self._screen.action_command))
+
+    def _save(self) -> None:
+        level, scene = self._screen.match.level, self._scene
+        assert level is not None
+        try:
+            title, lines = "Saved", saved_text(level, save(level, scene.night, scene.now.orders))
+        except LevelErrors as error:
+            title, lines = "Not saved", [f"{error}.", "Start the game in a folder that you can write to."]
+        self._screen.app.push_screen(Notice(title, [Content(each) for each in lines]).add_class("-code"))
+
+    def _go_live(self) -> None:
+        from levels.war_room.orders_cluster import known_attack, open_cluster
+        from tui.screens.orders_cluster import OrdersClusterScreen
+
+        attack = known_attack(self._screen.match.step.position)
+        cluster = open_cluster(self._scene.night, self._scene.now.orders, attack)
+        replay = partial(self._replay, attack) if attack else None
+        self._screen.app.push_screen(OrdersClusterScreen(cluster, replay))
+
+    def _replay(self, attack: Trace) -> None:
+        scene = self._scene
+        if scene.run is None or scene.now.trace is not attack:
+            self._make(None)  # Other orders have run since, so the enemy has to break these again.
+            return
+        self._view.close()
+        self._select(scene.run.places[0])
+        self._screen.say("This is the attack, from its first step. The arrows step through it.", "gold")

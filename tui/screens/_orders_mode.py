@@ -1,0 +1,64 @@
+"""What editing and attacking share: reading the board of standing orders, and making a move on it."""
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+from engine.standing_orders.setup import Block
+from levels.session import moves
+from levels.tasks.orders import Action, StandingOrders, label_of
+from tui.view.panels.lines import Place
+from tui.view.scenes.orders.listing import WRITING, line_at
+from tui.view.scenes.orders.scene import OrdersScene
+
+if TYPE_CHECKING:
+    from tui.screens.play import PlayScreen
+
+
+class OrdersMode:
+    def __init__(self, screen: "PlayScreen") -> None:
+        self._screen, self._view = screen, screen.view
+
+    @property
+    def _scene(self) -> OrdersScene:
+        scene = self._screen.board.scene
+        assert isinstance(scene, OrdersScene)
+        return scene
+
+    @property
+    def _task(self) -> StandingOrders:
+        task = self._screen.match.step.position.turns.model
+        assert isinstance(task, StandingOrders)
+        return task
+
+    @property
+    def _actions(self) -> tuple[Action, ...]:
+        return self._task.actions(self._scene.now)
+
+    @property
+    def _attacking(self) -> bool:
+        return self._scene.now.phase == "attacking"
+
+    @property
+    def _line(self) -> tuple[Block, int] | None:
+        """The selected line; None while the run is shown."""
+        cursor = self._view.stage.cursor
+        return line_at(self._scene.night, cursor) if cursor and cursor[1] == WRITING else None
+
+    def _switch_view(self) -> None:
+        scene = self._scene
+        self._view.close()
+        self._select(scene.run.places[-1] if scene.run and self._line else scene.first_line)
+
+    def _make(self, action: Action, *rest: Action) -> None:
+        draft = moves.Draft(0, label_of(action))
+        then = partial(self._make, *rest) if rest else partial(self._follow, action)
+        self._screen._send(draft, then, kind="dispatch", follow_up=lambda _: moves.Dispatch())
+
+    def _follow(self, action: Action) -> None:
+        """Place the cursor after a move."""
+        if self._screen.takes_moves and (start := self._scene.start()):
+            self._select(start)
+
+    def _select(self, place: Place) -> None:
+        self._view.stage.select(place)
+        self._screen.cursor_moved()
