@@ -51,10 +51,14 @@ class Trick(NamedTuple):
             return play(trace.world, possible_part(trace.world, [*moves, *trace.moves[self.at + 1 :]]))
         return _with_letter_tricks(play(trace.world, moves), self.at + 1, trace)
 
+    def takes_back(self, trace: Trace) -> bool:
+        """Whether this only removes a lie from the run."""
+        return trace.moves[self.at].kind == "lie" and self.move == calm_move(trace.world, trace.states[self.at])
+
     def text(self, night: Night, trace: Trace) -> str:
         """An instruction to use this trick, without a full stop."""
         world, state, move = trace.world, trace.states[self.at], self.move
-        if trace.moves[self.at].kind == "lie" and move == calm_move(world, state):
+        if self.takes_back(trace):
             return "Take back this lie"
         letters = [_letter_text(night, world, number) for number in state.road]
         if (reaction := world.reaction(state, move)) is None:
@@ -186,7 +190,10 @@ def main_steps(trace: Trace) -> list[int]:
 
 
 def trick_menu(night: Night, trace: Trace, offered: Sequence[Trick]) -> dict[str, Trick | dict[int, Trick]]:
-    """The tricks of a step by their texts. Many lies that differ only in a number share one entry."""
+    """The tricks of a step by their texts. Many lies that differ only in a number share one entry.
+
+    Scripts for plain mode depend on the order.
+    """
     numbered: dict[str, dict[int, Trick]] = {}
     world, names = trace.world, [night.name(each) for each in trace.world.machine.names]
     for trick in (each for each in offered if each.kind == "lie"):
@@ -212,6 +219,7 @@ def why_not(kind: str, words: Words, trace: Trace) -> str:
         "capture": "No letter can be captured in this step.",
         "delay": f"To delay a letter, you need another to overtake it, or the {words.timer} to outwait.",
         "copy": "No letter can be copied in this step.",
+        "lie": "No lie can be sent in this step.",
         "crash": f"Nobody can {words.crash} in this step.",
     }.get(kind, "You have no move in this step.")
 

@@ -1207,6 +1207,7 @@ RENAMED = {
     "tui.look.theme": {"TEXT_ROLES": "strategikon.released.interface:TEXT_ROLES"},
     "tui.screens.base": {"NEEDED": "strategikon.released.interface:NEEDED"},
     "tui.screens.consulting": {"ConsultingScreen": "BoardScreen"},
+    "tui.screens.menu": {"NumberMenu": "strategikon.released.number_menu:NumberMenu"},
     "tui.screens.oracle_screen": {"ConsultingScreen": "BoardScreen"},
     "tui.screens.pondering": {"Pondering": "OracleWorker"},
     "tui.screens.scene": {"Scene": "GameScreen"},

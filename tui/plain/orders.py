@@ -4,12 +4,13 @@ import re
 from collections.abc import Sequence
 from contextlib import suppress
 from functools import partial
-from typing import Final, TypeVar
+from typing import Any, Final, TypeVar
 
 from levels.io.errors import LevelErrors
 from levels.session.move_rules import Refused
 from levels.session.position import Position
 from levels.standing_orders.edits import Edit
+from levels.standing_orders.lie_form import LieForm
 from levels.standing_orders.text.writing import save, saved_text
 from levels.standing_orders.tricks import Trick, nearest, next_delay, trick_menu, why_not
 from levels.tasks.orders import Action, StandingOrders, label_of
@@ -22,13 +23,17 @@ from tui.view.tasks.orders import block_letter, step_lines
 T = TypeVar("T")
 
 _EDITS: Final = ("add", "delete", "change", "up", "down")
-_TRICKS: Final = ("capture", "delay", "copy", "crash", "step")
+_TRICKS: Final = ("capture", "delay", "copy", "crash", "lie", "step")
 _PAGES: Final = ("code", "story")
 _ALWAYS: Final = (*_PAGES, "save", "live")
 _COMMANDS: Final = {
     "writing": "add a (or a1, to insert), delete a1, change a1, up a1, down a1, ",
     "attacking": "capture N, delay N, crash N, step N (all moves in step N), ",
 }
+
+
+def _is_back(answer: str) -> bool:
+    return answer.lower() in ("back", "")
 
 
 class OrdersCommands:
@@ -44,7 +49,8 @@ class OrdersCommands:
     @property
     def words(self) -> str:
         copies = self._now.phase == "attacking" and self._night.setups[0].enemy.asynchronous
-        return _COMMANDS.get(self._now.phase, "") + "copy N, " * copies + ", ".join(_ALWAYS)
+        lies = any(isinstance(each, Trick) and each.kind == "lie" for each in self._actions)
+        return _COMMANDS.get(self._now.phase, "") + "copy N, " * copies + "lie N, " * lies + ", ".join(_ALWAYS)
 
     def knows(self, answer: str) -> bool:
         return answer.partition(" ")[0] in (*_EDITS, *_TRICKS, *_ALWAYS)
@@ -109,9 +115,24 @@ class OrdersCommands:
             raise Refused(why_not(kind, self._night.words, self._now.trace))
         if kind in ("capture", "delay", "copy"):
             return tricks[0]
+        if kind == "lie":
+            return self._write_lie(LieForm(self._night, self._now.trace, tricks))
         menu = trick_menu(self._night, self._now.trace, tricks)
         chosen = self._choose(list(menu.values()), list(menu))
         return self._lie(chosen) if isinstance(chosen, dict) else chosen
+
+    def _write_lie(self, form: LieForm) -> Action:
+        """Ask for one part after the other."""
+        wanted: dict[str, Any] = {}
+        while True:
+            lie, parts = form.fill(wanted)
+            part = next((each for each in parts if each.key not in wanted and len(each.values) > 1), None)
+            if part is None:
+                return lie
+            at = self._console.number(f"{part.label}: type a number, or back.", list(part.texts), _is_back)
+            if at < 0:
+                return None
+            wanted[part.key] = part.values[at]
 
     def _lie(self, lies: dict[int, Trick]) -> Action:
         if not self._number:
@@ -119,7 +140,7 @@ class OrdersCommands:
         answer = self._number or self._console.ask()
         if answer.lower() in ("quit", "q"):
             raise Ended
-        if answer.lower() in ("back", ""):
+        if _is_back(answer):
             return None
         if (wanted := parse_number(answer)) < 0:
             raise Refused(f"Nothing was sent. The letter needs a whole number, such as {max(lies)}.")
@@ -130,7 +151,5 @@ class OrdersCommands:
     def _choose(self, actions: Sequence[T], texts: list[str]) -> T | None:
         if 1 <= parse_number(self._picked) <= len(actions):
             return actions[parse_number(self._picked) - 1]
-        at = self._console.number(
-            "Type a number, or back.", texts, lambda answer: answer.lower() in ("back", "")
-        )
+        at = self._console.number("Type a number, or back.", texts, _is_back)
         return actions[at] if at >= 0 else None

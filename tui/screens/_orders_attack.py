@@ -1,31 +1,53 @@
 """The keys with which you play the enemy, and attack standing orders."""
 
 from collections.abc import Sequence
-from typing import Final
+from functools import partial
+from typing import TYPE_CHECKING, Any, Final
 
+from levels.standing_orders.lie_form import LieForm
 from levels.standing_orders.tricks import (
     Trick,
     crash_before,
     crash_before_text,
     longer_hold,
     next_delay,
-    trick_menu,
     why_not,
 )
 from levels.tasks.orders import Action
 from tui.screens._orders_mode import OrdersMode
-from tui.screens.menu import Menu, NumberMenu
+from tui.screens.lie_dialog import LieDialog
+from tui.screens.menu import Menu
 from tui.view.scenes.orders.run import OUTCOME
+
+if TYPE_CHECKING:
+    from tui.screens.play import PlayScreen
 
 TRICKS: Final = {"remove": "capture", "delay": "delay", "interrupt": "crash"}
 """Command id -> the kind of trick that it makes."""
 
 
 class Attacking(OrdersMode):
+    def __init__(self, screen: "PlayScreen") -> None:
+        super().__init__(screen)
+        self._last_lie: dict[str, Any] = {}
+
     @property
     def _step(self) -> int | None:
         run, cursor = self._scene.run, self._view.stage.cursor
         return run.frames[cursor[0]].step if run and cursor and cursor[0] < len(run.frames) else None
+
+    @property
+    def _round(self) -> int:
+        """The round of the selected step, or 0 if it is in none."""
+        trace, step = self._scene.now.trace, self._step
+        round_ = trace.states[step].round if trace and step is not None else 0
+        return round_ if trace and round_ <= trace.world.setup.rounds else 0
+
+    @property
+    def _take_back(self) -> Trick | None:
+        """The trick that removes the lie in the selected step."""
+        trace = self._scene.now.trace
+        return next((each for each in self._tricks() if trace and each.takes_back(trace)), None)
 
     @property
     def _held_step(self) -> int | None:
@@ -79,14 +101,19 @@ class Attacking(OrdersMode):
             keys["delay"] = "hold longer"
         if self._releases:
             keys["cycle"] = "release here"
+        if self._take_back:
+            keys["remove"] = "take back"
         arrows = {"up": "row", "right": "step"} if scene.steps_in_rows else {"up": "step"}
-        return {**arrows, **keys, "act": "all moves"}
+        return {**arrows, **keys, "act": "lie" if self._tricks("lie") else "all moves"}
 
     def act(self) -> None:
         self._attack("")
 
     def run(self, id: str) -> None:
-        self._attack("release" if id == "cycle" and self._releases else TRICKS.get(id, ""))
+        if id == "remove" and (trick := self._take_back):
+            self._make(trick)
+        else:
+            self._attack("release" if id == "cycle" and self._releases else TRICKS.get(id, ""))
 
     def _attack(self, kind: str) -> None:
         """Use a trick of this kind. With "", offer all tricks of the step."""
@@ -101,31 +128,30 @@ class Attacking(OrdersMode):
             self._screen.say(why_not(kind, night.words, trace), "gold")
         elif kind in ("capture", "delay") or (kind == "release" and len(tricks) == 1):
             self._make(tricks[0])
+        elif not kind and (lies := self._tricks("lie")):
+            others = partial(self._offer, [each for each in tricks if each not in lies], kind)
+            lead = f"Round {self._round}: " if self._round else ""
+            dialog = LieDialog(LieForm(night, trace, lies), self._last_lie, lead, others)
+            self._screen.app.push_screen(dialog, lambda lie: self._make(lie) if lie else None)
         else:
-            options: dict[str, Action | dict[int, Trick]] = {}
-            if kind != "release" and (waiting := crash_before(trace, tricks[0].at, self._actions)):
-                options[crash_before_text(night, trace, waiting)] = waiting
-            # The many ways to reorder letters come last, and so does taking a lie back.
-            options |= trick_menu(night, trace, sorted(tricks, key=lambda each: each.kind == "delay"))
-            if not kind:
-                give_up = (
-                    "Start again" if night.attack_wins else f"Give up, and let {night.words.enemy} show you"
-                )
-                options[give_up] = None
-            round_ = trace.states[tricks[0].at].round
-            title = f"Your move in round {round_}" if 0 < round_ <= trace.world.setup.rounds else "Your move"
-            self._offer(Menu(title, list(options), "do it"), list(options.values()))
+            self._offer(tricks, kind)
 
-    def _offer(self, menu: Menu, actions: Sequence[Action | dict[int, Trick]]) -> None:
-        def chosen(at: int | None) -> None:
-            if at is None:
-                return
-            if isinstance(action := actions[at], dict):
-                self._offer(NumberMenu(menu.options[at], list(action), "send"), list(action.values()))
-            else:
-                self._make(action)
-
-        self._screen.app.push_screen(menu, chosen)
+    def _offer(self, tricks: Sequence[Trick], kind: str) -> None:
+        """A menu of tricks that are not lies."""
+        night, trace, step = self._scene.night, self._scene.now.trace, self._step
+        assert trace is not None
+        assert step is not None
+        options: dict[str, Action] = {}
+        if kind != "release" and (waiting := crash_before(trace, step, self._actions)):
+            options[crash_before_text(night, trace, waiting)] = waiting
+        # The many ways to reorder letters come last.
+        options |= {each.text(night, trace): each for each in sorted(tricks, key=lambda e: e.kind == "delay")}
+        if not kind:
+            give_up = "Start again" if night.attack_wins else f"Give up, and let {night.words.enemy} show you"
+            options[give_up] = None
+        menu = Menu(f"Your move in round {self._round}" if self._round else "Your move", list(options), "do it")
+        actions = list(options.values())
+        self._screen.app.push_screen(menu, lambda at: None if at is None else self._make(actions[at]))
 
     def _follow(self, action: Action) -> None:
         """Move the cursor on from a trick."""

@@ -120,7 +120,7 @@ SHOTS = {
     "orders-price": Shot(board("paymaster", 4, solved)),
     "orders-code": Shot(board("paymaster", 3), "c", size=LARGE),
     "orders-crowded": Shot(board("scribes", 2), "enter", "right", "x", "k", "end", "enter"),
-    "orders-number": Shot(board("autopilot", 2), "enter", "enter", "enter", "5", "3", "7"),
+    "orders-number": Shot(board("autopilot", 2), "enter", "enter", "5", "3", "7"),
     "orders-two-worlds": Shot(board("urn", 3, solved)),
     "orders-rounds": Shot(board("half-the-army", 2, tried("run")), "up", "up", "up"),
     "orders-lease-large": Shot(board("granary", 2), size=LARGE),

@@ -1,8 +1,8 @@
 """Makes any move of standing orders with the keys."""
 
 from levels.standing_orders.edits import Edit
-from levels.standing_orders.tricks import trick_menu
 from levels.tasks.orders import label_of
+from tui.screens.lie_dialog import LieDialog
 from tui.screens.menu import Menu
 from tui.view.scenes.orders.listing import place_of
 
@@ -30,13 +30,21 @@ async def make_move(player, label, select):
     else:
         await select(scene.run.places[action.at])
         await player.press("enter")
-        here = [each for each in task.actions(now) if each and each.at == action.at]
-        for text, entry in trick_menu(night, now.trace, here).items():
-            if isinstance(entry, dict) and action in entry.values():
-                await _pick(player, text)
-                await player.strike(*str({lie: number for number, lie in entry.items()}[action]), "enter")
-                await player.settled()
+        if action.kind == "lie":
+            await _write_lie(player, action)
+            return
+        if isinstance(player.screen, LieDialog):
+            await player.press("tab")
         await _pick(player, action.text(night, now.trace))
+
+
+async def _write_lie(player, lie):
+    dialog, row = player.screen, 0
+    while row < len(dialog.parts):
+        part, row = dialog.parts[row], row + 1
+        steps = (part.values.index(dialog.form.lies[lie][part.key]) - part.chosen) % len(part.values)
+        await player.strike(*["right"] * steps, "down")
+    await player.press("enter")
 
 
 async def _pick(player, text):

@@ -1,11 +1,10 @@
-"""If a lie can have many numbers, the player chooses its receiver, and then types the number."""
+"""The attacking player writes a lie part by part, and can type its number."""
 
 import pytest
 
 from levels.standing_orders.explain import steps_of
 from tests.campaign.plain_player import PlainPlayer, opened
 from tests.tui.stories.player import player
-from tui.widgets.choice_list import Choices
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
@@ -18,23 +17,58 @@ def heights(session):
     ]
 
 
+async def click(you, text):
+    y, line = next((y, line) for y, line in enumerate(you.shown().splitlines()) if y > 16 and text in line)
+    await you.pilot.click(offset=(line.index(text) + 1, y))
+    await you.settled()
+
+
+async def test_a_lie_is_written_below_the_chart_and_the_next_one_starts_from_it(tmp_path):
+    async with player(tmp_path, start="chain-of-seals") as you:
+        await you.press("enter enter right down right down right")
+        assert you.screen.query_one(".dialog").region.y >= 17  # The chart ends above.
+        assert "Titus sends NOTE retreat (CT) to Primus" in you.shown()
+        assert "Caesar, then Titus" in you.shown()
+        await you.press("enter enter up right")
+        assert "Titus sends NOTE retreat (CT) to Sextus" in you.shown()
+        await you.press("tab")
+        assert you.screen.options == ("Take back this lie", "Start again")
+        await you.press("escape x")
+        assert you.match.run.now.trace.states[-1].lies == 0
+
+
+def test_plain_mode_asks_for_one_part_of_a_lie_after_the_other():
+    you = PlainPlayer(opened("autopilot", 2))
+
+    def script():
+        yield "go"
+        assert "lie N" in you.reply
+        yield from ("lie 1", "back", "lie 1", "1")
+        assert "To: type a number" in you.reply
+        yield "2"
+        assert heights(you.session) == [("Bea", 0)]
+        yield from ("undo", "step 1 2 450", "step 1 1 0")
+
+    you.play(script)
+    assert you.won
+
+
 @pytest.mark.soak
 async def test_a_number_is_typed_corrected_or_clicked(tmp_path):
     async with player(tmp_path) as you:
         await you.play("autopilot")
         for _ in range(4):
             you.skip_stage()
-        await you.press("enter enter")
-        assert you.screen.options[:-1] == tuple(f"Radar sends HEIGHT … to {to}" for to in ("Ada", "Bea", "Cy"))
-        await you.press("enter 7 1 0")
-        assert "710 (the nearest on offer is 700)" in you.shown()
+        await you.press("enter enter 7 1 0")
+        assert "Radar sends HEIGHT 700 to Ada" in you.shown()
+        assert "the nearest to 710" in you.shown()
         await you.press("enter")
         assert heights(you.match) == [("Ada", 700)]
-        await you.press("enter enter")
-        await you.pilot.click(Choices, offset=(4, 2))
-        await you.settled()
+        await you.press("enter home")
+        await click(you, " 100 ")
+        await click(you, "enter send")
         assert heights(you.match) == [("Ada", 100), ("Ada", 700)]  # Ada reads only the first.
-        await you.press("enter enter 5 9 backspace 0 0 enter")
+        await you.press("enter 5 9 backspace 0 0 enter")
         assert heights(you.match) == [("Ada", 500), ("Ada", 100), ("Ada", 700)]
         assert "All three computers divide by zero" in you.shown()
         assert "yes" not in you.shown()  # The line that crashes is not a question.

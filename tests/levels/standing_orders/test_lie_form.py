@@ -1,0 +1,30 @@
+"""The form for lies loses no move, and does not give away which lies a night is about."""
+
+import pytest
+
+from engine.standing_orders.trace import play
+from engine.standing_orders.world import World
+from levels.format.campaign import shipped
+from levels.standing_orders.lie_form import LieForm
+from levels.standing_orders.tricks import tricks
+
+
+def reachable(form, wanted, row=0):
+    lie, parts = form.fill(wanted)
+    assert len(parts) <= form.height <= 5
+    if row == len(parts):
+        return {lie}
+    part = parts[row]
+    assert len(set(part.texts)) == len(part.texts)
+    return {each for value in part.values for each in reachable(form, wanted | {part.key: value}, row + 1)}
+
+
+@pytest.mark.parametrize("id", ["chain-of-seals", "flight-computers", "open-sesame"])
+def test_the_rows_lead_to_every_lie_whatever_the_order_of_the_moves(id):
+    night = [stage.task.night for stage in shipped().level(id).stages if stage.task.night.attack][-1]
+    trace = play(World(night.setups[0], night.solution))
+    lies = [each for each in tricks(trace) if each.kind == "lie"]
+    lies = [each for each in lies if each.at == lies[-1].at]
+    form, reversed_form = LieForm(night, trace, lies), LieForm(night, trace, lies[::-1])
+    assert {form.text(each) for each in reachable(form, {})} == set(map(form.text, lies))
+    assert form.fill({})[1] == reversed_form.fill({})[1]

@@ -1,0 +1,169 @@
+"""The dialog in which the attacking player writes a lie: a few rows, whose values change in place."""
+
+from collections.abc import Callable
+from itertools import accumulate
+from typing import Any, Final
+
+from textual import events
+from textual.app import ComposeResult
+from textual.content import Content
+from textual.geometry import Offset
+from textual.widgets import Static
+
+from levels.standing_orders.lie_form import LieForm, Part
+from levels.standing_orders.tricks import Trick, nearest
+from tui.look.rich_text import keys_line
+from tui.screens.window import Dialog, titled_box
+from tui.view.panels.glyphs import spell
+from tui.view.panels.lines import fit
+from tui.widgets.cursor import cell_of
+
+_MAX_DIGITS: Final = 8
+_BUTTONS: Final = (("enter", "send"), ("tab", "other moves"), ("esc", "cancel"))
+"""The keys in the bottom border, which can be clicked."""
+
+
+class LieDialog(Dialog[Trick | None]):
+    """Returns the lie. The player's choices go into `wanted`, so the next lie can start from them."""
+
+    AUTO_FOCUS = None
+    BINDINGS = [
+        ("up", "move(-1)", "up"),
+        ("down", "move(1)", "down"),
+        ("left", "change(-1)", "previous"),
+        ("right,space", "change(1)", "next"),
+        ("home", "pick(0)", "first"),
+        ("end", "pick(-1)", "last"),
+        *((str(each), f"type('{each}')", "type") for each in range(10)),
+        ("backspace", "type('')", "erase"),
+        ("enter", "send", "send"),
+        ("tab", "others", "other moves"),
+        ("escape,q", "dismiss", "cancel"),
+    ]
+
+    def __init__(self, form: LieForm, wanted: dict[str, Any], lead: str, others: Callable[[], None]) -> None:
+        """`lead` begins the title, and `others` offers the moves that are not lies."""
+        super().__init__()
+        self.form, self._wanted, self._lead, self._others = form, wanted, lead, others
+        self.lie, self.parts = form.fill(wanted)
+        self.row, self._typed = 0, ""
+        self._spots: dict[tuple[int, int], range] = {}
+        """(row, index of a value) -> the columns in which it is drawn."""
+        arrows = (("↑↓", "row"),) * (form.height > 1) + (("←→", "change"),) * (form.height > 0)
+        digits = (("0-9", "type"),) * any(part.is_number and len(part.values) > 9 for part in self.parts)
+        self.KEYS = (_BUTTONS[0], *arrows, *digits, *_BUTTONS[1:])
+
+    @property
+    def cursor_screen_offset(self) -> Offset:
+        spot = self._spots.get((self.row, self.parts[self.row].chosen)) if self.parts else None
+        return cell_of(self.query_one("#parts"), spot.start if spot else 0, self.row)
+
+    def compose(self) -> ComposeResult:
+        with titled_box(""):
+            yield Static(id="parts")
+
+    def on_mount(self) -> None:
+        self._draw()
+
+    def on_resize(self) -> None:
+        self._draw()
+
+    # Drawing.
+
+    def _draw(self) -> None:
+        glyphs, box, width = self.game.glyphs, self.query_one(".dialog"), self.app.size.width - 4
+        box.border_title = Content(spell(self._lead + self.form.text(self.lie), glyphs))
+        box.border_subtitle = keys_line(*_BUTTONS).rstrip()
+        self._spots = {}
+        lines = [self._line(row, part, width) for row, part in enumerate(self.parts)]
+        lines = lines or [Content.styled("This is the only lie that you can send here.", "$muted")]
+        lines += [Content("")] * (self.form.height - len(lines))
+        self.query_one("#parts", Static).update(Content("\n").join(lines))
+
+    def _line(self, row: int, part: Part, width: int) -> Content:
+        glyphs, here = self.game.glyphs, row == self.row
+        indent = max(7, *(len(each.label) + 1 for each in self.parts))
+        label = spell(f"{'›' if here else ' '} {part.label:<{indent}}", glyphs)
+        line = Content.styled(label, "$gold bold" if here else "$muted")
+        room = width - len(label) - 2
+        texts = [fit(spell(each, glyphs), room - 2, glyphs) for each in part.texts]
+        note = part.note
+        if here and self._typed:
+            is_exact = int(self._typed) == part.values[part.chosen]
+            note = f"{'typed' if is_exact else 'the nearest to'} {self._typed}"
+            room -= len(note) + 3
+        shown = _page([len(each) + 2 for each in texts], part.chosen, room)
+        line += Content.styled(spell("‹" if shown.start else " ", glyphs), "$muted")
+        for at in shown:
+            self._spots[row, at] = range(len(line), len(line) + len(texts[at]) + 2)
+            if at == part.chosen:
+                line += Content.styled(f"[{texts[at]}]", "$gold bold on $chosen" if here else "bold")
+            else:
+                line += Content.styled(f" {texts[at]} ", "$muted")
+        line += Content.styled(spell("›" if shown.stop < len(texts) else "", glyphs), "$muted")
+        if len(line) + len(note) + 3 <= width:
+            line += Content.styled(spell(f"   {note}", glyphs), "$muted italic")
+        return line
+
+    # Keys and clicks.
+
+    def action_move(self, step: int) -> None:
+        self.row, self._typed = (self.row + step) % max(1, len(self.parts)), ""
+        self._draw()
+
+    def action_change(self, step: int) -> None:
+        if self.parts:
+            part = self.parts[self.row]
+            self.action_pick((part.chosen + step) % len(part.values))
+
+    def action_pick(self, at: int, typed: str = "") -> None:
+        if self.parts:
+            part, self._typed = self.parts[self.row], typed
+            self._wanted[part.key] = part.values[at]
+            self.lie, self.parts = self.form.fill(self._wanted)
+            self._draw()
+
+    def action_type(self, digit: str) -> None:
+        """Choose the number that is nearest to the typed one. With "", erase the last digit."""
+        rows = [row for row, part in enumerate(self.parts) if part.is_number]
+        if not rows:
+            self.game.keyboard.explain("This letter has no number to type.")
+        elif digit or self._typed:
+            self.row = self.row if self.row in rows else rows[0]
+            typed = (self._typed + digit)[:_MAX_DIGITS] if digit else self._typed[:-1]
+            numbers = self.parts[self.row].values
+            self.action_pick(numbers.index(nearest(numbers, int(typed or 0))), typed)
+
+    def action_send(self) -> None:
+        self.dismiss(self.lie)
+
+    def action_others(self) -> None:
+        self.dismiss(None)
+        self._others()
+
+    def on_click(self, event: events.Click) -> None:
+        """A value or a key can be clicked."""
+        x, y = event.screen_offset - self.query_one("#parts").region.offset
+        box = self.query_one(".dialog").region
+        if not box.contains_point(event.screen_offset):
+            self.dismiss(None)
+        elif event.screen_y == box.bottom - 1:
+            ends = accumulate(len(keys_line(each)) for each in _BUTTONS)
+            actions = zip(ends, (self.action_send, self.action_others, self.action_close), strict=True)
+            if action := next((action for end, action in actions if x < end), None):
+                action()
+        elif spot := next((at for at, columns in self._spots.items() if at[0] == y and x in columns), None):
+            self.row = spot[0]
+            self.action_pick(spot[1])
+
+
+def _page(widths: list[int], chosen: int, room: int) -> range:
+    """The values that are shown with the chosen one. They move only when the choice leaves them."""
+    start = used = 0
+    for at, width in enumerate(widths):
+        if used + width > room and at > start:
+            if at > chosen:
+                return range(start, at)
+            start, used = at, 0
+        used += width
+    return range(start, len(widths))
