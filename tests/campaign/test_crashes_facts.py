@@ -4,6 +4,8 @@ from collections.abc import Iterator
 from itertools import combinations
 from typing import Any
 
+import pytest
+
 from engine.day import Fault
 from engine.orders import ATTACK, RETREAT
 from engine.run import Run
@@ -33,6 +35,7 @@ def test_without_a_crash_everyone_acts_after_round_1() -> None:
     assert [state.decided for state in start("dead-mans-order", 0).finish_honestly().now.states] == [1] * 4
 
 
+@pytest.mark.soak
 def test_the_dead_man_retreats_after_round_1_and_the_survivors_attack() -> None:
     ends = list(splits(start("dead-mans-order", 1)))
     assert len(ends) >= 3

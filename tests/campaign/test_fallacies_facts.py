@@ -199,6 +199,7 @@ def test_with_six_gold_only_adding_three_honest_generals_breaks_an_army_of_five(
     assert [task.cost(picks) for picks in ((1, 1, 0), (1, 0, 1))] == [10, 7]
 
 
+@pytest.mark.soak
 def test_only_an_army_of_seven_works_with_limited_bandwidth() -> None:
     # Against two traitors it takes more than six generals, and two rounds of notes or more.
     good = {}
@@ -222,6 +223,7 @@ def test_limited_bandwidth_lets_one_traitor_break_ten_generals() -> None:
 # secure
 
 
+@pytest.mark.soak
 def test_the_date_is_enough_to_stop_a_replay() -> None:
     task = earlier_plan("secure")
     assert task.outcome((0, 0, 1)).holds

@@ -82,6 +82,7 @@ def test_the_guard_works_if_all_three_altimeters_read_the_same(night):
     assert verdict([replace(setup, constants={**setup.constants, "KNOWN": (530, 530)})], night.solution).holds
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("night", "design", "cause"),
     [

@@ -223,7 +223,7 @@ def test_following_the_last_hint_wins_without_a_mistake(stage):
         assert not par or session.spent_by_stage[-1] == par
 
 
-@pytest.mark.sample(every=12)
+@pytest.mark.soak
 @every_stage
 def test_following_the_last_hint_wins_after_mistakes(stage):
     for seed in range(6):

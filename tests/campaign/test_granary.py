@@ -118,7 +118,7 @@ def test_the_last_night_is_won_just_if_every_stale_write_and_no_other_is_refused
     assert DUCK.verdict(written(DUCK, changes)).holds == exact
 
 
-@pytest.mark.sample(every=4)
+@pytest.mark.soak
 @pytest.mark.parametrize("count", [5, soak(400)])
 @pytest.mark.parametrize("night", STRONGER, ids=title)
 def test_random_orders_survive_a_stronger_enemy_or_get_an_explanation(night, count):

@@ -121,7 +121,7 @@ def claims(trace):
     }
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.soak
 @pytest.mark.parametrize("count", [8, soak(200)])
 @pytest.mark.parametrize("night", [HORSE, REPLY, PIANO, BUCKET], ids=lambda night: night.title)
 def test_the_diagnoses_of_random_orders_are_true(night, count):

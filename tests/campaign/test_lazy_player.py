@@ -14,5 +14,6 @@ def test_a_bot_that_makes_single_edits_wins_at_most_the_first_night(id):
     assert lazy_wins(shipped().level(id)).keys() <= {1}
 
 
+@pytest.mark.soak
 def test_the_bot_does_win_a_night_that_deals_its_answer():
     assert lazy_wins(shipped().level("scribes"), [3]) == {3: "settings"}

@@ -7,10 +7,12 @@ from dataclasses import replace
 import pytest
 
 from levels.advice import claims
+from levels.certification.reference_play import follow
 from levels.codex.entries import entries
 from levels.format.campaign import FIRST_LESSON, SCRIPTED_LESSON, shipped
 from levels.format.level import Level
 from levels.io.sanitize import is_clean
+from levels.session.level_session import LevelSession
 from levels.stage.playable import PlayableStage
 from tests.earlier_levels import number_claim_pack
 from tests.soak import soak, soak_except
@@ -138,18 +140,38 @@ QUICK_NIGHTS = {
 """The later nights of these levels take several seconds. The soak test below certifies them too."""
 
 
+SLOW_TO_WIN = ("open-sesame", "road", "archive")
+SLOW_TO_CERTIFY = (
+    *("the-directory", "spot-the-mutant", "split-brain", "one-bridge-burns", "instant", "buried-alive"),
+    *("three-all", "twin-worlds", "the-stolen-seal", "twenty-envoys", "figure-eight", "duelling-proposers"),
+    *("all-the-kings", "the-crier", "two-towers", "split-vote", "honest-for-profit"),
+    *("chain-of-seals", "the-urn", "treaty"),
+)
+"""Proving a par or refuting every wrong design costs far more than winning, so `make test` only wins these."""
+
+
+def quick_part(id: str) -> Level:
+    return replace(level(id), stages=level(id).stages[: QUICK_NIGHTS[id]]) if id in QUICK_NIGHTS else level(id)
+
+
+@pytest.mark.parametrize("id", SLOW_TO_CERTIFY)
+def test_the_reference_wins(id: str) -> None:
+    session = LevelSession(quick_part(id))
+    follow(session)
+    assert session.status == "won"
+
+
 @pytest.mark.usefixtures("few_shortcuts")
 @pytest.mark.parametrize(
     "id",
     [
-        soak(id) if id in ("open-sesame", "road", "archive") else id
+        soak(id) if id in SLOW_TO_WIN + SLOW_TO_CERTIFY else id
         for id in shipped().ids
         if id not in SCRIPTED_LESSON
     ],
 )
 def test_every_level_passes_certification(id: str) -> None:
-    each = replace(level(id), stages=level(id).stages[: QUICK_NIGHTS[id]]) if id in QUICK_NIGHTS else level(id)
-    certificate = certify(each, plays=1)
+    certificate = certify(quick_part(id), plays=1)
     assert certificate.findings == ()
     assert certificate.stars == 3
 

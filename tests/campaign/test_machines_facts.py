@@ -131,6 +131,7 @@ def test_only_five_slots_for_north_are_safe_without_a_radio() -> None:
     assert holding(task) == expected
 
 
+@pytest.mark.soak
 def test_planes_sent_and_left_circling_under_each_rule() -> None:
     task = plan("two-towers", 1)
     table = {}

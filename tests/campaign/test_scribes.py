@@ -1,5 +1,7 @@
 """The player can attack `scribes`, which `three-scribes` has replaced, and win its duel."""
 
+import pytest
+
 from engine.standing_orders.state import Move
 from engine.standing_orders.trace import play
 from engine.standing_orders.world import World
@@ -49,6 +51,7 @@ def test_the_duel_is_won_by_holding_two_writes_of_each_ballot():
     assert {move.kind for move in now.trace.moves} == {"event", "deliver", "wake", "hold", "release"}
 
 
+@pytest.mark.soak
 def test_the_duel_cannot_be_won_by_giving_up():
     task = StandingOrders(DUEL, RETRY.solution)
     attacking = task.apply(task.initial(), 0)

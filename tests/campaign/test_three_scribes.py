@@ -32,6 +32,7 @@ def design(night, **blocks):
     }
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("night", "wrong", "cause"),
     [
@@ -50,6 +51,7 @@ def test_each_classic_mistake_is_explained(night, wrong, cause):
     assert cause in diagnose(night, night.verdict(night.wrong[wrong]).attack).cause
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("at", "count"), [(0, 15), (1, 15), soak(1, 300), soak(2, 100), soak(3, 40), soak(4, 40), soak(5, 60)]
 )
@@ -87,6 +89,7 @@ def test_the_acceptor_of_paxos_made_simple_wins():
     assert PAXOS.verdict(orders).holds
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("minutes", [20, 30, soak(50), 180])
 def test_a_backoff_must_outlast_three_letters_and_leave_time_for_two_attempts(minutes):
     orders = design(DUEL, REFUSED=f"afresh: its rank + 1, wait: {minutes}")

@@ -62,7 +62,7 @@ def stronger(night):
         yield against(setup, replace(setup.enemy, lies=setup.searched.enemy.lies + 1))
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("night", "count"),
     [(FOUR, 10), (WAX, 10), *(soak(each, 60) for each in WINNABLE)],

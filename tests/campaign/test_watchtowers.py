@@ -32,6 +32,7 @@ def on_news(night, lines):
     return night.solution | {Block("captain", "NEWS"): block}
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("night", "news"),
     [
@@ -121,6 +122,7 @@ def seen_by(name, trace):
     ]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "news", ["believe: if it says wolves, tell: to all", *map(soak, (SHEEP_WIN, DEPUTY, EARLY))]
 )

@@ -19,6 +19,7 @@ TEXT = text(FILE)
 PROTOCOL, SHARED = blocks(FILE, "python")
 
 
+@pytest.mark.soak
 def test_the_protocol_fails_only_with_crashes():
     ruling = rule(PAGE, PROTOCOL)
     assert (ruling.error, ruling.passed, ruling.verdict.holds) == (None, 2, False)

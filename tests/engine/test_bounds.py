@@ -75,6 +75,7 @@ class TestAMillionAtOnce:
         assert ones.bit_count() == 2**20
         assert not any(at[1] ^ at[i] for i in (2, 3, 4))
 
+    @pytest.mark.soak
     def test_7_six_generals_and_two_traitor_lieutenants_lose_validity(self) -> None:
         """OM(2), traitors L4 and L5, order ATTACK: 8,459,025 of 2^24 behaviours; with order RETREAT none."""
         ones, at = reference.all_behaviours(6, 2, (4, 5), ATTACK)

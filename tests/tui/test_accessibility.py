@@ -11,6 +11,7 @@ from tui.screens.confirm import Confirm
 from tui.screens.present import PresentScreen
 
 
+@pytest.mark.soak
 @pytest.mark.usefixtures("unpainted")
 async def test_hjkl_applies_at_once_and_can_be_turned_off(tmp_path: Path) -> None:
     async with player(tmp_path) as you:

@@ -296,6 +296,7 @@ async def test_enter_after_the_last_level_returns_to_the_campaign(small_app: Mak
         assert app.screen.road.ids[app.screen.road.cursor] == "lies"
 
 
+@pytest.mark.soak
 async def test_enter_goes_to_the_next_level_and_t_to_the_twin(small_app: Make) -> None:
     home = MemoryHome({"last-word": 2})
     app = small_app(start="lies", home=home)
@@ -421,6 +422,7 @@ async def test_every_bundled_theme_is_registered(small_app: Make, theme: str) ->
 # The footer, as wide as it is.
 
 
+@pytest.mark.soak
 async def test_footer_shows_only_dialog_keys_while_a_dialog_is_open(small_app: Make) -> None:
     app = small_app(start="lies")
     async with app.run_test(size=SMALL) as pilot:

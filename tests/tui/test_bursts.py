@@ -69,6 +69,7 @@ async def test_burst_types_the_number_of_a_claim(tmp_path: Path) -> None:
     await test_burst_of_keys_equals_the_same_keys_one_by_one(tmp_path, "three-all", "i 3 backspace 4 enter")
 
 
+@pytest.mark.soak
 async def test_a_key_pressed_while_the_next_stage_opens_acts_there(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -109,6 +110,7 @@ async def test_dismissing_a_dialog_twice_closes_it_once(tmp_path: Path) -> None:
 # Terminals that are too small.
 
 
+@pytest.mark.soak
 async def test_palette_opens_once_and_never_over_the_size_notice(tmp_path: Path) -> None:
     async with player(tmp_path) as somebody:
         for size in ((50, 10), (80, 24), (51, 10), (80, 24)):
@@ -120,6 +122,7 @@ async def test_palette_opens_once_and_never_over_the_size_notice(tmp_path: Path)
         assert len(somebody.app.screen_stack) == 1
 
 
+@pytest.mark.soak
 async def test_screen_opened_in_a_small_terminal_stays_under_the_size_notice(tmp_path: Path) -> None:
     async with player(tmp_path) as somebody:
         await somebody.resize(50, 10)

@@ -42,6 +42,7 @@ async def test_every_level_opens_with_its_goal_visible(
             assert view.focused_panel is not None
 
 
+@pytest.mark.soak
 async def test_an_unfinished_game_resumes_at_the_same_move(tmp_path: Path) -> None:
     # One home: a play that another window holds open is not offered.
     home = Home(tmp_path)

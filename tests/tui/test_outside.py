@@ -33,6 +33,7 @@ async def test_unknown_theme_falls_back_to_the_default(small_app: Make, theme: A
         assert app.theme == "strategikon-night"
 
 
+@pytest.mark.soak
 async def test_claim_accepts_only_digits_and_asks_again_if_rejected(
     small_app: Make, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -83,6 +84,7 @@ async def test_warning_at_the_end_of_a_game_is_shown(small_app: Make) -> None:
         assert status(app) == FULL
 
 
+@pytest.mark.soak
 async def test_stale_game_does_not_hide_the_others(
     small_app: Make, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -66,6 +66,7 @@ async def test_a_film_shows_each_frame_and_only_then_the_result(play):
         assert "\n".join(map(plain, stage.lines)) == picture(film.after, *size)
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("key", "turns"), [("enter", 1), soak("space", 1), soak("escape", 1), ("x", 1), soak("u", 0)]
 )
@@ -152,6 +153,7 @@ async def test_win_shows_stars_pages_through_the_text_and_is_animated_in_the_rep
         assert not you.screen.animator.running
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("key", "turns"), [("enter", 1), soak("u", 1), soak("f7", 1), ("R", 0)])
 async def test_a_loss_can_be_retried_on_the_same_board(play, key, turns):
     async with play("enter*2", keys={"back-to-fatal": "u,f7"}) as you:
@@ -191,7 +193,7 @@ async def test_the_war_room_shows_its_properties_and_can_undo(tmp_path, unpainte
         assert you.screen.result is None
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.soak
 @pytest.mark.parametrize("id", ["last-word", soak("three-all"), "three-tents", "the-crier", "exam-1"])
 def test_pages_fit_and_contain_the_whole_debrief(id):
     session = won(id)

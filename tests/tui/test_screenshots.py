@@ -58,6 +58,7 @@ def test_every_game_in_a_submission_is_drawn_with_its_ending(
     assert ["Your run" in picture for picture in drawn[:half]] == [False] * (half - 1) + [True]
 
 
+@pytest.mark.soak
 @pytest.mark.usefixtures("unpainted")
 def test_diverging_game_is_drawn_up_to_the_divergence(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]

@@ -53,7 +53,7 @@ async def moves_and_undos(someone: Player, random: Random) -> None:
         assert seen(session) == start, pressed
 
 
-@pytest.mark.sample(every=5)
+@pytest.mark.soak
 @pytest.mark.parametrize("stage", soak_except(STAGES, *SAMPLE), ids="{0[0]}-{0[1]}".format)
 async def test_every_undo_undoes_something(stage, tmp_path):
     async with player(tmp_path) as someone:

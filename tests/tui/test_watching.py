@@ -90,6 +90,7 @@ async def test_errors_cover_the_board_until_the_file_is_fixed(watch: Callable[[s
         assert status(app) == "Reloaded the file."
 
 
+@pytest.mark.soak
 async def test_moves_that_are_no_longer_possible_are_counted(watch: Callable[[str], WatchingApp]) -> None:
     app = watch(LEVEL)
     async with app.run_test(size=SMALL) as pilot:
@@ -102,6 +103,7 @@ async def test_moves_that_are_no_longer_possible_are_counted(watch: Callable[[st
         assert status(app).endswith("3 of your 3 moves are no longer valid.")
 
 
+@pytest.mark.soak
 async def test_requested_hints_survive_a_reload(watch: Callable[[str], WatchingApp]) -> None:
     app = watch(LEVEL)
     async with app.run_test(size=SMALL) as pilot:

@@ -68,6 +68,7 @@ def test_random_tables_agree_with_the_independent_count(name):
         assert not cross_check(name, general).holds
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("stride", [8, pytest.param(1, marks=pytest.mark.soak)])
 def test_changing_one_answer_of_om1_agrees_with_the_independent_count(stride):
     for question, right in list(check("four-generals", oral).answers.items())[::stride]:

@@ -18,6 +18,7 @@ def violations(clock, end, gap):
     return [each[:2] for each in moment.violations], moment.now
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("mutant", "seeds", "broken"),
     [

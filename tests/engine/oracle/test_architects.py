@@ -346,6 +346,7 @@ def test_one_new_link_closes_the_ring(camps: int) -> None:
 # Chapter 8: the messenger service.
 
 
+@pytest.mark.soak
 def test_no_request_table_survives_every_crash() -> None:
     """One crash can lose a request, or execute it twice unless it is logged first or atomically."""
     tables = ("volatile", "atomic", "act-first", "note-first")
@@ -392,6 +393,7 @@ def test_the_bridge_needs_a_fencing_token_as_well_as_a_lock() -> None:
     assert [row[1] for row in verdicts(alone)] == ["broken", "broken"]
 
 
+@pytest.mark.soak
 def test_reliable_broadcast_relays_what_it_receives() -> None:
     plans = all_plans("group-communication", generals=(3,), multicast=("best-effort", "reliable"))
     found = cheapest(plans, Enemy(crashes=1, conditions=("agreement",)), WORDS)

@@ -112,6 +112,7 @@ class TestLeastCost:
         assert found.cost == plain.cost
         assert (found.verdict == "winnable") == (plain.verdict == "reached")
 
+    @pytest.mark.soak
     @settings(max_examples=scaled(30), deadline=None, derandomize=True)
     @given(st.integers(0, 10**6), st.integers(0, 14))
     def test_random_positions_of_a_queue_match_the_plain_search(self, seed: int, picks: int) -> None:
@@ -327,6 +328,7 @@ class TestInfiniteRuns:
         assert checked(ask(model, "decided", {"scheduler"}, "steps")).verdict == "impossible"
         assert checked(ask(model, "quiet", {"scheduler"}, "steps")).cost == 6
 
+    @pytest.mark.soak
     def test_invariants_are_checked_on_infinite_runs(self) -> None:
         model = Asynchronous(Clock(None), (None, None))
         assert checked(ask(model, "kept", {"scheduler"}, "steps")).verdict == "impossible"

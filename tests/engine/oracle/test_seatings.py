@@ -160,6 +160,7 @@ def test_signed_messages_match_brute_force() -> None:
         agrees(question, signed.answer(question), 2)
 
 
+@pytest.mark.soak
 def test_interactive_consistency_matches_brute_force() -> None:
     question = asked(equals((ATTACK, RETREAT, RETREAT, ATTACK), seats=(0, 1, 3), takes=2), "validity")
     found = interactive_consistency.answer(question)
@@ -213,6 +214,7 @@ def test_a_scripted_traitor_breaks_the_symmetry_of_seats() -> None:
         assert 2 not in found.line.now.traitors
 
 
+@pytest.mark.soak
 def test_signed_messages_cost_as_much_as_the_best_traitor_set() -> None:
     for depth, takes, about in product((1, 2), (2, 3), ("agreement", "validity")):
         armies = [signed.answer(asked(sealed(6, depth, each), about)) for each in combinations(range(6), takes)]

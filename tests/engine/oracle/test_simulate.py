@@ -83,6 +83,7 @@ def test_it_reports_progress_and_stops_when_told():
     assert simulation.states == 48
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("measure", ["", soak('measure = "steps"')])
 def test_solve_gives_the_run_but_no_par(tmp_path, measure):
     file, out = tmp_path / "vote.toml", StringIO()

@@ -109,6 +109,7 @@ class TestTwoBallots:
             "acceptors interchanged; 2,608 and 8,052 else"
         )
 
+    @pytest.mark.soak
     def test_the_reachable_logs_match_the_paper(self) -> None:
         """A second model of the paper, with sets of messages that are never consumed, reaches the same logs."""
         model, built = paxos(ballots=1)
@@ -172,6 +173,7 @@ class TestMutants:
         assert found.now.steps == steps
         assert why(found) == "ATTACK is chosen in ballot 1, RETREAT in ballot 2"
 
+    @pytest.mark.soak
     def test_one_proposer_with_a_quorum_of_one(self) -> None:
         """The fifth fallacy: only P2 has another configuration."""
         found = walked(("agreement",), ballots=1, quorum=(2, 1)).found
@@ -185,7 +187,7 @@ class TestMutants:
         assert found is not None
         assert found.now.steps == 12
 
-    @pytest.mark.sample(every=2)
+    @pytest.mark.soak
     @pytest.mark.parametrize(
         ("mutant", "mutants", "broken"),
         [
@@ -210,6 +212,7 @@ class TestMutants:
         model: Any = found.model
         assert find_property(model, "agreement").judge(model, found.now).holds, "nothing is chosen twice yet"
 
+    @pytest.mark.soak
     def test_a_mutant_in_the_wrong_place_is_harmless(self) -> None:
         """P1 ignores what was accepted, but has the lower ballot."""
         assert walked(("agreement",), ballots=1, mutant="ignore-accepted", mutants=(0,)).found is None

@@ -164,6 +164,7 @@ class TestTraitors:
         assert [choice.owner for choice in model.batch(run.now)] == ["traitor:0", "traitor:1"]
         assert len(model.batch(run.now, {"traitor:1"})) == 1
 
+    @pytest.mark.soak
     def test_an_injected_message_adds_outcomes(self) -> None:
         """Loyal inputs AA. Without injection, Q and R attack. One false vote makes one of them retreat."""
         votes = (ATTACK,) * 3

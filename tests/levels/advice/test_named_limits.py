@@ -89,6 +89,7 @@ def test_the_state_limit_of_each_solver_in_the_war_room(protocol: str) -> None:
     assert "stopped by its state limit" in war_room(protocol, SearchLimits(states=1))
 
 
+@pytest.mark.soak
 def test_the_limits_of_a_plan() -> None:
     stage = shipped().level("spot-the-mutant").stages[0]
     assert "time limit" in solve(PlayableStage(stage), patience=SearchLimits(stop=lambda: True)).because.text

@@ -125,6 +125,7 @@ def test_solve_prints_the_solutions_of_an_assignment(desk, capsys):
     assert run(["solve", "students.csv"]) == 2
 
 
+@pytest.mark.soak
 def test_existing_assignments_are_not_overwritten(desk, capsys):
     assert run(["pack", "levels", "-o", "week3.pack"]) == 0
     assert _assign() == 0

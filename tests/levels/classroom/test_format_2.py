@@ -151,6 +151,7 @@ def test_help_on_another_computer_counts_if_it_came_first(capsys, year, points):
     assert (row["points"], row["plays"], "earlier attempt" in row["reason"]) == (points, 2, points == 8)
 
 
+@pytest.mark.soak
 def test_the_report_counts_lost_attempts(capsys):
     set_homework("the-fourth-general")
     for _ in range(3):
@@ -302,6 +303,7 @@ def test_assignments_that_were_upgraded_change_their_format_only_on_request(caps
     assert open_pack("out/ada.assignment").format == 1
 
 
+@pytest.mark.soak
 def test_a_false_claim_counts_as_having_played(capsys):
     set_homework("shared-seals")
     attempt("shared-seals").play(moves.Claim())
@@ -314,7 +316,7 @@ def test_pack_does_not_warn_about_an_exam(capsys):
     assert "warning" not in capsys.readouterr().out
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.sample(every=6)
 @pytest.mark.parametrize(
     ("due", "uploaded", "decision", "total"),
     [

@@ -53,7 +53,7 @@ def _answers(level: Level) -> list[tuple[str, int | None]]:
 SLOW = ("late-letter", "never-changing", "the-stolen-seal", "three-all", "twin-worlds")
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.sample(every=9)
 @pytest.mark.parametrize(
     "id", [soak(id) if id in SLOW or campaign.shipped().level(id).slow else id for id in VARIED]
 )
@@ -80,6 +80,7 @@ def test_swapped_generals_make_the_same_decisions(level):
         assert [_decisions(after)[seats[p]] for p in range(len(done))] == list(done)
 
 
+@pytest.mark.sample(every=4)
 @pytest.mark.parametrize("id", VARIED)
 def test_the_texts_name_the_players_new_seat(level):
     for changed in variants(level):

@@ -196,6 +196,7 @@ def test_the_last_day_of_the_old_address(move: Move, last: int) -> None:
     assert move.answer == last
 
 
+@pytest.mark.soak
 def test_the_engine_captures_the_letter_in_the_question() -> None:
     """Recomputed without the engine: a letter arrives if it is not captured and its predecessor arrived."""
 

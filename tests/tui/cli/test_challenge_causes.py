@@ -91,6 +91,7 @@ def test_nondeterministic_answers_report_the_cause(cli: Cli, statement: str, cau
     assert re.search(cause, error(cli, deciding(statement)))
 
 
+@pytest.mark.soak
 def test_a_prompt_in_an_endless_loop_prints_little(cli: Cli, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(runner, "ANSWER_SECONDS", 0.3)
     source = "while True:\n    try: input('Order? ')\n    except EOFError: print('Try again')"

@@ -106,6 +106,7 @@ def test_a_mistake_as_json(cli):
     assert (code, json.loads(out)["file"], json.loads(out)["line"]) == (2, "o.txt", 2)
 
 
+@pytest.mark.soak
 async def test_watch_checks_again_after_each_save(cli, tmp_path, monkeypatch, unpainted):
     monkeypatch.setattr("tui.apps.challenge.POLL_SECONDS", 1e6)
     with closing(OrdersWatcher(level("paymaster"), write("nonsense"), None)) as watcher:

@@ -29,6 +29,7 @@ async def test_briefing_fits_without_scrolling(tmp_path: Path, id: str) -> None:
         assert last in shown
 
 
+@pytest.mark.soak
 async def test_a_bet_is_placed_with_the_mouse_and_survives_a_restart(tmp_path: Path) -> None:
     pack = earlier_pack("retreat-to-be-safe")
     async with player(tmp_path, pack=pack, lesson=(), start="retreat-to-be-safe") as traitor:

@@ -81,6 +81,7 @@ async def test_treaty_is_won_by_keys_and_ends_with_the_players_own_protocol_bloc
         assert not isinstance(you.screen, PageScreen)
 
 
+@pytest.mark.soak
 async def test_records_add_up_over_protocols_and_visits(tmp_path):
     async with treaty(tmp_path) as you:
         await you.press("enter")
@@ -118,6 +119,7 @@ async def test_a_draft_is_saved_with_every_key_and_follows_its_file(tmp_path):
         assert you.screen.editor.text == f"# é{STARTER}"
 
 
+@pytest.mark.soak
 async def test_a_text_that_is_replaced_stays_in_the_list(tmp_path):
     async with treaty(tmp_path) as you:
         await you.press("enter")
@@ -177,6 +179,7 @@ async def test_else_is_unindented_after_a_name_that_contains_if(tmp_path):
         assert you.screen.editor.text.endswith("True\n    else:")
 
 
+@pytest.mark.soak
 async def test_an_empty_page_can_be_run(tmp_path):
     async with treaty(tmp_path) as you:
         await you.press("enter")
@@ -187,6 +190,7 @@ async def test_an_empty_page_can_be_run(tmp_path):
         assert isinstance(you.screen, PageScreen)
 
 
+@pytest.mark.soak
 async def test_hints_are_free_and_the_menu_leads_out(tmp_path):
     async with treaty(tmp_path) as you:
         await you.press("enter f8 enter f8")
@@ -201,6 +205,7 @@ async def test_hints_are_free_and_the_menu_leads_out(tmp_path):
         assert isinstance(you.screen, CampaignScreen)
 
 
+@pytest.mark.soak
 async def test_one_key_brings_the_orders_that_won_the_level_with_cards(tmp_path):
     from levels.format.campaign import shipped
     from levels.session.opening import open_match
@@ -215,6 +220,7 @@ async def test_one_key_brings_the_orders_that_won_the_level_with_cards(tmp_path)
         assert all(line.startswith("#") for line in added)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("id", soak_except(PAGES, "first-page"))
 async def test_the_solutions_of_each_page_earn_three_stars(id, tmp_path):
     async with player(tmp_path, start=id) as you:

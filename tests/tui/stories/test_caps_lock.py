@@ -53,6 +53,7 @@ async def test_unbound_letter_key_shows_an_explanation(tmp_path: Path, letter: s
         assert "Is " in traitor.sentence
 
 
+@pytest.mark.soak
 async def test_browsing_another_protocol_keeps_the_settings(tmp_path: Path) -> None:
     async with player(tmp_path) as somebody:
         somebody.app.show_war_room()

@@ -139,6 +139,7 @@ def test_export_says_what_is_missing(tmp_path: Path, monkeypatch: pytest.MonkeyP
     assert campaign.shipped().title == ""
 
 
+@pytest.mark.soak
 async def test_packs_of_two_courses_may_have_the_same_id(ada: Path, tmp_path: Path) -> None:
     async with player(tmp_path / "home", pack=open_pack(ada)) as student:
         await student.play("the-order")

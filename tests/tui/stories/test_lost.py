@@ -101,6 +101,7 @@ async def test_a_failure_replaces_the_story_and_the_next_try_starts_at_the_last_
         assert you.screen.result.page == 1
 
 
+@pytest.mark.soak
 async def test_a_failed_plan_looks_like_any_other_failure(tmp_path: Path) -> None:
     async with player(tmp_path, start="twenty-envoys") as you:
         board = board_of(you.match)

@@ -222,6 +222,7 @@ async def test_oracle_line_is_visible_with_a_one_line_goal(tmp_path: Path) -> No
 # Worlds.
 
 
+@pytest.mark.soak
 async def test_worlds_key_cycles_through_the_generals_and_then_off(tmp_path: Path) -> None:
     async with at_the_tents(tmp_path) as traitor:
         await traitor.press("1 enter r")
@@ -250,6 +251,7 @@ async def test_worlds_key_cycles_through_the_generals_and_then_off(tmp_path: Pat
 # A false claim.
 
 
+@pytest.mark.soak
 async def test_missed_solution_can_be_watched_after_a_false_claim(tmp_path: Path) -> None:
     async with at_the_tents(tmp_path) as traitor:
         await traitor.press("i")
@@ -465,6 +467,7 @@ async def test_stepping_back_during_the_review_removes_the_result(tmp_path: Path
         assert traitor.screen.result is None
 
 
+@pytest.mark.soak
 async def test_leaving_stops_the_review_and_it_can_be_read_later(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
         await quick(traitor, "1 enter enter")

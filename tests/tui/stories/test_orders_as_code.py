@@ -65,6 +65,7 @@ async def test_one_key_runs_the_orders_live_and_escape_returns_to_them(tmp_path)
         assert you.match.step is before
 
 
+@pytest.mark.soak
 async def test_the_cluster_tells_of_a_known_attack_and_one_key_replays_it(tmp_path):
     async with player(tmp_path) as you:
         await you.play("paymaster")

@@ -35,6 +35,7 @@ async def test_enter_never_runs_on_into_the_next_exam_question(tmp_path):
         assert len(you.match.answers) == 2
 
 
+@pytest.mark.soak
 async def test_enter_accepts_a_repaired_law_and_goes_on_to_the_world(tmp_path):
     async with player(tmp_path, start="rule-forge") as you:
         await you.press("space down down space enter")
@@ -131,6 +132,7 @@ async def test_the_title_screen_names_one_key_to_resume(tmp_path):
         assert you.says("unfinished: g resumes")
 
 
+@pytest.mark.soak
 async def test_a_bridge_is_burnt_on_the_map_and_only_one_at_a_time(tmp_path):
     async with player(tmp_path, start="one-bridge-burns") as you:
         for keys, burnt in (("space", "C-L1"), ("left space", "C-L3"), ("space", "none")):

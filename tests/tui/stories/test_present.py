@@ -88,6 +88,7 @@ async def test_custom_keys_take_precedence_over_row_keys(tmp_path: Path) -> None
         assert lecturer.screen.show.page.vote == "0"
 
 
+@pytest.mark.soak
 async def test_a_slide_remote_starts_blanks_and_turns_pages(tmp_path: Path) -> None:
     async with player(tmp_path) as lecturer:
         await show(lecturer, "three-tents")

@@ -27,6 +27,7 @@ def files(folder: Path) -> dict[str, bytes]:
     return {str(file): file.read_bytes() for file in folder.rglob("*") if file.is_file()}
 
 
+@pytest.mark.soak
 async def test_a_lost_game_is_replayed_from_the_campaign(tmp_path: Path) -> None:
     async with player(tmp_path) as city:
         assert "r" not in city.footer

@@ -33,6 +33,7 @@ async def test_a_won_night_invites_shorter_orders(tmp_path):
         assert "R" not in you.footer
 
 
+@pytest.mark.soak
 async def test_the_victory_leads_back_to_the_long_night_alone(tmp_path):
     async with player(tmp_path) as you:
         await win_with_long_orders(you)
@@ -56,6 +57,7 @@ async def test_only_the_hint_that_gives_a_move_asks_first(tmp_path):
         assert you.says("The next hint may give you a move")
 
 
+@pytest.mark.soak
 def test_the_lessons_total_counts_the_stars_of_a_retired_level(monkeypatch):
     monkeypatch.setattr(type(lesson_end.shipped()), "versions", lambda _, id: (id, f"old-{id}"))
     progress = Progress(_stars={"a": 1, "old-a": 3, "old-b": 2})

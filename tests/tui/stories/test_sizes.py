@@ -59,7 +59,7 @@ async def test_dialog_survives_a_resize(tmp_path: Path) -> None:
         assert traitor.stars == 3
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.soak
 @pytest.mark.parametrize("keys", ["c", "p"], ids=["codex", "lecture"])
 async def test_text_screen_survives_a_zero_width_terminal(keys: str) -> None:
     async with studio((80, 24)) as there:

@@ -241,6 +241,7 @@ async def test_the_attacker_chooses_the_step_in_which_a_held_letter_arrives(tmp_
         assert you.sentence.startswith("Your attack works!")
 
 
+@pytest.mark.soak
 async def test_the_arrows_step_through_the_run_of_a_win(tmp_path):
     async with player(tmp_path) as you:
         await you.play("paymaster")
@@ -254,6 +255,7 @@ async def test_the_arrows_step_through_the_run_of_a_win(tmp_path):
         assert "Night 2:" in you.shown()
 
 
+@pytest.mark.soak
 async def test_escape_in_the_menu_of_settings_goes_back_to_the_cards(tmp_path):
     async with player(tmp_path) as you:
         await you.play("pay-once")

@@ -162,6 +162,7 @@ async def test_enter_typed_ahead_skips_an_animation_and_acts(tmp_path: Path, gap
         assert you.match.status == status
 
 
+@pytest.mark.soak
 async def test_the_palette_takes_a_command_that_is_typed_ahead(tmp_path: Path) -> None:
     async with typist(tmp_path, start="last-word") as you:
         await you.type("f5 w o r d s enter")
@@ -207,6 +208,7 @@ async def test_a_held_q_leaves_the_level_but_not_the_game(tmp_path: Path) -> Non
         assert not you.app._exit
 
 
+@pytest.mark.soak
 async def test_a_held_enter_answers_one_exam_question(tmp_path: Path) -> None:
     async with typist(tmp_path, start="exam-7") as you:
         await you.type("enter")

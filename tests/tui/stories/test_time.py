@@ -111,6 +111,7 @@ async def test_old_branches_are_reachable_by_keyboard_in_the_timeline(tmp_path: 
         assert traitor.match.run.picks == ()
 
 
+@pytest.mark.soak
 async def test_the_log_is_searched_and_then_shown_in_full(tmp_path: Path) -> None:
     async with player(tmp_path, start="the-pedlar") as city:
         await city.press("enter")

@@ -49,6 +49,7 @@ async def test_a_prediction_is_answered_when_its_stage_is_won(tmp_path):
         assert not you.says("predict")
 
 
+@pytest.mark.soak
 def test_every_stage_with_a_par_says_what_earns_the_star_without_giving_a_hidden_one_away():
     for level in LEVELS:
         position = LevelSession(level).step.position.updated(changed=True)

@@ -239,6 +239,7 @@ async def test_unfinished_game_resumes_where_it_left_off(tmp_path: Path) -> None
         assert "go-on" in screen.inactive_commands()
 
 
+@pytest.mark.soak
 async def test_unresumable_game_is_not_offered_again(tmp_path: Path) -> None:
     async with player(tmp_path) as somebody:
         await to_the_desk(somebody, "ben-or")
@@ -254,6 +255,7 @@ async def test_unresumable_game_is_not_offered_again(tmp_path: Path) -> None:
         assert somebody.sentence == "There is no war room game to resume."
 
 
+@pytest.mark.soak
 async def test_starting_with_an_invalid_setup_focuses_the_error(tmp_path: Path) -> None:
     async with player(tmp_path) as somebody:
         screen = await to_the_desk(somebody, "oral-messages")
@@ -290,6 +292,7 @@ async def test_war_room_help_omits_unavailable_commands(tmp_path: Path) -> None:
         assert "next hint" not in shown
 
 
+@pytest.mark.soak
 async def test_footer_shows_what_enter_does_on_each_row(tmp_path: Path) -> None:
     async with player(tmp_path) as somebody:
         await to_the_desk(somebody, "heartbeats")

@@ -86,6 +86,7 @@ async def test_large_army_computes_its_letters_in_the_background(
     assert ends[0] == ends[1]
 
 
+@pytest.mark.soak
 async def test_keys_work_while_a_large_board_is_drawn(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     found, made, may = example("oral-messages"), boards.board, Event()
     assert found is not None

@@ -27,7 +27,7 @@ def check_first_board(someone: Player) -> None:
     assert_shows(someone, someone.body("goal").sentence)
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.sample(every=6)
 @pytest.mark.parametrize("id", soak_except(ON_A_BOARD, *SAMPLE))
 async def test_level_is_won_with_the_keyboard_alone(id: str, tmp_path: Path) -> None:
     level = shipped().level(id)

@@ -78,6 +78,7 @@ class TestNeverDeciding:
             else:
                 assert found.proof
 
+    @pytest.mark.soak
     @pytest.mark.parametrize(("coin", "crashes"), [soak("parity", 0), ("keep", 1)])
     def test_the_generic_search_agrees_for_one_round(self, coin: Coin, crashes: int) -> None:
         for inputs in ("RRA", "RRR"):

@@ -117,7 +117,7 @@ def all_positions(
 class TestAgainstFullSearch:
     """Every position of three generals up to the first decision, omitting only stale messages."""
 
-    @pytest.mark.sample(every=2)
+    @pytest.mark.soak
     @pytest.mark.parametrize(
         ("inputs", "coin", "rounds", "crashes", "every"),
         [

@@ -126,6 +126,7 @@ def test_possible_worlds_depend_only_on_the_view(generals: int, armies: tuple[tu
                 assert found.traitor_sets
 
 
+@pytest.mark.soak
 def test_possible_worlds_of_signed_messages_depend_only_on_the_view() -> None:
     sealed = machine("signed-messages", generals=3, depth=1)
     known: dict[Any, Any] = {}

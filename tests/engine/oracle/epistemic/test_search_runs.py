@@ -84,6 +84,7 @@ def test_scripted_signatures_are_reproduced_in_every_world() -> None:
     assert all(indistinguishable(3, real, world[1]) for world in found.values() if world)
 
 
+@pytest.mark.soak
 def test_signed_messages_among_seven_generals() -> None:
     real = play(sealed(7, 2, (5, 6)), {"traitor": Seeded(1)})
     found = worlds(real, 1)

@@ -92,6 +92,7 @@ class TestSmall:
                 for about, wanted in product(("agreement", "uniform-agreement"), (True, False)):
                     same_as_the_search(asked(army(kind, inputs, f, rounds, default=default), about, wanted))
 
+    @pytest.mark.soak
     @pytest.mark.parametrize("kind", soak_except(KINDS, "flood-set"))
     def test_more_crashes_than_the_protocol_tolerates(self, kind: str) -> None:
         for inputs in ((A, A, A), (R, A, A)):

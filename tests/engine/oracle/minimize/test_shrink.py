@@ -271,6 +271,7 @@ def coins_of(run: Run[Any]) -> dict[str, str]:
     return {c.subject.text: c.options[pick].label for c, pick in rows if c.owner == "nature"}
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("seeds", [2, soak(6)])
 def test_coin_outcomes_are_preserved(seeds: int) -> None:
     """Ben-Or with a fair coin: scheduler picks are removed, coins are kept, and a decisive one is marked."""

@@ -70,6 +70,7 @@ def test_swapping_the_default_mirrors_the_result(n: int) -> None:
                 assert proved == (mirrored.fewest_lies(condition) is None)
 
 
+@pytest.mark.soak
 def test_the_lemmas_stay_sound_with_mixed_defaults() -> None:
     random, proved = Random(1), 0
     for n, m, t, order, loyal, condition in settings_of(7, 2):

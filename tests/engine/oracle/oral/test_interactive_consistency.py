@@ -75,6 +75,7 @@ def test_three_generals_match_brute_force(inputs: tuple[str, ...], depth: int, t
         assert (ours.verdict, ours.cost) == (plain.verdict, plain.cost)
 
 
+@pytest.mark.soak
 @settings(max_examples=scaled(20), deadline=None, derandomize=True)
 @given(
     st.integers(0, 10**6), st.integers(6, 24), st.sampled_from([(0,), (3,), (1, 2)]), st.sampled_from(PROMISES)

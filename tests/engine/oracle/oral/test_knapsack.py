@@ -2,6 +2,7 @@
 
 from itertools import product
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -41,6 +42,7 @@ def test_arbitrary_voters_match_brute_force(entries: list[Costs], need_a: int, n
     assert majority_costs(tuple(entries), need_a, need_b) == one_by_one(entries, need_a, need_b)
 
 
+@pytest.mark.soak
 @settings(max_examples=scaled(200))
 @given(ENTRIES, st.integers(1, 6), st.integers(-1, 8), st.integers(-1, 8))
 def test_identical_voters_match_brute_force(entry: Costs, count: int, need_a: int, need_b: int) -> None:

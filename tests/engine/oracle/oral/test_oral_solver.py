@@ -293,6 +293,7 @@ def test_from_any_position_it_agrees_with_the_search(question: Question) -> None
         replayed(question, found)
 
 
+@pytest.mark.soak
 @settings(max_examples=scaled(60))
 @given(st.data())
 def test_a_witness_from_a_later_position_wins_at_its_cost(data: st.DataObject) -> None:

@@ -13,6 +13,7 @@ LINE = ((0, 1), (1, 2), (2, 3))
 SHORTCUTS = ((0, 2), (0, 3), (1, 3))
 
 
+@pytest.mark.soak
 def test_skipped_failures_change_no_verdict_or_attack(monkeypatch: pytest.MonkeyPatch) -> None:
     enemy = Enemy(falls=1)
     plans = [

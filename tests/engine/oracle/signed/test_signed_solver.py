@@ -183,6 +183,7 @@ class TestAgainstSearch:
         start = walked(data, question, data.draw(st.integers(2, 12)))
         searched(question.at(start), 700)
 
+    @pytest.mark.soak
     def test_other_traitors_strategies_are_predicted(self) -> None:
         """A silent commander, a scripted one and an honest one."""
         quiet = Script.of([Sealed(0, 1, k, ()) for k in range(1, 5)])

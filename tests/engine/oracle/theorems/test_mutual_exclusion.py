@@ -149,6 +149,7 @@ class TestReordering:
         found = answered(asked(bridge("lamport-mutex"), "progress"))
         assert (found.verdict, found.proof) == ("impossible", (found.because.text,))
 
+    @pytest.mark.soak
     @pytest.mark.parametrize("about", soak_except(PROMISES, "mutual-exclusion"))
     def test_two_generals_that_enter_twice(self, about: str) -> None:
         question = asked(bridge("lamport-mutex", 2, 2), about)

@@ -49,6 +49,7 @@ def test_no_schedule_violates_a_proved_property(acceptors: int, quorum: Any, mut
         assert mutant not in ("none", "forget-at-restart") or quorum == 1
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("acceptors", [2, soak(3)])
 @pytest.mark.parametrize("about", soak_except(ALWAYS, "agreement"))
 def test_the_search_finishes_and_agrees(about: str, acceptors: int) -> None:

@@ -74,6 +74,7 @@ def test_every_schedule_of_the_first_view() -> None:
     assert len(proof(Pbft(4), "agreement", Faults((0,)))) == 4
 
 
+@pytest.mark.soak
 def test_forgetful_view_changes_have_no_proof() -> None:
     forgetful = Pbft(4, mutant="forget-prepared")
     assert not proof(forgetful, "agreement", Faults((0,)))

@@ -25,7 +25,7 @@ def question(
     return Question(Run(Rounds(machine, inputs, Faults(**faults), held)), about, False, frozenset({"traitor"}))
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.soak
 @pytest.mark.parametrize(("n", "variant"), [(4, 3), (5, 2)])
 def test_it_agrees_with_a_search_of_all_inputs_and_lies(n: int, variant: int) -> None:
     for traitor, default in product(range(3), (*ORDERS, (ORDERS * 3)[:n])):

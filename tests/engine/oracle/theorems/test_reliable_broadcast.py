@@ -66,6 +66,7 @@ def boldest(n: int, f: int, t: int) -> bool:
     return any(one[2] and other[2] for one, other in reached)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("largest", [7, soak(8)])
 def test_agreement_against_worst_case_traitors(largest: int) -> None:
     """Where the inequalities hold there is no attack, and they always hold for n > 3f and t <= f."""

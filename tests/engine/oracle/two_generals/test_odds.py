@@ -140,6 +140,7 @@ def test_there_are_no_odds_if_an_adversary_chooses() -> None:
 
 
 class TestSimulation:
+    @pytest.mark.soak
     def test_the_true_value_lies_in_the_interval(self) -> None:
         """The confidence is 99.9 %, and the seed makes the result repeatable."""
         found = simulate(two("acknowledgements", depth=3), QUARTER, matches=1000, seed=1)

@@ -239,6 +239,7 @@ class TestUnanimity:
         assert all(made.count("") <= 1 for made in walk.finals)
         assert set(walk.first) == {A}
 
+    @pytest.mark.soak
     def test_the_engine_reaches_the_same_final_states(self) -> None:
         """All schedules by `choice` and `apply`, starting after two processes have exchanged everything."""
         run = Run(Asynchronous(BenOr(3, 1, "parity", rounds=1), (A, A, A)))
@@ -425,6 +426,7 @@ class TestTheEndlessRun:
 
 
 class TestCoins:
+    @pytest.mark.soak
     def test_a_random_scheduler_cannot_delay_the_decision_for_long(self) -> None:
         """Fifty seeds: all decide alike, on average long before the five rounds of the best scheduler."""
         last = []

@@ -36,6 +36,7 @@ class TestTheFormulas:
         assert exact(TENTH, 0) == 1
         assert exact(TENTH, 1) == 2 * TENTH
 
+    @pytest.mark.soak
     def test_confirmations_needed_for_a_risk_below_a_thousandth(self) -> None:
         """The two published lists differ from the first entry on."""
         shares = [percent(share) for share in (10, 15, 20, 25, 30, 35, 40)]

@@ -164,6 +164,7 @@ OTHER: Ways = (R, frozenset(), frozenset())
 
 
 class TestTraitorCommander:
+    @pytest.mark.soak
     def test_none_of_the_110592_behaviours_violates_a_property(self) -> None:
         found = all_behaviours(4, 1)
         assert found == {"all": 110_592}
@@ -194,6 +195,7 @@ class TestTraitorCommander:
         for seed in range(10):
             assert played(behaviour, 1, seed).now.decisions[1:] == (A, A, A)
 
+    @pytest.mark.soak
     def test_the_engine_agrees_with_the_count(self) -> None:
         """Random behaviours, most of them with an order for everybody, under random schedules."""
         draw = Random(8)

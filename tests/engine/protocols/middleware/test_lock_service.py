@@ -119,6 +119,7 @@ class TestEverySchedule:
         run = told(model, *steps)
         assert run.now.states[STORE].writes == (34, 33)
 
+    @pytest.mark.soak
     @pytest.mark.parametrize("seeds", [20, soak(100)])
     def test_fencing_holds_through_losses_and_crashes(self, seeds: int) -> None:
         for captures, crashes in ((1, 0), (0, 1)):

@@ -127,6 +127,7 @@ class TestEverySchedule:
         assert run.now.sent == 3 * 4
         assert model.machine.report(model, run.now) == {"entries": 3, "messages_per_entry": 4.0}
 
+    @pytest.mark.soak
     def test_three_generals_under_lamport(self) -> None:
         """6.0 messages for each entry. 60 seeded schedules are safe with FIFO links; some fail without."""
         orderly, hasty = (bridge("lamport-mutex", 3, fifo=fifo) for fifo in (True, False))

@@ -88,6 +88,7 @@ class TestTheVector:
         }
         assert {row["astray"] for row in rows.values()} == {0}
 
+    @pytest.mark.soak
     def test_the_cheapest_ttl_for_at_most_two_stale_ticks(self) -> None:
         """Of all caches with at most two wrong requests, ttl 2 needs the fewest lookups."""
         worst = {
@@ -127,6 +128,7 @@ class TestLosses:
         lost = explore(Run(model), lambda now: not judged(model, now, "found").holds)
         assert lost.cost == 2, "two lost registrations, and the new camp is unknown"
 
+    @pytest.mark.soak
     def test_random_losses_do_not_extend_staleness_either(self) -> None:
         model = country(captures=None, ttl=4, moves=7, clients=3, periods=30)
         for seed in range(60):

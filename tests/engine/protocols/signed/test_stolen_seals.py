@@ -82,7 +82,7 @@ def test_the_oracle_agrees_with_the_count(rule: str) -> None:
     assert assess(plan, Enemy(seats=(0,))).verdict == ("broken" if broken else "holds")
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("generals", "depth", "traitors", "stolen", "holds"),
     [

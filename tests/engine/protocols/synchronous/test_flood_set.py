@@ -151,6 +151,7 @@ class TestFloodSet:
         if n * f * rounds < 16:
             assert +engine_counted("flood-set", n, f, rounds) == +found
 
+    @pytest.mark.soak
     def test_four_processes_two_crashes_two_rounds_through_the_engine(self) -> None:
         """All runs from R A A A. The 24 are 6 for each of the four positions of the R."""
         found = engine("flood-set", 4, 2, 2, attacks=3)

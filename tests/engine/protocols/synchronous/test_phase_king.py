@@ -200,6 +200,7 @@ class TestEveryBehaviour:
         )
         assert set(found) == {"runs"}
 
+    @pytest.mark.soak
     @pytest.mark.parametrize(
         ("variant", "n", "traitors", "broken"),
         [soak(3, 6, (0, 1), "agreement"), (3, 6, (4, 5), "agreement"), (2, 8, (0, 2), "agreement")],

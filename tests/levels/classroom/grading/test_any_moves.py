@@ -80,6 +80,7 @@ def disturbed(moves: tuple[Move, ...], random: Random) -> list[Move]:
     return found
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("runs", [100, pytest.param(20_000, marks=pytest.mark.soak)])
 @pytest.mark.timeout(1800)
 def test_arbitrary_moves_get_a_verdict(runs: int) -> None:

@@ -288,7 +288,7 @@ def test_classroom_50_rounds_half_points_up_and_says_so(tmp_path):
     assert "rounded from 6.5 points" in page
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "text",
     [

@@ -48,6 +48,7 @@ def rows(homework: Homework, *texts: str) -> list[Mark]:
     return list(marks.rows())
 
 
+@pytest.mark.soak
 def test_exams_with_three_seeds_are_exported_and_graded(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -5,6 +5,7 @@ from functools import cache
 from itertools import combinations, count
 from zoneinfo import ZoneInfo
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -127,6 +128,7 @@ def test_the_mark_is_the_best_of_all_submissions(work, uploads, source, extensio
     assert {row.level for row in found.rows if row.plays} == {id for _, stars in uploads for id in stars}
 
 
+@pytest.mark.soak
 @quick
 @given(homeworks(), uploads, sources, st.none() | st.integers(0, 3), st.booleans(), st.data())
 def test_names_and_order_never_matter_and_extra_submissions_never_hurt(work, uploads, source, late, last, data):

@@ -71,7 +71,7 @@ def orders_by_option(page, night, orders):
             yield option.says, orders | {block: (*lines[:at], line, *lines[at:])}
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.soak
 @every_level
 def test_an_option_loses_if_and_only_if_the_enemy_breaks_the_orders_that_it_describes(id):
     options, last, votes = {}, None, 0

@@ -84,6 +84,7 @@ def test_nobody_votes_twice_after_a_restart(tmp_path: Path) -> None:
     assert result(after) == "2 of 3 of you marched alone"
 
 
+@pytest.mark.soak
 def test_counts_outlast_the_rooms_poll() -> None:
     before = voting(0, 0, 1)
     assert Lecture(before.room).page == "lobby"

@@ -109,7 +109,7 @@ def test_a_stage_is_shown_before_its_result(id: str) -> None:
             at = next(index for index in range(first, len(pages)) if marker in text(pages[index]))
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.sample(every=4)
 @every_level
 def test_a_lesson_follows_its_own_case(id: str) -> None:
     pages, at = slides(id), 0

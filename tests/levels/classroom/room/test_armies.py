@@ -105,6 +105,7 @@ def test_joining_first_does_not_reveal_the_deal():
     assert deals == set(product(range(3), (A, R)))
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("size", "signed"), GAMES)
 def test_a_choice_that_may_be_ignored_says_so_outside_the_card(size, signed):
     warnings = {"What do you tell": "Only a traitor's choice is sent", "What do you do": "does not count"}

@@ -21,6 +21,7 @@ def first_board(id: str) -> list[tuple[Body, list[InkLine]]]:
     return [(panel.body, drawn(panel.body, RenderContext(56, 14)).lines) for panel in panels]
 
 
+@pytest.mark.soak
 def test_every_symbol_on_every_first_board_is_in_the_table() -> None:
     unknown = set()
     for id in shipped().ids:

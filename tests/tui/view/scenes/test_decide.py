@@ -224,6 +224,7 @@ def test_a_strike_knocks_out_bricks_and_shows_its_world_until_the_law_is_repaire
     assert len(board_of(session.play(Draft(1, "attack"))).scene.rows) == 11
 
 
+@pytest.mark.soak
 def test_arrows_reach_every_part_of_the_law_and_the_world():
     session = start("rule-forge")
     for traitor in ("C", "L1", "L2"):

@@ -223,6 +223,7 @@ class TestViews:
             assert not why(run, "agreement")
             assert not why(run, "total-order" if ordering == "total" else "fifo")
 
+    @pytest.mark.soak
     def test_random_schedules_break_the_weaker_modes(self) -> None:
         runs = [play(group("reliable", generals=4), {"scheduler": Seeded(seed)}) for seed in range(100)]
         assert 0 < sum(bool(why(run, "view-synchrony")) for run in runs) < 100

@@ -147,6 +147,7 @@ class TestOrder:
             prices[ordering] = model.machine.report(model, run.now)["numbers_per_letter"], run.now.sent
         assert prices == {"none": (0, 9), "fifo": (1, 9), "causal": (3, 9), "total": (1, 9)}
 
+    @pytest.mark.soak
     def test_random_runs_of_larger_services(self) -> None:
         for ordering, kept in (("fifo", "fifo-order"), ("causal", "causal-order"), ("total", "total-order")):
             model = market(publishers=3, subscribers=3, letters=2, answers=True, ordering=ordering)
@@ -320,6 +321,7 @@ class TestQuality:
         assert all(judged(model, now, name).holds for now in finals for name in model.machine.reported())
         assert met == 1894
 
+    @pytest.mark.soak
     def test_quality_2_through_the_broker_with_a_loss(self) -> None:
         model = market(Faults(captures=1, fifo=True), quality=2, letters=2, subscribers=2)
         for seed in range(25):
