@@ -45,11 +45,15 @@ else
 	$(BIN)/python -m pytest -n $(JOBS) --dist worksteal
 endif
 
+# Rewriting every assert takes half of a cold collection, so only a rerun of the failed tests shows the values.
+HALF = $(BIN)/python -m pytest -o cache_dir=.pytest_cache/$@
+run-half = $(HALF) --assert=plain $1 || { $(HALF) --last-failed --last-failed-no-failures=none --maxfail=10 $1; exit 1; }
+
 test-first-half:
-	$(BIN)/python -m pytest $(FIRST_HALF)
+	@$(call run-half,$(FIRST_HALF))
 
 test-second-half:
-	$(BIN)/python -m pytest $(addprefix --ignore=,$(FIRST_HALF))
+	@$(call run-half,$(addprefix --ignore=,$(FIRST_HALF)))
 
 # Builds the page and plays it in the Chromium on PATH.
 browser: STAMP = browser

@@ -49,7 +49,7 @@ def _collect_garbage(request: pytest.FixtureRequest) -> Iterator[None]:
     yield
     # These tests fill large caches and leave few cycles, so a collection would find little.
     if not request.module.__name__.startswith(("tests.engine.", "tests.campaign.")):
-        gc.collect()
+        gc.collect(1)  # A large board's screen unfreezes everything into generation 2.
     gc.freeze()
 
 
