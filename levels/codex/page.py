@@ -12,7 +12,7 @@ from levels.key_text import fill_keys
 
 @dataclass(frozen=True, slots=True)
 class RelatedLevel:
-    """A level that teaches an entry. Its `idea` is "" until the player has won it."""
+    """A level that teaches an entry. Its `idea` is "" until the player has won it, or its predecessor."""
 
     id: str
     title: str
@@ -44,7 +44,7 @@ def page(entry: Entry, pack: Pack, won: Callable[[str], bool]) -> Page:
     """The page of an entry, with links to the levels in `pack`. `won` takes the ID of a level."""
     needed = _cards(shipped(), entry.after)
     missing = tuple(card.title for card in needed if not any(map(won, shipped().versions(card.id))))
-    if entry.or_after and all(map(won, entry.or_after)):
+    if any(ids and all(map(won, ids)) for ids in (entry.or_after, entry.once_after)):
         missing = ()
     unlocked = not missing
     covered = entry.or_after if unlocked else ()
@@ -54,11 +54,16 @@ def page(entry: Entry, pack: Pack, won: Callable[[str], bool]) -> Page:
         entry.real if unlocked else "",
         missing,
         tuple(
-            RelatedLevel(card.id, card.title, won(card.id), card.idea if won(card.id) else "")
+            RelatedLevel(card.id, card.title, won(card.id), _idea(pack, card.id, won))
             for card in _cards(pack, entry.levels)
         ),
         tuple(paper for paper in entry.papers if paper.after in ("", *covered) or won(paper.after)),
     )
+
+
+def _idea(pack: Pack, id: str, won: Callable[[str], bool]) -> str:
+    """The idea of the newest version of a level that the player has won."""
+    return next((card.idea for card in _cards(pack, pack.versions(id)) if won(card.id)), "")
 
 
 def level_titles(pack: Pack) -> dict[str, str]:

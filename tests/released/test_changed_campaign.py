@@ -16,7 +16,8 @@ from levels.classroom.grading.insights import CommonLosingMove, board_of
 from levels.classroom.grading.submissions import Submission
 from levels.classroom.homework import select_homework
 from levels.classroom.pack import open_pack
-from levels.codex.entries import entries
+from levels.codex.entries import entries, entry_about
+from levels.codex.page import page
 from levels.format import earlier_versions
 from levels.format.campaign import shipped
 from levels.format.friend_code import parse_friend_code
@@ -92,6 +93,21 @@ def test_no_codex_entry_needs_more_wins_than_it_did():
     for line in Path(__file__).with_name("codex-d6e8fee8.tsv").read_text(encoding="utf-8").splitlines():
         id, *won = line.split("\t")
         assert any(set(levels) <= set(won) for levels in needs[id]), id
+
+
+def test_whatever_unlocked_a_codex_entry_in_1912e0c9_still_does():
+    """Each row has an entry, a smallest set of wins that unlocked it, and the number of papers then shown."""
+    by_id = {entry.id: entry for entry in entries()}
+    for line in Path(__file__).with_name("codex-1912e0c9.tsv").read_text(encoding="utf-8").splitlines():
+        id, won, papers = line.split("\t")
+        shown = page(by_id[id], shipped(), won.split().__contains__)
+        assert (shown.missing, len(shown.papers) >= int(papers)) == ((), True), line
+
+
+def test_the_codex_keeps_the_idea_of_a_retired_level():
+    for old, new in shipped().successors.items():
+        levels = page(entry_about(new), shipped(), {old}.__contains__).levels
+        assert [each.id for each in levels if each.idea] == [new]
 
 
 WEEKENDS = [day for n in range(42) if short_level(day := date(2026, 11, 2) + timedelta(n))]
