@@ -219,7 +219,7 @@ class Head(Table):
     bet: Bet | None = None
     predict: tuple[Prediction, ...] = Field((), max_length=6)
     score: Scoring | None = None
-    hint: tuple[Hint, ...] = Field((), max_length=6)
+    hint: tuple[Hint, ...] = Field((), max_length=60)
 
     def _head_problems(self, stages: int) -> Iterator[Problem]:
         for i, hint in enumerate(self.hint):

@@ -1,5 +1,6 @@
 """The oracle's answers about a level: verdicts, hints, the losing move and the shortest win."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any
@@ -14,7 +15,7 @@ from levels.session.level_cache import LevelCache
 from levels.session.position import Position
 from levels.stage.preview import is_answered
 from levels.stage.solution import Solution, amount
-from levels.stage.task import TIERS, Hint, Task
+from levels.stage.task import TIERS, Hint, Task, Tier
 from levels.stage.tree import Entry
 from levels.stage.turns import Stopped
 
@@ -50,13 +51,31 @@ class LevelOracle:
 
     def count_hint(self, position: Position) -> Position:
         position = position.updated(score=replace(position.score, hints=position.score.hints + 1))
-        if position.author_hints < len(self._level.hints_for(position.stage)):
+        if not position.hint_ladder and position.author_hints < len(self._level.hints_for(position.stage)):
             return position.updated(author_hints=position.author_hints + 1)
         taken = position.oracle_hints
         return position.updated(oracle_hints={**taken, position.key: taken.get(position.key, 0) + 1})
 
     def hints_taken(self, position: Position, limits: SearchLimits) -> tuple[Hint, ...]:
-        """The hints taken at a position: first the author's, then the oracle's."""
+        """The hints taken at a position, in order."""
+        ladder, known = position.hint_ladder, self._known_texts(position)
+        found = self._from_ladder(ladder, position, limits) if ladder else self._author_first(position, limits)
+        return tuple(replace(each, free=True) if _repeats(each, known) else each for each in found)
+
+    def _from_ladder(
+        self, ladder: Sequence[Tier | str], position: Position, limits: SearchLimits
+    ) -> list[Hint]:
+        if not (taken := ladder[: position.oracle_hints.get(position.key, 0)]):
+            return []
+        facts = self.hint_facts(position, limits)
+        first = hints.hint(facts, 1)
+        # If even the first hint names the move, nothing is left for the author to advise on.
+        return [
+            hints.hint(facts, each) if not isinstance(each, str) else first if first.label else Hint(1, each)
+            for each in taken
+        ]
+
+    def _author_first(self, position: Position, limits: SearchLimits) -> list[Hint]:
         authored = self._level.hints_for(position.stage)
         found = [Hint(1, hint.text) for hint in authored[: position.author_hints]]
         if tiers := position.oracle_hints.get(position.key):
@@ -69,8 +88,7 @@ class LevelOracle:
                 number = self._workings.number(position.stage, claim)
                 text = f"{found[-1].text} The number you need is {number}."
                 found[-1] = replace(found[-1], text=text, free=False)
-        known = self._known_texts(position)
-        return tuple(replace(each, free=True) if _repeats(each, known) else each for each in found)
+        return found
 
     def _known_texts(self, position: Position) -> tuple[str, ...]:
         """What the player can read without a hint: the story, goal and rule, and the answer to their try."""

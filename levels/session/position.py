@@ -21,7 +21,7 @@ from levels.stage import letters
 from levels.stage.playable import PlayableStage
 from levels.stage.preview import picks_of
 from levels.stage.snapshot import MoveKind, Part, Snapshot
-from levels.stage.task import Answered, Repaired, Task
+from levels.stage.task import Answered, Repaired, Task, Tier
 from levels.stage.tree import Entry, TimelineStep, Tree
 from levels.stage.turns import Turns
 
@@ -292,8 +292,21 @@ class Position:
         """Whether the next hint is only a nudge, in a level where those are free."""
         if self.level is None or not self.level.free_nudges:
             return False
-        authored = len(self.level.hints_for(self.stage))
-        return self.author_hints + self.oracle_hints.get(self.key, 0) + 1 < hint_count(authored)
+        return self.oracle_hints.get(self.key, 0) + 1 < self.hint_total
+
+    @property
+    def hint_ladder(self) -> tuple[Tier | str, ...] | None:
+        """See `Task.hint_ladder`."""
+        if self.level is None or not isinstance(task := self.turns.model, Task):
+            return None
+        return task.hint_ladder(self.run.now, self.level.hints_for(self.stage))
+
+    @property
+    def hint_total(self) -> int:
+        """The number of hints that lead up to a move here."""
+        if ladder := self.hint_ladder:
+            return len(ladder)
+        return hint_count(len(self.level.hints_for(self.stage)) if self.level else 0)
 
     @property
     def may_move_on(self) -> bool:

@@ -16,6 +16,7 @@ from engine.model import Transitions
 from engine.oracle.explore import explore
 from engine.oracle.question import Explanation, SearchLimits, Verdict, stopped_after
 from engine.run import Run
+from levels.format.level import Hint as AuthoredHint
 from levels.format.level import Stage, StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
@@ -311,6 +312,13 @@ class Task(Transitions[C]):
     @abstractmethod
     def hint(self, run: Run[Any], drafts: Mapping[int, str], tier: Tier) -> Hint:
         """A hint for a position. `drafts` are the choices that are set there: index in the batch -> label."""
+
+    def hint_ladder(self, now: C, authored: Sequence[AuthoredHint]) -> tuple[Tier | str, ...] | None:
+        """The hints of a position in order, each a tier of `hint` or a text. They start afresh after each move.
+
+        With None, the author's hints come first, once in a stage, and replace the lower tiers.
+        """
+        return None
 
     def hint_error(self, turns: Turns, run: Run[Any], hint: Hint) -> str:
         """Why a hint is wrong, as the end of a sentence ("names a wrong cell"); "" if it is right.

@@ -3,7 +3,7 @@
 Each edit is a move, and so is each trick if the night begins with the player as the enemy.
 """
 
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache, partial
 from typing import Any, ClassVar, Final, Literal, Self
@@ -18,15 +18,17 @@ from engine.standing_orders.search import STATE_FACTOR
 from engine.standing_orders.setup import Orders
 from engine.standing_orders.syntax import CodeError
 from engine.standing_orders.trace import Trace, play
+from levels.format.level import Hint as AuthoredHint
 from levels.format.level import Stage, StageTables
 from levels.format.orders.night import Night
 from levels.format.orders.stages import NightTask, stage_of
+from levels.format.orders.tables import NightHint
 from levels.format.stage_tables import Reference
 from levels.io.problems import Problem
 from levels.key_text import KeyText
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Pick, Solution
-from levels.stage.task import Hint, Judgement, PendingJudgement, Task, Tier
+from levels.stage.task import TIERS, Hint, Judgement, PendingJudgement, Task, Tier
 from levels.stage.turns import Turns
 from levels.standing_orders.edits import Edit, edit_towards, edits, next_edit
 from levels.standing_orders.explain import explain
@@ -240,6 +242,16 @@ class StandingOrders(Task[OrdersState]):
             night.headings[block]: "; ".join(map(night.text, night.solution[block])) for block in night.open
         }
         return tuple(Pick(self.roles[0], heading, text, 0, text) for heading, text in texts.items() if text)
+
+    def hint_ladder(self, now: OrdersState, authored: Sequence[AuthoredHint]) -> tuple[Tier | str, ...]:
+        """The first hint fits the player's own failure. The author's for this phase replace the second."""
+        attacks = now.phase != "writing"
+        texts = [
+            each.text
+            for each in authored
+            if self.night.attack_wins or attacks == (isinstance(each, NightHint) and each.attack)
+        ]
+        return (1, *texts, 3) if texts else TIERS
 
     def hint(self, run: Run[Any], drafts: Mapping[int, str], tier: Tier) -> Hint:
         now: OrdersState = run.now

@@ -6,7 +6,6 @@ from random import Random
 import pytest
 
 from engine.grammar import join_names
-from levels.advice.hints import hint_count
 from levels.option_text import option_text
 from levels.session.level_session import LevelSession
 from levels.session.session import Session
@@ -84,7 +83,7 @@ class Follower(PlainPlayer):
         for _ in range(MAX_HINTS):
             assert self.session.status == "playing", self.log
             position = self.session.step.position
-            last = hint_count(len(position.level.hints_for(position.stage)))
+            last = position.hint_total
             yield "hint"
             while len(self.session.step.hints) < last:
                 yield "hint"

@@ -4,7 +4,6 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from levels.advice.hints import hint_count
 from levels.key_text import template
 from levels.session import moves
 from levels.session.level_game import FORECAST_HINT
@@ -111,7 +110,7 @@ class OracleQueries:
     def _show_hint(self, step: Step) -> None:
         screen, position = self._screen, step.position
         screen.redraw()
-        total = hint_count(len(position.level.hints_for(position.stage)) if position.level else 0)
+        total = position.hint_total
         title, lines = f"Hint {len(step.hints)} of {total}", [step.hints[-1]]
         if step.record is None:
             lines.append(FREE_HINT)

@@ -5,7 +5,7 @@ from typing import Annotated, Any, Final, Literal, Self
 from pydantic import Field, StringConstraints, model_validator
 
 from levels.format.field_types import Id, Label, Prose, Sentence, Table, Title
-from levels.format.level import Head, LevelText
+from levels.format.level import Head, Hint, LevelText
 from levels.io.problems import report
 
 Name = Annotated[str, StringConstraints(pattern=r"^[A-Za-z][A-Za-z0-9_]*$", max_length=24)]
@@ -376,6 +376,16 @@ class NightTable(Table):
     )
 
 
+class NightHint(Hint):
+    """`[[hint]]` in a level of cards: shown after the oracle's first hint, and before its last."""
+
+    attack: bool = Field(
+        False,
+        description="Whether it is shown while the player attacks, instead of while they write. "
+        "In a night with `attack_wins`, every hint is.",
+    )
+
+
 class OrdersFile(Head):
     """A level file with `[[night]]` tables."""
 
@@ -396,6 +406,7 @@ class OrdersFile(Head):
     goals: Annotated[dict[Id, GoalTable], Field(max_length=16)]
     diagnosis: Annotated[tuple[DiagnosisTable, ...], Field(max_length=64)] = ()
     figure: Annotated[tuple[FigureTable, ...], Field(max_length=8)] = ()
+    hint: Annotated[tuple[NightHint, ...], Field(max_length=60)] = ()
     night: Annotated[tuple[NightTable, ...], Field(min_length=1, max_length=12)]
 
     @model_validator(mode="after")

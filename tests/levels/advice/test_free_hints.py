@@ -95,3 +95,33 @@ def test_an_authors_hint_that_quotes_the_story_is_free():
     game = LevelSession(replace(level, hints=(Hint(text=level.text.before), Hint(text="Count the letters."))))
     assert [is_free(game), is_free(game)] == [True, False]
     assert not game.snapshot.forecast
+
+
+def ladder(game):
+    return [game.play(moves.Hint()).hints[-1] for _ in range(game.step.position.hint_total)]
+
+
+def test_the_assumption_comes_before_the_authors_hints_and_only_the_move_costs():
+    game = LevelSession(replace(supper(), hints=(Hint(text="One."), Hint(text="Two."))))
+    assert [is_free(game) for _ in range(3)] == [True] * 3
+    assert game.step.hints == ("Any letter can be lost.", "One.", "Two.")
+    assert not game.step.position.next_hint_is_free
+    assert not is_free(game)
+    assert game.step.hints[-1].startswith("Under “")
+
+
+def test_orders_that_hold_get_no_advice_on_how_to_repair_them():
+    game = LevelSession(replace(supper(), hints=(Hint(text="One."),)).as_homework())
+    write(game, "call", "wait")
+    assert set(ladder(game)) == {"These orders hold. Press enter to run them."}
+    assert game.asking_costs
+
+
+def test_each_of_the_authors_hints_is_for_the_attack_or_for_the_repair():
+    hints = '[[hint]]\ntext = "Repair."\n' * 6 + '[[hint]]\nattack = true\ntext = "Attack."\n'
+    game = LevelSession(supper("[[night]]", f'{hints}[[night]]\nattack = "Spoil it."'))
+    game.play(moves.Dispatch())
+    assert game.run.now.phase == "attacking"
+    assert ladder(game)[1:-1] == ["Attack."]
+    game.play(moves.Dispatch())
+    assert ladder(game)[1:-1] == ["Repair."] * 6

@@ -219,8 +219,6 @@ async def test_the_searches_of_a_hint_show_their_progress_and_escape_cancels_the
     async with player(tmp_path) as you:
         await you.play("paymaster")
         monkeypatch.setattr(Night, "verdict", endless)
-        for _ in you.match.level.hints_for(0):
-            you.match.move({"move": "hint"})
         you.app.screen._oracle.ask(moves.Hint(), pytest.fail, "Finding a hint")
         while "150,000" not in you.sentence:
             await you.pilot.pause()
