@@ -130,8 +130,9 @@ async def test_win_shows_stars_pages_through_the_text_and_is_animated_in_the_rep
         await you.settled()
         end, picture = screen.result.ending, you.board.stage.region
         assert all(you.says(text) for text in (end.headline, *end.paragraphs)), "the win is one page"
+        shown = you.shown()
         await you.press("left")
-        assert you.sentence == "This is the first page."
+        assert you.shown() == shown
         assert you.board.stage.region == picture or picture.height <= 12
         for page in screen.result.pages:
             assert all(plain(line).strip() in you.shown() for line in page.lines)

@@ -242,12 +242,10 @@ class Result:
         if target >= count and self._incomplete:
             self._when_complete(partial(self.turn_page, by, wrap))
             return
-        before, self.page = self.page, target % count if wrap else max(0, min(target, count - 1))
+        self.page = target % count if wrap else max(0, min(target, count - 1))
         if self.pages[self.page].full:
             self._screen.view.close()
         self._screen.cursor_moved()
-        if self.page == before:
-            self._screen.say(f"This is the {'first' if by < 0 else 'last'} page.", "gold")
 
     def _continue(self) -> None:
         game, level = self._game, self._match.level

@@ -1,5 +1,6 @@
 """One step of a run: the chart beside the code, the variables, and what went wrong."""
 
+import re
 from collections.abc import Iterator, Sequence
 from itertools import zip_longest
 from typing import Final, NamedTuple
@@ -86,9 +87,17 @@ def _wrapped(line: InkLine, width: int, indent: int = 0) -> Iterator[InkLine]:
     while text[at:].strip():
         margin = indent if at else 0
         part = wrap(text[at:], max(8, width - margin))[0]
+        if text[at + len(part) :][:1].strip():
+            part = _without_broken_name(part, text[at + len(part)])
         start = cell_len(text[:at])
         yield (" " * margin, "plain"), *_from(line, start, start + cell_len(part))
         at = len(text) - len(text[at + len(part) :].lstrip())
+
+
+def _without_broken_name(part: str, following: str) -> str:
+    """Code can run on without a space. Break it after a bracket, comma, dot or operator, if there is one."""
+    whole = re.sub(r"\w+$", "", part) if re.match(r"\w", following) else part
+    return whole if whole.strip() else part
 
 
 def _paragraph(parts: Sequence[tuple[str, str]], width: int) -> list[InkLine]:
