@@ -356,7 +356,8 @@ COMMANDS: tuple[Command, ...] = (
     _cluster("branch", "t", "Go to another branch",
              "Goes to the end of the next branch of the history.", "Time"),
     # Standing orders.
-    _orders("add-line", "a", "insert", "Insert a line", "Inserts a line above the selected one."),
+    _orders("add-line", "a", "insert", "Insert a line",
+            "Inserts a line above the selected one, or below one that you have just added."),
     _orders("remove", "x delete", "delete", "Delete the line, or capture the letter",
             "Deletes the selected line. When you attack, it captures the selected letter."),
     _orders("line-up", "w shift+up", "move up", "Move the line up",

@@ -1,15 +1,17 @@
 """The keys with which you edit and run your standing orders."""
 
-from collections.abc import Callable, Sequence
-from functools import partial
+from collections.abc import Callable
+from itertools import groupby
 from typing import Final
 
+from engine.standing_orders.setup import Block, Line
 from levels.format.orders.night import MAX_LINES
-from levels.standing_orders.edits import Edit, move_out, next_setting, replacements
+from levels.key_text import KeyText
+from levels.standing_orders.edits import Edit, move_out, next_setting
 from levels.tasks.orders import Action
 from tui.input.keymap import BY_ID
 from tui.screens._orders_mode import OrdersMode
-from tui.screens.menu import Menu
+from tui.screens.card_menu import CardMenu, Gap, card_text
 from tui.view.scenes.orders.listing import place_of
 
 EDITS: Final = {
@@ -32,6 +34,20 @@ _NO_EDIT: Final = {
 
 
 class Editing(OrdersMode):
+    _just_added: tuple[Block, int] | None = None
+    _just_skipped = False
+
+    def note_command(self, id: str) -> None:
+        """Called before every command of the screen, since some keys depend on the one before."""
+        self._just_skipped &= id == "cycle"
+        if id not in ("add-line", "cycle", "hint", "help"):
+            self._just_added = None
+
+    @property
+    def _continues(self) -> bool:
+        """Whether the selected line has just been added, so that the next one belongs below it."""
+        return self._line is not None and self._line == self._just_added
+
     @property
     def at_end_of_block(self) -> bool:
         return bool(self._edits("add")) and not self._edits("delete")
@@ -61,6 +77,8 @@ class Editing(OrdersMode):
         if self.at_end_of_block:
             return {"act": "add a line", "up": "select", **last_run}
         keys = {id: BY_ID[id].words for id, kind in EDITS.items() if self._edits(kind)}
+        if self._continues and "add-line" in keys:
+            keys["add-line"] = "add next"
         return {"act": "run", **keys, **(last_run or {"up": "select"})}
 
     def act(self) -> None:
@@ -74,43 +92,63 @@ class Editing(OrdersMode):
             self._make(None)
 
     def run(self, id: str) -> None:
-        if id == "last-run" or self._line is None:
+        if id == "cycle" and self._line is None:
+            self._skip_to_end()
+        elif id == "last-run" or self._line is None:
             self._switch_view()
         else:
             self._edit("add" if id == "cycle" and self.at_end_of_block else EDITS[id])
 
+    def _skip_to_end(self) -> None:
+        """Space never leaves a run, so no press that was meant for its animation can reach a line."""
+        assert self._scene.run is not None
+        self._select(self._scene.run.places[-1])
+        # The first press may only have come too late, and the notice would hide why the run failed.
+        if self._just_skipped:
+            self._screen.say(KeyText("In a run, {cycle} only skips to the end. {Act} leaves the run."), "gold")
+        self._just_skipped = True
+
     def _edit(self, kind: str) -> None:
-        night, edits = self._scene.night, self._edits(kind)
+        edits = self._edits(kind)
         if not edits:
             self._screen.say(_NO_EDIT[kind], "gold")
         elif kind == "change":
             self._make(next_setting(edits, self._scene.now.orders))
         elif kind == "add":
-            self._choose_card(edits)
+            self._choose_card(edits[0].at + self._continues)
         elif kind == "replace":
-            self._choose_card(replacements(night, edits[0].block, edits[0].at), *edits)
+            self._choose_card(edits[0].at, edits[0])
         else:
             self._make(*edits)
 
-    def _choose_card(self, additions: Sequence[Edit], *first: Edit) -> None:
-        """Asks for a card, and then for its setting. The edits in `first` come before the chosen one."""
-        night = self._scene.night
-        title = f"{night.headings[additions[0].block]}: new line {additions[0].at + 1}"
+    def _choose_card(self, at: int, replaced: Edit | None = None) -> None:
+        """Asks for a card, and then for its setting. `replaced` deletes the line that makes way for it."""
+        assert self._line is not None
+        night, block, first = self._scene.night, self._line[0], [replaced] if replaced else []
+        orders = replaced.applied_to(self._scene.now.orders) if replaced else self._scene.now.orders
+        gap = Gap(night.headings[block], [night.text(each) for each in orders[block]], at, not replaced)
+        offered, below = night.offered(block), self._screen.size.height - self._view.stage.region.bottom
+        cards = [list(own) for _, own in groupby(offered, lambda line: line.card)]
 
         def ask(texts: list[str], then: Callable[[int], None], back: Callable[[], None] = lambda: None) -> None:
-            menu = Menu(title, texts, "replace" if first else "add").add_class("-top")
-            self._screen.app.push_screen(menu, lambda at: back() if at is None else then(at))
+            self._screen.app.push_screen(
+                CardMenu(gap, texts, below), lambda n: back() if n is None else then(n)
+            )
+
+        def add(line: Line) -> None:
+            self._just_added = None if replaced else (block, gap.at)
+            self._make(*first, Edit("add", block, gap.at, line))
 
         def choose_setting(card: int) -> None:
-            own = [each for each in additions if each.line.card == ids[card]]
-            if len(own) == 1:
-                self._make(*first, own[0])
+            if len(own := cards[card]) == 1:
+                add(own[0])
             else:
-                back = partial(self._choose_card, additions, *first)
-                ask([night.text(each.line) for each in own], lambda at: self._make(*first, own[at]), back)
+                ask([night.text(each) for each in own], lambda n: add(own[n]), choose_card)
 
-        ids = list(dict.fromkeys(each.line.card for each in additions))
-        ask([night.cards[id].text for id in ids], choose_setting)
+        def choose_card() -> None:
+            ask([card_text(night.cards[own[0].card]) for own in cards], choose_setting)
+
+        choose_card()
 
     def _follow(self, action: Action) -> None:
         """Keep the cursor on the line that was edited."""

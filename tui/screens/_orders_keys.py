@@ -20,6 +20,7 @@ from tui.screens.worker import Wait
 from tui.view.panels.glyphs import spell
 from tui.view.panels.prose import Prose
 from tui.view.scenes.orders.scene import TOOLS
+from tui.widgets.footer import ANY_KEY
 
 if TYPE_CHECKING:
     from tui.screens.play import PlayScreen
@@ -55,6 +56,8 @@ class OrdersKeys(OrdersMode):
 
     def footer(self) -> list[tuple[str, str]]:
         screen, keyring, idle = self._screen, self._screen.game.keyring, self._screen.inactive_commands()
+        if screen._films.playing:
+            return [(ANY_KEY, "skip (no key edits the orders during a run)")]
         own = {"leave": "close"} if screen.covered else self._labels()
         # The scene has the keys that move a line, and enter also leaves the run.
         own = {id: text for id, text in own.items() if id not in TOOLS and (id != "last-run" or self._line)}
@@ -87,6 +90,7 @@ class OrdersKeys(OrdersMode):
     def run(self, id: str) -> bool:
         """Run a command. Returns False if the screen should handle it instead."""
         screen = self._screen
+        self._editing.note_command(id)
         if id == "code":
             self._show_code()
         elif id == "save-orders":

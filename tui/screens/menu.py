@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from textual import events
 from textual.app import ComposeResult
 from textual.containers import VerticalScroll
-from textual.geometry import Offset, Region
+from textual.geometry import Offset
 from textual.widgets import Static
 
 from tui.look.rich_text import keys_line
@@ -51,7 +51,7 @@ class Menu(Dialog[int | None]):
         """A single step wraps around at either end."""
         choices = self.query_one(Choices)
         choices.move((choices.cursor + step) % len(self.options) - choices.cursor if abs(step) == 1 else step)
-        self.query_one(VerticalScroll).scroll_to_region(Region(0, choices.cursor, 1, 1), animate=False)
+        self.query_one(VerticalScroll).scroll_to_region(choices.cursor_region, animate=False)
 
     def action_choose(self) -> None:
         self.dismiss(self.query_one(Choices).cursor)

@@ -122,7 +122,7 @@ class PlayScreen(BoardScreen):
         return "debrief" if self.result else self.SCOPE
 
     def footer_keys(self) -> list[tuple[str, str]]:
-        shown = self.result or self._predicting or (None if self._films.playing else self._orders)
+        shown = self.result or self._predicting or self._orders
         return shown.footer() if shown else super().footer_keys()
 
     def button_labels(self) -> dict[str, str]:

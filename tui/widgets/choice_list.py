@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from textual import events
 from textual.content import Content
-from textual.geometry import Offset
+from textual.geometry import Offset, Region
 from textual.message import Message
 from textual.widgets import Static
 
@@ -14,7 +14,7 @@ from tui.widgets.cursor import cell_of
 
 
 class Choices(Static):
-    """Shows one option per line, and posts `Clicked` when one is clicked."""
+    """Shows the options, and posts `Clicked` when one is clicked. An option may have several lines."""
 
     @dataclass
     class Clicked(Message):
@@ -28,19 +28,30 @@ class Choices(Static):
 
     @property
     def cursor_screen_offset(self) -> Offset:
-        return cell_of(self, 1, self.cursor)
+        return cell_of(self, 1, self.cursor_region.y)
+
+    @property
+    def _rows(self) -> list[tuple[int, str]]:
+        """Each line, with the index of its option."""
+        return [(place, line) for place, option in enumerate(self.options) for line in option.split("\n")]
+
+    @property
+    def cursor_region(self) -> Region:
+        places = [place for place, _ in self._rows]
+        return Region(0, sum(each < self.cursor for each in places), 1, places.count(self.cursor))
 
     def on_mount(self) -> None:
         self.draw()
 
     def draw(self) -> None:
         here = ">" if self.ascii else "›"
-        width = max((len(option) for option in self.options), default=0)
+        rows, marked = self._rows, self.cursor_region.y
+        width = max((len(option) for _, option in rows), default=0)
         lines = []
-        for place, option in enumerate(self.options):
+        for y, (place, option) in enumerate(rows):
             on = place == self.cursor
             text = prose(f"{option:<{width}}", "$gold bold" if on else "")
-            line = Content.assemble((f" {here} " if on else "   ", "$gold bold"), text, "  ")
+            line = Content.assemble((f" {here} " if y == marked else "   ", "$gold bold"), text, "  ")
             lines.append(line.stylize("on $chosen") if on else line)
         self.update(Content("\n").join(lines))
 
@@ -51,7 +62,7 @@ class Choices(Static):
             self.draw()
 
     def on_click(self, event: events.Click) -> None:
-        if 0 <= event.y < len(self.options):
-            self.cursor = event.y
+        if 0 <= event.y < len(rows := self._rows):
+            self.cursor = rows[event.y][0]
             self.draw()
-            self.post_message(self.Clicked(self.id, event.y))
+            self.post_message(self.Clicked(self.id, self.cursor))

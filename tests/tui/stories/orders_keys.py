@@ -2,6 +2,7 @@
 
 from levels.standing_orders.edits import Edit
 from levels.tasks.orders import label_of
+from tui.screens.card_menu import CardMenu, card_text
 from tui.screens.lie_dialog import LieDialog
 from tui.screens.menu import Menu
 from tui.view.scenes.orders.listing import place_of
@@ -25,7 +26,9 @@ async def make_move(player, label, select):
     elif isinstance(action, Edit):
         await select(place_of(night, action.block, action.at))
         await player.press(KEYS[action.kind])
-        for text in (night.cards[action.line.card].text, night.text(action.line)):
+        if isinstance(player.screen, CardMenu) and player.screen.gap.at > action.at:
+            await player.press("left")
+        for text in (card_text(night.cards[action.line.card]), night.text(action.line)):
             await _pick(player, text)
     else:
         await select(scene.run.places[action.at])
