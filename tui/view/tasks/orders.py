@@ -148,7 +148,7 @@ def _ending(task: StandingOrders, now: OrdersState) -> str:
     ways, left = len(task.night.impossible), len(task.still_to_fail(now))
     if not left:
         return " You have now seen each kind of failure." * bool(ways)
-    return f" Ways to lose found: {ways - left} of {ways}."
+    return f" Kinds of failure seen: {ways - left} of {ways}."
 
 
 def _story(task: StandingOrders, now: OrdersState, run: Run | None) -> str:
