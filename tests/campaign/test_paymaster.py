@@ -68,3 +68,8 @@ def test_memory_that_is_rebuilt_from_the_ledger_wins_too():
 def test_exactly_once_needs_the_number_and_the_coin_in_one_transaction(cards):
     lines = tuple(map(Line, ("listed", *cards, "done")))
     assert SWORD.verdict(SWORD.solution | {PAY: lines}).holds == (cards[::3] == ("begin", "commit"))
+
+
+def test_the_story_states_the_timing_that_makes_one_remembered_number_enough():
+    assert (RIDERS.faults.late, RIDERS.faults.order) == (0, "channel")
+    assert "in order, before the hourglass runs out" in RIDERS.story
