@@ -81,6 +81,7 @@ def test_other_correct_orders_win_too(night, changes):
         (BY_THE_BOOK, "no number on the read", "lost", "READ, and found none"),
         (BY_THE_BOOK, "an old read lowers the number", "lost", "lowered the noted number"),
         (DUCK, "the loser asks the keeper", "waiting", "The keeper is dead"),
+        (DUCK, "the old fence", "lost", "read 0, but the count was 1 when the WRITE came"),
         (DUCK, "write again without reading", "waiting", "the same old #0"),
     ],
 )
@@ -88,6 +89,11 @@ def test_a_classic_mistake_is_refuted_for_its_own_reason(night, design, goal, ca
     attack = night.verdict(night.wrong[design]).attack
     assert attack.failure.goal == goal
     assert cause in explain(night, attack).cause
+
+
+def test_the_first_lease_states_the_timing_that_makes_it_safe():
+    assert not LEASE.faults.late
+    assert "only once the road is empty" in LEASE.story
 
 
 def test_no_night_takes_away_a_line_of_the_shortest_orders():
