@@ -11,6 +11,7 @@ from engine.standing_orders.trace import play
 from levels.io.toml_source import source_of
 from levels.standing_orders.explain import diagnose
 from levels.standing_orders.tricks import tricks
+from levels.standing_orders.victory import victory_runs
 from tests.levels.standing_orders.examples import nights_in
 
 FILE = files("levels") / "campaign/07-eight-fallacies/open-sesame.toml"
@@ -26,6 +27,10 @@ PASSWORD, COPYIST, NAP, BACK_GATE, EXPERT = nights_in(source_of(FILE.read_bytes(
         (COPYIST, "the date", "seal, date and all"),
         (COPYIST, "only the last letter", "the check let it through"),
         (COPYIST, "the seal comes last", "of a forged letter"),
+        (COPYIST, "no seal", "The spy wrote that OPEN himself"),
+        (COPYIST, "one order a day", "took the second for a copy"),
+        (NAP, "open, and ask later", "while the ink was still wet"),
+        (NAP, "any word", "The spy copied YES fig"),
         (NAP, "a counted question", "After his nap, Janus asked “1” again"),
         (NAP, "Caesar answers anything", "had no cart waiting"),
         (NAP, "the word stays good", "went on waiting for “fig”"),
@@ -44,6 +49,15 @@ def test_each_classic_mistake_is_named(night, design, cause):
 def test_the_word_may_be_forgotten_after_the_gate_has_opened():
     lines = (Line("match"), Line("sealed", 1), Line("open"), Line("forget"))
     assert NAP.verdict(NAP.solution | {Block("keeper", "YES"): lines}).holds
+
+
+@pytest.mark.parametrize(
+    ("night", "openings", "caption"), [(NAP, 1, "The cart is in."), (BACK_GATE, 0, "No Goths, but no fish")]
+)
+def test_a_win_says_what_became_of_the_cart(night, openings, caption):
+    [run] = victory_runs(night, night.solution, None)
+    assert run.world.view(run.states[-1])["Janus"].fields["opened"] == openings
+    assert caption in diagnose(night, run).consequence
 
 
 def copyist(night):
