@@ -38,13 +38,20 @@ def design(night, **blocks):
     [
         (QUORUM, "scribes change their minds", "So S2 voted for both roads."),
         (ASKING, "adopt only a majority", "Bruno was told that a scribe holds NORTH, yet sent WRITE SOUTH."),
-        (RANKS, "never overwrite", "With S2 dead, the vote is tied."),
+        (ASKING, "one report is enough", "Bruno sent SOUTH, with no idea that S2 held NORTH."),
+        (ASKING, "wait for all reports", "Every living scribe has sent Bruno a REPORT"),
+        (RANKS, "never overwrite", "The vote was tied before Carla came"),
         (RANKS, "first reported", "Carla heard of NORTH #1 and SOUTH #2, and sent NORTH. Bruno marches SOUTH."),
-        (PROMISES, "note, but never refuse", "His report was no longer true."),
-        (PROMISES, "note the rank only when asked", "wrote it over SOUTH #2"),
+        (PROMISES, "note, but never refuse", "S1 had noted rank 2, and still wrote down Anna's NORTH #1."),
+        (PROMISES, "first come, first served", "stays true to rank 1"),
+        soak(PROMISES, "note the rank only on writes", "the higher ASK had left no trace"),
+        soak(PROMISES, "write, then check", "He looked at his note only afterwards."),
+        (PROMISES, "note the rank only when asked", "over SOUTH #2. He had seen no ASK of that higher rank."),
         (PAXOS, "share a rank", "Both generals sent WRITE with rank 2"),
         (PAXOS, "write again without asking", "Anna sent NORTH blind"),
         soak(PAXOS, "count an old promise", "answer to ASK 1 turned up, and counted it"),
+        (DUEL, "retry at once", "Anna asked again as soon as she was refused."),
+        soak(DUEL, "wait for one round trip", "when her 20 minutes were up"),
     ],
 )
 def test_each_classic_mistake_is_explained(night, wrong, cause):
