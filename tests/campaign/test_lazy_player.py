@@ -8,6 +8,7 @@ from tests.levels.standing_orders.test_whole_enemy import LEVELS
 from tests.soak import soak_except
 
 
+@pytest.mark.soak
 @pytest.mark.timeout(3600)
 @pytest.mark.parametrize("id", soak_except(LEVELS, "march-at-dawn"))
 def test_a_bot_that_makes_single_edits_wins_at_most_the_first_night(id):

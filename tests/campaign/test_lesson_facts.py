@@ -266,6 +266,7 @@ def test_only_a_seat_from_the_majority_decides_every_tent() -> None:
             assert {end.now.decisions[p] for p in loyal} == {order if seat == 3 else RETREAT}
 
 
+@pytest.mark.soak
 def test_a_close_vote_is_not_enough_beside_a_hasty_friend() -> None:
     at = playing("three-all", 2)
     ends = {seat: every_end(at, at.dispatch(at.begin(), {0: f"L{seat}"})) for seat in range(1, 6)}

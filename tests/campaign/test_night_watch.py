@@ -20,6 +20,7 @@ FILE = files("levels") / "campaign/04-the-silent-general/night-watch.toml"
 CALM, ARCHER, EXPERT, FOG, WINTER, FUNERAL = nights_in(source_of(FILE.read_bytes(), FILE.name))
 
 
+@pytest.mark.soak
 def test_only_holding_a_letter_to_anna_buries_her_and_each_miss_gets_a_comment():
     calm, wins = play(World(FUNERAL.setups[0], FUNERAL.solution)), set()
 

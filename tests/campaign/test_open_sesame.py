@@ -86,6 +86,7 @@ def with_lie(night, trace, lie, at=None):
     return trick.applied_to(trace)
 
 
+@pytest.mark.soak
 def test_the_back_gate_opens_only_if_it_asks_first():
     calm = play(BACK_GATE.verdict(BACK_GATE.opening(NAP.solution)).attack.world)
     late = with_lie(BACK_GATE, calm, "OPEN 1 (CS) to Titus")
@@ -95,6 +96,7 @@ def test_the_back_gate_opens_only_if_it_asks_first():
     assert "It named nobody" in diagnose(BACK_GATE, with_lie(BACK_GATE, early, "YES yak (CS) to Titus")).cause
 
 
+@pytest.mark.soak
 def test_the_expert_stops_a_plain_reflection_but_not_one_by_way_of_the_other_gate():
     trace = play(EXPERT.verdict(EXPERT.solution).attack.world)
     for lie, wins, comment in (

@@ -79,7 +79,7 @@ def test_the_denial_that_is_blamed_is_the_one_that_prevented_a_burial():
     check_gossip(session)
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.soak
 @pytest.mark.parametrize("tries", [10, soak(200)])
 @pytest.mark.parametrize("stage", [1, 2])
 def test_a_failed_rumour_is_explained_by_its_suspicions(stage, tries):

@@ -19,6 +19,7 @@ general, on REFUSED(rank):
 """
 
 
+@pytest.mark.soak
 def test_a_long_duel_refutes_a_last_ballot_far_beyond_the_bounds():
     program = program_of(text_of(LAST_BALLOT, "orders.txt"), nights_of(shipped().level("scribes"))[6])
     search = AsynchronousSearch(World(program.night.setups[0], program.orders), DEFAULT_LIMITS, 0)

@@ -76,6 +76,7 @@ def test_a_saved_undo_that_changed_nothing_visible_replays_as_it_was_played():
     assert session.run.now.picks == ("crash S1",)
 
 
+@pytest.mark.soak
 def test_a_game_with_undos_replays_to_the_same_position():
     records = []
     level = opened("figure-eight", 1).level

@@ -170,6 +170,7 @@ class TestTheoremsOnRandomTraitors:
         run = say(om(n, m, order, traitors), reference.random_words(n, m, traitors, seed))
         assert broken(run) == set()
 
+    @pytest.mark.soak
     @settings(max_examples=scaled(10), deadline=None)
     @given(st.sets(st.integers(0, 9), min_size=3, max_size=3), SEED, ORDER)
     def test_theorem_1_for_ten(self, where: set[int], seed: int, order: str) -> None:

@@ -110,6 +110,7 @@ async def test_storage_warning_is_shown(small_app: Make) -> None:
 # The briefing and the bet.
 
 
+@pytest.mark.soak
 async def test_enter_places_the_selected_bet(small_app: Make) -> None:
     app = small_app(start="lies")
     async with app.run_test(size=SMALL) as pilot:
@@ -118,6 +119,7 @@ async def test_enter_places_the_selected_bet(small_app: Make) -> None:
         assert match_of(app).bet_place == 1
 
 
+@pytest.mark.soak
 async def test_bet_is_picked_and_confirmed_with_the_mouse(small_app: Make) -> None:
     app = small_app(start="lies")
     async with app.run_test(size=SMALL) as pilot:
@@ -165,6 +167,7 @@ async def test_a_key_that_does_nothing_says_why(small_app: Make) -> None:
         assert status(app) == match_of(app).refusal("forge")
 
 
+@pytest.mark.soak
 async def test_a_table_has_no_worlds_to_compare(small_app: Make) -> None:
     app = small_app(level=shipped().level("count-the-notes"))
     async with app.run_test(size=SMALL) as pilot:
@@ -283,6 +286,7 @@ async def test_enter_after_a_loss_goes_back_instead_of_to_the_next_level(small_a
         assert match_of(app).status == "playing"
 
 
+@pytest.mark.soak
 async def test_enter_after_the_last_level_returns_to_the_campaign(small_app: Make) -> None:
     home = MemoryHome(dict.fromkeys(PACK.ids, 2), **{"lesson-end": True})
     app = small_app(start="lies", home=home)
@@ -338,6 +342,7 @@ async def test_terminal_below_60x20_shows_a_notice_and_keeps_the_game(small_app:
         assert match_of(app).drafts == {1: "retreat"}
 
 
+@pytest.mark.soak
 async def test_a_terminal_that_is_too_small_from_the_start_says_so(small_app: Make) -> None:
     app = small_app()
     async with app.run_test(size=(40, 10)) as pilot:

@@ -67,6 +67,7 @@ async def test_after_the_last_required_level_an_optional_one_can_be_chosen(monke
         assert app.screen.match.level.id == left[-1]
 
 
+@pytest.mark.soak
 def test_plain_mode_prints_the_summary_once() -> None:
     out, home, pack = io.StringIO(), MemoryHome(road(but="reliable")), PACK
     number = [card.id for card in numbered_cards(pack)[0]].index("reliable") + 1

@@ -77,6 +77,7 @@ def test_plain_mode_prints_the_summary_after_the_last_level() -> None:
     assert "You earned 9 of 12 stars. Next: March at dawn." in text
 
 
+@pytest.mark.soak
 def test_plain_campaign_prints_the_summary_once() -> None:
     out, home, pack = io.StringIO(), MemoryHome(ALL_BUT_A_SHORT_ONE), shipped()
     number = [card.id for card in numbered_cards(pack)[0]].index("last-word") + 1

@@ -37,6 +37,7 @@ async def check(you: Player, level) -> tuple[str, list[str]]:
     return label, list(names.values())
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("id", "named"), [("three-tents", 3), ("three-all", 1)])
 async def test_the_footer_names_as_many_as_fit_and_all_three_are_shown_together(tmp_path, id, named):
     async with player(tmp_path) as you:

@@ -74,6 +74,7 @@ def test_every_command_gets_a_response_in_every_mode(match: str) -> None:
     assert ("This only works in the war room." in out.getvalue()) == (match == "level")
 
 
+@pytest.mark.soak
 @pytest.mark.usefixtures("number_claims")
 def test_a_claim_is_argued_with_a_number() -> None:
     out, _ = played("1\nimpossible\nmany\n7\nimpossible\n4\n", "three-all")

@@ -261,6 +261,7 @@ async def test_a_film_frame_and_a_text_replace_the_scene_and_the_hand(play):
         assert you.shown() == before
 
 
+@pytest.mark.soak
 async def test_selecting_a_choice_draws_the_scene_once_and_keeps_the_layout(play):
     async with play() as you:
         layout = you.board.laid

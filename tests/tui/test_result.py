@@ -81,6 +81,7 @@ async def test_any_key_skips_a_film_and_letter_keys_also_act(play, key, turns):
         assert not you.screen.animator.running
 
 
+@pytest.mark.soak
 async def test_the_timer_needs_motion_and_a_local_terminal_and_stops_when_late(play, monkeypatch):
     now = 0.0
     monkeypatch.setattr(animator_module, "TICK", 1000)
@@ -165,6 +166,7 @@ async def test_a_loss_can_be_retried_on_the_same_board(play, key, turns):
         assert (you.screen, screen.result, len(you.match.run.picks)) == (screen, None, turns)
 
 
+@pytest.mark.soak
 async def test_the_headline_does_not_wait_for_the_oracle(play, monkeypatch):
     real, release = Session.compute_step, Event()
 

@@ -106,6 +106,7 @@ async def test_the_animated_opening_shows_orders_being_broken_and_repaired() -> 
         assert text not in first
 
 
+@pytest.mark.soak
 async def test_app_crash_propagates_from_the_screenshot() -> None:
     async def crash() -> None:
         async with studio((80, 24)) as there:

@@ -64,6 +64,7 @@ async def test_every_undo_undoes_something(stage, tmp_path):
             await someone.app.pop_screen()
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("stage", [("the-fourth-general", 1), ("by-hand", 1)])
 async def test_undoing_a_selection_is_reported(stage, tmp_path):
     async with player(tmp_path) as someone:
@@ -74,6 +75,7 @@ async def test_undoing_a_selection_is_reported(stage, tmp_path):
         assert someone.says(f"Undone: {title}.")
 
 
+@pytest.mark.soak
 async def test_the_last_hint_follows_the_three_hints_of_the_level_file(tmp_path):
     async with player(tmp_path) as someone:
         await someone.app.push_screen(PlayScreen(opened("another-round", 2)))

@@ -133,6 +133,7 @@ async def test_unchanged_file_is_not_reloaded(
         assert app.screen.board.story.startswith("All that he needs")
 
 
+@pytest.mark.soak
 async def test_briefly_missing_file_is_tolerated(watch: Callable[[str], WatchingApp]) -> None:
     app = watch(LEVEL)
     async with app.run_test(size=SMALL) as pilot:
@@ -148,6 +149,7 @@ async def test_briefly_missing_file_is_tolerated(watch: Callable[[str], Watching
         assert isinstance(app.screen, PlayScreen)
 
 
+@pytest.mark.soak
 async def test_file_may_start_out_invalid_or_missing(
     watch: Callable[[str], WatchingApp],
 ) -> None:

@@ -164,6 +164,7 @@ def ends(model: Rounds) -> list[Configuration]:
     return [run.now for run in runs]
 
 
+@pytest.mark.sample(every=4)
 @pytest.mark.parametrize(
     ("share", "formula", "blocks"),
     [(10, "nakamoto", 5), (30, "nakamoto", 24), (10, "exact", 6), (30, "exact", 32)],
@@ -400,6 +401,7 @@ def test_reliable_broadcast_relays_what_it_receives() -> None:
     assert [row[1:] for row in verdicts(found)] == [("broken", 1), ("holds", None)]
 
 
+@pytest.mark.soak
 def test_minimality_is_not_claimed_for_mixed_measures() -> None:
     """An asynchronous search also counts steps, so its attack may not be the cheapest."""
     plan = Plan.of("remote-call", style="at-most-once", tries=3, table="atomic")

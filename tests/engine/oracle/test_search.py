@@ -316,6 +316,7 @@ class Clock(Machine):
 
 
 class TestInfiniteRuns:
+    @pytest.mark.soak
     def test_a_cycle_leaves_a_final_state_property_unknown(self) -> None:
         model = Asynchronous(Clock(None), (None, None))
         found = checked(ask(model, "decided", {"scheduler"}, "steps"))

@@ -175,6 +175,7 @@ def best(answers: list[Answer]) -> int | None:
     return min((found.cost for found in answers if found.cost is not None), default=None)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("default", [soak(RETREAT), (RETREAT, ATTACK, RETREAT, ATTACK, ATTACK, RETREAT)])
 def test_six_generals_cost_as_much_as_the_best_traitor_set(default: Any) -> None:
     depths, verdicts = ((1, 2) if default == RETREAT else (1,)), set()

@@ -319,6 +319,7 @@ def test_the_schema_for_editors_names_every_key() -> None:
     assert '"break_"' not in text
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(("path", "formats"), [("else", [1]), ("then else then", [1, 2]), ("then then", [2])])
 def test_the_schema_has_the_formats_of_each_form(path, formats) -> None:
     form = reduce(getitem, path.split(), schema())

@@ -161,6 +161,7 @@ def test_other_changes_still_reject_a_game(id, old, new):
     assert attempt(win(id), level).verdict == "other-level"
 
 
+@pytest.mark.soak
 def test_the_order_of_settings_and_the_given_setting_are_part_of_the_identity():
     level = sample("march-at-dawn")
     data = deepcopy(dict(level.data))
@@ -270,6 +271,7 @@ def test_a_false_digest_does_not_pass_for_a_rewording(tmp_path, roster):
     assert [each.verdict for each in graded.attempts] == ["other-level"]
 
 
+@pytest.mark.soak
 def test_assigning_again_after_a_rewording_changes_nobodys_levels(tmp_path, roster):
     level = sample("march-at-dawn")
     for file in AssignmentFolder(tmp_path, pack_of(tmp_path / "week", level).pack, KEY, roster).files:

@@ -126,6 +126,7 @@ def test_homework_is_marked_by_weather_and_by_record_and_has_no_solution(play, m
     assert "holds in 1 of 2 weathers" in rows[2]["reason"]
 
 
+@pytest.mark.soak
 def test_plain_mode_says_so_if_no_hint_applies(play):
     assert run(["new", "pact", "--like", "treaty"]) == 0
     text = re.sub(

@@ -103,6 +103,7 @@ def sample_narrator(name):
     return narrator_of(rule(page_for(name), tidied(text_of(name))))
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     "name", soak_except(CAUSES, *(each for each in CAUSES if "treaty" in each), "road-wrong-no-new-ballot")
 )
@@ -110,6 +111,7 @@ def test_a_classic_mistake_is_named(name):
     assert re.search(CAUSES[name], sample_narrator(name).text)
 
 
+@pytest.mark.soak
 def test_a_repeated_vote_is_not_called_an_old_answer():
     text = treaty.STARTER.replace("votes = []", "votes = {}").replace(
         "votes.append(vote)", "votes[sender] = vote"
@@ -150,6 +152,7 @@ def test_a_run_in_which_no_handler_runs_can_be_shown(level):
     assert len(run.draw(told, 0, run.explanation(told), 78, 21, UNICODE).lines) == 21
 
 
+@pytest.mark.soak
 def test_a_jam_is_not_blamed_on_letters_that_it_cuts_off():
     text = "on start():\n    send(OTHERS, ECHO)\non ECHO():\n    send(OTHERS, ECHO)\n"
     told = narrator_of(rule(treaty.PAGE, text))

@@ -30,7 +30,7 @@ def _give_up_early(monkeypatch):
     monkeypatch.setattr(sharing, "MAX_STEPS", 300_000)
 
 
-@pytest.mark.parametrize("seeds", [range(30), soak(range(30, 4_000))], ids=str)
+@pytest.mark.parametrize("seeds", [range(12), soak(range(12, 4_000))], ids=str)
 def test_a_random_program_does_what_it_does_in_python_or_says_why_not(seeds):
     outcomes = Counter()
     for seed in sorted(set(seeds) - CHANGES_A_LATER_ITEM):
@@ -63,7 +63,7 @@ def mutated(random, text, words):
     return "".join(tokens)
 
 
-@pytest.mark.parametrize("seeds", [range(400), soak(range(400, 20_000))], ids=str)
+@pytest.mark.parametrize("seeds", [range(200), soak(range(200, 20_000))], ids=str)
 def test_a_mutated_protocol_runs_or_gets_a_message_at_one_of_its_lines(seeds):
     top = f"on PING(value):\n    x = value\n{HELPERS}"
     samples, words = [each.text for each in PAGE.file.protocol], TOKEN.findall("".join(STATEMENTS))
@@ -152,6 +152,8 @@ HUGE = {
 }
 
 
-@pytest.mark.parametrize("name", [soak(each) if each in ("aliases", "loops") else each for each in HUGE])
+@pytest.mark.parametrize(
+    "name", [soak(each) if each in ("aliases", "loops", "helpers", "handlers") else each for each in HUGE]
+)
 def test_a_huge_text_is_read_or_refused(name):
     assert _mistake_in(HUGE[name])

@@ -11,13 +11,9 @@ from tests.levels.page.treaty import COUNTS_COPIES, PAGE
 from tests.soak import soak_except
 
 QUICK = (
-    "road-right-paxos",
     "road-wrong-counts-copies",
-    "road-wrong-falls-silent",
     "road-wrong-cheats-after-the-bound",
     "treaty-right-lecture",
-    "treaty-wrong-acks-then-acts",
-    "treaty-wrong-gives-up-late",
     "treaty-wrong-signs-then-writes",
     "first-page-right-textbook",
     "first-page-wrong-no-memory",
@@ -59,6 +55,7 @@ def test_a_failing_run_has_only_the_steps_that_matter():
     assert sum(map(bool, map(attack.world.reaction, attack.states, attack.moves))) == 5
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("name", "weather"), [("treaty-wrong-one-ack-is-enough", "Storm"), ("treaty-wrong-no-disk", "Fever")]
 )

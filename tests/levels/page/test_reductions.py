@@ -129,6 +129,7 @@ def test_reductions_keep_all_that_the_goals_can_see(name, count, limit):
                 assert list(map(steps.visible, reached)) == list(map(steps.visible, locals)), reductions
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("count", "limit"), [(2, 2_000), soak(25, 8_000)])
 @pytest.mark.parametrize("name", [each for each in SAMPLES if each.startswith("road")])
 def test_an_optimistic_search_that_meets_no_conflict_misses_nothing(name, count, limit):
@@ -179,6 +180,7 @@ def test_a_cached_run_of_a_handler_is_the_same_as_a_new_one(name, monkeypatch):
     assert any(hits)
 
 
+@pytest.mark.sample(every=2)
 @SIZES
 @pytest.mark.parametrize("name", SAMPLES)
 def test_calm_runs_in_bulk_agree_with_single_ones(name, count, limit):
@@ -196,6 +198,7 @@ def test_calm_runs_in_bulk_agree_with_single_ones(name, count, limit):
             assert bulk.finishes(options) == (not any(map(single.failure, product(*options))))
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("count", [1, soak(6)])
 @pytest.mark.parametrize("name", soak_except(["road-right-phases", "road-right-chain"], "road-right-phases"))
 def test_the_local_graph_has_every_step_of_random_runs_at_full_size(name, count):

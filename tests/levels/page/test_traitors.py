@@ -103,6 +103,7 @@ def test_the_verdict_is_that_of_brute_force(variant: Variant) -> None:
     assert rule(PAGE, variant.text).verdict.holds is all(survives(variant, *each) for each in situations)
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("handler", "lie"),
     [
@@ -119,6 +120,7 @@ def test_a_traitor_sends_what_no_loyal_general_would(handler: str, lie: str) -> 
     assert f"sends only {lie}" in summary(rule(PAGE, f"{SILENT}\nlieutenant, on {handler}\n"))
 
 
+@pytest.mark.soak
 def test_there_is_no_bound_on_the_number_of_lies() -> None:
     counting = "lieutenant, on NAG():\n    nags = min(nags + 1, 9)\n    if nags == 9: retreat()\n"
     text = SILENT.replace("eager = set()", "eager = set()\n    nags = 0") + counting

@@ -141,6 +141,7 @@ def test_a_replay_of_an_unsolved_level_reveals_no_more_than_the_debrief() -> Non
     assert play.loss == 6
 
 
+@pytest.mark.soak
 def test_an_unwinnable_level_shows_a_losing_move_only_in_quiet_mode() -> None:
     moves: list[Any] = []
     match = LevelSession(earlier_level("three-all"), record=moves.append)

@@ -148,6 +148,7 @@ def mark(capsys, folder, game):
     return row[header.index("stars")], row[header.index("verdict")]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("short_orders", "stars"), [("false", "3"), soak("true", "2")])
 def test_a_pack_counts_lines_only_if_it_says_so(tmp_path, capsys, short_orders, stars):
     folder, file = handed_out(tmp_path, f"format = 2\nshort_orders = {short_orders}")
@@ -170,6 +171,7 @@ def test_long_orders_from_the_campaign_cost_nothing_in_an_old_pack(tmp_path, cap
     assert mark(capsys, folder, saved(home)) == ("3", "ok")
 
 
+@pytest.mark.soak
 def test_a_copy_without_solutions_knows_their_lengths(tmp_path):
     _, file = handed_out(tmp_path, "format = 2\nshort_orders = true\nmove_hints = false")
     level = open_pack(file).level("urn")

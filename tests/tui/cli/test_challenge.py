@@ -68,6 +68,7 @@ def test_om1_needs_four_generals_and_its_own_vote(cli: Cli, language: str) -> No
         assert all(f"`{key}`" in text(PAGE) for key in result)
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("name", soak_except(CHALLENGES, "two-generals", "three-generals"))
 def test_starters_run_and_fail_and_impossible_challenges_are_explained(cli: Cli, name: str) -> None:
     assert cli(name, "--starter", "my general.py")[0] == 0
@@ -112,6 +113,7 @@ def test_wrong_arguments_change_no_file(cli: Cli, arguments: str, message: str) 
     assert {path.name: path.read_text("utf-8") for path in Path().iterdir()} == {file: OM1}
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", soak("cp1252")])
 def test_file_is_accepted_as_students_save_it(cli: Cli, encoding: str) -> None:
     for neighbour in ("random.py", "json.py"):

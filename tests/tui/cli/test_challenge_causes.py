@@ -73,12 +73,14 @@ def test_error_in_an_imported_file_is_located(cli: Cli, module: str, source: str
     assert re.match(expected, error(cli, save(f"from {module} import decide\n{SAY}")))
 
 
+@pytest.mark.soak
 def test_a_decision_names_its_file_and_not_its_decorator(cli: Cli) -> None:
     save(FORGETFUL, "helper.py")
     out = cli("four-generals", save("from helper import *\nf = decide\ndecide = lambda *a: f(*a)"))[1]
     assert "G1 decides retreat (helper.py, line 7)" in out
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("statement", "cause"),
     [

@@ -73,7 +73,7 @@ def test_a_lecturers_level_works_as_a_file_and_in_a_pack(cli):
     assert "as in week.pack/vase.toml" in cli("week.pack", "0.txt")[2]
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.sample(every=6)
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [

@@ -48,6 +48,7 @@ def first_picks(run: Run) -> Mapping[str, int]:
     return {choice.owner: pick for choice, pick in reversed(list(picks))}
 
 
+@pytest.mark.soak
 def test_coin_is_independent_of_the_traitors_choice(file: Path) -> None:
     """Both results of the first coin flip occur with each of the traitor's three possible first messages."""
     missing = {(coin, lie) for coin in range(2) for lie in range(3)}

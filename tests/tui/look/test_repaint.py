@@ -93,6 +93,7 @@ def test_random_frames_look_the_same():
         assert short.cells == original.cells
 
 
+@pytest.mark.soak
 @pytest.mark.usefixtures("ordered_keys")
 async def test_a_game_looks_the_same_in_less_than_half_the_bytes(small_app, monkeypatch):
     original, short, sizes = Terminal(), Terminal(), []

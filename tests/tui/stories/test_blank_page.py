@@ -160,7 +160,7 @@ async def test_a_mistake_is_marked_at_its_line_until_it_is_fixed(tmp_path):
         ("\tb\x1b[31m\r\n", [], "    b[31m\n"),
     ],
 )
-@pytest.mark.sample(every=3)
+@pytest.mark.sample(every=6)
 async def test_the_editor_indents_like_python(text, keys, result, tmp_path):
     async with treaty(tmp_path) as you:
         await you.press("enter")
@@ -170,6 +170,7 @@ async def test_the_editor_indents_like_python(text, keys, result, tmp_path):
         assert you.screen.editor.text.replace("\N{REPLACEMENT CHARACTER}", "") == result
 
 
+@pytest.mark.soak
 async def test_else_is_unindented_after_a_name_that_contains_if(tmp_path):
     async with treaty(tmp_path) as you:
         await you.press("enter")

@@ -34,6 +34,7 @@ async def test_u_with_caps_lock_is_distinguished_from_undo(tmp_path: Path) -> No
         assert traitor.sentence == "There is nothing to redo; u undoes. Is Caps Lock on?"
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("letter", "said"),
     [

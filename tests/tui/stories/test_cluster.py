@@ -57,6 +57,7 @@ async def test_time_can_be_paused_stepped_rewound_and_branched(tmp_path):
         assert "takes a client request" in you.sentence
 
 
+@pytest.mark.soak
 async def test_the_mouse_pokes_and_drops(tmp_path):
     async with live(tmp_path) as you:
         await you.settled()
@@ -76,6 +77,7 @@ async def test_the_mouse_pokes_and_drops(tmp_path):
         assert not clock.running
 
 
+@pytest.mark.soak
 async def test_the_clock_waits_for_the_traitor_who_can_also_add_messages(tmp_path):
     async with live(tmp_path, "broadcast-traitor") as you:
         await you.settled()

@@ -209,6 +209,7 @@ def test_only_the_traitor_of_a_cluster_can_turn_honest(id):
         Sandbox(situation(id).setting).play(moves.BeHonest())
 
 
+@pytest.mark.soak
 async def test_a_button_makes_the_traitor_honest_which_is_saved_and_undone(tmp_path):
     async with player(tmp_path, setting=situation("pbft-traitor").setting) as you:
         await you.settled()

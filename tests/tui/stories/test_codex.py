@@ -37,6 +37,7 @@ async def test_typing_searches_and_enter_opens_a_level() -> None:
         assert app.screen.match.level.id == "the-bridge"
 
 
+@pytest.mark.soak
 async def test_escape_leaves_the_levels_then_the_search_then_the_codex() -> None:
     async with studio((80, 24)) as there:
         app, pilot = there.app, there.pilot
@@ -70,6 +71,7 @@ async def test_the_help_leads_from_a_board_to_its_entry_and_back(
         assert app.screen is board
 
 
+@pytest.mark.soak
 async def test_won_level_shows_its_idea() -> None:
     async with studio((120, 36), home=MemoryHome({"crashed-or-slow": 2})) as there:
         await there.pilot.press("c", *"detector")

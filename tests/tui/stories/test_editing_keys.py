@@ -1,5 +1,7 @@
 """Space, enter and the arrows do what a new player expects."""
 
+import pytest
+
 from tests.tui.stories.player import player
 from tests.tui.stories.reference_keys import routes
 
@@ -27,6 +29,7 @@ async def test_space_offers_the_opposite_order_first_and_arrows_change_nothing(t
             assert you.match.drafts == before
 
 
+@pytest.mark.soak
 async def test_space_on_the_chosen_option_selects_the_next(tmp_path):
     async with player(tmp_path, start="broken-wax") as you:
         first, second, *_ = you.panel.choices
@@ -65,6 +68,7 @@ async def test_undo_and_redo_select_what_they_change(tmp_path):
         assert you.chosen == changed[1], "undoing a round selects its last change"
 
 
+@pytest.mark.soak
 async def test_undoing_a_fault_selects_its_letter(tmp_path):
     async with player(tmp_path, start="duelling-proposers") as you:
         start = you.chosen

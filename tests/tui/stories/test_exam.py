@@ -75,6 +75,7 @@ async def test_the_palette_opens_an_exam(tmp_path: Path) -> None:
         assert student.match.level.exam
 
 
+@pytest.mark.soak
 async def test_numbered_exam_resumes_where_it_left_off(tmp_path: Path) -> None:
     level = campaign.shipped().level("exam-17")
     async with player(tmp_path, level=level) as student:

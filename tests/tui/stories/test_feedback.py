@@ -66,6 +66,7 @@ async def test_a_refused_move_says_why(tmp_path: Path) -> None:
         assert someone.sentence == "At most 2 of these can be delayed."
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("where", "keys"), [("four-computers/3", "enter"), ("secure/2", "space enter")])
 async def test_unfinished_marks_are_not_submitted(where: str, keys: str, tmp_path: Path) -> None:
     async with playing(where, tmp_path) as someone:
@@ -81,6 +82,7 @@ async def test_the_first_board_does_not_show_the_answer(id: str, tmp_path: Path)
         assert SPOILERS[id] not in someone.shown()
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("id", soak_except(PLANS, "twenty-envoys"))
 async def test_the_picture_stays_in_place_while_plans_are_tried(id: str, tmp_path: Path) -> None:
     async with playing(id, tmp_path) as someone:

@@ -24,6 +24,7 @@ async def test_the_help_key_closes_the_help_and_esc_then_leaves(
         assert isinstance(somebody.screen, CampaignScreen)
 
 
+@pytest.mark.soak
 async def test_home_and_end_scroll_the_help(tmp_path: Path) -> None:
     async with player(tmp_path) as somebody:
         await somebody.press("?")

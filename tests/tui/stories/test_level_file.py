@@ -24,6 +24,7 @@ def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path / "home"
 
 
+@pytest.mark.soak
 async def test_game_resumes_where_it_left_off(home: Path) -> None:
     mine = open_homework("mine.toml")
     async with player(home, pack=mine, level=mine.levels[0]) as author:

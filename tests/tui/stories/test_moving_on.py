@@ -1,5 +1,7 @@
 """After a right case, a key and a touch button let the player move on."""
 
+import pytest
+
 from tests.levels.session.test_practice import LEVEL, answer
 from tests.tui.stories.player import player
 from tui.web.page.buttons import buttons_of, disabled_keys
@@ -24,6 +26,7 @@ async def test_the_key_and_the_button_appear_after_a_right_case(tmp_path):
         assert you.says("You missed a star: you moved on before the end of a series.")
 
 
+@pytest.mark.soak
 async def test_moving_on_after_a_miss_does_not_bring_back_the_streak(tmp_path):
     async with player(tmp_path, (120, 36), start=LEVEL) as you:
         await you.press("i enter")

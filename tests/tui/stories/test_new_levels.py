@@ -58,6 +58,7 @@ async def test_an_unfinished_next_level_is_resumed(tmp_path: Path) -> None:
         assert somebody.says("your letters disagree")
 
 
+@pytest.mark.soak
 async def test_after_a_level_the_campaign_names_the_next_one(tmp_path: Path) -> None:
     for id in FIRST_LESSON[:-1]:
         play(Home(tmp_path), id, GO, WON).close()

@@ -29,6 +29,7 @@ async def test_nothing_to_send_ends_when_the_clock_waits_for_messages(tmp_path: 
         assert you.sentence.startswith("The clock waits for you")
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("key", "refusal"), [("request", "takes a client request"), ("drop", "none to drop")])
 async def test_a_refusal_in_the_cluster_lasts_until_the_key_would_work(
     tmp_path: Path, key: str, refusal: str

@@ -59,6 +59,7 @@ async def test_opening_move_shows_progress_and_can_be_cancelled(tmp_path: Path) 
     assert not list(tmp_path.glob("transcripts/*"))
 
 
+@pytest.mark.soak
 async def test_game_against_an_oracle_resumes_where_it_left_off(tmp_path: Path) -> None:
     async with player(tmp_path, setting=SETTING) as somebody:
         await somebody.settled()

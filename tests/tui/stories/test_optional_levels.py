@@ -43,6 +43,7 @@ async def test_a_key_or_its_button_shows_and_hides_the_optional_levels(tmp_path:
         assert "Twenty messengers" not in you.shown()
 
 
+@pytest.mark.soak
 async def test_an_unfinished_optional_level_is_listed_and_selected(tmp_path: Path) -> None:
     async with player(tmp_path, start="the-pedlar") as you:
         await you.press("x")

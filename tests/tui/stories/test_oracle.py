@@ -211,6 +211,7 @@ async def test_oracle_line_can_be_toggled(tmp_path: Path) -> None:
         assert "you asked whether you could still win" in traitor.result
 
 
+@pytest.mark.soak
 async def test_oracle_line_is_visible_with_a_one_line_goal(tmp_path: Path) -> None:
     async with at_the_tents(tmp_path) as traitor:
         await traitor.press("v enter")
@@ -295,6 +296,7 @@ async def test_missed_solution_can_be_watched_after_a_false_claim(tmp_path: Path
         assert [star.earned for star in traitor.screen.result.debrief.stars] == [True, False, False]
 
 
+@pytest.mark.soak
 async def test_level_help_omits_war_room_keys(tmp_path: Path) -> None:
     async with at_the_tents(tmp_path, (120, 60)) as traitor:
         await traitor.press("?")
@@ -339,6 +341,7 @@ async def test_escape_cancels_the_oracle_query_without_cost(tmp_path: Path, slow
         assert isinstance(traitor.screen, CampaignScreen)
 
 
+@pytest.mark.soak
 async def test_oracle_shows_its_progress(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
         picture = traitor.board.stage.region
@@ -368,6 +371,7 @@ async def test_keys_work_while_the_oracle_is_searching(tmp_path: Path, slow: Slo
         assert isinstance(traitor.screen, Notice)
 
 
+@pytest.mark.soak
 async def test_move_during_a_hint_search_is_applied_and_the_hint_is_for_the_new_position(
     tmp_path: Path, slow: Slow
 ) -> None:
@@ -408,6 +412,7 @@ async def test_oracle_line_updates_in_the_background_for_the_latest_position(
         assert "winnable, 1 more lie" in traitor.shown()
 
 
+@pytest.mark.soak
 async def test_a_claim_waits_for_the_oracle_and_moves_wait_for_the_claim(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
         await quick(traitor, "i enter")
@@ -432,6 +437,7 @@ async def test_cancelled_claim_costs_nothing(tmp_path: Path, slow: Slow) -> None
         assert (traitor.match.false_claims, at_the_board(traitor)) == (0, True)
 
 
+@pytest.mark.soak
 @pytest.mark.usefixtures("number_claims")
 async def test_cancelled_number_claim_is_withdrawn(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
@@ -456,6 +462,7 @@ async def test_a_loss_is_shown_at_once_and_undo_waits_for_the_review(tmp_path: P
         assert (traitor.match.status, traitor.match.run.picks) == ("playing", (1,))
 
 
+@pytest.mark.soak
 async def test_stepping_back_during_the_review_removes_the_result(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
         await quick(traitor, "1 enter enter")
@@ -479,6 +486,7 @@ async def test_leaving_stops_the_review_and_it_can_be_read_later(tmp_path: Path,
         assert traitor.screen.result.debrief.fatal is not None
 
 
+@pytest.mark.soak
 async def test_leaving_cancels_the_background_search(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
         await quick(traitor, "v enter")

@@ -33,6 +33,7 @@ async def test_winning_orders_are_saved_and_hold_as_a_file(tmp_path):
     assert [run(["challenge", "paymaster", f"paymaster-night-1{copy}.txt"]) for copy in ("", "-2")] == [1, 0]
 
 
+@pytest.mark.soak
 async def test_a_folder_that_cannot_be_written_is_reported(tmp_path, monkeypatch):
     def refuse(*_):
         raise PermissionError(13, "Permission denied")
@@ -87,6 +88,7 @@ async def test_the_cluster_tells_of_a_known_attack_and_one_key_replays_it(tmp_pa
         assert you.says("known to fail")
 
 
+@pytest.mark.soak
 async def test_an_attack_is_known_after_other_orders_have_run(tmp_path):
     async with player(tmp_path) as you:
         await you.play("paymaster")

@@ -48,7 +48,7 @@ async def test_enter_accepts_a_repaired_law_and_goes_on_to_the_world(tmp_path):
         assert you.says("Not yet")
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.sample(every=4)
 @pytest.mark.parametrize("stage", soak_except(STAGES, "retreat-to-be-safe 2", "instant 2", "three-tents 3"))
 async def test_arrows_undo_each_other_and_every_key_and_page_has_a_label_of_its_own(tmp_path, stage):
     async with player(tmp_path) as you:
@@ -75,6 +75,7 @@ def test_left_and_right_stay_in_their_row_of_a_chart():
     assert all(rows[at] == rows[to] for at, to in steps)
 
 
+@pytest.mark.soak
 async def test_seats_that_cannot_be_taken_say_so(tmp_path):
     async with player(tmp_path) as you:
         await show(you, at_stage("three-all", 2))
@@ -95,6 +96,7 @@ def test_a_marked_answer_shows_in_the_picture_without_colour(stage):
     assert picture() != before
 
 
+@pytest.mark.soak
 async def test_the_footer_follows_the_cursor_after_try_again(tmp_path):
     async with player(tmp_path, start="the-bridge") as you:
         await you.press("down down down down")
@@ -141,6 +143,7 @@ async def test_a_bridge_is_burnt_on_the_map_and_only_one_at_a_time(tmp_path):
             assert you.shown().count("burnt") == (burnt != "none")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("stage", "role"), [(1, "saboteur"), (2, "operator")])
 def test_a_player_who_defends_the_cluster_is_not_called_a_saboteur(stage, role):
     assert board_of(at_stage("figure-eight", stage)).header.seat == f"you: the {role}"

@@ -47,6 +47,7 @@ async def test_answering_and_skipping(keys: str, chosen: str, tmp_path: Path) ->
         assert you.match.step.position.node is node
 
 
+@pytest.mark.soak
 async def test_the_enter_after_a_prediction_is_not_ignored(tmp_path: Path) -> None:
     async with typist(tmp_path, level=level_of("twenty-envoys")) as you:
         await you.type("down 1 enter")

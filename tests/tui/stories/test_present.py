@@ -80,6 +80,7 @@ async def test_up_and_down_select_the_row_to_count(tmp_path: Path) -> None:
         assert shown.counts == (7, None, 40, 28)
 
 
+@pytest.mark.soak
 async def test_custom_keys_take_precedence_over_row_keys(tmp_path: Path) -> None:
     Home(tmp_path).save_settings({"key.onward": "enter,down"})
     async with player(tmp_path) as lecturer:
@@ -102,6 +103,7 @@ async def test_a_slide_remote_starts_blanks_and_turns_pages(tmp_path: Path) -> N
             assert lecturer.shown() == page
 
 
+@pytest.mark.soak
 async def test_custom_keys_take_precedence_over_the_remote(tmp_path: Path) -> None:
     Home(tmp_path).save_settings({"key.backward": "b", "key.onward": "f5", "key.palette": "ctrl+p"})
     async with player(tmp_path) as lecturer:
@@ -113,6 +115,7 @@ async def test_custom_keys_take_precedence_over_the_remote(tmp_path: Path) -> No
         assert (keys["onward"], keys["blank"], keys.get("start")) == ("F5", ".", None)
 
 
+@pytest.mark.soak
 async def test_help_lists_the_keys_of_the_remote(tmp_path: Path) -> None:
     async with player(tmp_path) as lecturer:
         await show(lecturer, "three-tents")
@@ -143,6 +146,7 @@ async def test_homework_cannot_be_presented(tmp_path: Path) -> None:
         assert student.sentence == "Homework cannot be presented to a class."
 
 
+@pytest.mark.soak
 async def test_vote_count_is_limited(tmp_path: Path) -> None:
     async with player(tmp_path) as lecturer:
         await show(lecturer, "the-order")

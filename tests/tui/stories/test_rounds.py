@@ -2,6 +2,8 @@
 
 from pathlib import Path
 
+import pytest
+
 from levels.format.earlier_versions import FOLDER
 from levels.format.load import load
 from tests.tui.stories.player import CampaignScreen, PlayScreen, player
@@ -19,6 +21,7 @@ async def test_round_starts_on_the_first_recipient(tmp_path: Path) -> None:
         assert traitor.chosen[1] == (4, 0)
 
 
+@pytest.mark.soak
 async def test_escape_closes_an_opened_panel_and_then_leaves(tmp_path: Path) -> None:
     async with player(tmp_path, start="shared-seals") as traitor:
         assert traitor.footer.get("esc") != "close"
@@ -57,6 +60,7 @@ async def test_tally_follows_the_table_cursor(tmp_path: Path) -> None:
         assert view.size == size
 
 
+@pytest.mark.soak
 async def test_undo_is_in_the_footer_only_when_available(tmp_path: Path) -> None:
     async with player(tmp_path, start="last-word") as city:
         await city.press("x enter")

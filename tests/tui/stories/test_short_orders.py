@@ -46,6 +46,7 @@ async def test_the_victory_leads_back_to_the_long_night_alone(tmp_path):
         assert you.stars == you.home.progress().stars("urn") == 3
 
 
+@pytest.mark.soak
 async def test_only_the_hint_that_gives_a_move_asks_first(tmp_path):
     async with player(tmp_path) as you:
         await you.play("urn")

@@ -59,6 +59,7 @@ async def typist(home: Path, **given: Any) -> AsyncIterator[Typist]:
         yield timed
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("gap", [0.05, 0.3])
 async def test_a_double_enter_opens_a_level_and_makes_a_move(tmp_path: Path, gap: float) -> None:
     async with typist(tmp_path) as you:
@@ -106,6 +107,7 @@ def test_other_keys_than_enter_repeat_within_a_screen() -> None:
     assert acting([5, *HELD], "right", opens=False) == len(HELD) + 2
 
 
+@pytest.mark.soak
 async def test_a_double_enter_places_no_bet(tmp_path: Path) -> None:
     async with typist(tmp_path, pack=earlier_pack("last-word"), lesson=()) as you:
         await you.type("enter", 5, 0.15)
@@ -153,6 +155,7 @@ async def test_escape_says_that_it_discards_the_waiting_keys(
         assert not you.match.drafts
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("gap", "status"), [(0.2, "lost"), (0.8, "playing")])
 async def test_enter_typed_ahead_skips_an_animation_and_acts(tmp_path: Path, gap: float, status: str) -> None:
     async with typist(tmp_path, start="last-word") as you:
@@ -179,6 +182,7 @@ async def test_a_fast_player_loses_no_key(tmp_path: Path) -> None:
         assert you.match.status == "between"
 
 
+@pytest.mark.soak
 async def test_a_double_click_places_no_bet(tmp_path: Path) -> None:
     async with typist(tmp_path, pack=earlier_pack("last-word"), lesson=()) as you:
         for gap, screen in ((5, BriefingScreen), (0.15, BriefingScreen), (5, PlayScreen)):
@@ -220,6 +224,7 @@ async def test_a_held_enter_answers_one_exam_question(tmp_path: Path) -> None:
         assert (len(you.match.run.picks), dict(you.match.drafts)) == (asked, {})
 
 
+@pytest.mark.soak
 async def test_text_can_be_typed_ahead_and_is_pasted_only_into_a_field(tmp_path: Path) -> None:
     async with typist(tmp_path) as you:
         await you.send(5, events.Paste("l\n\n"))
@@ -270,7 +275,7 @@ async def test_notice_lasts_until_the_next_non_modifier_key(tmp_path: Path) -> N
         assert you.sentence == "There is nothing to select below."
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.soak
 @pytest.mark.parametrize("key", ["j", "down"])
 async def test_a_notice_gives_way_to_the_story(tmp_path: Path, key: str) -> None:
     async with player(tmp_path, start="last-word") as you:

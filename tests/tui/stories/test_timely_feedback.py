@@ -39,6 +39,7 @@ def stake_after_a_move(game):
     return board_of(game).stake
 
 
+@pytest.mark.soak
 async def test_a_prediction_is_answered_when_its_stage_is_won(tmp_path):
     async with player(tmp_path, start="last-word") as you:
         await you.press("x enter enter 1 enter c enter x enter")
@@ -113,7 +114,7 @@ def test_the_first_hint_says_more_than_the_free_text_after_a_failure():
             assert not hints or len(words(hints[0].text) - words(free)) >= 3, (level.id, number + 1)
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.soak
 @pytest.mark.parametrize(("id", "stage"), [("echo-ready", 2), ("crashed-or-slow", 1)])
 async def test_the_claim_is_offered_only_after_a_failed_try(tmp_path, id, stage):
     async with player(tmp_path) as you:

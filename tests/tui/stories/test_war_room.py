@@ -265,6 +265,7 @@ async def test_starting_with_an_invalid_setup_focuses_the_error(tmp_path: Path) 
         assert somebody.sentence == screen.desk.here.error
 
 
+@pytest.mark.soak
 async def test_property_status_is_shown_above_a_long_list(tmp_path: Path) -> None:
     async with player(tmp_path) as somebody:
         await to_the_desk(somebody, "pbft")
@@ -282,6 +283,7 @@ def test_long_verdict_wraps_under_the_property_name() -> None:
     assert len(Typesetter(90, ASCII).promise(promise)) == 1
 
 
+@pytest.mark.soak
 async def test_war_room_help_omits_unavailable_commands(tmp_path: Path) -> None:
     async with player(tmp_path, size=(120, 60)) as somebody:
         await to_the_desk(somebody, "oral-messages")

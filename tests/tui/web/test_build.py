@@ -132,6 +132,7 @@ def test_second_build_needs_no_client_and_is_identical(monkeypatch):
     assert site() == first
 
 
+@pytest.mark.soak
 def test_only_a_damaged_cache_entry_is_downloaded_again():
     assert page() == 0
     first = site()
@@ -164,6 +165,7 @@ def test_failed_download_leaves_no_site(capsys, damage, message):
     assert os.listdir("cache") == ["pyodide-1.0.tgz"]
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     "login", ["http://ada:secret", "http://secret", "http://ada:secret @/secret", "ada:secret"]
 )
@@ -196,6 +198,7 @@ def test_other_files_are_never_replaced(capsys, path):
     assert (Path(path).read_text(), calls()) == ('{"files": []}', [])
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("path", ["site/.course.key", "site/vendor/ada.assignment"])
 def test_file_added_to_a_site_stops_the_build(capsys, path):
     assert page() == 0

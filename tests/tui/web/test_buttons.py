@@ -68,7 +68,7 @@ async def test_each_key_in_a_boards_footer_has_a_button(tmp_path, id):
                 assert (command.keys[0] in keys) == offered, command.id
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.soak
 @pytest.mark.parametrize("width", [60, 62])
 async def test_the_clusters_pokes_have_buttons_that_keep_their_places(tmp_path, width):
     async with player(tmp_path, size=(width, 24)) as you:
@@ -104,6 +104,7 @@ async def test_undo_keeps_its_place_and_follows_a_rebound_key(tmp_path):
         assert buttons_of(you.app).actions[0] == ("f9", "undo")
 
 
+@pytest.mark.soak
 async def test_the_palette_can_be_typed_in_and_confirmed(tmp_path):
     async with player(tmp_path) as you:
         await you.strike(enabled(you)["commands"])

@@ -62,6 +62,7 @@ async def test_a_resize_keeps_the_focus_the_cursor_and_the_widgets():
         assert list(app.query(PanelView)) == views
 
 
+@pytest.mark.soak
 async def test_an_open_page_stays_visible_when_the_terminal_shrinks():
     app = BoardApp(seven_tents())
     async with app.run_test(size=(120, 36)) as pilot:
@@ -163,6 +164,7 @@ async def test_the_focus_returns_to_the_scene_when_its_page_is_removed():
         assert [view for view in app.query(PanelView) if view.lit] == [first]
 
 
+@pytest.mark.soak
 async def test_hidden_panel_reappears_with_its_title():
     app = BoardApp(seven_tents())
     async with app.run_test(size=(80, 24)) as pilot:

@@ -63,6 +63,7 @@ class TestNeverDeciding:
         ("parity", 50): "-+--",
     }
 
+    @pytest.mark.sample(every=3)
     @pytest.mark.parametrize(("coin", "rounds"), [soak(*case) if case[1] == 50 else case for case in NEVER])
     @pytest.mark.parametrize("crashes", [0, 1])
     def test_verdicts_for_three_generals(self, coin: Coin, rounds: int, crashes: int) -> None:
@@ -104,6 +105,7 @@ class TestNeverDeciding:
         replays(question, found)
         assert answer(asked(Run(army("RAAAA", "parity", 50, 2)), measure=None)).verdict == "impossible"
 
+    @pytest.mark.soak
     @settings(max_examples=scaled(25))
     @given(
         st.text("AR", min_size=3, max_size=4),

@@ -63,6 +63,7 @@ class TestTheTable:
             found = valences(army("".join(inputs), coin, crashes=1), army("".join(inputs), coin).initial())
             assert shown(found.now) == self.RULES[coin][inputs.count("A")]
 
+    @pytest.mark.sample(every=4)
     @pytest.mark.parametrize("coin", COINS)
     @pytest.mark.parametrize(("n", "f"), [(n, f) if n < 6 else soak(n, f) for n, f in SIZES])
     def test_both_graphs_agree_on_fresh_rounds(self, n: int, f: int, coin: Coin) -> None:
@@ -156,6 +157,7 @@ class TestAgainstFullSearch:
                     after = graph[node][letter.sender, letter.receiver, letter.payload]
                 assert found == frozenset().union(*(truth[then] for then in after))
 
+    @pytest.mark.soak
     def test_a_valence_is_the_union_of_its_successors(self) -> None:
         """A second method for the fixpoint: a node is bivalent if both decisions are reachable from it."""
         _, graph, truth = all_positions("RRA", "fair", 1, 1)

@@ -179,6 +179,7 @@ def test_crashes_match_brute_force() -> None:
         assert cheapest(worlds_) == {key: cost for key, cost in best.items() if key[0] == view}
 
 
+@pytest.mark.soak
 def test_it_finds_the_traitors_of_phase_king() -> None:
     """One traitor equivocates."""
     king = machine("phase-king", generals=5, faults=1)
@@ -207,6 +208,7 @@ def test_the_search_limit_is_respected() -> None:
     assert (found.complete, found.traitor_sets) == (False, None)
 
 
+@pytest.mark.soak
 def test_a_stopped_search_keeps_the_confirmed_traitor_sets() -> None:
     """The possible sets are known before all their worlds are."""
     model = sealed(6, 1, (0, 5))

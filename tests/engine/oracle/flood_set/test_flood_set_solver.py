@@ -74,6 +74,7 @@ class TestSmall:
                     for about, wanted in product(PROMISES[kind], (True, False)):
                         same_as_the_search(asked(army(kind, inputs, f, rounds), about, wanted))
 
+    @pytest.mark.soak
     @pytest.mark.parametrize("kind", soak_except(KINDS, "flood-set"))
     @pytest.mark.parametrize(("n", "f"), [soak(3, 2), (4, 1)])
     def test_attacks_on_larger_models(self, kind: str, n: int, f: int) -> None:
@@ -99,7 +100,7 @@ class TestSmall:
             for about, wanted in product(PROMISES[kind], (True, False)):
                 same_as_the_search(asked(army(kind, inputs, 1, 2, 3), about, wanted))
 
-    @pytest.mark.sample(every=2)
+    @pytest.mark.soak
     @pytest.mark.parametrize("kind", KINDS)
     @pytest.mark.parametrize(
         ("inputs", "f", "rounds"), [((R, A, A), 1, 1), soak((R, A, A), 1, 2), ((R, A), 1, 2)]
@@ -137,6 +138,7 @@ def test_from_any_position_it_agrees_with_the_search(data: st.DataObject) -> Non
     same_as_the_search(asked(run, about, data.draw(st.booleans())))
 
 
+@pytest.mark.soak
 @settings(max_examples=scaled(60), deadline=None, derandomize=True)
 @given(st.data())
 def test_witnesses_for_large_models_replay(data: st.DataObject) -> None:

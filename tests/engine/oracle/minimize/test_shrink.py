@@ -175,7 +175,7 @@ def test_the_outcome_is_preserved_and_the_result_is_minimal(case: Play) -> None:
     assert reached(Run(whole.model, found.run.picks).now)
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "case", [soak(case) if "pbft" in case.name else case for case in PLAYS], ids=lambda case: case.name
 )

@@ -279,6 +279,7 @@ def scripts(fellow: int, n: int) -> st.SearchStrategy[Script]:
     )
 
 
+@pytest.mark.soak
 @settings(max_examples=scaled(150))
 @given(positions())
 def test_from_any_position_it_agrees_with_the_search(question: Question) -> None:

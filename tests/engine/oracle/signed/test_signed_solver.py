@@ -110,6 +110,7 @@ class TestClosedForms:
                             assert found.cost == {0: 1, 1: n - 1}.get(depth, n)
                         assert found.states <= 60
 
+    @pytest.mark.soak
     def test_the_choice_of_lieutenants_does_not_matter(self) -> None:
         for others in combinations(range(1, 7), 2):
             for order, least in ((ATTACK, 1), (RETREAT, 7)):

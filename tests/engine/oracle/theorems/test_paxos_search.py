@@ -159,12 +159,14 @@ class TestAgainstThePlainSearch:
         ours, plain = answered(question), search.answer(question)
         assert (ours.verdict, ours.cost) == (plain.verdict, plain.cost)
 
+    @pytest.mark.soak
     def test_crashes_and_restarts(self) -> None:
         faults = Faults(crashes=1, restarts=1)
         for about in PROMISES:
             question = ask(paxos(faults, (ATTACK,), acceptors=2), about, None)
             assert answered(question).verdict == search.answer(question, SearchLimits(10**5)).verdict
 
+    @pytest.mark.soak
     @settings(max_examples=scaled(25), deadline=None, derandomize=True)
     @given(
         st.integers(0, 10**6),

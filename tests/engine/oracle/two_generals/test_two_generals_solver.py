@@ -84,6 +84,7 @@ class TestSmall:
                 same_as_the_search(asked(run, about, wanted))
 
 
+@pytest.mark.soak
 @settings(max_examples=scaled(150), deadline=None, derandomize=True)
 @given(plans(), st.sampled_from([None, None, 1, 2, 3]), st.sampled_from([ATTACK, ATTACK, ATTACK, RETREAT]))
 def test_random_plans_agree_with_the_search(drawn: Plan, captures: int | None, wish: str) -> None:
@@ -131,6 +132,7 @@ def test_the_cost_is_the_minimum_over_all_captures(drawn: Plan) -> None:
     assert answer(asked(model)).cost == min(parted, default=None)
 
 
+@pytest.mark.soak
 @settings(max_examples=scaled(40), deadline=None, derandomize=True)
 @given(plans(40, 12))
 def test_witnesses_for_large_plans_replay_and_need_their_full_budget(drawn: Plan) -> None:
@@ -182,6 +184,7 @@ class TestClosedForms:
             chain = [(j % 2, j) for j in range(k)]
             assert answer(asked(plan(chain, (k // 2, (k + 1) // 2)))).cost == 1
 
+    @pytest.mark.soak
     def test_a_plan_of_hundreds_of_messages(self) -> None:
         """A comb: a chain of 128 and as many messages beside it."""
         chain = [(j % 2, j) for j in range(128)]

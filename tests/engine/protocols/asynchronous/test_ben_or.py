@@ -329,6 +329,7 @@ class TestValency:
             assert not endless((0, 0, 0), 1, rule)
             assert not endless((1, 1, 1), 1, rule)
 
+    @pytest.mark.soak
     def test_the_shortest_path_to_each_decision(self) -> None:
         """Inputs (0,0,1), rule `parity`: RETREAT takes at least 3 deliveries, ATTACK at least 7."""
         walk = Walk(BenOr(3, 1, "parity", rounds=3), (R, R, A), alike=((0, 1, 2), (1, 0, 2)), stop=True)

@@ -67,6 +67,7 @@ class TestTheVector:
             counts.append(len(ticks))
         assert max(counts) == ttl
 
+    @pytest.mark.soak
     def test_a_later_registration_means_longer_staleness(self) -> None:
         worst = {
             register: max(

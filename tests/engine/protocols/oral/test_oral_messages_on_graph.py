@@ -118,6 +118,7 @@ def by_definition(
 
 
 class TestDisjointPaths:
+    @pytest.mark.soak
     @settings(max_examples=scaled(150), deadline=None)
     @given(st.integers(3, 6), st.data())
     def test_the_disjoint_path_search_matches_brute_force(self, n: int, data: st.DataObject) -> None:
@@ -341,6 +342,7 @@ class TestVectors:
 
 
 class TestTheorem:
+    @pytest.mark.sample(every=4)
     @pytest.mark.parametrize("order", ORDERS)
     @pytest.mark.parametrize("traitor", range(6))
     def test_theorem_3_on_k33(self, traitor: int, order: str) -> None:

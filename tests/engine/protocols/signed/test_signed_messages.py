@@ -141,6 +141,7 @@ class TestMessageSets:
         assert sets in (None, sum(expected.values()))
         assert violations(expected) > 0 if broken is None else violations(expected) == broken
 
+    @pytest.mark.soak
     @pytest.mark.parametrize(
         ("m", "traitors", "histories", "sets"), [(3, (0, 1, 2), 164, 26_896), soak(2, (0, 1), 360, 129_600)]
     )

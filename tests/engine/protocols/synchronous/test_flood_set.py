@@ -272,6 +272,7 @@ class TestEarlyDeciding:
         assert verdict.why == "with no crash, G3 had not decided by round 1"
 
 
+@pytest.mark.soak
 @settings(max_examples=scaled(80))
 @given(st.data())
 def test_the_engine_and_the_enumeration_agree(data: st.DataObject) -> None:

@@ -164,6 +164,7 @@ class TestEveryBehaviour:
             found += count(n, 1, variant, (traitor,), all_orders(n - 1))
         assert found == Counter(expected)
 
+    @pytest.mark.sample(every=2)
     @pytest.mark.parametrize(
         ("variant", "n", "traitors"),
         [(2, 4, (1,)), (3, 3, (0,)), soak(2, 4, (2,)), soak(3, 3, (1, 2)), soak(2, 5, (4,))],
@@ -225,6 +226,7 @@ class TestCounterexamples:
         assert found.witness is not None
         assert decided(found.witness.now)[1:] in ("AAA", "RAA", "ARA", "AAR")
 
+    @pytest.mark.soak
     def test_all_can_decide_a_value_that_nobody_proposed(self) -> None:
         model = court(4, 1, 2, (R, R, R, R), (0,))
         found = explore(Run(model), lambda now: decided(now)[1:] == "AAA")

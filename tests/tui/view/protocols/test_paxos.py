@@ -203,7 +203,7 @@ def test_every_claim_holds_in_random_runs(mutant):
     assert {Says.OWN, Says.PREPARES, Says.CHOSE} <= seen_in_random_runs(mutant, range(2))
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("mutant", "kind"),
     [

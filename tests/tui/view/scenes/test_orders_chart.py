@@ -77,6 +77,7 @@ def style_at(line, x):
 each_level = pytest.mark.parametrize("level", soak_except(LEVELS, *LEVELS[::2]))
 
 
+@pytest.mark.sample(every=2)
 @each_level
 def test_named_steps_and_tricks_are_never_folded(level):
     for run in runs(level):
@@ -98,6 +99,7 @@ def test_named_steps_and_tricks_are_never_folded(level):
                 } <= (essential_steps(run, ""))
 
 
+@pytest.mark.sample(every=3)
 @each_level
 @pytest.mark.parametrize("glyphs", [UNICODE, ASCII], ids=["unicode", "ascii"])
 def test_each_letter_has_its_own_arrow_between_two_faces(level, glyphs):
@@ -159,6 +161,7 @@ def test_letters_leave_in_the_order_sent_and_before_what_their_sender_does_next(
                         assert not (is_deed and own[0].at > run.places[step] if own[0].at else False), y
 
 
+@pytest.mark.sample(every=4)
 @each_level
 def test_the_chart_scrolls_to_each_step_and_cuts_no_text(level):
     for run in runs(level):

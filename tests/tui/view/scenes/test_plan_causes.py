@@ -34,7 +34,7 @@ def drafted(where, drafts):
     return session
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.sample(every=6)
 @pytest.mark.parametrize(
     ("where", "drafts", "cause", "mark"),
     [

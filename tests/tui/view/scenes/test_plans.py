@@ -65,6 +65,7 @@ def test_army_grows_with_its_size_parameter() -> None:
     assert "L7 Septimus" in play("the-price", Draft(0, "8"))
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("level", "move", "verdict"),
     [

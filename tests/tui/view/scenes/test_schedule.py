@@ -115,12 +115,14 @@ def test_a_crash_splits_the_survivors():
     assert picture(scene).count("(x_x)") == 1
 
 
+@pytest.mark.soak
 def test_coins_show_all_possible_flips_but_no_result():
     text = picture(ending("toss-a-coin"))
     assert text.count("tosses a coin") == 3
     assert "AAA✓  AAR   ARA   ARR   RAA   RAR   RRA   RRR✓" in text
 
 
+@pytest.mark.soak
 def test_notes_are_whole_and_below_their_lifelines():
     scene = ending("the-scribe-who-slept")
     for size in ((80, 12), (80, 28)):
@@ -158,6 +160,7 @@ def test_the_loaf_shows_each_share():
     assert dora.notes == ("cut 1/2 (######......)", "among Bruno, Dora")
 
 
+@pytest.mark.soak
 def test_tokens_appear_only_with_leases():
     first, *_, last = scenes("the-bridge")
     assert "token" not in picture(first)
@@ -336,7 +339,7 @@ def test_a_duplicate_shows_the_release_that_overtook_it(late, lane):
     assert all(text in "".join(marked(scene)) for text in ("release", "forgets the news", "again"))
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.soak
 @pytest.mark.parametrize("level", ["the-scribe-who-slept", "written-in-pencil"])
 def test_a_day_that_does_not_fit_still_shows_its_refusals_and_results(level):
     session, random, seen = opened(level), Random(1), set()

@@ -149,6 +149,7 @@ class TestAgreement:
         assert found.found is None
         assert found.states == states
 
+    @pytest.mark.soak
     def test_relaying_needs_lossless_links(self) -> None:
         """A crash and one lost message together break reliable multicast."""
         found = breaking(group("reliable", crashes=1, captures=1), "agreement")
@@ -211,6 +212,7 @@ class TestViews:
         assert run.now.states[2].log == run.now.states[3].log == ()
         assert not why(run, "view-synchrony")
 
+    @pytest.mark.soak
     @given(st.integers(0, 10**6), st.sampled_from([(0,), (0, 1), (1, 1, 2)]), st.integers(2, 5))
     def test_random_schedules_of_larger_groups(
         self, seed: int, senders: tuple[int, ...], generals: int

@@ -329,6 +329,7 @@ class TestQuality:
             assert judged(model, run.now, "at-most-once").holds
             assert judged(model, run.now, "at-least-once").holds
 
+    @pytest.mark.soak
     def test_sequence_numbers_also_filter_duplicates(self) -> None:
         """Quality 1 with FIFO numbers delivers exactly once if one message is lost, on any link."""
         assert broken(market(Faults(captures=1), quality=1, ordering="fifo")) == set()
