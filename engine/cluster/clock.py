@@ -100,6 +100,15 @@ class Clock:
             raise LookupError(event)
         return self._settle(self._pick(moment, index))
 
+    def postpone(self, moment: Moment, serial: int, by: int) -> Moment:
+        """Make a message arrive later, and with it those that the model does not let overtake it."""
+        wire, flights = moment.now.wire, dict(moment.flights)
+        at, end = [each.serial for each in wire].index(serial), flights[serial].end + by
+        for each in wire[at:]:
+            if _precedes(wire[at], each, self.model.faults.fifo) and flights[each.serial].end < end:
+                flights[each.serial] = flights[each.serial]._replace(end=end)
+        return replace(moment, flights=flights)
+
     def answer(self, moment: Moment, option: int) -> Moment:
         """Make the player's pending choice."""
         choice = self._pending(moment)

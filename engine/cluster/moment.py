@@ -7,10 +7,13 @@ from typing import Any, Final, Literal, NamedTuple
 from engine.configuration import Configuration
 from engine.journal import Entry
 
-PokeKind = Literal["crash", "restart", "timeout", "request", "drop", "split", "heal"]
+PokeKind = Literal["crash", "restart", "timeout", "request", "drop", "split", "heal", "hold"]
 
 LEADER: Final = -1
 """In a poke, whichever process leads at that moment."""
+
+HOLD: Final = 300
+"""How much later a message arrives each time it is held back. Raft's longest election timeout is as long."""
 
 RECENT_POKES: Final = 20
 """How many pokes a moment keeps. A simulation makes no more, so that its last moment has its whole script."""
@@ -20,7 +23,7 @@ class Poke(NamedTuple):
     """An interference.
 
     Attributes:
-        target: a process, or for `drop` the serial number of a message.
+        target: a process, or for `drop` and `hold` the serial number of a message.
         groups: for `split`, the sides of the partition. All other processes form one more side.
     """
 

@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 
 from engine.actions import Crash, Expiry, Recovery, SchedulerEvent
 from engine.cluster.clock import Clock
-from engine.cluster.moment import LEADER, RECENT_POKES, ImpossiblePoke, Moment, Poke, TimedPoke
+from engine.cluster.moment import HOLD, LEADER, RECENT_POKES, ImpossiblePoke, Moment, Poke, TimedPoke
 from engine.fast_replace import replace
 from engine.machine import Machine
 
@@ -43,10 +43,12 @@ def poke(clock: Clock, moment: Moment, wanted: Poke) -> Moment:
     match made.kind:
         case "split" | "heal":
             return _split(moment, made.groups)
-        case "drop" if made.target in moment.flights and made.target not in moment.lost:
-            return replace(moment, lost=moment.lost | {made.target})
-        case "drop":
+        case "drop" | "hold" if made.target not in moment.flights or made.target in moment.lost:
             raise ImpossiblePoke(f"Message {made.target} is not on its way.")
+        case "drop":
+            return replace(moment, lost=moment.lost | {made.target})
+        case "hold":
+            return clock.postpone(moment, made.target, HOLD)
     try:
         return clock.fire(moment, _event(machine, moment, made))
     except LookupError:

@@ -132,8 +132,9 @@ class LiveOrders(Machine):
         )
 
     def properties(self) -> tuple[Property, ...]:
+        kept = "this run has not broken the goal “{}” so far"
         goals = (
-            Property(each.id, _KINDS[each.when], partial(self._judge, each), f"the goal “{each.id}” holds")
+            Property(each.id, _KINDS[each.when], partial(self._judge, each), kept.format(each.id))
             for each in self.setup.goals
         )
         return (

@@ -10,7 +10,13 @@ from levels.io.sanitize import clean
 
 KINDS: Final[tuple[PokeKind, ...]] = get_args(PokeKind)
 
-_SYNONYMS: Final = {"write": "request", "partition": "split", "cut": "split", "recover": "restart"}
+_SYNONYMS: Final = {
+    "write": "request",
+    "partition": "split",
+    "cut": "split",
+    "recover": "restart",
+    "delay": "hold",
+}
 
 
 def parse_poke(text: str, names: Sequence[str]) -> Poke:
@@ -23,9 +29,9 @@ def parse_poke(text: str, names: Sequence[str]) -> Poke:
         if rest:
             raise ValueError("heal joins the whole network again, so nothing may follow it")
         return Poke(kind)
-    if kind == "drop":
+    if kind in ("drop", "hold"):
         if not re.fullmatch(r"[0-9]{1,9}", rest):
-            raise ValueError("drop needs the number of a message, as in “drop 12”")
+            raise ValueError(f"{kind} needs the number of a message, as in “{kind} 12”")
         return Poke(kind, int(rest))
     if kind == "split" and re.search(r"\w ?[-–] ?\w", rest):
         one, other = names[0], names[-1]
@@ -60,4 +66,4 @@ def poke_text(poke: Poke, names: Sequence[str] = ()) -> str:
 
     if poke.kind in ("split", "heal"):
         return f"{poke.kind} {' | '.join(' '.join(map(name, group)) for group in poke.groups)}".strip()
-    return f"{poke.kind} {poke.target if poke.kind == 'drop' else name(poke.target)}"
+    return f"{poke.kind} {poke.target if poke.kind in ('drop', 'hold') else name(poke.target)}"

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from engine.cluster.moment import Moment, Poke
+from engine.cluster.moment import HOLD, Moment, Poke
 from levels.session import moves
 from levels.session.move_rules import Refused
 from levels.session.position import Position
@@ -30,10 +30,19 @@ def next_message(moment: Moment, process: int) -> int | None:
 
 def drop_text(position: Position, serial: int) -> str:
     """Name the message that is about to be dropped; "" if it has already arrived."""
+    return (named := _named(position, serial)) and f"{named} is dropped. Its sender cannot tell."
+
+
+def hold_text(position: Position, serial: int) -> str:
+    """Name the message that is about to be held back; "" if it has already arrived."""
+    return (named := _named(position, serial)) and f"{named} is held back, and will arrive {HOLD} ms later."
+
+
+def _named(position: Position, serial: int) -> str:
     machine = position.turns.protocol.machine
     for message in (each for each in moment_of(position).now.wire if each.serial == serial):
         route = f"from {machine.names[message.sender]} to {machine.names[message.receiver]}"
-        return f"“{machine.message_text(message.payload)}” {route} is dropped. Its sender cannot tell."
+        return f"“{machine.message_text(message.payload)}” {route}"
     return ""
 
 

@@ -20,15 +20,16 @@ def known_attack(position: Position) -> Trace | None:
     """The last run tonight in which the player has seen the orders on the board fail."""
     now = position.run.now
     states = (now, *(each.run.now for each in reversed(position.tree.entries())))
-    traces = (each.trace for each in states if each.phase == now.phase == "writing")
+    # A night that is won by an attack shows that attack.
+    traces = (each.trace for each in states if each is now or each.phase == now.phase == "writing")
     return next((each for each in traces if each and each.failure and each.world.orders == now.orders), None)
 
 
 def open_cluster(night: Night, orders: Orders, attack: Trace | None = None) -> Session:
     """The cast is that of the night's first enemy, and the player controls its traitors.
 
-    The cluster cannot replay a known `attack`, which may crash a process between two lines, hold a letter, copy
-    a seal or need another cast. It only tells the player of it.
+    The cluster cannot replay a known `attack`, which may crash a process between two lines, copy a seal or
+    need another cast. It only tells the player of it.
     """
     setup = night.setups[0]
     if night.attack_wins and night.earlier:

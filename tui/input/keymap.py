@@ -334,6 +334,8 @@ COMMANDS: tuple[Command, ...] = (
     _cluster("drop", "m", "Drop a message",
              "Drops the next message to or from the selected process, or the one selected in Messages. "
              "A click on a message drops it too."),
+    _cluster("hold", "z", "Hold a message back",
+             "Delays the next message to or from the selected process, or the one selected in Messages."),
     _cluster("lie", "l", "Send a message as the traitor",
              "Lists the messages that you can add as the traitor."),
     _cluster("send", "enter", "Send the traitor's messages", "Sends your messages as the traitor."),
@@ -359,7 +361,7 @@ COMMANDS: tuple[Command, ...] = (
     _orders("add-line", "a", "insert", "Insert a line",
             "Inserts a line above the selected one, or below one that you have just added."),
     _orders("remove", "x delete", "delete", "Delete the line, or capture the letter",
-            "Deletes the selected line. When you attack, it captures the selected letter."),
+            "Deletes the selected line. When you attack, it captures the letter, or takes back the lie."),
     _orders("line-up", "w shift+up", "move up", "Move the line up",
             "Moves the selected line up, or from the top into an earlier block."),
     _orders("line-down", "s shift+down", "move down", "Move the line down",

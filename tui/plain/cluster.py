@@ -24,7 +24,8 @@ from tui.view.game_board import board_of
 
 HELP: Final = """\
 Time: an empty line (until something changes), step (to the next event), wait 500, wait 2s.
-Pokes: write S1, crash S1, restart S1, timeout S1, split S1 S2 | S3, heal, drop 12. A name can be leader.
+Pokes: write S1, crash S1, restart S1, timeout S1, split S1 S2 | S3, heal, drop 12, hold 12.
+A name can be leader.
 History: back, forward, undo (the last poke), branch, again.
 Look: board (everything), inspect S1, inspect 12 (every field of a process or a message).
 As a traitor: lie, honest (from here on).
@@ -192,7 +193,7 @@ class PlainOrdersCluster(PlainCluster):
 
     _help = """\
 Time: an empty line (until something changes), step (to the next event), wait 500, wait 2s.
-Pokes: crash NAME, restart NAME, timeout NAME, split NAME, heal, drop 12.
+Pokes: crash NAME, restart NAME, timeout NAME, split NAME, heal, drop 12, hold 12.
 History: back, forward, undo (the last poke), branch, again.
 Look: board (everything), inspect NAME, inspect 12 (every field of a process or a message).
 As a traitor: lie, honest (from here on).

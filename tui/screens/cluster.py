@@ -212,7 +212,8 @@ class ClusterScreen(GameScreen):
 
     def _poke(self, kind: PokeKind, target: int | None = None) -> None:
         poke = Poke(kind, self._selected if target is None else target)
-        news = cluster_moves.drop_text(self.clock.step.position, poke.target) if kind == "drop" else ""
+        text = {"drop": cluster_moves.drop_text, "hold": cluster_moves.hold_text}.get(kind)
+        news = text(self.clock.step.position, poke.target) if text else ""
         self._play(moves.Interfere(poke_text(poke)), then=lambda: self.say(news, "gold") if news else None)
 
     def do_request(self) -> None:
@@ -231,13 +232,19 @@ class ClusterScreen(GameScreen):
         self._play(moves.Interfere(poke_text(cluster_moves.change_side(self.clock.moment, self._selected))))
 
     def do_drop(self) -> None:
+        self._poke_message("drop")
+
+    def do_hold(self) -> None:
+        self._poke_message("hold")
+
+    def _poke_message(self, kind: PokeKind) -> None:
         serial = self.view.selection.place if self._page == "messages" else None
         if self._page == INSPECT and isinstance(self._subject, Message):
             serial = self._inspected
         if serial := serial or self._next_message:
-            self._poke("drop", serial)
+            self._poke(kind, serial)
         else:
-            text = "No message to or from this process can arrive, so there is none to drop."
+            text = f"No message to or from this process can arrive, so there is none to {kind}."
             self.game.notices.show(self, text, about=lambda: (self.notice_state, self._next_message))
 
     @property

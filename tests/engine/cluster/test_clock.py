@@ -6,6 +6,8 @@ from random import Random
 import pytest
 
 from engine.agents import Loyal, Seeded
+from engine.cluster.moment import HOLD, Poke
+from engine.cluster.pokes import poke
 from engine.machine import Timing
 from engine.run import Run
 from levels.war_room import ready_made, setting_of_file
@@ -83,6 +85,21 @@ def test_a_timeout_also_fires_a_request_that_has_a_duration():
 
 
 @pytest.mark.soak
+@pytest.mark.parametrize("protocol", ["lamport-mutex", "raft"])
+def test_a_held_message_arrives_later_and_keeps_those_behind_it_on_a_fifo_link(protocol):
+    clock = clock_for(protocol, **SAFE[protocol])
+    moment, held = clock.start(), 0
+    for step in range(120):
+        if moment.now.wire and step % 7 == 0:
+            serial = moment.now.wire[0].serial
+            before, held = moment.flights[serial].end, held + 1
+            moment = poke(clock, moment, Poke("hold", serial))
+            assert moment.flights[serial].end == before + HOLD
+        moment = clock.run_until(moment, clock.next_time(moment) or moment.time)
+    assert held > 2
+    assert not moment.violations
+
+
 def test_a_loyal_nature_is_not_random():
     picks = []
     for seed in range(6):

@@ -47,6 +47,21 @@ def test_a_lost_answer_makes_a_clerk_without_a_check_pay_twice():
         assert [each.name for each in run(session, "drop 2").violations] == broken
 
 
+def test_a_held_answer_arrives_after_the_timer_and_the_clerk_pays_twice():
+    first = night("paymaster", 1)
+    session = open_cluster(first, first.wrong["a repeat is paid again"])
+    session.play(moves.RunTo(next_time(session.step.position)))
+    moment = run(session, "hold 2")
+    assert [each.name for each in moment.violations] == ["twice"]
+    assert moment.now.taken == 0
+
+
+def test_a_run_that_ends_without_meeting_a_goal_says_so_in_its_header():
+    first = night("paymaster", 1)
+    run(session := open_cluster(first, first.solution | {Block("client", "timer"): ()}), "drop 1")
+    assert board_of(session).header.par == "× goal missed"
+
+
 def test_a_restart_erases_memory_but_not_what_is_kept():
     for number, broken in ((3, ["twice"]), (6, [])):
         session = open_cluster(each := night("paymaster", number), each.solution)

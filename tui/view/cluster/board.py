@@ -39,7 +39,7 @@ LIES: Final = "lies"
 IN_WORDS: Final = "cluster"
 """The ID of the panel that replaces the picture in plain mode."""
 
-BUTTONS: Final[tuple[PokeKind, ...]] = ("request", "crash", "timeout", "split", "drop", "heal")
+BUTTONS: Final[tuple[PokeKind, ...]] = ("request", "crash", "timeout", "split", "drop", "heal", "hold")
 """The pokes below the picture. A click reports the index as the `node` of its spot."""
 
 _POKE_NEWS: Final = 150
@@ -156,6 +156,7 @@ def _buttons(details: Details, process: int) -> Buttons:
         "timeout": "time out" * any(p == process for p, _ in moment.timers),
         "split": _split_label(moment, process),
         "drop": "drop",
+        "hold": "hold",
         "heal": "heal" * any(moment.sides),
     }
     return Buttons(details.model.name(process), tuple(labels[kind] for kind in BUTTONS))

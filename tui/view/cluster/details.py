@@ -10,7 +10,7 @@ from operator import itemgetter
 from typing import Any, Final, Literal, NamedTuple
 from zlib import crc32
 
-from engine.cluster.moment import Change, Moment, Poke
+from engine.cluster.moment import HOLD, Change, Moment, Poke
 from engine.events import Message
 from engine.grammar import join_names
 from engine.journal import Entry
@@ -198,6 +198,8 @@ class Details:
             return f"Messages to and from {cut} are lost." if cut else "The network is whole again."
         if poke.kind == "drop":
             return f"Message {poke.target} is lost. Its sender cannot tell."
+        if poke.kind == "hold":
+            return f"Message {poke.target} is held back for {HOLD} ms."
         return f"{self.model.name(poke.target)} {_VERBS[poke.kind]}."
 
     def _named_groups(self, groups: Iterable[Iterable[int]]) -> str:
@@ -216,7 +218,12 @@ class Details:
     def _subject_and_verb(self, poke: Poke) -> tuple[str, str]:
         if poke.kind == "split":
             return "the network", f"cuts off only {self._named_groups(poke.groups)}"
-        other = {"heal": ("the network", "heals"), "drop": (f"message {poke.target}", "is lost")}
+        message = f"message {poke.target}"
+        other = {
+            "heal": ("the network", "heals"),
+            "drop": (message, "is lost"),
+            "hold": (message, "is held back"),
+        }
         return other.get(poke.kind) or (self.model.name(poke.target), _VERBS[poke.kind])
 
     def event_story(self, entry: Entry) -> str:

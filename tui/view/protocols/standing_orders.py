@@ -15,7 +15,21 @@ from tui.view.protocols.base import Presenter
 class OrdersDetails(Details):
     @property
     def while_unbroken(self) -> str:
+        if self._is_over and self._missed:
+            return "× goal missed"
         return "known to fail" if self._machine.broken else "nothing broken yet"
+
+    @property
+    def _is_over(self) -> bool:
+        moment = self.moment
+        return bool(moment.time or moment.pokes) and not (moment.flights or moment.timers or moment.now.crashed)
+
+    @property
+    def _missed(self) -> list[str]:
+        """What has gone wrong, if the run ends here."""
+        return [
+            each.why for each in self._machine.final_verdicts(self.model, self.moment.now) if not each.holds
+        ]
 
     @property
     def _machine(self) -> LiveOrders:
@@ -53,10 +67,9 @@ class OrdersDetails(Details):
             if broken:
                 return f"These very orders have already been broken: {broken} A calm run may not show it."
             return "These are your orders, live. You can do more to them here than tonight's enemy can."
-        if moment.flights or moment.timers or moment.now.crashed:
+        if not self._is_over:
             return super().story()
-        verdicts = self._machine.final_verdicts(self.model, moment.now)
-        failures = [each.why for each in moment.violations] + [each.why for each in verdicts if not each.holds]
+        failures = [each.why for each in moment.violations] + self._missed
         met = "This one run has met every goal" + ", but another has broken these orders" * bool(broken)
         return f"Nothing is left to happen. {failures[0] if failures else f'{met}.'}"
 
