@@ -10,7 +10,8 @@ from engine.standing_orders.search import verdict
 from engine.standing_orders.setup import Enemy
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain import diagnose
+from levels.standing_orders.explain import diagnose, steps_of
+from levels.standing_orders.victory import victory_runs
 from tests.levels.standing_orders.examples import against
 
 FRIEND, THIRD_ROUND, HORSES, VARUS = nights_of(shipped().level("chain-of-seals"))
@@ -23,20 +24,20 @@ def test_the_first_orders_beat_a_lone_traitor(traitor, wish):
     assert verdict([alone], FRIEND.solution).holds
 
 
-def reaction(machine, variables, kind, round_, order, seals):
+def reaction(machine, variables, round_, order, seals):
     letter = {"round": round_, "sender": "Titus", "order": order, "seals": seals}
-    lines = machine.run_block(machine.names.index("Primus"), variables, kind, letter)
+    lines = machine.run_block(machine.names.index("Primus"), variables, "ORDER", letter)
     return lines[-1].variables, any(line.commands for line in lines)
 
 
-@pytest.mark.parametrize("kind", ["ORDER", "NOTE"])
-def test_the_last_solution_accepts_r_different_signers_with_caesar_first(kind):
+def test_the_last_solution_accepts_r_different_seals_with_caesar_first():
     machine = machine_of(VARUS.setups[0], VARUS.solution)
     empty = machine.begin(machine.names.index("Primus"))
     chains = [each for n in range(1, 5) for each in product(("Caesar", "Titus", "Varus", "Sextus"), repeat=n)]
     for round_, seals in product(range(1, 5), chains):
-        after, _ = reaction(machine, empty, kind, round_, "attack", seals)
-        assert (after != empty) == (seals[0] == "Caesar" and len(set(seals)) >= round_), (round_, seals)
+        after, _ = reaction(machine, empty, round_, "attack", seals)
+        valid = seals[0] == "Caesar" and len(set(seals)) == len(seals) >= round_
+        assert (after != empty) == valid, (round_, seals)
 
 
 def test_only_the_first_two_different_orders_are_passed_on():
@@ -44,7 +45,7 @@ def test_only_the_first_two_different_orders_are_passed_on():
     for orders in product(("attack", "retreat", "feast"), repeat=4):
         variables, relayed = machine.begin(machine.names.index("Primus")), []
         for order in orders:
-            variables, sent = reaction(machine, variables, "NOTE", 2, order, ("Caesar", "Titus"))
+            variables, sent = reaction(machine, variables, 2, order, ("Caesar", "Titus"))
             relayed += [order] * sent
         assert relayed == list(dict.fromkeys(orders))[:2]
 
@@ -59,11 +60,12 @@ def test_the_general_rule_also_holds_with_fewer_traitors_and_rounds():
 @pytest.mark.parametrize(
     ("night", "design", "cause"),
     [
-        (THIRD_ROUND, "no count of signers", "Titus held his NOTE back until round 3"),
+        (THIRD_ROUND, "just one more round", "up his sleeve until round 3"),
+        (THIRD_ROUND, "ignore the last round", "had gone to bed early"),
+        (THIRD_ROUND, "check only the last round", "in round 2, sealed only by Caesar"),
+        (THIRD_ROUND, "always three signers", "it had only Caesar's seal on it"),
         (THIRD_ROUND, "any seals will do", "Caesar never said"),
-        (THIRD_ROUND, "one vote each", "already had a letter from him"),
-        (THIRD_ROUND, "the deadline moves with dawn", "in round 2, signed only by Caesar"),
-        (THIRD_ROUND, "seal, then look at the clock", "without counting it"),
+        (THIRD_ROUND, "seal, then check", "without counting it"),
         (HORSES, "each order once", "“attack”, “retreat” and “feast”"),
         (VARUS, "the rule for two traitors", "until round 4"),
         (VARUS, "a seal counts twice", "stamped the letter again"),
@@ -72,3 +74,10 @@ def test_the_general_rule_also_holds_with_fewer_traitors_and_rounds():
 )
 def test_a_failure_says_what_happened(night, design, cause):
     assert cause in diagnose(night, night.verdict(night.wrong[design]).attack).cause
+
+
+def test_the_second_win_shows_the_old_trick_fail():
+    [run] = victory_runs(THIRD_ROUND, THIRD_ROUND.solution, None)
+    steps = (step.fields for step in steps_of(run))
+    letters = [(step["round"], step["seals"]) for step in steps if step["event"] == "ORDER"]
+    assert letters == [(2, ("Caesar", "Titus")), (3, ("Caesar", "Titus", "Primus"))]

@@ -27,10 +27,10 @@ async def test_a_lie_is_written_below_the_chart_and_the_next_one_starts_from_it(
     async with player(tmp_path, start="chain-of-seals") as you:
         await you.press("enter enter right down right down right")
         assert you.screen.query_one(".dialog").region.y >= 17  # The chart ends above.
-        assert "Titus sends NOTE retreat (CT) to Primus" in you.shown()
+        assert "Titus sends ORDER retreat (CT) to Primus" in you.shown()
         assert "Caesar, then Titus" in you.shown()
         await you.press("enter enter up right")
-        assert "Titus sends NOTE retreat (CT) to Sextus" in you.shown()
+        assert "Titus sends ORDER retreat (CT) to Sextus" in you.shown()
         await you.press("tab")
         assert you.screen.options == ("Take back this lie", "Start again")
         await you.press("escape x")
