@@ -113,7 +113,7 @@ VERDICTS = {
     "three-tents": [("winnable", None)] * 3,
     "crashed-or-slow": [("impossible", None), ("winnable", None)],
     "dead-or-slow": [("winnable", None), ("impossible", None)],
-    "two-traitors": [("winnable", 3), ("winnable", None), ("winnable", 2)],
+    "two-traitors": [("winnable", 3), ("winnable", None), ("winnable", 2), ("winnable", None)],
     "the-fourth-general": [("impossible", None)],
     "who-lied": [("winnable", None)] * 3,
     "seal-and-wax": [("winnable", None)] * 3,

@@ -29,7 +29,12 @@ def test_a_split_needs_a_close_vote_from_caesar_and_a_two_faced_friend():
 
 def test_only_seven_generals_with_two_rounds_of_notes_are_safe_and_affordable():
     letters = 6 + 6 * 5 + 6 * 5 * 4
-    assert holding(plan("two-traitors", 1)) == {("7", tie, "2"): letters for tie in ("retreat", "attack")}
+    assert holding(plan("two-traitors", 1)) == {("7", "2"): letters}
+
+
+@pytest.mark.soak
+def test_three_traitors_take_ten_generals_and_three_rounds_of_notes():
+    assert holding(plan("two-traitors", 3)) == {("10", "3"): 3_609}
 
 
 def test_every_win_against_six_generals_ties_an_honest_note():
