@@ -16,9 +16,9 @@ from tests.soak import soak
 
 LEVEL = shipped().level("watchtowers")
 FOG, ARCHER, ARROWS, WINTER, FUNERAL = nights_of(LEVEL)
-SHEEP_WIN = "believe: if it says sheep, tell: to all"
-DEPUTY = "leader, deputy, tell: to all"  # A rotating coordinator.
-EARLY = "believe: if it says wolves, tell: to all, wait, act"
+SHEEP_WIN = "believe: if it says sheep, tell"
+DEPUTY = "leader, deputy, tell"  # A rotating coordinator.
+EARLY = "believe: if it says wolves, tell, wait, act"
 
 
 def title(value):
@@ -54,13 +54,13 @@ def test_other_correct_orders_are_accepted(night, news):
     [
         (FOG, "believe everybody", "How polite"),
         (FOG, "one letter is enough", "Carla acted before any letter had come from Anna"),
-        (FOG, "no news means sheep", "never wrote to Anna"),
+        (FOG, "only the last letter", "never picked it up again"),
         (ARCHER, "one round", "Anna wrote “wolves” to Bruno, and fell. That word never reached Carla."),
         (ARCHER, "majority", "Carla fell, and took a vote along"),
         (ARCHER, "silence means wolves", "took that for wolves"),
         (WINTER, "wait for all", "Anna fell before writing to Bruno"),
         soak(WINTER, "time for one letter", "second-hand news"),
-        soak(WINTER, "three journeys", "Bruno's hourglass ran out while"),
+        soak(WINTER, "turned only once", "Nobody turned the hourglass"),
         soak(WINTER, "to be on the safe side", "45 minutes at dusk"),
     ],
     ids=title,
@@ -123,9 +123,7 @@ def seen_by(name, trace):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize(
-    "news", ["believe: if it says wolves, tell: to all", *map(soak, (SHEEP_WIN, DEPUTY, EARLY))]
-)
+@pytest.mark.parametrize("news", ["believe: if it says wolves, tell", *map(soak, (SHEEP_WIN, DEPUTY, EARLY))])
 def test_bruno_cannot_tell_the_funeral_from_a_death(news):
     dead, slow = victory_runs(FUNERAL, on_news(FUNERAL, news), None)
     assert (dead.states[-1].crashes, slow.states[-1].crashes) == (1, 0)
