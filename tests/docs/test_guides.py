@@ -25,7 +25,11 @@ from tui.view.campaign.cards import cards, main_path
 
 pytestmark = pytest.mark.usefixtures("few_random_plays")
 
-FOLLOWED = [page for page in GUIDES if page.name not in ("classroom.md", "students.md")]
+FOLLOWED = [
+    soak(page) if page.name in ("levels.md", "protocols.md") else page
+    for page in GUIDES
+    if page.name not in ("classroom.md", "students.md")
+]
 
 
 def open_and_close(app):

@@ -423,7 +423,7 @@ def test_fix_preserves_every_byte_that_it_does_not_correct(here: Path) -> None:
     assert file.read_text(encoding="utf-8") == text
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.sample(every=6)
 @pytest.mark.parametrize(
     ("goal", "mended"),
     [
@@ -473,6 +473,7 @@ def test_fix_does_not_write_a_par_that_other_checks_refute(here: Path, monkeypat
     assert file.read_text(encoding="utf-8") == wrong
 
 
+@pytest.mark.soak
 def test_a_wrong_claim_number_is_reported_once_at_its_line(here: Path) -> None:
     text = earlier_file("three-all").read_text(encoding="utf-8")
     assert text.count("number = 4") == 1
@@ -496,6 +497,7 @@ def test_an_infeasible_script_is_caught_by_check(here: Path) -> None:
     assert "a script cannot be followed: L1 does not send to all of these in round 1" in err
 
 
+@pytest.mark.soak
 def test_check_still_notices_the_placeholder_of_an_older_template(here: Path) -> None:
     said(write_template, "seven-tents")
     file = here / "seven-tents.toml"

@@ -81,7 +81,7 @@ def names(case: Any) -> str:
     return case.name if isinstance(case, Parameter) else str(case)
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.sample(every=9)
 @pytest.mark.parametrize(("id", "parameter", "value", "bound"), sampled_bounds(), ids=names)
 def test_an_out_of_range_value_is_refused_with_its_bound(
     tmp_path: Path, id: str, parameter: Parameter, value: Any, bound: str

@@ -160,6 +160,7 @@ class TestLoops:
         assert keep_guessing(Run(model), 2) is None
         assert keep_guessing(Run(model), 2, bivalent=False) is not None
 
+    @pytest.mark.soak
     def test_larger_armies(self) -> None:
         for inputs, letters in (("RRARR", 80), ("RRARRRR", 168)):
             found = cycle(Run(army(inputs, rounds=None)))
@@ -175,6 +176,7 @@ class TestLoops:
 
 
 class TestStayingBivalent:
+    @pytest.mark.soak
     def test_a_hundred_rounds(self) -> None:
         run = Run(army("RRA", rounds=None))
         events = keep_guessing(run, 100)
@@ -267,6 +269,7 @@ def test_an_impossible_event_is_reported() -> None:
     assert apply_events(Run(army("RRA", crashes=1)), [2]).now.crashed == (2,)
 
 
+@pytest.mark.soak
 @settings(max_examples=scaled(40))
 @given(POSITIONS)
 def test_every_reachable_decision_has_a_witness(run: Run[Configuration]) -> None:

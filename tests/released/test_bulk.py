@@ -52,6 +52,7 @@ class TestOneRun:
         some = {slot: word for i, (slot, word) in enumerate(words.items()) if (i * 7 + seed) % 3}
         assert decide(n, m, order, rows(some, n)) == say(om(n, m, order, traitors), some).now.decisions
 
+    @pytest.mark.soak
     @pytest.mark.parametrize("seed", [1, soak(2)])
     def test_thirteen_generals_match_the_plain_recursion(self, seed: int) -> None:
         """OM(4) with four traitors is too large for the engine, but not for the recursion of the paper."""

@@ -94,6 +94,7 @@ def test_no_first_board_loses_or_leaks_a_placeholder():
             assert not any(f"{{{id}}}" in text.lower() for id in keys), file.stem
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("level", "screens"),
     [

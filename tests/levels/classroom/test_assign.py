@@ -44,6 +44,7 @@ def _assign(*more: str) -> int:
     return run(["assign", "week3.pack", *arguments])
 
 
+@pytest.mark.soak
 def test_pack_writes_the_same_bytes_each_time(desk, capsys):
     assert run(["pack", "levels", "-o", "week3.pack"]) == 0
     assert capsys.readouterr().out == (

@@ -157,7 +157,7 @@ def test_a_changed_id_is_reported(assign):
     assert "changed ID: Robert Kahn (7) was “007”" in report
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("file", "text", "cause"),
     [

@@ -65,7 +65,7 @@ def compared(night, reductions, count):
     return outcomes
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.sample(every=9)
 @pytest.mark.parametrize("count", [12, soak(400)])
 @pytest.mark.parametrize("night", NIGHTS)
 def test_verdicts_agree_with_a_plain_search(night, count):
@@ -74,7 +74,7 @@ def test_verdicts_agree_with_a_plain_search(night, count):
     assert len(outcomes) > 1
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.sample(every=6)
 @pytest.mark.parametrize("count", [8, soak(100)])
 @pytest.mark.parametrize("night", soak_except(["relay-2", "relay-3", "relay-4", "paymaster-7"], "relay-4"))
 @pytest.mark.parametrize("reduction", list(REDUCTIONS)[1:])
@@ -143,6 +143,7 @@ def checked(timer, number, night, states=5_000):
     return check(RELAY, text, night, SearchLimits(states=states))
 
 
+@pytest.mark.soak
 def test_a_long_run_refutes_giving_up_beyond_the_bounds():
     assert checked("tries += 1", "tries", 4).verdict.holds
     attack = checked("tries += 1\n    if tries > 40: stop()", "tries", 4).verdict.attack

@@ -32,6 +32,7 @@ def attacks(name):
     return night, [each for each in found if each]
 
 
+@pytest.mark.sample(every=3)
 @each_night
 def test_each_fact_happens_in_the_step_that_it_is_about(name):
     night, failing = attacks(name)
@@ -62,6 +63,7 @@ def history(world, moves):
     return [(world.variables(each), [*map(world.envelope, each.road)], each.timers) for each in run.states]
 
 
+@pytest.mark.sample(every=3)
 @each_night
 def test_some_edit_of_a_marked_line_changes_the_run(name):
     night, failing = attacks(name)
@@ -75,6 +77,7 @@ def test_some_edit_of_a_marked_line_changes_the_run(name):
                 assert any(history(each, attack.moves) != before for each in changed), told
 
 
+@pytest.mark.soak
 def test_a_useless_line_is_not_marked_even_if_a_crash_follows_it():
     night, block = NIGHTS["paymaster-4"], Block("server", "PAY")
     orders = night.solution | {block: tuple(map(Line, ("listed", "pay", "last", "write", "done")))}

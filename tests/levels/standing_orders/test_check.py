@@ -170,6 +170,7 @@ def test_the_campaign_has_none_of_these_mistakes():
         assert lint(nights_of(level)) == ([], [])
 
 
+@pytest.mark.soak
 def test_an_unknown_name_is_an_error_in_format_2_and_a_warning_in_format_1(check):
     message = "there is no card “cal” here: did you mean “call”?"
     code, output = check(changed(when("'cal' in step.ran")))
@@ -230,6 +231,7 @@ def test_verdicts_with_letters_to_oneself_agree_with_the_second_method():
     assert len(set(found)) > 1
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("change", "night", "line"),
     [

@@ -35,6 +35,7 @@ def test_every_night_of_the_campaign_has_a_fault_model():
     assert all(setup.whole for night in NIGHTS.values() for setup in night.setups)
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("faults", "rule"),
     [
@@ -57,6 +58,7 @@ def test_the_rule_is_made_from_the_faults(faults, rule):
     assert night_with(faults).rule == rule
 
 
+@pytest.mark.soak
 def test_fault_models_that_differ_are_described_differently():
     models = [
         "", 'order = "sent"', 'order = "any"', "lost = 1", "lost = 2", 'lost = 1, lost_only = ["Anna"]',
@@ -136,6 +138,7 @@ def checked(level, night, text):
     return check(shipped().level(level), text_of(text, "orders.txt"), night)
 
 
+@pytest.mark.soak
 def test_random_runs_refute_a_limit_that_is_beyond_the_bounds():
     orders = """
 keeper, memory:
@@ -263,6 +266,7 @@ def test_the_attacker_has_the_whole_enemys_powers_and_finds_the_released_ones_fi
         assert menu(NIGHTS[name], now, at)[: len(released)] == released
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("faults", ['late = "any", order = "any"', "asynchronous = true"])
 def test_the_attacker_chooses_where_a_held_letter_lands(faults):
     night = night_with(faults)

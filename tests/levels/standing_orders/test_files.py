@@ -85,6 +85,7 @@ def test_a_fault_model_that_does_not_fit_is_refused(old, new, message):
         nights_in(source("paymaster", old, new))
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("faults", "rule"),
     [

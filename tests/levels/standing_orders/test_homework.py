@@ -92,6 +92,7 @@ def test_move_hints_lead_through_a_night_that_no_orders_survive(play):
     assert "Under “When the timer runs out, Anna”, delete line 2" in said
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("id", soak_except(WITH_NIGHTS, "paymaster"))
 def test_a_built_in_level_without_its_solutions_is_the_same_game(id):
     assign(f'order = ["{id}"]\nmove_hints = false')

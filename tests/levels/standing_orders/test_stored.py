@@ -119,6 +119,7 @@ def test_resuming_and_submitting_do_not_search_again(saved, searches):
     assert searches() == []
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("content", [b"\xff{", b"[]", b'{"holds":false,"states":1,"grew":"","attack":3}'])
 def test_a_damaged_cache_costs_one_search(saved, searches, content):
     for file in (saved.home / "verdicts").iterdir():
@@ -127,6 +128,7 @@ def test_a_damaged_cache_costs_one_search(saved, searches, content):
     assert (resumed(saved), searches()) == (saved.key, [])
 
 
+@pytest.mark.soak
 def test_a_cache_that_cannot_be_written_costs_a_search_each_time(saved, searches):
     (saved.home / "verdicts").rename(saved.home / "old")
     (saved.home / "verdicts").write_text("")
@@ -134,6 +136,7 @@ def test_a_cache_that_cannot_be_written_costs_a_search_each_time(saved, searches
         assert (resumed(saved), bool(searches())) == (saved.key, True)
 
 
+@pytest.mark.soak
 def test_after_an_update_resuming_searches_and_can_be_cancelled(saved, searches, monkeypatch):
     monkeypatch.setattr(verdict_cache, "engine_digest", lambda: "newer")
     progress = []
@@ -194,6 +197,7 @@ def test_a_forged_cache_fools_only_the_players_own_game(tmp_path, monkeypatch):
     assert verdicts_of(nights_of(level)[0])(match.beginning_of(0).now.orders).holds is False
 
 
+@pytest.mark.soak
 def test_a_hint_reports_its_progress_and_can_be_cancelled(searches):
     match = open_match(shipped().level("urn"))
     match.play(moves.AskVerdict())
@@ -267,6 +271,7 @@ def test_a_worker_that_waits_for_a_verdict_leaves_its_core_to_another_submission
     assert [each.problem for each in found] == [""] * 3
 
 
+@pytest.mark.soak
 def test_searches_have_their_own_time_limit_and_waiting_is_free(monkeypatch):
     clock = SimpleNamespace(now=0)
     monkeypatch.setattr(workers, "monotonic", lambda: clock.now)

@@ -38,7 +38,7 @@ def test_a_failure_names_its_cause_and_marks_its_line(at, design, cause, card):
     assert (None if told.line is None else orders[told.block][told.line].card) == card
 
 
-@pytest.mark.sample(every=7)
+@pytest.mark.soak
 @each_night
 def test_random_failures_have_a_cause_that_speaks_only_of_riders_who_exist(night):
     rng = Random(night.title)

@@ -134,7 +134,7 @@ def test_so_does_paxos_with_ignored_and_spared_letters(at, count):
     assert {compared(setup, orders) for orders in sample for setup in night.setups} == {True, False}
 
 
-@pytest.mark.sample(every=5)
+@pytest.mark.soak
 @pytest.mark.parametrize("count", [2, soak(100)])
 @pytest.mark.parametrize("night", released("granary"), ids=lambda night: night.title)
 def test_so_do_leases_with_held_letters_and_dead_holders(night, count):

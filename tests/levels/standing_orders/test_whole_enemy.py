@@ -145,6 +145,7 @@ SWITCHES = {
 }
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("count", [2, soak(40)])
 @pytest.mark.parametrize(
     ("reduction", "name"),
@@ -174,6 +175,7 @@ def test_each_reduction_is_sound_alone_and_saves_states(reduction, name, count, 
     assert reduced.states < plain.states
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("name", soak_except(["urn-2", "open-sesame-2", "granary-5"], "urn-2"))
 def test_random_runs_alone_refute_wrong_designs(name):
     night = NIGHTS[name]

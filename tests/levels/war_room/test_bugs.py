@@ -102,6 +102,7 @@ def test_every_protocol_with_a_clock_can_be_searched(protocol):
     assert violated(found) if found else "no proof" in note or "no safety property" in note
 
 
+@pytest.mark.soak
 def test_a_protocol_without_mutants_is_searched_as_it_is():
     setting = situation("broadcast-traitor").setting
     assert list(bugs_of(setting)) == [CORRECT]

@@ -28,7 +28,7 @@ FLOOD: dict[str, Any] = {
 }
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.sample(every=6)
 @pytest.mark.parametrize(
     ("setting", "goal", "expect", "par"),
     [

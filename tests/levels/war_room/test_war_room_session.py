@@ -222,6 +222,7 @@ def many() -> Sandbox:
     return match
 
 
+@pytest.mark.soak
 def test_building_a_board_is_linear_in_the_number_of_letters(
     many: Sandbox, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -140,6 +140,7 @@ def test_names_and_order_never_matter_and_extra_submissions_never_hurt(work, upl
     assert last or total(uploads[:-1] or uploads, "abcd") <= total(uploads, "abcd")
 
 
+@pytest.mark.soak
 @quick
 @given(homeworks(), minutes, minutes, st.integers(0, 3), st.sampled_from(["clock", "gradescope"]))
 def test_a_lateness_decision_covers_only_its_own_submission(work, first, second, late, source):

@@ -126,7 +126,7 @@ def test_a_lesson_follows_its_own_case(id: str) -> None:
             assert all(words(fact) in text(pages[at - 1]) for fact in (*facts, case.story))
 
 
-@pytest.mark.sample(every=9)
+@pytest.mark.sample(every=18)
 @every_level
 def test_a_solution_is_complete_and_names_only_letters_that_were_listed(id: str) -> None:
     level, pages = PACK.level(id), slides(id)
