@@ -1,5 +1,7 @@
 """The start and the end of the real first lesson."""
 
+import pytest
+
 from levels.format.campaign import FIRST_LESSON, shipped
 from tui.capture.screenshots import MemoryHome, Studio, studio
 from tui.screens.lesson_end import LessonEnd
@@ -19,6 +21,7 @@ async def test_one_key_leads_from_the_title_to_the_first_board() -> None:
         assert await level_opened_by_enter(game) == "last-word"
 
 
+@pytest.mark.soak
 async def test_the_summary_fits_on_one_screen_and_leads_to_the_main_path() -> None:
     async with studio((80, 24), home=MemoryHome(dict.fromkeys(FIRST_LESSON, 2))) as game:
         await game.app.push_screen(LessonEnd(shipped(), FIRST_LESSON))

@@ -145,7 +145,7 @@ SLOW_TO_CERTIFY = (
     *("the-directory", "spot-the-mutant", "split-brain", "one-bridge-burns", "instant", "buried-alive"),
     *("three-all", "twin-worlds", "the-stolen-seal", "twenty-envoys", "figure-eight", "duelling-proposers"),
     *("all-the-kings", "the-crier", "two-towers", "split-vote", "honest-for-profit"),
-    *("chain-of-seals", "the-urn", "treaty"),
+    *("chain-of-seals", "the-urn", "treaty", "watchtowers", "granary-key", "group-chat"),
 )
 """Proving a par or refuting every wrong design costs far more than winning, so `make test` only wins these."""
 

@@ -71,6 +71,7 @@ def test_the_named_answer_survives_three_copies_in_any_order():
     assert verdict([stronger], BACK_GATE.solution).holds
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("night", [NAP, BACK_GATE], ids=lambda night: night.title)
 def test_a_sealed_blank_word_does_not_open_a_gate_that_has_asked_nothing(night):
     setup = copyist(night)

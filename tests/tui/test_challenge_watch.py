@@ -142,6 +142,7 @@ async def test_saving_and_leaving_kill_a_running_program(app, monkeypatch):
     assert [type(job.exception()).__name__ for job in jobs] == ["CancelledError"] * 2
 
 
+@pytest.mark.soak
 @pytest.mark.skipif(not shutil.which("node"), reason="node is not installed")
 def test_command_file_is_watched(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)

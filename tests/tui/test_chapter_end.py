@@ -49,6 +49,7 @@ def test_each_level_has_a_row_that_is_ticked_once_won() -> None:
     assert len({sum(map(len, cells)) for cells in (heads, *(line.cells for line in lines))}) == 1
 
 
+@pytest.mark.soak
 @pytest.mark.usefixtures("unpainted")
 async def test_after_the_last_required_level_an_optional_one_can_be_chosen(monkeypatch) -> None:
     async with studio((80, 24), pack=PACK, home=MemoryHome(road(but="reliable"))) as there:

@@ -464,6 +464,7 @@ class TestRestarts:
 
 
 class TestRandomSchedules:
+    @pytest.mark.soak
     @settings(max_examples=scaled(60), deadline=None, derandomize=True)
     @given(
         st.integers(0, 10**6),

@@ -136,7 +136,7 @@ def test_help_reaches_an_attempt_that_was_paused():
     assert sum(star.earned for star in win_stages(game).stars) == 2
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.soak
 @pytest.mark.parametrize(("year", "points"), [("2020", 8), ("2099", 10)])
 def test_help_on_another_computer_counts_if_it_came_first(capsys, year, points):
     set_homework("the-fourth-general")

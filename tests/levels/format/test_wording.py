@@ -128,6 +128,7 @@ def test_rewording_an_exam_keeps_its_identity():
     assert reworded(exam, *WORDING).play_digest == exam.play_digest
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("id", soak_except(shipped().ids, "two-towers", "the-last-hand", "march-at-dawn"))
 def test_a_released_game_survives_a_rewording_of_its_campaign_level(id):
     if not (file := RELEASED_GAMES / f"{id}-0001.jsonl").exists():

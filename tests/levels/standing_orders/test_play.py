@@ -154,6 +154,7 @@ def test_a_level_with_broken_code_is_refused_or_can_be_played_without_a_crash(co
                 board_of(session).scene.draw(RenderContext(80, 16))
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("level", "feedback"),
     [("paymaster", "Undecided, which is not a win: "), ("old-paymaster", "No verdict: the search gave up ")],

@@ -32,7 +32,7 @@ def test_a_stopped_day_search_is_not_cached(stage):
     assert solve(playing).because == expected.because
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("level", "module"),
     [

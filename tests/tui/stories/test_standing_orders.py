@@ -82,6 +82,7 @@ async def test_a_failure_shows_consequence_letter_line_and_cause_at_once(tmp_pat
         assert "›!1 Pay the rider a coin" in you.shown()
 
 
+@pytest.mark.soak
 async def test_the_arrows_step_through_a_run_by_steps_and_by_lines(tmp_path):
     async with player(tmp_path) as you:
         await reach(you, 2)
@@ -166,6 +167,7 @@ async def test_the_attacker_can_crash_a_process_while_a_letter_is_on_its_way(tmp
         assert you.sentence.startswith("Your attack works!")
 
 
+@pytest.mark.soak
 async def test_the_code_page_has_the_players_lines_and_the_usual_terms(tmp_path):
     async with player(tmp_path, (120, 36)) as you:
         await you.play("paymaster")

@@ -97,7 +97,7 @@ class TestHowFast:
         error = 3 * sqrt(variance / len(rounds))
         assert abs(sum(rounds) / len(rounds) - float(mean)) < error
 
-    @pytest.mark.sample(every=3)
+    @pytest.mark.soak
     @pytest.mark.parametrize(("generals", "rounds", "fanout"), [(2, 1, 1), (3, 3, 1), (4, 3, 1), (4, 2, 2)])
     def test_the_engine_and_the_chain_agree_exactly(self, generals: int, rounds: int, fanout: int) -> None:
         chain = {1: Fraction(1)}

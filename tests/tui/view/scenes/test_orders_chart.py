@@ -173,6 +173,7 @@ def test_the_chart_scrolls_to_each_step_and_cuts_no_text(level):
         assert "more line" not in "".join(map(plain, drawn(run, SIZES[0], phase="won").lines))
 
 
+@pytest.mark.soak
 def test_a_win_keeps_the_letters_that_its_lesson_mentions():
     run = max(runs("granary"), key=lambda each: len(each.reactions))
     first = next(each for each in run.journeys if each.ended is not None)

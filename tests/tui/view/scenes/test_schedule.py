@@ -140,6 +140,7 @@ def test_the_state_of_others_stays_hidden():
     assert {person.notes for person in others} == {("?",)}
 
 
+@pytest.mark.soak
 def test_long_notes_are_wrapped():
     notes = picture(ending("the-crier")).split("what they read today")[1]
     assert notes.count("Open the gate?") == 2
@@ -176,6 +177,7 @@ def test_gossip_shows_beliefs_and_the_captures_left():
     assert picture(last).count("is dead") == 1
 
 
+@pytest.mark.soak
 def test_endings_confirm_the_texts():
     treasury, clerk = endings("the-receipt")[1].people
     assert (treasury.notes[0], clerk.notes[0]) == ("has a receipt", "has paid nothing")
@@ -304,6 +306,7 @@ def test_the_deciding_events_of_a_win_are_in_view(level, stage, evidence):
     assert all(text in line for text, line in zip(evidence, marked(scene), strict=True))
 
 
+@pytest.mark.soak
 def test_a_chart_hides_events_only_if_they_do_not_fit():
     scene = scenes("the-scribe-who-slept")[0]
     exactly = len(scene.events) + 1
