@@ -17,11 +17,12 @@ MAX_FACTS: Final = 3
 
 
 class Fact(NamedTuple):
-    """A sentence, with the indices of the step and of the line that it is about."""
+    """A sentence, with the indices of the step and the line that it is about, and of the other steps in it."""
 
     step: int
     text: str
     line: int | None = None
+    others: tuple[int, ...] = ()
 
 
 def facts_of(night: Night, trace: Trace) -> list[Fact]:
@@ -93,7 +94,7 @@ class _Facts:
             if own := {at: each for at, each in self._arrivals.items() if each.envelope.sender == traitor}:
                 told = Counter(self._lie(step, each) for step, each in own.items())
                 lies = join_names([text + _times(times) for text, times in told.items()])
-                yield Fact(max(own), f"{upper(self._name(traitor))} sends {lies}.")
+                yield Fact(max(own), f"{upper(self._name(traitor))} sends {lies}.", others=tuple(own))
             elif self._trace.world.setup.rounds:
                 yield Fact(len(self._trace.moves) - 1, f"{upper(self._name(traitor))} sends nothing.")
 
@@ -107,15 +108,19 @@ class _Facts:
             receiver, who = letter.envelope.receiver, self._name(letter.envelope.receiver)
             if letter.envelope.sender in self._trace.world.traitors:
                 continue
-            before = [e for at, e in self._arrivals.items() if at < step and e.envelope.receiver == receiver]
-            newer = [each for each in before if each.sent > letter.sent and each.envelope != letter.envelope]
-            after = f" after {self._from(newer[-1])}, which was sent later" if newer else ""
+            before = {
+                at: e for at, e in self._arrivals.items() if at < step and e.envelope.receiver == receiver
+            }
+            same = [at for at, each in before.items() if each.envelope == letter.envelope]
+            newer = [at for at, each in before.items() if each.sent > letter.sent and at not in same][-1:]
+            after = f" after {self._from(before[newer[0]])}, which was sent later" if newer else ""
             is_repeat = letter.is_copy or any(each.kind == "timeout" for each in self._trace.moves[:step])
-            if is_repeat and [each.envelope for each in before].count(letter.envelope) == 1:
-                yield Fact(step, f"{upper(who)} gets {self._from(letter)} a second time{after and ','}{after}.")
+            if is_repeat and len(same) == 1:
+                text = f"{upper(who)} gets {self._from(letter)} a second time{after and ','}{after}."
+                yield Fact(step, text, others=(*same, *newer))
                 return
             if newer and letter.late:
-                yield Fact(step, f"{upper(self._from(letter))} reaches {who}{after}.")
+                yield Fact(step, f"{upper(self._from(letter))} reaches {who}{after}.", others=tuple(newer))
                 return
 
     def losses(self) -> Iterator[Fact]:
@@ -123,8 +128,11 @@ class _Facts:
             crowded = self._machine.processes > 2
             counts = Counter(self._from(e) + f" to {self._name(e.envelope.receiver)}" * crowded for e in lost)
             letters = [text + _times(times) for text, times in counts.items()]
-            what = join_names(letters) if len(letters) <= MAX_FACTS else f"{len(lost)} letters"
-            yield Fact(max(e.ended or 0 for e in lost), f"{upper(self._night.words.enemy)} captures {what}.")
+            steps, captures = tuple(e.ended or 0 for e in lost), f"{upper(self._night.words.enemy)} captures"
+            if len(letters) <= MAX_FACTS:
+                yield Fact(max(steps), f"{captures} {join_names(letters)}.", others=steps)
+            else:
+                yield Fact(max(steps), f"{captures} {len(lost)} letters.")
 
     def early_timeouts(self) -> Iterator[Fact]:
         """The first timer that runs out while a letter is under way that arrives afterwards."""
@@ -133,7 +141,8 @@ class _Facts:
             if move.kind == "timeout" and slow:
                 timer = f"{upper(self._name(move.subject))}'s {self._night.words.timer}"
                 letter = min(slow, key=lambda each: each.envelope.receiver != move.subject)
-                yield Fact(step, f"{timer} runs out while {self._from(letter)} is still under way.")
+                text = f"{timer} runs out while {self._from(letter)} is still under way."
+                yield Fact(step, text, others=(letter.ended or step,))
                 return
 
     # How the run ends.

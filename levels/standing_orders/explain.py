@@ -1,6 +1,8 @@
 """Says what went wrong in a run, and why."""
 
-from collections.abc import Iterator, Mapping
+import ast
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cache
 from typing import Any, Final
@@ -19,6 +21,8 @@ from levels.standing_orders.tricks import possible_part
 
 MAX_WORK: Final = 1_000_000
 """The most operations that all diagnoses together may spend on one run."""
+MAX_WITNESSES: Final = 6
+"""A diagnosis that depends on more steps than this counts them, rather than names them."""
 _NOTHING: Final = Code("", (), frozenset())
 
 
@@ -81,10 +85,37 @@ def diagnose(night: Night, trace: Trace) -> Explanation:
                 block = diagnosis.block or _block_behind(trace, at)
                 line = None if diagnosis.block else _marked(diagnosis, step.fields)
                 line = line if block and line is not None and alters_run(trace, block, line) else None
-                return Explanation(consequence, cause, assumption, at, block, line, (at,))
+                named = _witnesses(diagnosis, {**names, "step": step}, cause)
+                return Explanation(consequence, cause, assumption, at, block, line, named)
     if not steps:
         return Explanation(consequence, "Nobody has orders to begin with, so nothing happens.")
     return _computed(night, trace, consequence) if trace.failure else Explanation(consequence)
+
+
+def _witnesses(diagnosis: Diagnosis, names: Mapping[str, Any], cause: str) -> tuple[int, ...]:
+    """The decisive step, and those without which the diagnosis would not hold, or would say something else."""
+    needed, meter = names["steps"], Meter(MAX_WORK)
+    # The last are dropped first, which keeps the step in which a lasting fact came about.
+    for step in (each for each in names["steps"][::-1] if each is not names["step"]):
+        fewer = {**names, "steps": tuple(each for each in needed if each is not step)}
+        with suppress(CodeError):
+            if evaluate(diagnosis.when, fewer, meter) and fill(diagnosis.says, fewer, meter) == cause:
+                needed = fewer["steps"]
+    needed = needed if len(needed) <= MAX_WITNESSES else [names["step"]]
+    origins = _origins(diagnosis, names["step"].fields, [each.fields for each in names["steps"]])
+    return tuple(sorted({*(each.fields["at"] for each in needed), *origins}))
+
+
+def _origins(
+    diagnosis: Diagnosis, step: Mapping[str, Any], steps: Sequence[Mapping[str, Any]]
+) -> Iterator[int]:
+    """For each variable that a diagnosis quotes from before its step, the last step that changed it."""
+    own = [each for each in steps if each["who"] == step["who"] and each["at"] < step["at"]]
+    for node in (node for part in diagnosis.says if not isinstance(part, str) for node in part.nodes):
+        match node:
+            case ast.Attribute(ast.Attribute(ast.Name("step"), "before"), name):
+                changes = [e["at"] for e in own if e["before"].fields.get(name) != e["after"].fields.get(name)]
+                yield from changes[-1:]
 
 
 def _marked(diagnosis: Diagnosis, step: Mapping[str, Any]) -> int | None:
@@ -98,7 +129,8 @@ def _computed(night: Night, trace: Trace, consequence: str) -> Explanation:
     if not (facts := facts_of(night, trace)):
         return Explanation(consequence)
     cause = " ".join(each.text for each in sorted(facts, key=lambda each: each.step))
-    main, named = min(facts, key=lambda each: each.line is None), tuple(each.step for each in facts)
+    main = min(facts, key=lambda each: each.line is None)
+    named = tuple(dict.fromkeys(step for each in facts for step in (each.step, *each.others)))
     block = _block_behind(trace, main.step)
     line = main.line if block and main.line is not None and alters_run(trace, block, main.line) else None
     return Explanation(consequence, cause, "", main.step, block, line, named)

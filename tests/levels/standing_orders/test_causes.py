@@ -39,9 +39,11 @@ def test_each_fact_happens_in_the_step_that_it_is_about(name):
     assert failing
     for attack in failing:
         run = Run(night, attack)
-        for step, text, line in facts_of(night, attack):
+        for step, text, line, others in facts_of(night, attack):
             move, plain = attack.moves[step], re.sub("“.*?”", "", text)
             assert (" captures " in plain) is (move.kind == "capture") or "interfere" in text, text
+            if re.search(r" captures (?!\d+ letters)", plain):
+                assert set(others) == {at for at, each in enumerate(attack.moves) if each.kind == "capture"}
             if f" {night.words.crashes} " in plain:
                 assert move.crash is not None, text
             if "a second time" in plain:
