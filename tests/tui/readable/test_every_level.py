@@ -20,10 +20,6 @@ SAMPLE = {
     "cowards-not-liars": LARGE,
     "columns-of-truth": SMALL,
 }
-TOO_LONG = {
-    "flight-computers": "the win of night 4 has to scroll",
-    "three-scribes": "the seven blocks of night 5 have to scroll",
-}
 CASES = [
     (id, *size) if SAMPLE.get(id) == size else soak(id, *size) for id in ON_A_BOARD for size in (SMALL, LARGE)
 ]
@@ -31,9 +27,7 @@ CASES = [
 
 @pytest.mark.sample(every=6)
 @pytest.mark.parametrize(("id", "width", "height"), CASES)
-async def test_level_is_readable(id, width, height, monkeypatch, request):
-    if (width, height) == SMALL and id in TOO_LONG:
-        request.applymarker(pytest.mark.xfail(reason=TOO_LONG[id], strict=True))
+async def test_level_is_readable(id, width, height, monkeypatch):
     monkeypatch.delattr(StrategikonApp, "get_default_screen")
     async with studio((width, height)) as game:
         found = [

@@ -123,7 +123,6 @@ SYMBOLS: Final[tuple[Symbol, ...]] = (
     Symbol("○", "a letter is on its way; its arrow goes on below", (Scene,), pattern=r"∙→○|○←∙|○[─┄]|[─┄]○"),
     Symbol("×", "a lost letter", (Scene,), pattern=r"∙→[\[‹ ]?×|×[\]› ]?←∙"),
     Symbol("┊", "a letter is being held back", (Scene,), pattern="│┊"),
-    Symbol("┄", "steps are left out here; up and down show them", (Scene,), pattern=r"(?m)^┄+\d"),
     Symbol("››", "the decisive step", (Scene,), pattern="››"),
     Symbol("i", "soldiers or messengers", (Scene,), shown="iii", pattern=r"\bii+\b"),
     Symbol("x", "a beaten army", (Scene,), shown="x x", pattern="x_x|x x"),

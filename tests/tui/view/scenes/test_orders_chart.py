@@ -12,15 +12,17 @@ from engine.standing_orders.trace import play
 from engine.standing_orders.world import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
+from levels.standing_orders.explain import explain
 from levels.standing_orders.tricks import tricks
 from levels.tasks.orders import OrdersState
 from tests.levels.standing_orders.examples import random_orders
-from tests.soak import soak_except
+from tests.soak import soak, soak_except
 from tui.view.panels.body import RenderContext
 from tui.view.panels.glyphs import ASCII, UNICODE, spell
 from tui.view.panels.lines import plain
 from tui.view.scenes.orders.diagram import chart_of, rows_of
 from tui.view.scenes.orders.focus import MAX_PINNED, essential_steps
+from tui.view.scenes.orders.listing import place_of
 from tui.view.scenes.orders.run import Run
 from tui.view.scenes.orders.scene import OrdersScene
 
@@ -70,6 +72,14 @@ def lanes_of(run, drawing):
     return [columns[name] for name in run.trace.world.machine.names]
 
 
+def text_of(drawing):
+    return "\n".join(map(plain, drawing.lines))
+
+
+def is_diagnosed(run):
+    return run.explanation.cause != explain(replace(run.night, diagnoses=()), run.trace).cause
+
+
 def style_at(line, x):
     return [style for text, style in line for _ in text][x].split()[0]
 
@@ -84,12 +94,17 @@ def test_named_steps_and_tricks_are_never_folded(level):
         trace, found = run.trace, run.explanation
         needed = {at for at, move in enumerate(trace.moves) if trace.world.tricks(trace.states[at], move)}
         if len(lost := {at for at in needed if trace.moves[at].kind == "capture"}) > MAX_PINNED:
+            # Those that the text names are added again below, and the chart has to count the others.
             needed -= lost
         needed |= {*found.named, found.step} - {None} if found else set()
         kinds = {each.envelope.letter.kind for each in run.journeys if each.ended is not None}
         for size in SIZES:
             shown = shown_steps(run, drawing := drawn(run, size))
             assert needed <= shown.keys()
+            said = re.search(r"hidden steps? \((\d+) letters? lost\)", text_of(drawing))
+            assert int(said[1] if said else 0) == len(lost - shown.keys())
+            if found and re.search(r"captures (?!\d+ letters)", found.cause) and not is_diagnosed(run):
+                assert lost <= shown.keys()
             letters = {each.envelope.letter.kind for each in run.journeys if each.ended in shown}
             assert kinds & set(re.findall(r"\w+", found.text if found else "")) <= letters
             # The panel scrolls only for steps that matter.
@@ -156,7 +171,7 @@ def test_letters_leave_in_the_order_sent_and_before_what_their_sender_does_next(
                     own = [end for end in event.targets or event.sources if end.lane == sender]
                     if own and event.kind != "option" and (event.steps or not event.targets):
                         is_crash = not event.targets and own[0].fate == "lost"
-                        is_deed = own[0].label not in ("", "held") or not event.targets
+                        is_deed = own[0].label not in ("", "held", "lost") or not event.targets
                         assert not (is_crash and steps[0] >= step), y
                         assert not (is_deed and own[0].at > run.places[step] if own[0].at else False), y
 
@@ -182,3 +197,43 @@ def test_a_win_keeps_the_letters_that_its_lesson_mentions():
     shown = shown_steps(told, drawn(told, SIZES[0], phase="won"))
     assert len(shown) < len(run.reactions)
     assert kind in {each.envelope.letter.kind for each in run.journeys if each.ended in shown}
+
+
+@cache
+def failure(level, number, design):
+    night = nights_of(shipped().level(level))[number - 1]
+    return Run(night, night.verdict(night.wrong[design]).attack)
+
+
+@pytest.mark.parametrize(
+    ("level", "number", "design", "evidence"),
+    [
+        ("three-scribes", 3, "lowest rank", ["REPORT SOUTH 2", "REPORT NORTH 1", "WRITE NORTH 3"]),
+        ("three-scribes", 4, "note the rank only on writes", ["ASK 2", "WRITE NORTH 1 late"]),
+        soak("watchtowers", 4, "three journeys", ["on its way ←"]),
+    ],
+)
+def test_a_long_run_shows_the_evidence_for_its_diagnosis(level, number, design, evidence):
+    text = text_of(drawing := drawn(failure(level, number, design), SIZES[0]))
+    assert [each for each in evidence if each not in text] == []
+    assert len(drawing.lines) == SIZES[0][1]
+
+
+def test_one_line_says_what_is_hidden_and_how_to_see_it():
+    run = failure("three-scribes", 3, "lowest rank")
+    text = text_of(drawing := drawn(run, SIZES[0]))
+    assert f"{len(run.reactions) - len(shown_steps(run, drawing))} hidden steps" in text
+    assert "press up to see all" in text
+    assert "[lost]" in text
+    assert not re.search(r"┄[\d›]", text)
+
+
+def test_long_orders_show_every_heading_and_the_selected_block():
+    night = nights_of(shipped().level("three-scribes"))[4]
+    scene = OrdersScene(night, OrdersState("writing", night.solution), None)
+    for block in night.open:
+        own = [place_of(night, block, at) for at in range(len(night.solution[block]) + 1)]
+        drawing = scene.draw(RenderContext(*SIZES[0], UNICODE, own[0]))
+        assert len(drawing.lines) == SIZES[0][1]
+        assert all(map(drawing.spots_of, own))
+        assert all(heading in text_of(drawing) for heading in night.headings.values())

@@ -41,6 +41,7 @@ class RunChart:
     Attributes:
         playhead: during an animation, the number of events played so far.
         wanted: in an overview, the indices of the events to show after the pinned ones, best first.
+        key: the command that shows what an overview hides, as in "{up}"; "" if there is none.
         lanes: the position of each lifeline; () for equal columns.
         inset: whether the names are already above the lifelines.
     """
@@ -51,6 +52,7 @@ class RunChart:
     inset: bool = False
     wanted: tuple[int, ...] | None = None
     lanes: tuple[int, ...] = ()
+    key: str = ""
 
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
         return Chart(self.people, self.events, (), "").step(cursor, dx, dy)
@@ -60,8 +62,9 @@ class RunChart:
         rows = [_Layout(event, lanes, room).pieces() for event in self.events]
         heights, size = [1 + max(each.down for each in row) for row in rows], room.height - top
         gap = int(sum(heights) + len(rows) <= size)
-        kept, folds = self._shown(room.cursor, heights, size)
-        sheet = Sheet(room, top + sum(heights[at] for at in kept) + (not folds))
+        kept = self._shown(room.cursor, heights, size)
+        hidden = [at for at in range(len(rows)) if at not in kept and self.wanted is not None]
+        sheet = Sheet(room, top + sum(heights[at] for at in kept) + bool(hidden))
         for person, x in zip(self.people, lanes, strict=True) if top else ():
             sheet.centre(x, 0, person.name, f"{person.tone} bold", tinted=False)
         lifelines, y = _Lifelines(sheet, lanes), top
@@ -76,34 +79,35 @@ class RunChart:
                 if is_shown:
                     lifelines.draw(y + 1, heights[at] + gap - 1)
                     if done > 0:
-                        _number(sheet, y, event, numbers[at], not folds and at == indices[0] > 0)
+                        _number(sheet, y, event, numbers[at])
                         _row(sheet, y, event, rows[at], lanes, done)
                     y += heights[at] + gap
-            if folds and not is_shown:
-                where = "earlier" if not indices[0] else "later" if at == len(rows) - 1 else "more"
-                sheet.heading(y, self._amount(indices, f"{where} "), "muted")
+            if not is_shown and not hidden:
+                sheet.heading(y, self._amount(indices, "later" if indices[0] else "earlier"), "muted")
                 y += 1
-        if not folds:
-            hidden = [at for at in range(len(rows)) if at not in kept]
-            sheet.heading(y, f"{self._amount(hidden)} left out", "muted")
+        if hidden:
+            sheet.heading(y, self._summary(hidden, room), "plain")
             y += 1
         lifelines.draw(y, sheet.height - y)
         return sheet.drawing()
 
-    def _amount(self, indices: Sequence[int], adjective: str = "") -> str:
-        steps = sum(self.events[at].steps for at in indices)
-        return count(steps or len(indices), adjective + ("step" if steps else "letter"))
+    def _summary(self, hidden: Sequence[int], room: RenderContext) -> str:
+        amount = self._amount(hidden, "hidden")
+        texts = (spell(f"{amount}: press {self.key}{why}", room.glyphs) for why in (" to see all", ""))
+        return next((each for each in texts if self.key and cell_len(each) + 3 <= room.width), amount)
 
-    def _shown(self, cursor: Place | None, heights: Sequence[int], size: int) -> tuple[set[int], bool]:
-        """The events to draw, and whether each gap gets a line. Otherwise one line stands for all gaps."""
+    def _amount(self, indices: Sequence[int], adjective: str) -> str:
+        events = [self.events[at] for at in indices]
+        steps = sum(each.steps for each in events)
+        lost = sum(end.fate == "lost" for each in events if each.steps for end in each.targets)
+        amount = count(steps or len(events), f"{adjective} {'step' if steps else 'letter'}")
+        return amount + f" ({count(lost, 'letter')} lost)" * bool(lost)
+
+    def _shown(self, cursor: Place | None, heights: Sequence[int], size: int) -> set[int]:
+        """The events to draw. An overview needs a line for all others, and any other chart one at each end."""
         everything = range(len(heights))
         if sum(heights) <= size or not heights:
-            return set(everything), True
-
-        def height(kept: set[int], folds: bool) -> int:
-            gaps = (0 not in kept) + sum(at + 1 not in kept and at + 1 in everything for at in kept)
-            return sum(heights[at] for at in kept) + (gaps if folds else 1)
-
+            return set(everything)
         focus = next((at for at, each in enumerate(self.events) if each.marked), everything[-1])
         if self.playhead is not None:
             focus = min(int(self.playhead), everything[-1])
@@ -111,17 +115,19 @@ class RunChart:
             focus = next(
                 (at for at, e in enumerate(self.events) if cursor in (end.at for end in e.ends)), focus
             )
-        kept, folds = {focus}, True
+        kept, nearest = {focus}, sorted(everything, key=lambda at: abs(at - focus))
         if self.wanted is not None:
-            kept |= {at for at, each in enumerate(self.events) if each.pinned}
-            folds = height({*kept, *self.wanted}, True) <= size or len(kept) == len(heights)
-            for at in self.wanted:
-                if folds or height({*kept, at}, folds) <= size:
+            kept = {at for at, each in enumerate(self.events) if each.pinned or each.marked}
+            for at in (*self.wanted, *nearest):
+                if sum(heights[each] for each in {*kept, at}) < size:
                     kept.add(at)
-        for at in sorted(everything, key=lambda at: abs(at - focus)):
-            if kept & {at - 1, at + 1} and height({*kept, at}, folds) <= size:
-                kept.add(at)
-        return kept, folds or len(kept) == len(heights)
+            return kept
+        for at in nearest:
+            more = {*kept, at}
+            folds = (0 not in more) + (everything[-1] not in more)
+            if kept & {at - 1, at + 1} and sum(heights[each] for each in more) + folds <= size:
+                kept = more
+        return kept
 
 
 class _Lifelines:
@@ -148,10 +154,9 @@ class _Lifelines:
                 sheet.put(self._lanes[lane] + 1, y, sheet.glyphs.wire_draft, tone)
 
 
-def _number(sheet: Sheet, y: int, event: Event, number: int, follows_gap: bool) -> None:
+def _number(sheet: Sheet, y: int, event: Event, number: int) -> None:
     text = sheet.glyphs.cursor * 2 if event.marked else str(number) * bool(event.steps)
-    gap = sheet.glyphs.lane_ahead if follows_gap else " "
-    sheet.put(0, y, text.rjust(_GUTTER, gap), "gold bold" if event.marked else "muted")
+    sheet.put(0, y, text.rjust(_GUTTER), "gold bold" if event.marked else "muted")
 
 
 def _row(sheet: Sheet, y: int, event: Event, pieces: list[_Piece], lanes: Sequence[int], done: float) -> None:
@@ -220,7 +225,8 @@ class _Layout:
         mark = self._mark(self._end, label)
         size, outermost = cell_len(mark.text), self._end.lane in (0, len(self._lanes) - 1)
         away = self._lane - 1 if self._start < self._lane else self._lane + 2 - size
-        for wanted in (mark.x, away)[: 1 + outermost] if label else ():
+        has_room = outermost or sum(away <= each < away + size for each in self._lanes) == 1
+        for wanted in (mark.x, away)[: 1 + has_room] if label else ():
             x = max(_GUTTER + 1, min(wanted, self._width - size))
             is_clear = self._start == self._lane or not x - _MIN_SHAFT <= self._start < x + size + _MIN_SHAFT
             if is_clear and x + size <= self._width:
@@ -232,12 +238,14 @@ class _Layout:
         size, style = cell_len(text), self._event.tone
         between = [(a.right + b.x - size) // 2 for a, b in pairwise(marks) if b.x - a.right >= size]
         left = [marks[0].x - size] * (marks[0].x - size >= _GUTTER)
-        right = [marks[-1].right] * (marks[-1].right + size <= self._width)
+        right = [marks[-1].right] * (marks[-1].right + size - 1 <= self._width)
         if not self._event.targets:
             places = right + left + between
         else:
             places = between + (left + right if self._start < self._lane else right + left)
-        return _Piece(places[0], text, style) if places else None
+        return (
+            _Piece(places[0], text[: -1 if places[0] + size > self._width else None], style) if places else None
+        )
 
     def _below(self, text: str, x: int, style: str, down: int) -> list[_Piece]:
         lines = [f" {each} " for each in wrap(text, self._width - _GUTTER - 2)] if text else []

@@ -4,7 +4,7 @@ Each letter is an arrow of its own, in the step in which it arrives. If that wou
 its sender did later, it also gets a row in which it leaves.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import lru_cache
 from itertools import cycle
@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 from engine.standing_orders.setup import START
 from levels.standing_orders.journeys import Journey
 from tui.view.scenes.orders.chart import RunChart
-from tui.view.scenes.orders.focus import essential_steps, letters_under_way, mentioned_steps
+from tui.view.scenes.orders.focus import copied_letters, essential_steps, helpful_steps, letters_under_way
 from tui.view.scenes.orders.run import Run
 from tui.view.scenes.schedule.cast import Person, colour
 from tui.view.scenes.schedule.chart import End, Event
@@ -48,12 +48,16 @@ def chart_of(run: Run, playhead: float | None, overview: bool, lesson: str = "")
     own = {step: at for at, row in enumerate(rows) if row.event.steps for step in row.steps}
     essential = {own[step] for step in essential_steps(run, lesson)}
     events = tuple(replace(e, pinned=e.pinned or at in essential) for at, e in enumerate(chart.events))
-    letters = {end.letter for at in essential for end in events[at].targets}
-    leaving = (at for at, each in enumerate(events) if any(end.letter in letters for end in each.targets))
-    late = letters_under_way(run, lesson)
-    named = (at for at, each in enumerate(events) if any(end.letter in late for end in each.targets))
-    mentioned = (own[each] for each in mentioned_steps(run, lesson))
-    return replace(chart, events=events, wanted=(*named, *mentioned, *leaving))
+
+    def rows_with(letters: Iterable[int]) -> list[int]:
+        return [
+            at for letter in letters for at, e in enumerate(events) for end in e.targets if end.letter == letter
+        ]
+
+    named = rows_with([*sorted(letters_under_way(run, lesson)), *copied_letters(run)])
+    leaving = rows_with(end.letter for at in sorted(essential) for end in events[at].targets)
+    first, rest = ([own[step] for step in steps] for steps in helpful_steps(run, lesson))
+    return replace(chart, events=events, wanted=(*named, *first, *leaving, *rest))
 
 
 def width_for(run: Run) -> int:
@@ -146,10 +150,10 @@ class _Events:
         for each in letters:
             receiver, fate = each.envelope.receiver, self._run.fate_text(each)
             if self._missed.get(each.number, step + 1) > step:
-                end = End(receiver, "on its way" * (each.is_pending and each.held is None), "waiting")
+                end = End(receiver, "on its way", "waiting")
             else:
                 del self._missed[each.number]
-                ends = {"arrived": End(receiver), "lost": End(receiver, fate="lost")}
+                ends = {"arrived": End(receiver), "lost": End(receiver, "lost", "lost")}
                 end = ends.get(fate, End(receiver, fate, "waiting"))
             yield self._letter(each, end)
 
@@ -204,7 +208,7 @@ class _Events:
             return self._letter(letter, End(letter.envelope.receiver, "held", "late", at))
         if letter:
             end = End(letter.envelope.receiver, _label(run, step), at=at)
-            return self._letter(letter, replace(end, fate="lost") if letter.captured else end)
+            return self._letter(letter, replace(end, label="lost", fate="lost") if letter.captured else end)
         if move.kind == "kill":
             return Event("crash", "stops for good", (End(move.subject, fate="lost", at=at),), tone="lie")
         if reaction is None:
@@ -225,7 +229,9 @@ def _label(run: Run, step: int) -> str:
         return ""
     if run.crowded:
         own = run.trace.world.variables(before)[reaction.process]
-        return "no" * any(each.stopped and each.variables == own for each in reaction.lines)
+        if not any(each.stopped and each.variables == own for each in reaction.lines):
+            return ""
+        return "no change" if any(each.commands for each in reaction.lines) else "ignores"
     if run.trace.moves[step].crash is not None:
         return "cut short"
     return "no effect" if (before.locals, before.timers) == (after.locals, after.timers) else "notes it"

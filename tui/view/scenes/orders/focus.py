@@ -1,12 +1,14 @@
 """Chooses the steps that the chart of a long run keeps.
 
-A written text does not list the steps that it is about, so they are found by the letters that it mentions.
+An explanation lists the steps that it rests on. Others are found by the letters that a text mentions, and by
+following causes back from there.
 """
 
 import re
 from functools import lru_cache
 from typing import Final
 
+from engine.standing_orders.setup import SEALS, START, TIMER
 from tui.view.scenes.orders.run import Run
 
 MAX_PINNED: Final = 3
@@ -22,6 +24,9 @@ def essential_steps(run: Run, lesson: str) -> frozenset[int]:
         for step, (state, move) in enumerate(zip(trace.states, trace.moves, strict=False))
         if trace.world.tricks(state, move) or move.kind == "release"
     }
+    if trace.world.setup.clock:  # The last of several ticks in a row shows how much time has passed.
+        ticks = {step for step, move in enumerate(trace.moves) if move.kind == "bell"}
+        steps -= {step for step in ticks if step + 1 in ticks & steps}
     if len(lost := {step for step in steps if trace.moves[step].kind == "capture"}) > MAX_PINNED:
         steps -= lost  # An enemy without limits loses whatever it does not need.
     if len(deeds := [step for step in range(len(trace.moves)) if run.main_deeds(step)]) <= MAX_PINNED:
@@ -34,35 +39,114 @@ def essential_steps(run: Run, lesson: str) -> frozenset[int]:
 
 
 @lru_cache(maxsize=4)
-def mentioned_steps(run: Run, lesson: str) -> tuple[int, ...]:
-    """The other steps that help to follow the text, the most useful first."""
-    text, moves, topics = _text(run, lesson), run.trace.moves, list[list[int]]()
+def helpful_steps(run: Run, lesson: str) -> tuple[list[int], list[int]]:
+    """The other steps, the most useful first: those that add to the story, and then the rest."""
+    text, moves, essential = _text(run, lesson), run.trace.moves, essential_steps(run, lesson)
     steps = sorted(range(len(moves)), key=lambda step: _distance(run, lesson, step))
-    shown, repeats = {_words_in(run, step) for step in essential_steps(run, lesson)}, list[int]()
-    for kind, own in _letter_steps(run, lesson).items():
-        # A story calls a KEY "the key", but not every "back" is a BACK.
-        if re.search(rf"\b({kind}s?|(?i:(the|an?|his|her|its|old|new) {kind}|{kind}(s|e?d)))\b", text):
-            topics.append([step for step in own if _words_in(run, step) not in shown])
-            repeats += own
+    # A story calls a KEY "the key", but not every "back" is a BACK.
+    topics = [
+        own[:1]
+        for kind, own in _letter_steps(run, lesson).items()
+        if re.search(rf"\b({kind}s?|(?i:(the|an?|his|her|its|old|new) {kind}|{kind}(s|e?d)))\b", text)
+    ]
+    deeds = {deed for step in essential for deed in run.main_deeds(step)}
     topics += (
         [step for step in steps if _is_described(run, step, text)],
         [step for step in steps if run.main_deeds(step)],
         [step for step in steps if moves[step].kind == "timeout" and run.night.words.timer in text],
         [step for step in steps if moves[step].kind == "bell" and run.trace.world.setup.rounds],
-        [step for step in steps if moves[step].kind == "deliver" and moves[step].subject],
+        [step for step in steps[::-1] if step not in essential and set(run.main_deeds(step)) & deeds],
         list(range(len(moves))[-1:]),
+        echoes := _echoes(run),
     )
     # The topics take turns, so that a frequent one does not crowd out the others.
-    turns = sorted((turn, at, step) for at, own in enumerate(topics) for turn, step in enumerate(own))
-    return tuple(dict.fromkeys([*(step for _, _, step in turns), *repeats]))
+    turns = {step: turn for turn, step in sorted((e for own in topics for e in enumerate(own)), reverse=True)}
+    causes = _causes(run, lesson)
+    steps.sort(key=lambda step: min(turns.get(step, len(moves)), causes.get(step, len(moves))))
+    told, first, rest = {_news(run, step) for step in essential}, list[int](), list[int]()
+    for step in (each for each in steps if each not in essential):
+        is_news = (step in turns or step in causes) and (step in echoes or _news(run, step) not in told)
+        (first if is_news else rest).append(step)
+        told.add(_news(run, step))
+    return first, sorted(rest, key=lambda step: run.journey_ending(step) is None)
+
+
+def _news(run: Run, step: int) -> object:
+    """What a step adds to a chart. Once one letter of a broadcast is shown, the others add little."""
+    letter = run.journey_ending(step)
+    if letter is None or run.main_deeds(step):
+        return step
+    return letter.envelope.sender, letter.envelope.letter, letter.captured
+
+
+def _echoes(run: Run) -> list[int]:
+    """The other steps in which the decisive letter arrives, latest first."""
+    step = run.explanation.step if run.explanation else None
+    if step is None or (letter := run.journey_ending(step)) is None:
+        return []
+    same = (each for each in run.journeys if each.envelope.letter == letter.envelope.letter)
+    steps = (e.ended for e in same if e.envelope.sender == letter.envelope.sender and not e.captured)
+    return sorted((each for each in steps if each is not None and each != step), reverse=True)
+
+
+def _causes(run: Run, lesson: str) -> dict[int, int]:
+    """The steps that lead to the named ones, each with the number of steps in between.
+
+    What the decisive step sends counts as well, since that is how it does harm.
+    """
+    found, level = run.explanation, 0
+    named = set(found.named) if found and found.named else set(essential_steps(run, lesson))
+    sent = run.sent_in(found.step) if found and found.step is not None else []
+    levels = {each.ended: 0 for each in sent if each.ended is not None and not each.captured}
+    while named := {cause for step in named for cause in _direct_causes(run, step)} - levels.keys():
+        levels |= dict.fromkeys(named, level)
+        level += 1
+    return levels
+
+
+def _direct_causes(run: Run, step: int) -> list[int]:
+    """The step that sent this step's letter, and the last one that changed its process. A start is no news."""
+    letter, reaction, states = run.journey_ending(step), run.reactions[step], run.trace.states
+    changes = [
+        at
+        for at in range(step)
+        if reaction and states[at].locals[reaction.process] != states[at + 1].locals[reaction.process]
+    ]
+    causes = changes[-1:] + ([letter.sent] if letter else [])
+    return [at for at in causes if not ((cause := run.reactions[at]) and cause.event == START)]
 
 
 def letters_under_way(run: Run, lesson: str) -> set[int]:
-    """The numbers of the letters that never arrive, if the text names their receiver and a word in them."""
-    words = set(re.findall(r"[A-Za-z]\w*", _text(run, lesson)))
-    pending = (each for each in run.journeys if each.is_pending and run.trace.ending == "violation")
-    own = (each for each in pending if run.name(each.envelope.receiver).split()[-1] in words)
-    return {each.number for each in own if words.intersection(run.words(each.envelope).split())}
+    """The numbers of the letters that come too late, if the text names their receiver and a word in them."""
+    words, step = (
+        set(re.findall(r"[A-Za-z]\w*", _text(run, lesson))),
+        run.explanation.step if run.explanation else None,
+    )
+    heard = {each.envelope[1:] for each in run.journeys if each.ended is not None and not each.captured}
+    late = [
+        e
+        for e in run.journeys
+        if e.is_pending and run.trace.ending == "violation" and e.envelope[1:] not in heard
+    ]
+    if step is not None and (reaction := run.reactions[step]) and reaction.event == TIMER:
+        own = (each for each in run.journeys if each.envelope.receiver == reaction.process and each.sent < step)
+        late += (each for each in own if each.ended is None or each.ended > step)
+    named = (each for each in late if run.name(each.envelope.receiver).split()[-1] in words)
+    return {each.number for each in named if words.intersection(run.words(each.envelope).split())}
+
+
+def copied_letters(run: Run) -> list[int]:
+    """For each lie, from the last, the number of the letter to a traitor that differs only in its seals."""
+    traitors, seen, copied = run.trace.world.traitors, dict[object, int](), list[int]()
+    for each in run.journeys:
+        sender, receiver, letter = each.envelope
+        fields = zip(run.trace.world.setup.letters[letter.kind], letter.values, strict=True)
+        content = letter.kind, tuple(value for name, value in fields if name != SEALS)
+        if receiver in traitors:
+            seen[content] = each.number
+        elif sender in traitors and content in seen:
+            copied.insert(0, seen[content])
+    return copied
 
 
 def _is_described(run: Run, step: int, text: str) -> bool:

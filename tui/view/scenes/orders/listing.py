@@ -8,9 +8,10 @@ from engine.standing_orders.setup import Block, Orders
 from levels.format.orders.night import MAX_LINES, Night
 from levels.phrases import count
 from tui.view.panels.body import RenderContext
+from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Drawing, Spot
 from tui.view.panels.glyphs import spell
-from tui.view.panels.lines import InkLine, Place, fill, restyle, wrap
+from tui.view.panels.lines import InkLine, Place, fill, plain, restyle, wrap
 
 WRITING: Final = 0
 """The column of a cursor that is in the orders."""
@@ -40,7 +41,10 @@ class Progress(NamedTuple):
 
 @dataclass(frozen=True)
 class Listing:
-    """`blamed` is the decisive block, with its line if that is known. Lines outside `shown` are folded."""
+    """`blamed` is the decisive block, with its line if that is known. Lines outside `shown` are folded.
+
+    Of the blocks in `shut`, only the heading is drawn.
+    """
 
     night: Night
     orders: Orders
@@ -48,6 +52,7 @@ class Listing:
     progress: Progress | None = None
     blamed: tuple[Block, int | None] | None = None
     shown: range = range(MAX_LINES)
+    shut: frozenset[Block] = frozenset()
 
     def draw(self, blocks: Sequence[Block], room: RenderContext, spaced: bool = False) -> Drawing:
         lines, spots = list[InkLine](), list[Spot]()
@@ -63,6 +68,17 @@ class Listing:
                         ]
                 lines += drawn
         return Drawing(lines, spots)
+
+    def collapsed(self, blocks: Sequence[Block], room: RenderContext) -> Drawing:
+        """Every heading, with the lines of as many blocks as fit around the cursor, or else the blamed one."""
+        selected = room.cursor and room.cursor[1] == WRITING and line_at(self.night, room.cursor)
+        focus = next((blocks.index(e[0]) for e in (selected, self.blamed) if e and e[0] in blocks), 0)
+        listing = replace(self, shut=frozenset(blocks))
+        for at in sorted(range(len(blocks)), key=lambda at: (abs(at - focus), -at)):
+            wider = replace(listing, shut=listing.shut - {blocks[at]})
+            if at == focus or len(wider.draw(blocks, room).lines) <= room.height:
+                listing = wider
+        return listing.draw(blocks, room)
 
     def excerpt(self, block: Block, room: RenderContext) -> Drawing:
         """As many lines of a block as fit, around the blamed one, or else the last that ran."""
@@ -87,7 +103,13 @@ class Listing:
         resting = closed or (self.progress is not None and progress is None)
         tone = "lie" if self.blamed == (block, None) else "muted" if resting else "network"
         heading = night.headings[block] + (" (fixed)" if closed and not night.attack_wins else "")
-        yield None, [((each, f"{tone} bold"),) for each in wrap(spell(f"{heading}:", glyphs), room.width)]
+        title: list[InkLine] = [((e, f"{tone} bold"),) for e in wrap(spell(f"{heading}:", glyphs), room.width)]
+        if block in self.shut:
+            note = f" ({count(len(lines), 'line') if lines else 'no orders'})"
+            title += [()] * (cell_len(plain(title[-1]) + note) > room.width)
+            yield place_of(night, block, 0), [*title[:-1], (*title[-1], (note, "muted"))]
+            return
+        yield None, title
         for at in range(len(lines) + 1):
             if progress and progress.crashed and at == progress.lines:
                 yield None, row(glyphs.cross, "", f"{night.words.crashes} here", "lie bold")

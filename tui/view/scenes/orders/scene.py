@@ -2,8 +2,8 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import chain
-from typing import ClassVar, Final
+from itertools import chain, product
+from typing import ClassVar, Final, Literal, get_args
 
 from engine.cached import cached_property
 from engine.standing_orders.setup import Block
@@ -32,6 +32,9 @@ _MAX_SQUEEZE: Final = 10
 """How many columns the chart of a win gives up, if the winning orders need them."""
 _TALL: Final = 24
 """Above this height, the chart of the last run matters more than space between the blocks."""
+
+_Crop = Literal["nothing", "notes", "bystanders"]
+"""What the picture of a result gives up, if the chart or the winning orders would have to scroll."""
 
 
 @dataclass(frozen=True)
@@ -168,12 +171,15 @@ class OrdersScene(Scene):
             (night.open, False, first.height, 0),
             (everything, False, 0, 0),
             (night.open, False, 0, 0),
-            (everything, False, 0, 0),  # It has to scroll anyway.
         ):
             columns = [listing.draw(half, column, spaced) for half in self._halves(blocks)]
             height = max(len(each.lines) for each in columns)
             if top + 1 + height + below <= room.height:
                 break
+        else:
+            short = replace(column, height=room.height - 1)
+            columns = [listing.collapsed(half, short) for half in self._halves(everything)]
+            height = max(len(each.lines) for each in columns)
         sketch = Sketch(room, max(room.height, top + 1 + height))
         if top:
             first.draw(sketch, height=top)
@@ -184,9 +190,8 @@ class OrdersScene(Scene):
             paste(sketch, drawing, x, top + 1)
         if self.run and (spare := room.height - (y := top + 1 + height) - 1) >= _MIN_CHART_HEIGHT:
             lanes = picture.picture_in(self.run, len(self.run.frames)).lanes(room.width)
-            last_run = replace(self._chart(self.run), lanes=lanes).draw(
-                replace(room, height=spare, cursor=None)
-            )
+            overview = replace(self._chart(self.run), lanes=lanes, key="{last-run}" * bool(room.cursor))
+            last_run = overview.draw(replace(room, height=spare, cursor=None))
             if len(last_run.lines) <= spare:
                 _rule(sketch, y, "The last run", "muted")
                 paste(sketch, last_run, 0, y + 1)
@@ -204,14 +209,18 @@ class OrdersScene(Scene):
         narrowest = _MIN_LISTING_WIDTH - 4 * (run.trace.world.machine.processes > 3)
         split = min(max(width_for(run), room.width * 3 // 5), room.width - narrowest)
         squeezes = range(0, 1 + _MAX_SQUEEZE * self._shows_win(run, index), 2)
-        drawings = (self._draw_split(run, index, outcome, room, split - each) for each in squeezes)
+        crops = get_args(_Crop) if index >= len(run.frames) else ("nothing",)
+        ways = product(crops, squeezes)
+        drawings = (self._draw_split(run, index, outcome, room, split - by, crop) for crop, by in ways)
         first = next(drawings)
         return next((each for each in chain([first], drawings) if len(each.lines) <= room.height), first)
 
     def _shows_win(self, run: Run, index: int) -> bool:
         return self.now.phase == "won" and index >= len(run.frames)
 
-    def _draw_split(self, run: Run, index: int, outcome: bool, room: RenderContext, split: int) -> Drawing:
+    def _draw_split(
+        self, run: Run, index: int, outcome: bool, room: RenderContext, split: int, crop: _Crop
+    ) -> Drawing:
         """The picture of one frame or of the `outcome`, with the chart below the processes.
 
         The bystanders and the block that is running are to the right of `split`.
@@ -223,13 +232,16 @@ class OrdersScene(Scene):
         captions = wrap(text, room.width - 4)
         top, height = len(captions), max(_MIN_CHART_HEIGHT, room.height - len(captions))
         shown = picture.picture_in(run, len(run.frames) if outcome else index)
-        most = max(picture.HEIGHT, 2 * height // 5)
+        if crop == "bystanders":
+            shown = replace(shown, people=tuple(each for each in shown.people if each.process))
+        most = picture.HEIGHT if crop == "notes" else max(picture.HEIGHT, 2 * height // 5)
         limits = room.width, split, most
         left, right = shown.heights(*limits) if step is None else picture.heights_in(run, *limits)
         figures = Sketch(room, most)
         shown.draw(figures, split, most)
         cursor = None if step is None or room.cursor is None else run.places[step]
         chart = replace(self._chart(run, step is None), lanes=shown.lanes(room.width, split), inset=True)
+        chart = replace(chart, key="{up}" * bool(room.cursor and not self.source))
         drawn = chart.draw(replace(room, width=split, height=height - left, cursor=cursor))
         column = replace(room, width=room.width - split - 1, height=height - right)
         listing = self.source(column) if self.source else self._running(run, index, column)
