@@ -1,25 +1,30 @@
-"""No orders within two edits of a solution win their night, and then fall to a larger enemy."""
+"""No orders within two edits of a solution win their night, and then fall to a larger enemy.
 
-from collections import defaultdict
+A win is the slowest verdict, so the test attacks first, and asks for verdicts only on the orders that fall.
+"""
+
 from dataclasses import replace
-from functools import cache
+from functools import partial
 
 import pytest
 
 from engine.oracle.question import SearchLimits
 from engine.standing_orders.asynchronous.search import AsynchronousSearch
 from engine.standing_orders.beyond import random_attack
-from engine.standing_orders.machine import OrdersMachine
 from engine.standing_orders.search import verdict
-from engine.standing_orders.setup import Block
 from engine.standing_orders.trace import play
 from engine.standing_orders.world import JAM, World
 from levels.standing_orders.edits import edits
 from levels.standing_orders.tricks import possible_part
+from tests.levels.standing_orders.equivalence import Trial, promote, sliced
 from tests.levels.standing_orders.test_whole_enemy import LEVELS, NIGHTS
 from tests.soak import soak_except
 
 LIMITS = SearchLimits(states=1_000_000)
+RUNS = 12
+"""Long random runs, shared between the situations of a night."""
+RECENT = 8
+"""How many failing runs are compared with new orders before any is replayed."""
 WRITTEN = [
     name
     for name, night in NIGHTS.items()
@@ -36,10 +41,13 @@ MORE = {
 """Larger situations, by level or by night. The last nights in flight trade values for the extra lie."""
 
 
+def more(name):
+    return MORE.get(name, MORE.get(name.rpartition("-")[0], {}))
+
+
 def larger(name, setup):
     """One more lie and early timeout than the night's search has, and a road with room for what they cause."""
-    constants = {**setup.constants, **MORE.get(name, MORE.get(name.rpartition("-")[0], {}))}
-    setup = replace(setup, constants=constants, narrow=(), road=32)
+    setup = replace(setup, constants={**setup.constants, **more(name)}, road=32)
     if not setup.searched:
         return setup
     enemy = setup.searched.enemy
@@ -57,80 +65,68 @@ def situations(night):
     return [each for each in night.setups if each.enemy.traitors in first.values() or "Radar" in each.cast]
 
 
-def effects(machine, *cause):
-    """All that a block can do, with and without a crash."""
-    process, before, *_ = cause
-    commands, moments = (), [(before, ())]
-    for line in machine.run_block(*cause[:3], dict(cause[3])):
-        moments.append((line.variables, commands := commands + line.commands))
-    crashed = {(machine.after_crash(process, variables), sent) for variables, sent in moments}
-    return moments[-1], crashed if machine.setup.enemy.crashes else None
+def survives(setups, is_exact, orders):
+    """A search that `is_exact` tries every run of its fault model, so only random runs add to it."""
+    if not (is_exact or verdict(setups, orders, LIMITS).holds):
+        return False
+    worlds = [World(each, orders) for each in setups]
+    if setups[0].enemy.asynchronous:
+        return not any(AsynchronousSearch(world, LIMITS, 0).long_attack(4, 100) for world in worlds)
+    return not any(random_attack(world, LIMITS, 1 + RUNS // len(worlds), 100) for world in worlds)
 
 
-class Survivor:
-    """Orders that the larger enemy could not break. Others that react alike in all its runs need no search."""
-
-    def __init__(self, name, night, orders):
-        self.orders, self.causes, self.reacts_alike = orders, defaultdict(dict), cache(self._reacts_alike)
-        run_block = OrdersMachine.run_block
-
-        def recorded(machine, process, state, event, given):
-            block = Block(machine.role_ids[process], event)
-            self.causes[block][machine, process, state, event, tuple(given.items())] = None
-            return run_block(machine, process, state, event, given)
-
-        with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(OrdersMachine, "run_block", recorded)
-            patch.setattr("engine.standing_orders.machine.MAX_TOTAL_WORK", 10**12)
-            setups = [larger(name, each) for each in situations(night)]
-            found = verdict(setups, orders, LIMITS)
-            assert found.holds, (orders, found.attack and found.attack.failure, found.grew)
-            for world in (World(each, orders) for each in setups):
-                if world.enemy.asynchronous:
-                    assert not AsynchronousSearch(world, LIMITS, 0).long_attack(4, 100), orders
-                else:
-                    assert not random_attack(world, LIMITS, 4, 100), orders
-
-    def covers(self, night, orders):
-        return all(self.reacts_alike(block, orders[block]) for block in night.open)
-
-    def _reacts_alike(self, block, lines):
-        if lines == self.orders[block] or not (lines and self.orders[block]):
-            return lines == self.orders[block]
-        changed = cache(lambda machine: OrdersMachine(machine.setup, self.orders | {block: lines}))
-        causes = self.causes[block]
-        return all(effects(own, *cause) == effects(changed(own), *cause) for own, *cause in causes)
-
-
-def fails_again(orders, attacks):
-    """Whether a known attack works. It moves to the front, as the next orders are similar."""
-    for at, (setup, moves) in enumerate(attacks[:8]):
-        world = World(setup, orders)
-        failure = play(world, possible_part(world, moves)).failure
-        if failure and failure.goal != JAM:
-            attacks.insert(0, attacks.pop(at))
-            return True
-    return False
+def breaks(setup, moves, orders):
+    world = World(setup, orders)
+    failure = play(world, possible_part(world, moves)).failure
+    return failure and failure.goal != JAM
 
 
 def neighbours(night, orders):
     return [edit.applied_to(orders) for edit in edits(night, orders)]
 
 
+class Siege:
+    """Attacks many similar orders, and tries what it has learnt from the earlier ones first."""
+
+    def __init__(self, name, night):
+        setups = [larger(name, each) for each in situations(night)]
+        self._night, self._attacks, self.fallen, self.survivors = night, [], [], []
+        self._survives = partial(survives, setups, not (setups[0].searched or setups[0].bounds or more(name)))
+
+    def attack(self, orders):
+        def replay(attack):
+            if (trial := Trial(self._night.open, orders, attack)).result:
+                self.fallen[:] = trial, *self.fallen[:RECENT]
+            return trial.result
+
+        def covers(trial):
+            return trial.covers(orders)
+
+        if (
+            promote(self.fallen, covers)
+            or promote(self._attacks, replay, stop=2)
+            or promote(self.survivors, covers)
+            or promote(self._attacks, replay, start=2)
+        ):
+            return
+        if (trial := Trial(self._night.open, orders, self._survives)).result:
+            self.survivors.insert(0, trial)
+            return
+        found = self._night.verdict(orders)
+        assert not found.holds, orders
+        if found.attack:
+            self._attacks.insert(0, partial(breaks, found.attack.world.setup, found.attack.moves))
+
+
 @pytest.mark.timeout(7200)
 @pytest.mark.parametrize("name", soak_except(WRITTEN))
-def test_no_winner_within_two_edits_falls_to_a_larger_enemy(name):
-    night, attacks = NIGHTS[name], []
-    survivors = [Survivor(name, night, night.solution)]
-    near = dict.fromkeys(
-        second for first in neighbours(night, night.solution) for second in neighbours(night, first)
-    )
-    for orders in near:
-        if any(each.covers(night, orders) for each in survivors) or fails_again(orders, attacks):
-            continue
-        found = night.verdict(orders)
-        if found.attack:
-            attacks.insert(0, (found.attack.world.setup, found.attack.moves))
-        elif found.holds:
-            survivors.append(Survivor(name, night, orders))
-    assert attacks
+def test_no_winner_within_two_edits_falls_to_a_larger_enemy(name, monkeypatch):
+    monkeypatch.setattr("engine.standing_orders.machine.MAX_TOTAL_WORK", 10**8)
+    night = NIGHTS[name]
+    siege = Siege(name, night)
+    siege.attack(night.solution)
+    assert siege.survivors
+    near = (second for first in neighbours(night, night.solution) for second in neighbours(night, first))
+    for orders in dict.fromkeys(sliced(night.setups, each) for each in dict.fromkeys(near)):
+        siege.attack(orders)
+    assert siege.fallen

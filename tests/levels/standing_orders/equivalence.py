@@ -1,0 +1,112 @@
+"""Recognises orders that behave alike, so that a test of many thousands need not search them all."""
+
+import ast
+from collections import defaultdict
+from functools import cache
+from itertools import islice
+
+import pytest
+
+from engine.standing_orders.machine import OrdersMachine
+from engine.standing_orders.setup import DAWN, RESTART, TIMER, Block, Orders
+
+
+def promote(items, matches, start=0, stop=None):
+    """Whether an item matches. It moves to the front, since the next question is a similar one."""
+    for at, item in enumerate(islice(items, start, stop), start):
+        if matches(item):
+            items.insert(0, items.pop(at))
+            return True
+    return False
+
+
+@cache
+def observed(setup):
+    """The variables that are read by something other than a card."""
+    codes = [code for goal in setup.goals for code in (goal.fails, goal.each) if code]
+    ignores = [code for role in setup.roles.values() for code in role.ignores.values()]
+    timer = [setup.clock.timer] if setup.clock else []
+    return frozenset(timer).union(*(code.attributes for code in codes), *(code.reads for code in ignores))
+
+
+@cache
+def _results(code):
+    """The variables that a line sets; None if it sends, stops or uses the timer."""
+    if any(map(code.calls, ("send", "stop", "start_timer", "cancel_timer"))):
+        return None
+    return {node.id for node in code.nodes if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store)}
+
+
+def sliced(setups, orders):
+    """The orders without the lines that only set variables on which nothing depends (program slicing)."""
+    codes = {line: setups[0].cards[line.card][line.setting] for _, lines in orders.blocks for line in lines}
+    live, needed = set().union(*map(observed, setups)), set()
+    while more := [
+        line
+        for line, code in codes.items()
+        if line not in needed and (_results(code) is None or _results(code) & live)
+    ]:
+        needed.update(more)
+        live.update(*(codes[line].reads for line in more))
+    return Orders() | {block: tuple(filter(needed.__contains__, lines)) for block, lines in orders.blocks}
+
+
+def _effects(machine, process, before, event, given):
+    """All that a block can do, with and without a crash. After dawn, only the goals read the variables."""
+    setup, commands, moments = machine.setup, (), [(before, ())]
+    for line in machine.run_block(process, before, event, dict(given)):
+        moments.append((line.variables, commands := commands + line.commands))
+    if setup.enemy.crashes:
+        return moments[-1], {(machine.after_crash(process, variables), sent) for variables, sent in moments}
+    role = machine.role_ids[process]
+    if event == DAWN and not any(machine.orders[Block(role, each)] for each in (TIMER, RESTART)):
+        variables = zip(setup.roles[role].variables, moments[-1][0], strict=True)
+        return [value for name, value in variables if name in observed(setup)]
+    return moments[-1]
+
+
+class Trial:
+    """The `result` of `test(orders)`, with all that the orders reacted to in it.
+
+    Orders that react to all of it in the same way would have the same runs, and so the same result.
+    """
+
+    def __init__(self, blocks, orders, test):
+        self._orders, run_block, causes = orders, OrdersMachine.run_block, defaultdict(dict)
+
+        def recorded(machine, process, state, event, given):
+            cause = machine.setup, (process, state, event, tuple(given.items()))
+            causes[Block(machine.role_ids[process], event)][cause] = None
+            return run_block(machine, process, state, event, given)
+
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(OrdersMachine, "run_block", recorded)
+            self.result = test(orders)
+        self._causes = {block: list(causes[block]) for block in blocks}
+        self._reacts_alike = cache(self._compare)
+        self._own = cache(lambda setup, cause: _effects(_machine(setup, orders), *cause))
+
+    def covers(self, orders):
+        return all(self._reacts_alike(block, orders[block]) for block in self._causes)
+
+    def _compare(self, block, lines):
+        if lines == self._orders[block] or not (lines and self._orders[block]):
+            return lines == self._orders[block]
+        changed = self._orders | {block: lines}
+
+        def differs(each):
+            return self._own(*each) != _effects(_machine(each[0], changed), *each[1])
+
+        return not promote(self._causes[block], differs)
+
+
+def _machine(setup, orders):
+    """One machine for each setup, which caches the results of lines whatever the orders are."""
+    machine = _shared_machine(setup)
+    machine.orders, machine.meter.used = orders, 0
+    return machine
+
+
+@cache
+def _shared_machine(setup):
+    return OrdersMachine(setup, Orders())
