@@ -1,6 +1,7 @@
 """Exports a student's attempts at the levels of a pack. `grading` reads the result."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
@@ -18,7 +19,7 @@ from levels.player_data.progress import GameSummary
 from levels.player_data.students import same_student
 from levels.player_data.transcript import Transcript, TranscriptError, read_transcript, read_transcripts
 from levels.session.move_rules import Refused
-from levels.session.opening import replay
+from levels.session.opening import mismatch_reason, replay
 from levels.session.stars import stars_so_far
 
 MAX_ATTEMPTS: Final = 20
@@ -103,8 +104,11 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
     replayed = {level.id: _attempts(level, plays, home) for level in pack.levels}
     attempts = {level.id: _best(level, replayed[level.id]) for level in pack.levels}
     started = [each for id, best in attempts.items() if best for each in _to_export(pack, best, replayed[id])]
+    every = home.plays(outdated=True) if pack.format > 1 else {}
+    outdated = [each for level in pack.levels for each in _outdated(level, every)]
+    started[:0] = outdated
     by_student = f" by {home.student}" if home.student else ""
-    earlier = {play.header.level for play in plays.values() if play.moves}
+    earlier = {play.header.level for play in (plays | every).values() if play.moves}
     if not started and earlier & attempts.keys():
         raise NothingPlayed(f"“{pack.title}” has changed since it was played{by_student}")
     if not started:
@@ -118,8 +122,9 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
     except OSError as error:
         raise NotWritten(f"{named}: cannot be written: {reason(error)}") from None
     none = {id: "has changed since you played it" if id in earlier else "not started" for id in attempts}
+    also = {each.transcript.header.level: "; your work on the earlier version is included" for each in outdated}
     results = tuple(
-        f"{pack.level(id).title}: {none[id] if attempt is None else attempt.told}"
+        f"{pack.level(id).title}: {none[id] if attempt is None else attempt.told}{also.get(id, '')}"
         for id, attempt in attempts.items()
     )
     message = f"{named}: {count(len(started), 'attempt')} at {pack.title}{by_student}. Submit this file."
@@ -136,6 +141,17 @@ def _to_export(pack: Pack, best: Attempt, every: Sequence[Attempt]) -> Sequence[
         return [best]
     richest = max(every, key=lambda each: pack.share(each.stage_stars, each.stages))
     return [each for at, each in enumerate(every) if each in (best, richest) or at >= len(every) - MAX_ATTEMPTS]
+
+
+def _outdated(level: Level, plays: Mapping[Path, GameSummary]) -> Iterator[Attempt]:
+    """The best and the latest games at other versions of a level, which only `grade --earlier` can replay."""
+    own = (file for file, play in plays.items() if play.header.level == level.id and play.moves)
+    files = [file for file in own if plays[file].header.pack and mismatch_reason(plays[file].header, level)]
+    best = max(files, key=lambda file: (plays[file].won, 0 if level.exam else plays[file].stars), default=None)
+    for file in files:
+        if file == best or file in files[-MAX_ATTEMPTS:]:
+            with suppress(TranscriptError):
+                yield Attempt(read_transcript(file), won=False, stars=0, reached=(0, 0), ended=False)
 
 
 def _is_earlier_export(file: Path, pack: Pack, student: str) -> bool:

@@ -170,14 +170,15 @@ class Home:
         stored = self._records.read(_STUDENTS, _STUDENTS_BYTES) or {}
         return self._records.write(_STUDENTS, stored | students.record, "Your ID is not being saved")
 
-    def _own_games(self, plays: Mapping[str, GameSummary]) -> dict[str, GameSummary]:
-        """Keep only the games of the current student and pack."""
+    def _own_games(self, plays: Mapping[str, GameSummary], *, outdated: bool = False) -> dict[str, GameSummary]:
+        """Keep only the games of the current student and pack, and perhaps those at its `outdated` levels."""
         me, students = self.student, self.students
         names = {name for name in _names(plays) if same_student(students.owner(name), me)}
         return {
             file: play
             for file, play in plays.items()
-            if play.header.student in names and self._in_pack(play.header)
+            if play.header.student in names
+            and (self._in_pack(play.header) or (outdated and play.header.pack == self.pack))
         }
 
     def _in_pack(self, header: Header) -> bool:
@@ -190,10 +191,10 @@ class Home:
 
     # Saved games.
 
-    def plays(self) -> dict[Path, GameSummary]:
-        return {
-            self.transcripts / file: play for file, play in sorted(self._own_games(self._summaries()).items())
-        }
+    def plays(self, *, outdated: bool = False) -> dict[Path, GameSummary]:
+        """`outdated` adds the games at other versions of the pack's levels."""
+        own = self._own_games(self._summaries(), outdated=outdated)
+        return {self.transcripts / file: play for file, play in sorted(own.items())}
 
     def begin(self, header: Header) -> Recorder:
         """A recorder for a new game. Its file is created at the first move.

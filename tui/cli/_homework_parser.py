@@ -9,6 +9,7 @@ import click
 from tui.cli._options import (
     Seconds,
     flag,
+    home_folder,
     json_flag,
     output_option,
     path_option,
@@ -108,6 +109,13 @@ def assign(pack: str, **options: Any) -> int:
 @path_option(
     "--levels", metavar="PACK", help="The pack, assignment or level file to grade against. [the campaign]"
 )
+@path_option(
+    "--earlier",
+    metavar="PACK",
+    multiple=True,
+    callback=lambda context, option, paths: [home_folder(context, option, path) for path in paths],
+    help="Also accept work on this earlier version of the pack. Repeatable.",
+)
 @path_option("--roster", help=f"{_ROSTER} [the gradebook]")
 @path_option("--key-file", help="Your secret key, if students were assigned their own variants.")
 @flag("--last", help="Count each student's last submission instead of their best.")
@@ -156,6 +164,8 @@ def grade(hand_ins: tuple[str, ...], autograder: tuple[Any, str] | None, **optio
             raise click.UsageError(
                 "an autograder cannot apply --decisions, --late-penalty or --feedback: omit them"
             )
+        if options["earlier"]:
+            raise click.UsageError("an autograder knows only one version of the pack: omit --earlier")
         if options["teams"]:
             raise click.UsageError("an autograder takes its teams from the platform: omit --teams")
         given = {name: options[name] for name in ("levels", "roster", "key_file")}

@@ -6,6 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime, time, timedelta
 from hashlib import sha256
+from itertools import combinations
 from typing import Final
 
 from levels.classroom.clock import END_OF_DAY, ISO_TIME, end_of_minute
@@ -15,6 +16,7 @@ from levels.classroom.roster import Roster
 from levels.phrases import join_names
 
 _RULINGS: Final = ("accepted", "confirmed", "undecided", "")
+_WITH_VALUE: Final = ("mark", "extension", "late")
 _SYNONYMS: Final = {"accept": "accepted", "confirm": "confirmed", "override": "mark", "overridden": "mark"}
 _DAYS: Final = re.compile(r"\+?(\d{1,3})(?:[.,]0{1,2})?(?: ?d| days?)?", re.IGNORECASE)
 _DATES: Final = (
@@ -75,6 +77,23 @@ class Decisions:
             elif work or word == "mark":
                 self.work[word] = work.union(known or ())
 
+    def value_of(self, name: str) -> object:
+        """What was decided about a case, or as "mark", "extension" or "late"; None if nothing."""
+        return getattr(self, name) if name in _WITH_VALUE else self.cases.get(name) or None
+
+    def inherit(self, team: "Decisions") -> None:
+        """Take over a team's decisions, except where the student has their own."""
+        for name, line in team.lines.items():
+            if self.value_of(name) is not None:
+                continue
+            self.lines[name] = line
+            if name in _WITH_VALUE:
+                setattr(self, name, getattr(team, name))
+            else:
+                self.cases[name] = team.cases[name]
+            if name in team.comments:
+                self.comments[name] = team.comments[name]
+
     def ruling(self, case: str) -> str:
         """The decision on a case. A mark settles the cases that were in the file when it was set."""
         return self.cases.get(case, "undecided") or ("undecided" if self.mark is None else "mark")
@@ -93,18 +112,44 @@ def read_decisions(file: DecisionsFile, roster: Roster, homework: Homework) -> d
             raise file.error({line: message})
     decisions: dict[str, Decisions] = {}
     errors = {}
+    teams: dict[tuple[str, ...], Decisions] = {}
     for line, record in file.records():
         if any(record[name] for name in ("student", "decision", "value", "case", "comment", "name")):
             try:
                 if not any(record[name] for name in ("decision", "value", "case")):
                     raise ValueError("this row has no decision: fill in “decision”, or start the row with #")
-                own = decisions.setdefault(_student(record["student"], roster), Decisions())
+                if members := _team(record["student"], roster):
+                    own = teams.setdefault(members, Decisions())
+                else:
+                    own = decisions.setdefault(_student(record["student"], roster), Decisions())
                 _add(own, record, line, homework)
             except ValueError as error:
                 errors[line] = str(error)
+    for (one, first), (other, second) in combinations(teams.items(), 2):
+        for name in first.lines if set(one) & set(other) else ():
+            if second.value_of(name) is not None and first.value_of(name) not in (None, second.value_of(name)):
+                errors[second.lines[name]] = f"this contradicts line {first.lines[name]} for a member of both"
     if errors:
         raise file.error(errors)
+    for members, shared in teams.items():
+        for id in members:
+            decisions.setdefault(id, Decisions()).inherit(shared)
     return decisions
+
+
+def _team(text: str, roster: Roster) -> tuple[str, ...]:
+    """The members of the group that a row names, as in `Owls` or `team of ada`; nobody for a student."""
+    text = text.removeprefix("'")
+    if roster.candidates(text):
+        return ()
+    if not (named := re.fullmatch(r"(?i)(?:team|group) of (.+)", text)) or roster.directory.group(text):
+        # A bare number is more likely a mistyped student number.
+        return () if text.isdigit() else roster.directory.group(text)
+    groups = roster.directory.groups_of(_student(named[1], roster))
+    if len(groups) != 1:
+        fix = "write the group's name" if groups else "fill in the roster's “group” column"
+        raise ValueError(f"“{named[1]}” is in {'several groups' if groups else 'no group'}: {fix}")
+    return groups[0]
 
 
 def _student(text: str, roster: Roster) -> str:

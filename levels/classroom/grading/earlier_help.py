@@ -15,6 +15,8 @@ def after_earlier_help(attempt: Attempt, others: Iterable[Attempt]) -> Attempt:
     """The attempt without its third star, if one that had help ended before it began."""
     if not attempt.unaided or not attempt.began:
         return attempt
+    # A hint at a level that had to be corrected does not count against the corrected one.
+    others = (each for each in others if each.version == attempt.version)
     helped = (
         each for each in others if each.level == attempt.level and each.counts and each.help and each.began
     )

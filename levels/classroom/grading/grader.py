@@ -72,6 +72,8 @@ class Attempt:
         stages: how many stages its level has; 0 unless it is from a pack of format 2.
         stage_stars, unaided: the stars after each stage that was won, and how many of those had the third star.
         remarks: the clauses of `reason` that follow the number of stars.
+        version: the number of the earlier version of the homework that it is graded on; 0 for the current one.
+        overruled: the verdict that it would have without the earlier versions; "" if they played no part.
     """
 
     level: str
@@ -94,6 +96,8 @@ class Attempt:
     stage_stars: tuple[int, ...] = ()
     unaided: int = 0
     remarks: tuple[str, ...] = field(default=(), compare=False)
+    version: int = 0
+    overruled: str = ""
 
 
 @dataclass(frozen=True, slots=True)

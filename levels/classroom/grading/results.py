@@ -46,6 +46,7 @@ class Result:
         late, times: how late the work that counts was, and each of the student's submissions.
         work: the fingerprints of all the student's attempts.
         omits_late_work: whether later work is left out, because the mark is at least as high without it.
+        cleared: the codes of the cases that there would be without `--earlier`.
     """
 
     rows: Sequence[Mark]
@@ -58,6 +59,7 @@ class Result:
     times: Sequence[Lateness] = ()
     work: frozenset[str] = frozenset()
     omits_late_work: bool = False
+    cleared: frozenset[str] = frozenset()
 
     @property
     def student(self) -> str:
@@ -81,7 +83,8 @@ class Result:
         """The confirmed or open cases of a student who now gets a mark with no suspicion at all."""
         if self.cases or self.status != "graded":
             return []
-        return [code for code, word in self.decisions.cases.items() if word != "accepted"]
+        listed = ((code, word) for code, word in self.decisions.cases.items() if word != "accepted")
+        return [code for code, word in listed if word == "confirmed" or code not in self.cleared]
 
     @property
     def late_days(self) -> int:
@@ -206,6 +209,12 @@ class _Submissions:
             times=list(self._times.values()),
             work=_fingerprints(self._entries),
             omits_late_work=omitted,
+            cleared=frozenset(
+                _case_code(level, attempt.overruled, attempt.fingerprint)
+                for attempt, *_ in self._entries
+                if attempt.overruled
+                for level in (attempt.level, "")
+            ),
         )
 
     def _options(self) -> Iterator[Result]:
@@ -271,8 +280,11 @@ def _cases(evidence: Sequence[tuple[Mark, Attempt | None]]) -> Iterator[Case]:
             damaged = row.verdict == "unreadable" and lost_level and not row.level
             suspect, facts = row.verdict == "other-student" or damaged, [row.reason, *everything]
         if suspect and row.student:
-            digest = hashlib.sha256("\n".join([row.level, row.verdict, *facts]).encode()).hexdigest()
-            yield Case(f"case-{digest[:10]}", row, attempt)
+            yield Case(_case_code(row.level, row.verdict, *facts), row, attempt)
+
+
+def _case_code(*evidence: str) -> str:
+    return "case-" + hashlib.sha256("\n".join(evidence).encode()).hexdigest()[:10]
 
 
 def _apply_decisions(row: Mark, cases: Sequence[Case], decisions: Decisions, homework: Homework) -> Mark:

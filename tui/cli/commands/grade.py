@@ -9,6 +9,7 @@ from typing import Any, Final, Literal, TextIO
 from levels.classroom.course_key import read_key
 from levels.classroom.grading.assigned_variants import ByKey, VariantLookup
 from levels.classroom.grading.autograders import Platform, write_autograder
+from levels.classroom.grading.corrections import CorrectedGrader, correction_notes, earlier_homework
 from levels.classroom.grading.decisions import read_decisions
 from levels.classroom.grading.decisions_file import DecisionsFile
 from levels.classroom.grading.feedback import write_feedback
@@ -72,6 +73,7 @@ def grade(
     decisions: str | None = None,
     late_penalty: str | None = None,
     feedback: str | None = None,
+    earlier: Sequence[str] = (),
     out: TextIO,
     err: TextIO,
 ) -> int:
@@ -79,13 +81,14 @@ def grade(
 
     `draw` renders boards as SVG for the HTML report.
     """
-    inputs = (*paths, levels, roster, key_file, gradebook)
+    inputs = (*paths, levels, *earlier, roster, key_file, gradebook)
     protect_files(output, "-o", (*inputs, decisions, html))
     protect_files(html, "--html", (*inputs, decisions))
     protect_files(feedback, "--feedback", (*inputs, decisions, html, output))
     require_outside(feedback, "--feedback", paths)
     require_outside(decisions, "--decisions", paths)
     homework = homework_of(levels)
+    versions = [earlier_homework(path, homework) for path in earlier]
     per_day = 0 if late_penalty is None else points_per_day(late_penalty, homework)
     students = None if roster is None else read_roster(roster)
     book = students if gradebook is None else read_roster(gradebook)
@@ -104,6 +107,8 @@ def grade(
 
     given = None if key is None else ByKey(homework, key)
     grader = Grader(homework, students, given, courses=html is not None)
+    if versions:
+        grader = CorrectedGrader(homework, students, given, grader.courses, versions)
     marks, insights, diagnosis = Marks(homework, students, last), Insights(), Diagnosis(homework)
     by_number = dict(_with_progress(grade_all(grader, find_submissions(paths), seconds=seconds), paths, err))
     files = list(by_number.values())
@@ -130,6 +135,7 @@ def grade(
 
     if key is None and any(UNCHECKED in row.reason for row in rows):
         notes.append("these attempts are on variants: pass --key-file to check that each is the student's own")
+    notes += () if cause else correction_notes(homework, versions, rows)
     if output is not None or style != "text":
         notes += class_summary(homework, rows)
     if book is not None and enrollment is not None:

@@ -1,0 +1,97 @@
+"""Grades homework that was corrected after it was handed out: `grade --earlier`."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Any
+
+from levels.classroom.grading.assigned_variants import ByKey, VariantLookup
+from levels.classroom.grading.grader import REWORDED, Attempt, Grader, stars_text
+from levels.classroom.grading.homework import Homework, homework_of
+from levels.classroom.grading.marks import Mark
+from levels.classroom.roster import Roster
+from levels.format.level import Level
+from levels.io.file_errors import file_error
+from levels.io.sanitize import clean
+from levels.phrases import join_names
+from levels.player_data.transcript import Transcript
+
+
+def earlier_homework(path: str, homework: Homework) -> Homework:
+    """Load an earlier version of the homework. Raises `LevelErrors` if it cannot be one."""
+    if homework.path is None:
+        raise file_error(path, "--earlier also needs the current version: --levels PACK")
+    earlier = homework_of(path)
+    if earlier.student != homework.student:
+        raise file_error(path, "--earlier and --levels must both be packs, or assignments of the same student")
+    if (earlier.pack is None) != (homework.pack is None):
+        raise file_error(path, "--earlier and --levels must both be packs, or both be level files")
+    if set(earlier.expected).isdisjoint(homework.expected):
+        raise file_error(path, f"has no level of {homework.title}: pass the version that students were given")
+    return earlier
+
+
+class CorrectedGrader(Grader):
+    """Accepts an attempt that is valid in any version of the homework, with the best result that it has."""
+
+    def __init__(
+        self,
+        homework: Homework,
+        roster: Roster | None,
+        given: VariantLookup | None,
+        courses: bool,
+        earlier: Sequence[Homework],
+    ) -> None:
+        super().__init__(homework, roster, given, courses)
+        # The report's runs are drawn on the current version, so older attempts are not analyzed.
+        self._earlier = [
+            Grader(each, roster, replace(given, homework=each) if isinstance(given, ByKey) else None)
+            for each in earlier
+        ]
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), (*super().__reduce__()[1], [each.homework for each in self._earlier])
+
+    def _judge_attempt(self, play: Transcript, level: Level, owners: Sequence[str]) -> Attempt:
+        current = super()._judge_attempt(play, level, owners)
+        found = [current]
+        for version, grader in enumerate(self._earlier, 1):
+            old = grader.homework.level(level.id)
+            if old is not None and not (old.digest == level.digest and _is_valid(current)):
+                grader.verdicts = self.verdicts
+                attempt = grader._judge_attempt(play, old, owners)
+                found.append(replace(attempt, version=version, overruled=current.verdict))
+        # Only the version with the same wording can tell whose variant was played.
+        exact = [each for each in found if each.verdict != "other-level" and REWORDED not in each.remarks]
+        best = max(exact or found, key=self._rank)
+        if best.verdict == "edited" and best.solved and any(map(_is_valid, found)):
+            # The par has changed, so the file records the stars of another version.
+            best = replace(best, verdict="ok", reason=stars_text(best.stars, best.remarks))
+            return replace(best, overruled=current.verdict)
+        if best is current or best.verdict == "other-level":
+            return best
+        remark = "graded on an earlier version"
+        return replace(best, reason=f"{best.reason}; {remark}", remarks=(*best.remarks, remark))
+
+    def _rank(self, attempt: Attempt) -> tuple[object, ...]:
+        points = self.homework.points_of(attempt) if attempt.counts else 0
+        return attempt.counts, points, _is_valid(attempt), attempt.verdict != "other-level"
+
+
+def _is_valid(attempt: Attempt) -> bool:
+    return attempt.verdict in ("ok", "unfinished")
+
+
+def correction_notes(homework: Homework, earlier: Sequence[Homework], rows: Sequence[Mark]) -> Iterator[str]:
+    """Suggest `--earlier` if work does not match, and name the levels that an earlier version lacks."""
+    for each in earlier:
+        if new := [id for id in homework.expected if id not in each.expected]:
+            yield (
+                f"{clean(each.path or '')} lacks {join_names(new)}: "
+                "students who have only that version cannot earn those points"
+            )
+    suspect = (row for row in rows if row.verdict in ("other-level", "edited"))
+    if homework.path is not None and any(row.decision == "undecided" for row in suspect):
+        yield (
+            f"Some work does not match this version of {homework.title}. If you corrected it after handing "
+            "it out, pass each version that students were given: --earlier FILE"
+        )
