@@ -2,7 +2,7 @@
 
 import ast
 from collections import defaultdict
-from functools import cache
+from functools import cache, lru_cache
 from itertools import islice
 
 import pytest
@@ -20,7 +20,7 @@ def promote(items, matches, start=0, stop=None):
     return False
 
 
-@cache
+@lru_cache(256)
 def observed(setup):
     """The variables that are read by something other than a card."""
     codes = [code for goal in setup.goals for code in (goal.fails, goal.each) if code]
@@ -65,6 +65,16 @@ def _effects(machine, process, before, event, given):
     return moments[-1]
 
 
+@lru_cache(256)
+def _circumstances(setup, process, event):
+    """Equal for processes, in any setup, that react alike if they have the same variables."""
+    if setup.enemy.crashes or any(role.ignores for role in setup.roles.values()):
+        return setup, process
+    reads = frozenset().union(*(code.reads for codes in setup.cards.values() for code in codes))
+    constants = frozenset(each for each in setup.constants.items() if each[0] in reads)
+    return tuple(setup.cast), constants, None if event == DAWN and "me" not in reads else process
+
+
 class Trial:
     """The `result` of `test(orders)`, with all that the orders reacted to in it.
 
@@ -75,14 +85,15 @@ class Trial:
         self._orders, run_block, causes = orders, OrdersMachine.run_block, defaultdict(dict)
 
         def recorded(machine, process, state, event, given):
-            cause = machine.setup, (process, state, event, tuple(given.items()))
-            causes[Block(machine.role_ids[process], event)][cause] = None
+            cause = process, state, event, tuple(given.items())
+            key = _circumstances(machine.setup, process, event), *cause[1:]
+            causes[Block(machine.role_ids[process], event)].setdefault(key, (machine.setup, cause))
             return run_block(machine, process, state, event, given)
 
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(OrdersMachine, "run_block", recorded)
             self.result = test(orders)
-        self._causes = {block: list(causes[block]) for block in blocks}
+        self._causes = {block: list(causes[block].values()) for block in blocks}
         self._reacts_alike = cache(self._compare)
         self._own = cache(lambda setup, cause: _effects(_machine(setup, orders), *cause))
 
@@ -107,6 +118,6 @@ def _machine(setup, orders):
     return machine
 
 
-@cache
+@lru_cache(256)
 def _shared_machine(setup):
     return OrdersMachine(setup, Orders())
