@@ -3,7 +3,8 @@
 import ast
 import hashlib
 from dataclasses import dataclass, replace
-from functools import lru_cache, partial
+from functools import lru_cache
+from itertools import chain
 from typing import Any, Final
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
@@ -15,7 +16,7 @@ from engine.standing_orders.syntax import CodeError
 from engine.standing_orders.trace import Trace
 from engine.standing_orders.typed.calm import Cost, calm_run, cost_of
 from engine.standing_orders.typed.forgery import possible_letters
-from engine.standing_orders.typed.judge import judge
+from engine.standing_orders.typed.judge import judge, refute
 from engine.standing_orders.typed.outline import MAX_CHARACTERS
 from engine.standing_orders.typed.program import Program, program_of
 from engine.standing_orders.world import World
@@ -43,6 +44,7 @@ class Ruling:
         passed: the number of weathers that it survives, from the first on.
         verdict: on the next weather, or on all.
         calm, cost, name: of a win: its scored run, what that costs if it needs no timer, and its real name.
+        setups: the situations of all weathers, with its program.
     """
 
     page: Page
@@ -54,6 +56,7 @@ class Ruling:
     calm: Trace | None = None
     cost: Cost | None = None
     name: NameTable | None = None
+    setups: tuple[Setup, ...] = ()
 
     @property
     def weather(self) -> Weather:
@@ -123,16 +126,20 @@ def fingerprint(program: Program) -> str:
 
 
 def rule(
-    page: Page, text: str, limits: SearchLimits = DEFAULT_LIMITS, store: VerdictStore | None = None
+    page: Page,
+    text: str,
+    limits: SearchLimits = DEFAULT_LIMITS,
+    store: VerdictStore | None = None,
+    rough: bool = False,
 ) -> Ruling:
-    """`text` is `tidied`. Raises `Stopped` if the search is cancelled."""
+    """`text` is `tidied`. If `rough`, a failing run need not be short. Raises `Stopped` if cancelled."""
     try:
         program = read(page, text)
         weathers = [situations(program, each.setups) for each in page.weathers]
-        passed, found = _judged(page, program, weathers, limits, store)
+        passed, found = _judged(page, program, weathers, limits, store, rough)
         if found.error:
             raise found.error
-        ruling = Ruling(page, text, program, None, passed, found)
+        ruling = Ruling(page, text, program, None, passed, found, setups=tuple(chain(*weathers)))
         return _with_cost(ruling, program) if found.holds else ruling
     except CodeError as error:
         return Ruling(page, text, mistake=error)
@@ -163,11 +170,19 @@ def situations(program: Program, setups: tuple[Setup, ...]) -> list[Setup]:
 
 
 def _judged(
-    page: Page, program: Program, weathers: list[list[Setup]], limits: SearchLimits, store: VerdictStore | None
+    page: Page,
+    program: Program,
+    weathers: list[list[Setup]],
+    limits: SearchLimits,
+    store: VerdictStore | None,
+    rough: bool,
 ) -> tuple[int, Verdict]:
     """A store is asked even if the result is known here, since it expects a `put` for each miss."""
     setups = [each for own in weathers for each in own]
-    key = f"{page.digest} {limits.states} {fingerprint(program)}"
+    key = f"{page.digest} {limits.states} {fingerprint(program)}{' rough' * rough}"
+
+    def search(limits: SearchLimits) -> tuple[int, Verdict]:
+        return (rough and refute(weathers, program.orders, limits)) or judge(weathers, program.orders, limits)
 
     def parsed(data: Any) -> tuple[int, Verdict] | None:
         found = from_data(data, setups, program.orders)
@@ -177,7 +192,7 @@ def _judged(
     if store and (result := parsed(store.get(key))):
         return result
     if not (result := parsed(_searched.get(key))):
-        result = run_search(partial(judge, weathers, program.orders), limits)
+        result = run_search(search, limits)
         if limits.stopped:
             raise Stopped
         if len(_searched) >= MAX_CACHED:

@@ -21,7 +21,7 @@ from levels.session.level_cache import LevelCache
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from levels.session.moves import Helped
-from levels.session.position import Step
+from levels.session.position import Position, Step
 from levels.session.session import Session
 from levels.session.stars import Score
 from levels.stage.job_limits import job_limits
@@ -33,6 +33,7 @@ if TYPE_CHECKING:
 C = TypeVar("C", bound=Session)
 Record = Mapping[str, Any]
 Write = Callable[[dict[str, Any]], None]
+Watch = Callable[[Position], None]
 
 
 def open_match(
@@ -82,14 +83,13 @@ def _won_games(level: Level, home: Home) -> list[Path]:
     return [path for _, path in sorted(won, reverse=True)]
 
 
-def with_verdicts(level: Level, store: "VerdictStore | None") -> Level:
+def with_verdicts(level: Level, store: "VerdictStore | None", rough: bool = False) -> Level:
     """The level, with the verdicts on its standing orders cached in `store`, which it trusts."""
-    if store is not None and level.is_page:
+    if (store is not None or rough) and level.is_page:
         from levels.format.page.page import PageTask, page_of
 
-        return replace(
-            level, stages=(level.stages[0].model_copy(update={"task": PageTask.of(page_of(level), store)}),)
-        )
+        task = PageTask.of(page_of(level), store, rough)
+        return replace(level, stages=(level.stages[0].model_copy(update={"task": task}),))
     if store is None or not level.has_nights:
         return level
     from levels.standing_orders.stored_verdicts import with_store
@@ -238,17 +238,24 @@ def replay(
     level: Level,
     workings: Callable[[Level, int], LevelCache] = LevelCache,
     verdicts: "VerdictStore | None" = None,
+    *,
+    rough: bool = False,
+    watch: Watch | None = None,
 ) -> Replayed:
     """Replay a transcript, or raise `Refused` as `level_for_transcript` does.
 
     To replay many in sequence, pass a `SharedLevelCache` as `workings`. See `with_verdicts` for `verdicts`.
+    `rough` gives the same result sooner, with longer runs for failing protocols. `watch` sees each position.
     """
-    form = with_verdicts(level_for_transcript(transcript.header, level), verdicts)
-    return _replay_as_played(transcript, form, workings)[0]
+    form = with_verdicts(level_for_transcript(transcript.header, level), verdicts, rough)
+    return _replay_as_played(transcript, form, workings, watch)[0]
 
 
 def _replay_as_played(
-    transcript: Transcript, level: Level, workings: Callable[[Level, int], LevelCache]
+    transcript: Transcript,
+    level: Level,
+    workings: Callable[[Level, int], LevelCache],
+    watch: Watch | None = None,
 ) -> tuple[Replayed, Level]:
     """Replay a transcript under the rules that fit it, and return the level with those rules.
 
@@ -256,7 +263,7 @@ def _replay_as_played(
     a certain kind of reference. So if the replay fails in such a stage, the other version is tried.
     """
     seed = transcript.header.seed
-    found = replay_session(transcript, LevelSession(level, seed, workings=workings(level, seed)))
+    found = replay_session(transcript, LevelSession(level, seed, workings=workings(level, seed)), watch)
     while found.line and transcript.header.rules == 4:
         stage, rules = found.match.step.position.stage, list(level.stage_rules)
         if not level.stages[stage].rules_in_doubt:
@@ -270,7 +277,7 @@ def _replay_as_played(
     return found, level
 
 
-def replay_session(transcript: Transcript, match: Session) -> Replayed:
+def replay_session(transcript: Transcript, match: Session, watch: Watch | None = None) -> Replayed:
     """Replay a transcript in a new session, and compare the results."""
     line, why, whole = 0, "", True
     scores: list[Score] = []
@@ -285,6 +292,8 @@ def replay_session(transcript: Transcript, match: Session) -> Replayed:
             if not line:
                 line, why = number, str(refused)
             break
+        if watch:
+            watch(match.step.position)
         score = match.step.position.score
         del scores[len(score.spent) :]
         scores += [score] * (len(score.spent) - len(scores))

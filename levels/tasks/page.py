@@ -65,8 +65,8 @@ class BlankPage(Task[PageState]):
         "restart": _EDIT,
     }
 
-    def __init__(self, page: Page, store: VerdictStore | None = None) -> None:
-        self.page, self._store = page, store
+    def __init__(self, page: Page, store: VerdictStore | None = None, rough: bool = False) -> None:
+        self.page, self._store, self._rough = page, store, rough
         self._rulings: dict[str, Ruling] = {}
         self._program_key = lru_cache(maxsize=64)(fingerprint)
 
@@ -77,11 +77,11 @@ class BlankPage(Task[PageState]):
     @classmethod
     def from_stage(cls, stage: Stage, deal: Callable[[], Run[Any]]) -> Self:
         assert isinstance(stage.task, PageTask)
-        return cls(stage.task.page, stage.task.store)
+        return cls(stage.task.page, stage.task.store, stage.task.rough)
 
     def ruling(self, text: str, limits: SearchLimits = DEFAULT_LIMITS) -> Ruling:
         """The last ruling is cached, so that `advance` finds the result of `pending_judgement`."""
-        found = self._rulings.get(text) or rule(self.page, text, limits, self._store)
+        found = self._rulings.get(text) or rule(self.page, text, limits, self._store, self._rough)
         self._rulings = {text: found}
         return found
 

@@ -31,6 +31,8 @@ OUT_OF_REACH: Final = 15
 """That search cannot get as far as a failure of this many steps, so it gets less for such."""
 COLLECTED: Final = 5_000
 """After a search of this many states, its memory is freed before the next begins."""
+ROUGH: Final = 600
+"""The limit in states on each search of `refute`."""
 
 
 class _Attack(NamedTuple):
@@ -50,6 +52,19 @@ def judge(weathers: Sequence[Weather], orders: Orders, limits: SearchLimits) -> 
     except CodeError as error:
         return 0, Verdict(None, trial.states, error=error)
     return (0, Verdict(None, trial.states)) if limits.stopped else (passed, replace(found, states=trial.states))
+
+
+@gc_paused()
+def refute(weathers: Sequence[Weather], orders: Orders, limits: SearchLimits) -> tuple[int, Verdict] | None:
+    """What `judge` returns for a protocol that fails, but with any run in place of a short one.
+
+    It is several times as fast. None means that the protocol holds, or that small searches cannot tell.
+    """
+    trial = _Trial(weathers, orders, replace(limits, states=limits.states * STATE_FACTOR))
+    try:
+        return trial.rough()
+    except CodeError:
+        return None
 
 
 def _is_calm(setup: Setup) -> bool:
@@ -100,6 +115,29 @@ class _Trial:
             elif not (attack or found.attack):  # A run that fails says more than a search that gave up.
                 passed, found = number, outcome
         return passed, self._verdict(attack) if attack else found
+
+    def rough(self) -> tuple[int, Verdict] | None:
+        """From the mildest weather up. Bounds end it, because within them `run` may not find every attack."""
+        for number, weather in enumerate(self._weathers):
+            if _is_calm(weather[0]):
+                if not (found := self._synchronous(weather)).holds:
+                    return number, found
+                continue
+            if weather[0].bounds or not weather[0].enemy.asynchronous:
+                return None
+            left = list(range(len(weather)))
+            while left:
+                storm, is_searched = self._storm(number, left.pop(0)), False
+                with storm.fresh_limits(ROUGH):
+                    acts, is_searched = storm.exhaustive_attack(), True
+                if not is_searched:
+                    return None
+                if acts is not None:
+                    with storm.fresh_limits():
+                        return number, Verdict(False, self.states, storm.trace(storm.shrunk(acts)))
+                    return None
+                left = [each for each in left if not is_renaming(storm.world, self._storm(number, each).world)]
+        return None
 
     def _storm(self, weather: int, input: int) -> Storm:
         if (setup := self._weathers[weather][input]) not in self._storms:

@@ -64,12 +64,13 @@ class PageTask(TaskTables):
     kind: Literal["page"]
     _page: Page = PrivateAttr()
     _store: "VerdictStore | None" = PrivateAttr(default=None)
+    _rough: bool = PrivateAttr(default=False)
 
     @classmethod
-    def of(cls, page: Page, store: "VerdictStore | None" = None) -> "PageTask":
-        """Verdicts are looked up in `store`, which is trusted, before any search."""
+    def of(cls, page: Page, store: "VerdictStore | None" = None, rough: bool = False) -> "PageTask":
+        """Verdicts are looked up in `store`, which is trusted, before any search. See `rule` for `rough`."""
         task = cls(kind="page")
-        task._page, task._store = page, store
+        task._page, task._store, task._rough = page, store, rough
         return task
 
     @property
@@ -79,6 +80,10 @@ class PageTask(TaskTables):
     @property
     def store(self) -> "VerdictStore | None":
         return self._store
+
+    @property
+    def rough(self) -> bool:
+        return self._rough
 
 
 def page_of(level: "Level") -> Page:
