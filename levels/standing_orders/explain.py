@@ -3,7 +3,7 @@
 import ast
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import Any, Final
 
@@ -38,6 +38,7 @@ class Explanation:
         block: the block to look at.
         line: the index of the decisive line in it. Changing that line alters the run.
         named: the indices of all the moves that the cause mentions.
+        kind: a key that is the same for runs with the same mistake, whatever their numbers and names.
     """
 
     consequence: str
@@ -47,6 +48,7 @@ class Explanation:
     block: Block | None = None
     line: int | None = None
     named: tuple[int, ...] = ()
+    kind: str = field(default="", compare=False)
 
     @property
     def text(self) -> str:
@@ -86,7 +88,8 @@ def diagnose(night: Night, trace: Trace) -> Explanation:
                 line = None if diagnosis.block else _marked(diagnosis, step.fields)
                 line = line if block and line is not None and alters_run(trace, block, line) else None
                 named = _witnesses(diagnosis, {**names, "step": step}, cause)
-                return Explanation(consequence, cause, assumption, at, block, line, named)
+                kind = assumption or "".join(each if isinstance(each, str) else "{}" for each in diagnosis.says)
+                return Explanation(consequence, cause, assumption, at, block, line, named, kind)
     if not steps:
         return Explanation(consequence, "Nobody has orders to begin with, so nothing happens.")
     return _computed(night, trace, consequence) if trace.failure else Explanation(consequence)
@@ -133,7 +136,13 @@ def _computed(night: Night, trace: Trace, consequence: str) -> Explanation:
     named = tuple(dict.fromkeys(step for each in facts for step in (each.step, *each.others)))
     block = _block_behind(trace, main.step)
     line = main.line if block and main.line is not None and alters_run(trace, block, main.line) else None
-    return Explanation(consequence, cause, "", main.step, block, line, named)
+    card = trace.world.orders[block][line].card if block and line is not None else ""
+    used = (
+        move for move, state in zip(trace.moves, trace.states, strict=False) if trace.world.tricks(state, move)
+    )
+    tricks = {move.kind if move.crash is None else "crash" for move in used}
+    kind = repr((trace.failure and trace.failure.goal, card, card or sorted(tricks)))
+    return Explanation(consequence, cause, "", main.step, block, line, named, kind)
 
 
 def _block_behind(trace: Trace, step: int) -> Block | None:

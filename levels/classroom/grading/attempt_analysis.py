@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from time import monotonic
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from engine.oracle.question import SearchLimits
 from engine.run import Run
@@ -15,6 +15,9 @@ from levels.session.move_rules import Refused
 from levels.session.play import in_current_wording, play_record
 from levels.session.position import Position
 from levels.stage.turns import Stopped
+
+if TYPE_CHECKING:
+    from levels.classroom.grading.failed_tries import NightTries
 
 TIMEOUT_SECONDS: Final = 3.0
 """The time limit for finding losing moves. Only the report needs them, so they must never cost a mark."""
@@ -43,10 +46,15 @@ class Loss:
 
 @dataclass(frozen=True, slots=True)
 class AttemptAnalysis:
-    """The number of `tries` (wins or losses, not stages) in one attempt, and its distinct losing moves."""
+    """The number of `tries` (wins or losses, not stages) in one attempt, and its distinct losing moves.
+
+    Standing orders have `nights` instead of losing moves. `digest` is the play digest of their level.
+    """
 
     tries: int = 0
     losses: tuple[Loss, ...] = ()
+    nights: "tuple[NightTries, ...]" = ()
+    digest: str = ""
 
 
 def analyze_attempt(play: LevelSession, moves: Sequence[Move]) -> AttemptAnalysis:

@@ -4,7 +4,8 @@ The result recorded in a file is only checked. What the moves actually do is wha
 """
 
 import hashlib
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, Final, Literal
 
@@ -13,6 +14,7 @@ from levels.classroom.grading._downloads import parse_path
 from levels.classroom.grading._owners import Owners, Source, owners_of, player_id
 from levels.classroom.grading.assigned_variants import ByTable, VariantLookup
 from levels.classroom.grading.attempt_analysis import AttemptAnalysis, analyze_attempt
+from levels.classroom.grading.failed_tries import Tries
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.submissions import Submission
 from levels.classroom.identity import Identifier, same_id
@@ -145,6 +147,8 @@ class Grader:
 
     verdicts: "VerdictStore | None" = None
     """Set in a worker process, to share verdicts with the others. It must never be a player's cache."""
+    untimed: Callable[[], AbstractContextManager[object]] = nullcontext
+    """Set in a worker process, to stop its clock during work that is bounded and earns no marks."""
 
     def __init__(
         self,
@@ -245,15 +249,23 @@ class Grader:
                 changed = f"this attempt is from the pack {header.pack}: pass that pack with --levels"
             return replace(attempt, verdict="other-level", reason=changed)
         level, expected, played = found
+        tries = Tries() if self.courses and (played.has_nights or played.is_page) else None
         try:
             form = self.homework.pack.under_own_rules(played) if header.deal and self.homework.pack else played
-            replayed = replay(play, form.as_homework(), self._level_cache, self.verdicts)
+            replayed = replay(
+                play,
+                form.as_homework(),
+                self._level_cache,
+                self.verdicts,
+                rough=True,
+                watch=tries.watch if tries else None,
+            )
         except Refused as refused:
             return replace(attempt, verdict="other-level", reason=_as_clause(str(refused)))
         counted = played.has_nights and header.rules >= CARD_RULES
         if counted and self.homework.pack and not self.homework.pack.short_orders and not header.pack:
             replayed = _with_lines_waived(replayed)
-        attempt = self._with_result(attempt, replayed, play.moves)
+        attempt = self._with_result(attempt, replayed, play.moves, tries)
         owner = player_id(self.roster, header.student)
         attempt = replace(attempt, player=header.student if owner and self.given else student)
         if owner and student and same_id(owner) != same_id(student):
@@ -353,7 +365,9 @@ class Grader:
         student = None if self.roster is None else self.roster.find(named)
         return named if student is None or not student.name else student.label
 
-    def _with_result(self, attempt: Attempt, replayed: Replayed, moves: Sequence[Move]) -> Attempt:
+    def _with_result(
+        self, attempt: Attempt, replayed: Replayed, moves: Sequence[Move], tries: Tries | None
+    ) -> Attempt:
         play = replayed.match
         assert isinstance(play, LevelSession)
         solved = replayed.won and replayed.whole
@@ -377,8 +391,14 @@ class Grader:
             right=sum(each.right for each in play.answers) if play.level.exam else None,
             bet=_guessed_right(play),
             help=play.hints_used + play.consulted + bool(attempt.stages and play.shown_line),
-            course=analyze_attempt(play, moves) if self.courses else None,
+            course=self._analysis(play, moves, tries) if self.courses else None,
         )
+
+    def _analysis(self, play: LevelSession, moves: Sequence[Move], tries: Tries | None) -> AttemptAnalysis:
+        if tries is None:
+            return analyze_attempt(play, moves)
+        with self.untimed():
+            return AttemptAnalysis(tries.wins, nights=tuple(tries.analyzed()), digest=play.level.play_digest)
 
 
 def _with_lines_waived(replayed: Replayed) -> Replayed:

@@ -10,7 +10,7 @@ worker that needs a verdict searches for it. Others wait for it, and leave their
 import os
 import signal
 from collections.abc import Iterator
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from math import inf
 from multiprocessing import get_context
@@ -28,6 +28,8 @@ MEMORY: Final = 2 * 2**30
 """The limits for one submission. A typical one needs a few milliseconds and 100 MiB."""
 SEARCH_FACTOR: Final = 10
 """Each search of standing orders has the full time limit. A submission may use this many limits on them."""
+MAX_VERDICTS: Final = 2_000
+"""The parent keeps the verdicts that were used last, so that its memory does not grow with the class."""
 
 _WORKERS_PER_CORE: Final = 2
 """The limit on workers, including those that wait for a verdict."""
@@ -49,6 +51,13 @@ class _Found:
     data: Any
 
 
+@dataclass(frozen=True)
+class _Clock:
+    """A worker stops its clock, or starts it again."""
+
+    runs: bool
+
+
 class _ParentStore:
     """The `VerdictStore` of a worker."""
 
@@ -61,6 +70,14 @@ class _ParentStore:
 
     def put(self, key: str, data: Any) -> None:
         self._pipe.send(_Found(key, data))
+
+    @contextmanager
+    def untimed(self) -> Iterator[None]:
+        self._pipe.send(_Clock(runs=False))
+        try:
+            yield
+        finally:
+            self._pipe.send(_Clock(runs=True))
 
 
 class _Worker:
@@ -162,7 +179,7 @@ def grade_all(
             busy = [worker for worker in workers if worker.busy is not None]
             if not busy:
                 return
-            left = max(0.0, min(worker.deadline for worker in busy) - monotonic())
+            left = max(0.0, min(_START_SECONDS, min(worker.deadline for worker in busy) - monotonic()))
             ready = wait([worker.pipe for worker in busy], left)
             for worker in busy:
                 if worker.pipe not in ready and monotonic() < worker.deadline:
@@ -177,7 +194,13 @@ def grade_all(
                         worker.stop_clock(wants=key)
                     case _Found(key, data):
                         verdicts[key] = data
+                        if len(verdicts) > MAX_VERDICTS:
+                            del verdicts[next(iter(verdicts))]
                         worker.stop_clock()
+                        worker.start_clock(seconds)
+                    case _Clock(runs=False):
+                        worker.stop_clock()
+                    case _Clock():
                         worker.start_clock(seconds)
                     case Graded() as graded:
                         worker.busy = None
@@ -206,12 +229,14 @@ def _reply_to_waiting(workers: list[_Worker], verdicts: dict[str, Any], cores: i
         if key in verdicts or all(each.searches != key for each in workers):
             worker.start_clock(seconds, searches="" if verdicts.get(key) else key)
             worker.send(verdicts.get(key))
+            if key in verdicts:
+                verdicts[key] = verdicts.pop(key)
 
 
-def _answer(worker: _Worker) -> Graded | _Wanted | _Found | str | None:
+def _answer(worker: _Worker) -> Graded | _Wanted | _Found | _Clock | str | None:
     """The worker's message, the reason why it has no result, or None if it only reports that it has started."""
     try:
-        answer: Graded | _Wanted | _Found | str | None = worker.pipe.recv()
+        answer: Graded | _Wanted | _Found | _Clock | str | None = worker.pipe.recv()
     except (EOFError, OSError):
         worker.process.join(_EXIT_SECONDS)
         failure = "crashed" if worker.started else "could not start"
@@ -226,7 +251,8 @@ def _work(pipe: Connection, grader: Grader, ours: list[Connection]) -> None:
     # Ctrl+C reaches every process in the terminal. The parent stops the workers.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     _limit_memory()
-    grader.verdicts = _ParentStore(pipe)
+    grader.verdicts = store = _ParentStore(pipe)
+    grader.untimed = store.untimed
     with suppress(OSError):
         pipe.send(None)
     while True:

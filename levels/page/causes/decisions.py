@@ -69,8 +69,8 @@ def changes_of_mind(story: Story) -> Iterator[Cause]:
                 )
 
 
-def conflicts(story: Story) -> Iterator[Cause]:
-    """If peers chose different values, show where one replaced the other, or that they never met."""
+def _rivals(story: Story) -> list[tuple[Scene, Any]]:
+    """If the last step chooses another value than a peer did: the earlier choice, and this one."""
     choices = [
         (step, value)
         for step in story.steps
@@ -78,9 +78,20 @@ def conflicts(story: Story) -> Iterator[Cause]:
         for value in _choices(story, step)
     ]
     rivals = [each for each in choices if each[1] != choices[-1][1]]
-    if not rivals or choices[-1][0] is not story.steps[-1]:
+    return [rivals[-1], choices[-1]] if rivals and choices[-1][0] is story.steps[-1] else []
+
+
+def has_shared_number(story: Story) -> bool:
+    """Whether two conflicting values were sent with the same number."""
+    rivals = _rivals(story)
+    return bool(rivals) and any(_shared_numbers(story, rivals[0][1], rivals[1][1]))
+
+
+def conflicts(story: Story) -> Iterator[Cause]:
+    """If peers chose different values, show where one replaced the other, or that they never met."""
+    if not (rivals := _rivals(story)):
         return
-    (first, one), (last, other) = rivals[-1], choices[-1]
+    (first, one), (last, other) = rivals
     yield from _shared_numbers(story, one, other)
     yield from _replacements(story, first, one, last, other)
     yield from _replacements(story, last, other, first, one)

@@ -23,6 +23,11 @@ def stalls(story: Story) -> Iterator[Cause]:
         yield from _unanswered(story, reads, calm)
 
 
+def has_final_loss(story: Story) -> bool:
+    """Whether a letter is lost, and no other of its kind makes the same journey."""
+    return any(_losses(story, _route if story.trace.ending != "quiet" else _envelope))
+
+
 def _is_waiting(story: Story, process: int) -> bool:
     """Whether the goal fails for this process, or for nobody in particular."""
     item = story.trace.failure and story.trace.failure.item

@@ -1,0 +1,104 @@
+"""The class's failed orders, grouped by cause."""
+
+from functools import cache
+
+import pytest
+
+from levels.classroom.grading.failed_tries import without_comments
+from levels.classroom.grading.grader import Grader
+from levels.classroom.grading.homework import Homework
+from levels.classroom.grading.misconceptions import Misconceptions, typical_wrong_orders
+from levels.format.orders.stages import nights_of
+from levels.page.rulings import rule, tidied
+from levels.session.level_session import LevelSession
+from levels.session.moves import Dispatch, Draft
+from levels.standing_orders.edits import edit_towards
+from tests.levels.classroom.grading.plays import shipped
+from tests.levels.classroom.grading.tries import submission, typed
+from tests.levels.page.samples import FOLDER
+from tests.levels.page.treaty import COUNTS_COPIES, PAGE, STARTER, WRITES_TOO_LATE
+
+HOMEWORK = Homework("all")
+COPY = "A process acts on a second copy of a letter"
+LATE = "A process sends or acts first, and crashes before it writes to disk"
+RENAMED = COUNTS_COPIES.replace("yes", "ayes").replace("VOTE", "BALLOT")
+
+
+def graded(*files):
+    return list(map(Grader(HOMEWORK, courses=True).grade, files))
+
+
+def nights(files):
+    found = Misconceptions(HOMEWORK)
+    for each in files:
+        found.take(each)
+    return list(found.nights())
+
+
+@cache
+def treaty_class():
+    return graded(
+        typed("nila", STARTER, "city, on", f"# By Nila Rao\n{COUNTS_COPIES}", COUNTS_COPIES, WRITES_TOO_LATE),
+        typed("omar", RENAMED),
+        typed("pia", STARTER),
+    )
+
+
+def test_protocols_are_grouped_by_mistake_and_not_by_their_names():
+    (night,) = nights(treaty_class())
+    assert night.students == 3
+    assert [(each.title, each.students, each.stuck) for each in night.mistakes] == [(COPY, 2, 1), (LATE, 1, 1)]
+    assert nights(treaty_class()[::-1]) == [night]
+
+
+def test_typical_orders_have_no_comments():
+    first, _ = typical_wrong_orders(HOMEWORK, treaty_class()[:1])
+    assert (first.level.id, first.night, first.students) == ("treaty", 0, 1)
+    assert "Nila" not in first.orders
+
+
+def test_code_with_its_authors_name_is_never_handed_on():
+    signed = graded(typed("nila", COUNTS_COPIES.replace("yes", "votesOfNila")))
+    assert typical_wrong_orders(HOMEWORK, signed) == []
+    assert [each.orders for each in typical_wrong_orders(HOMEWORK, signed + treaty_class()[1:])] == [
+        without_comments(RENAMED)
+    ]
+
+
+def test_removing_comments_keeps_strings_and_line_numbers():
+    text = '"""Ada\'s\nwork"""\nx = "a # b"  # Ada\'s\n# Ada\ny = 1'
+    assert without_comments(text) == '"""\n"""\nx = "a # b"\n\ny = 1'
+
+
+def cards(student, *designs):
+    level, moves = shipped("paymaster"), []
+    session, night = LevelSession(level, record=moves.append), nights_of(level)[0]
+    for design in designs:
+        while edit := edit_towards(night, session.run.now.orders, design):
+            session.play(Draft(0, edit.label))
+            session.play(Dispatch())
+        session.play(Dispatch())
+    return submission(level, student, moves)
+
+
+def test_a_student_who_wins_the_night_got_past_the_mistake():
+    night = nights_of(shipped("paymaster"))[0]
+    wrong = next(iter(night.wrong.values()))
+    files = graded(cards("ada", wrong, night.solution), cards("bob", wrong, wrong), cards("cy", night.solution))
+    (found,) = nights(files)
+    assert (found.night, found.students) == (1, 3)
+    assert [(each.students, each.stuck, each.example.orders) for each in found.mistakes] == [(2, 1, wrong)]
+
+
+def test_a_bug_in_the_analysis_costs_no_mark(monkeypatch):
+    monkeypatch.setattr("levels.classroom.grading.failed_tries.kind_of_mistake", lambda story: 1 / 0)
+    assert graded(typed("omar", RENAMED))[0].attempts[0].verdict == "unfinished"
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("file", sorted(each.name for each in FOLDER.glob("treaty-[rw]*")))
+def test_a_rough_ruling_passes_the_same_weathers(file):
+    exact, rough = (
+        rule(PAGE, tidied((FOLDER / file).read_text("utf-8")), rough=each) for each in (False, True)
+    )
+    assert (rough.passed, rough.verdict.holds) == (exact.passed, exact.verdict.holds)

@@ -1,0 +1,23 @@
+"""Builds submissions with failed tries at standing orders."""
+
+import json
+from collections.abc import Iterable
+
+from levels.classroom.grading.submissions import Submission
+from levels.format.level import Level
+from levels.player_data.transcript import Header
+from levels.session.moves import Dispatch, Write
+from tests.levels.classroom.grading.plays import BEGAN
+from tests.levels.page.treaty import LEVEL
+
+
+def submission(level: Level, student: str, moves: Iterable[dict], began: str = BEGAN) -> Submission:
+    header = Header(level.id, level.play_digest, 0, student, began=began)
+    return Submission(
+        f"{student}.jsonl", (header.line() + "".join(f"{json.dumps(m)}\n" for m in moves)).encode()
+    )
+
+
+def typed(student: str, *texts: str) -> Submission:
+    """An attempt at `treaty` that runs each text."""
+    return submission(LEVEL, student, (m.record for text in texts for m in (Write(text), Dispatch())))
