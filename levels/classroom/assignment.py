@@ -45,30 +45,34 @@ def assignment_of(pack: Pack, key: bytes, student: str, name: str = "") -> bytes
         about["name"] = name if pack.format > 1 else without_joiners(name)
     about |= {"pack": pack.id, "pack_digest": pack.digest, "version": VERSION}
     about["digest"] = digest_of(pack.id, levels)
-    files = level_files(levels, pack.move_hints, short_orders=pack.short_orders) | head_files(pack.head)
+    files = level_files(levels, pack.move_hints) | head_files(pack.head)
     return archive_of({**files, ASSIGNMENT_FILE: toml_text(about)})
 
 
-def level_files(levels: Iterable[Level], move_hints: bool, *, short_orders: bool = False) -> dict[str, bytes]:
+def level_files(levels: Iterable[Level], move_hints: bool) -> dict[str, bytes]:
     """The files for these levels in a student's pack. What the hints need of a solution is scrambled."""
     files: dict[str, bytes] = {}
     for level in levels:
-        readable, complete = (_students_text(level, hints, short_orders) for hints in (False, move_hints))
+        readable, complete = (_students_text(level, hints) for hints in (False, move_hints))
         files |= with_scrambled(f"{level.id}.toml", readable, complete)
     return files
 
 
-def readable_text(level: Level, *, short_orders: bool = False) -> str:
+def readable_text(level: Level) -> str:
     """The level file as a student may see it in an editor: no solutions, wrong designs or comments."""
-    return _students_text(level, False, short_orders)
+    return _students_text(level, False)
 
 
-def _students_text(level: Level, move_hints: bool, short_orders: bool) -> str:
-    """The star for `short_orders` needs the length of each night's solution, but not its lines."""
+def _students_text(level: Level, move_hints: bool) -> str:
+    """Format 3 needs the length of each night's solution, and the solutions that students start from."""
     data = without_solution(level, move_hints)
-    if short_orders and level.has_nights:
-        lengths = zip(data["night"], map(best_lines, level.stages), strict=True)
-        data["night"] = [night if best is None else {**night, "best_lines": best} for night, best in lengths]
+    if len(data.get("hint", ())) > len(level.hints):
+        data["hint"] = [hint for hint in data["hint"] if not hint.get("outline")]
+    for at, stage in enumerate(level.stages if level.is_marked_by_night else ()):
+        if (best := best_lines(stage)) is not None:
+            data["night"][at]["best_lines"] = best
+        if at < level.first_stage and (solution := level.data["night"][at].get("solution")):
+            data["night"][at]["solution"] = solution
     return toml_text(data)
 
 

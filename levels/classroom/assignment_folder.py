@@ -35,8 +35,10 @@ def in_assigned_format(pack: Pack, folder: Path | None) -> Pack:
     if not earlier:
         return pack
     if earlier.format < pack.format and not pack.upgraded:
-        fix = "write format = 1 in pack.toml, or pass --replace if no student has it yet"
-        raise file_error(earlier.file, f"has format 1, but the pack has format 2: {fix}")
+        fix = f"write format = {earlier.format} in pack.toml, or pass --replace if no student has it yet"
+        raise file_error(
+            earlier.file, f"has format {earlier.format}, but the pack has format {pack.format}: {fix}"
+        )
     return pack.in_format(earlier.format)
 
 
@@ -78,7 +80,7 @@ def _with_versions_of(assignment: Pack, best: Pack, pack: Pack, key: bytes) -> P
         for version in (best.level(level.id), *versions(level)):
             theirs = version if level.id in pack.alike else variant(version, key, assignment.student)
             if theirs.play_digest in given:
-                earlier._loaded[level.id] = version
+                earlier._loaded[level.id] = pack._for_play(version) if pack.format > 2 else version
                 break
     earlier.digest = digest_of(pack.id, earlier.levels)
     return earlier
@@ -119,8 +121,8 @@ class AssignmentFolder:
         if earlier.digest == digest_of(pack.id, levels):
             return ""
         with suppress(LevelErrors):
-            theirs = {level.id: identity(level) for level in open_pack(path).levels}
-            if earlier.pack == pack.id and theirs == {level.id: identity(level) for level in levels}:
+            theirs = {each.id: (identity(each), each.set_nights) for each in open_pack(path).levels}
+            if earlier.pack == pack.id and theirs == {e.id: (identity(e), e.set_nights) for e in levels}:
                 return ""
         if earlier.pack_digest != pack.digest:
             return "the pack has changed"

@@ -20,7 +20,7 @@ from levels.player_data.students import same_student
 from levels.player_data.transcript import Transcript, TranscriptError, read_transcript, read_transcripts
 from levels.session.move_rules import Refused
 from levels.session.opening import mismatch_reason, replay
-from levels.session.stars import stars_so_far
+from levels.session.stars import NightWin, stars_so_far
 
 MAX_ATTEMPTS: Final = 20
 """How many of the latest attempts at a level are exported besides the best, so that grading stays quick."""
@@ -57,6 +57,7 @@ class Attempt:
         reached: the stage that was reached, and the number of moves, to compare attempts that did not win.
         right: how many answers are right, if the level is an exam.
         stages, stage_stars: in a pack of format 2, the number of stages, and the stars after each that was won.
+        wins: see `Score`; None unless the level is marked by night.
     """
 
     transcript: Transcript
@@ -67,6 +68,7 @@ class Attempt:
     right: int | None = None
     stages: int = 0
     stage_stars: tuple[int, ...] = ()
+    wins: tuple[NightWin, ...] | None = None
 
     @property
     def told(self) -> str:
@@ -124,7 +126,8 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
     none = {id: "has changed since you played it" if id in earlier else "not started" for id in attempts}
     also = {each.transcript.header.level: "; your work on the earlier version is included" for each in outdated}
     results = tuple(
-        f"{pack.level(id).title}: {none[id] if attempt is None else attempt.told}{also.get(id, '')}"
+        f"{pack.level(id).title}: {none[id] if attempt is None else _told(pack, attempt, replayed[id])}"
+        + also.get(id, "")
         for id, attempt in attempts.items()
     )
     message = f"{named}: {count(len(started), 'attempt')} at {pack.title}{by_student}. Submit this file."
@@ -136,10 +139,24 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
     return ExportResult(file, results, message, attempts)
 
 
+def _told(pack: Pack, best: Attempt, every: Sequence[Attempt]) -> str:
+    """Stars do not show the points of a level that is marked by night."""
+    richest, id = max(every, key=lambda each: _share(pack, each)), best.transcript.header.level
+    if any(each.wins is None for each in every):
+        return best.told
+    return f"{richest.told}, {_share(pack, richest)} of {pack.max_points_of(id)} points"
+
+
+def _share(pack: Pack, attempt: Attempt) -> float:
+    if attempt.wins is None:
+        return pack.share(attempt.stage_stars, attempt.stages)
+    return pack.night_points(attempt.transcript.header.level, attempt.wins)
+
+
 def _to_export(pack: Pack, best: Attempt, every: Sequence[Attempt]) -> Sequence[Attempt]:
     if pack.format == 1 or best.right is not None:
         return [best]
-    richest = max(every, key=lambda each: pack.share(each.stage_stars, each.stages))
+    richest = max(every, key=lambda each: _share(pack, each))
     return [each for at, each in enumerate(every) if each in (best, richest) or at >= len(every) - MAX_ATTEMPTS]
 
 
@@ -204,10 +221,11 @@ def _attempt(file: Path, level: Level, home: Home | None) -> Attempt | None:
     played = replayed.match.step.position.origin.level
     assert played is not None
     stars = tuple(stars_so_far(played, score) for score in replayed.scores if played.deal and not played.exam)
-    stages = len(played.stages) if played.deal else 0
+    stages, stars = len(played.stages) - played.first_stage if played.deal else 0, stars[played.first_stage :]
+    wins = replayed.last_score.wins if played.is_marked_by_night else None
     if played.deal and (standing := replayed.match.step.position.score.standing):
         stages, stars = standing.tests, (0,) * standing.passed
-    return Attempt(transcript, won, replayed.stars if won else 0, reached, ended, right, stages, stars)
+    return Attempt(transcript, won, replayed.stars if won else 0, reached, ended, right, stages, stars, wins)
 
 
 def _rank(attempt: Attempt) -> tuple[bool, int, int, tuple[int, int]]:

@@ -41,6 +41,7 @@ def select_homework(home: Home, homework: Pack) -> None:
         )
     else:
         home.levels = frozenset(each.play_digest for level in homework.levels for each in versions(level))
+        home.nights = {level.id: level.set_nights for level in homework.levels}
         known = {level.id: identity(level) for level in homework.levels}
         home.is_reworded = lambda game: game.level in known and fits(known[game.level], game.digest, game.play)
     if homework.student:

@@ -1,6 +1,7 @@
 """The students' instructions. `python -m levels.classroom.instructions` prints docs/students.md."""
 
 import re
+from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Final
 
@@ -41,6 +42,11 @@ _PAGES: Final = (
     "free. Each weather after the first counts as a stage."
 )
 _FREE_TRIES: Final = "In levels with nights, any orders that hold count as best, and failed tries are free."
+_NIGHTS: Final = (
+    "In levels with nights, each night earns its own stars and points. The second star is for orders as short "
+    "as the best known, and failed tries are free."
+)
+_HALF: Final = "A night in which a hint gave you a move earns at most half. The game warns you first."
 _ALL_ATTEMPTS: Final = "Help counts across attempts: playing a level again does not bring that star back."
 _WHOLE_LEVELS: Final = "Only whole levels count: you must win every stage."
 
@@ -93,7 +99,10 @@ def _points(pack: Pack) -> str:
         nights = [level.has_nights for level in pack.levels if not (level.exam or level.is_page)]
         lines += [f"A level gives {' and '.join(parts)}.", _STARS if per_star and nights else ""]
         lines += [_PAGES if any(level.is_page for level in pack.levels) else ""]
-        lines += [_FREE_TRIES if any(nights) else ""]
+        if any(level.is_marked_by_night for level in pack.levels):
+            lines += [_NIGHTS, _HALF if pack.move_hints else "", *_set_nights(pack)]
+        elif any(nights):
+            lines += [_FREE_TRIES]
         if pack.format > 1:
             lines += [_SHARES.format(stage="stage or night" if any(nights) else "stage")]
             lines += ["" if all(nights) else _OWN_CASES, _ALL_ATTEMPTS if per_star else ""]
@@ -103,6 +112,14 @@ def _points(pack: Pack) -> str:
     if any(level.exam for level in pack.levels):
         lines.append(f"An exam gives {_amount(pack.points(0, True, 1))} for each right answer.")
     return "**Points:** " + "\n".join(filter(None, lines)) if lines else ""
+
+
+def _set_nights(pack: Pack) -> Iterator[str]:
+    for id in pack.nights:
+        worth = (
+            f"night {each.number} is worth {round(each.maximum, 2):g}" for each in pack.night_marks(id, ())
+        )
+        yield f"In {id}, {', '.join(worth)}."
 
 
 def _amount(points: float) -> str:

@@ -19,6 +19,7 @@ from engine.machine import LEVEL_RULES
 from levels.classroom.archive import is_archive, text_files
 from levels.classroom.clock import END_OF_DAY, ISO_TIME, deadline_text, local_deadline, zone_named
 from levels.classroom.file_names import misnamed_levels
+from levels.classroom.night_marks import NightMark, SetNights, night_marks, night_problems
 from levels.format import campaign
 from levels.format.exam_file import QUESTIONS
 from levels.format.field_types import Id, Label, Sentence, Table, Title
@@ -33,6 +34,7 @@ from levels.io.text_file import TextFile
 from levels.io.toml_source import Source, source_of
 from levels.player_data.students import STUDENT
 from levels.session.homework import deal_of
+from levels.session.stars import NightWin
 
 PACK_FILE: Final = "pack.toml"
 ASSIGNMENT_FILE: Final = "assignment.toml"
@@ -91,8 +93,8 @@ class Points(Table):
 class PackTables(Table):
     """`pack.toml`."""
 
-    format: Literal[1, 2] = Field(
-        description="2 for new homework. A pack that says 1 stays in format 1, and grades as it did."
+    format: Literal[1, 2, 3] = Field(
+        description="3 for new homework. A pack that says 1 or 2 stays in that format, and grades as it did."
     )
     id: Id = Field(description="Lower-case words joined by hyphens.")
     title: Title = Field(description="The name that students see.")
@@ -114,10 +116,8 @@ class PackTables(Table):
     points: Points = Field(Points(per_star=1), description="The marking scheme. Default: 1 point per star.")
     alike: tuple[Label, ...] = Field((), max_length=MAX_LEVELS, description="IDs of levels with no variants.")
     move_hints: bool = Field(True, description="Whether hints may give a move away.")
-    short_orders: bool = Field(
-        False,
-        description="Whether levels of cards have a star for orders as short as the best known. Otherwise "
-        "every win earns that star. Do not change it once the homework is handed out.",
+    nights: dict[Label, SetNights] = Field(
+        default_factory=dict, description="With format 3: the nights to set and their weights, by level."
     )
     rules: dict[Label, tuple[Annotated[int, Field(ge=3, le=LEVEL_RULES)], ...]] = Field(
         default_factory=dict,
@@ -125,8 +125,8 @@ class PackTables(Table):
     )
     upgraded: bool = Field(
         False,
-        description="With format 2: this homework was first handed out in format 1, and attempts at that "
-        "pack still count.",
+        description="This homework was first handed out in an earlier format. Attempts at that pack still "
+        "count, by its rules.",
     )
 
 
@@ -150,7 +150,7 @@ class Pack(campaign.Pack):
 
     Attributes:
         file: the name of the folder or file, as the caller gave it.
-        id, title, due, alike, format, upgraded, move_hints, short_orders: as in `pack.toml`.
+        id, title, due, alike, format, upgraded, move_hints, nights: as in `pack.toml`.
         assignment: the content of `assignment.toml`; None for a pack that is not personalized.
         digest: the SHA-256 of what affects play in its levels, in hexadecimal. It ignores their order, texts,
             points and dates.
@@ -175,26 +175,32 @@ class Pack(campaign.Pack):
         self.alike = frozenset(tables.alike)
         self._points = tables.points
         self.format, self.upgraded, self.move_hints = tables.format, tables.upgraded, tables.move_hints
-        self.short_orders = tables.short_orders
+        self.nights = tables.nights
         self._loaded = {
             level.id: self._for_play(level.with_stage_rules(tables.rules.get(level.id, level.stage_rules)))
             for level in levels.values()
         }
-        self.digest = digest_of(self.id, levels.values())
+        self.digest = digest_of(self.id, self.levels)
 
     def _for_play(self, level: Level) -> Level:
         level, dealer = level.as_homework(), self.id if self.format > 1 else ""
-        if level.counts_lines and not self.short_orders:
-            level = replace(level, counts_lines=False)
+        if level.has_nights:
+            level = replace(level, counts_lines=self.format > 2)
+        if self.format > 2:
+            level = replace(level, hints=tuple(h for h in level.hints if not getattr(h, "outline", False)))
+        if table := self.nights.get(level.id):
+            from levels.format.orders.stages import with_nights
+
+            level = with_nights(level, table.first, table.last or len(level.stages))
         if (dealer, self.move_hints) == (level.dealer, level.move_hints):
             return level
         deal = deal_of(dealer, self.student) if dealer and self.student else 0
         return replace(level.with_deal(deal), dealer=dealer, move_hints=self.move_hints)
 
-    def in_format(self, format: Literal[1, 2], *, move_hints: bool = True) -> "Pack":
+    def in_format(self, format: Literal[1, 2, 3], *, move_hints: bool = True) -> "Pack":
         """The same levels in this format. `move_hints` can only switch those hints off."""
         other = copy(self)
-        other.upgraded = format > 1 and (self.upgraded or self.format == 1)
+        other.upgraded = format > 1 and (self.upgraded or self.format < format)
         other.format, other.move_hints = format, self.move_hints and move_hints
         other._loaded = {id: other._for_play(level) for id, level in self._loaded.items()}
         return other
@@ -221,9 +227,10 @@ class Pack(campaign.Pack):
             due["time_zone"] = self.due.tzinfo.key
         points = {name: round_points(value) for name, value in self._points}
         # Older releases reject the keys that they do not know, so format 1 gets only those that it needs.
-        rules = {
-            level.id: level.stage_rules for level in self.levels if self.format > 1 or _needs_record(level)
-        }
+        recorded = (level for level in self.levels if self.format > 1 or _needs_record(level))
+        # Nights never depend on their references, and `rules` would need a version for the omitted ones too.
+        rules = {level.id: level.stage_rules for level in recorded if not level.set_nights}
+        nights = {id: table.model_dump(exclude_none=True) for id, table in self.nights.items()}
         return {
             "format": self.format,
             "id": self.id,
@@ -231,9 +238,9 @@ class Pack(campaign.Pack):
             "order": list(self.ids),
             **due,
             **({} if self.move_hints else {"move_hints": False}),
-            **({"short_orders": True} if self.short_orders else {}),
             **({"upgraded": True} if self.upgraded else {}),
             "points": points,
+            **({"nights": nights} if nights and self.format > 2 else {}),
             **({"rules": rules} if rules else {}),
         }
 
@@ -249,6 +256,14 @@ class Pack(campaign.Pack):
         shares = (self.points(each, True) * won / stages for won, each in enumerate(stars, 1))
         return round_points(round(max(shares, default=0), 2))
 
+    def night_marks(self, id: str, wins: Sequence[NightWin]) -> tuple[NightMark, ...]:
+        """What each night earns, in a level that is marked by night."""
+        weights = self.nights.get(id, SetNights()).weights
+        return night_marks(self.level(id), weights, wins, lambda stars: self.points(stars, True))
+
+    def night_points(self, id: str, wins: Sequence[NightWin]) -> int | float:
+        return round_points(round(sum(each.points for each in self.night_marks(id, wins)), 2))
+
     @property
     def max_points(self) -> int | float:
         return round_points(sum(self.max_points_of(id) for id in self.ids))
@@ -263,7 +278,7 @@ def _needs_record(level: Level) -> bool:
 
 
 def digest_of(id: str, levels: Iterable[Level]) -> str:
-    played = sorted([level.id, level.play_digest] for level in levels)
+    played = sorted([level.id, level.play_digest, *level.set_nights] for level in levels)
     return hashlib.sha256(json.dumps([id, played]).encode()).hexdigest()
 
 
@@ -291,10 +306,10 @@ def open_pack(path: str | os.PathLike[str]) -> Pack:
         path = file = os.path.dirname(file) or "."
     if not os.path.exists(path):
         raise file_error(file, "there is no such file or folder")
-    lines = 'format = 2, id = "week-1" and title = "Week 1"'
+    lines = 'format = 3, id = "week-1" and title = "Week 1"'
     files = text_files(path, PACK_FILE, f"write one with the lines {lines}")
     source = source_of(files[PACK_FILE], f"{file}/{PACK_FILE}", dates=True)
-    tables = tables_of(PackTables, source, newest=2)
+    tables = tables_of(PackTables, source, newest=3)
     assignment = None
     if ASSIGNMENT_FILE in files:
         assignment = tables_of(Assignment, source_of(files[ASSIGNMENT_FILE], f"{file}/{ASSIGNMENT_FILE}"))
@@ -319,6 +334,11 @@ def open_pack(path: str | os.PathLike[str]) -> Pack:
         if id not in ids
     ]
     unknown += _wrong_rules(tables, levels.values())
+    if tables.nights and tables.format < 3:
+        fix = "write format = 3, unless this homework is already handed out"
+        unknown.append(Problem(("nights",), f"format {tables.format} cannot set nights: {fix}", True))
+    elif not errors:
+        unknown += night_problems(tables.nights, levels.values(), tables.upgraded)
     if errors or unknown:
         raise LevelErrors([*source.errors(unknown), *errors])
     return Pack(file, tables, levels, texts, assignment)

@@ -31,7 +31,7 @@ def pack_file(pack: Pack) -> bytes:
     order = [name.removesuffix(".toml") for name in names]
     files = head_files({**pack.head, "order": order, "alike": sorted(pack.alike)})
     for name, level in zip(names, pack.levels, strict=True):
-        readable = readable_text(level, short_orders=pack.short_orders)
+        readable = readable_text(level)
         is_stripped = level.is_page or (level.has_nights and not pack.move_hints)
         complete = readable if is_stripped else pack.texts[name]
         files |= with_scrambled(name, readable, complete)
@@ -43,7 +43,7 @@ def public_pack(pack: Pack, *, for_play: bool = True) -> bytes:
 
     Only a copy `for_play` has the scrambled orders that move hints need.
     """
-    levels = level_files(pack.levels, for_play and pack.move_hints, short_orders=pack.short_orders)
+    levels = level_files(pack.levels, for_play and pack.move_hints)
     return archive_of(levels | head_files({**pack.head, "alike": sorted(pack.alike)}))
 
 
@@ -52,8 +52,8 @@ def handout_notes(pack: Pack, *, earlier_releases: bool = True) -> Iterator[str]
     if earlier_releases and (ids := [level.id for level in pack.levels if is_newer(level.data)]):
         yield f"earlier releases cannot open this homework, because of the newer format of {join_words(ids)}"
         earlier_releases = False
-    if earlier_releases and pack.short_orders:
-        yield "earlier releases cannot open this homework, because of short_orders"
+    if earlier_releases and pack.format > 2:
+        yield "earlier releases cannot open this homework, because it has format 3"
         earlier_releases = False
     nights = (level for level in pack.levels if level.has_nights)
     if pack.move_hints and (ids := [level.id for level in nights if has_solutions(level)]):
@@ -68,8 +68,8 @@ def handout_notes(pack: Pack, *, earlier_releases: bool = True) -> Iterator[str]
 
 
 def has_solutions(level: Level) -> bool:
-    """Whether a level of standing orders still has any of its author's designs."""
-    return any(night.keys() & {"solution", "wrong"} for night in level.data["night"])
+    """Whether a level of standing orders still has any of its author's designs, skipped nights aside."""
+    return any(night.keys() & {"solution", "wrong"} for night in level.data["night"][level.first_stage :])
 
 
 def game_files(*packages: str) -> dict[str, bytes]:

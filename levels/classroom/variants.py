@@ -64,12 +64,14 @@ def why_no_variants(level: Level) -> str:
 class _Key:
     def __init__(self, level: Level) -> None:
         self.level = level
+        # The first variant is the level itself, with whatever its pack has changed.
+        self._identity = level.digest, level.is_marked_by_night, level.set_nights, len(level.hints)
 
     def __eq__(self, other: object) -> bool:
-        return isinstance(other, _Key) and other.level.digest == self.level.digest
+        return isinstance(other, _Key) and other._identity == self._identity
 
     def __hash__(self) -> int:
-        return hash(self.level.digest)
+        return hash(self._identity)
 
 
 @lru_cache(maxsize=512)

@@ -110,6 +110,12 @@ class Hint(Table):
     stage: int | None = Field(None, ge=1, le=20, description="Limit the hint to this stage (from 1).")
 
 
+class OrdersHint(Hint):
+    """`[[hint]]` in a level of cards or on a blank page."""
+
+    outline: bool = Field(False, description="Whether it outlines a solution. Packs of format 3 leave it out.")
+
+
 class LevelText(Table):
     """`[text]`: the texts before and after the level."""
 
@@ -304,6 +310,7 @@ class Level:
         reworded_play: the ID of the saved game that is being replayed, if it began under other wording.
         counts_lines: whether it is a level of cards with a star for short orders. Saved games and packs from
             before that star have none.
+        first_stage: the index of the night at which play starts. A pack can skip those before it.
     """
 
     id: str
@@ -334,6 +341,7 @@ class Level:
     homework: bool = field(default=False, compare=False)
     reworded_play: str = field(default="", compare=False)
     counts_lines: bool = field(default=False, compare=False)
+    first_stage: int = 0
 
     @property
     def exam(self) -> bool:
@@ -353,8 +361,19 @@ class Level:
 
     @property
     def free_nudges(self) -> bool:
-        """Whether only a hint that gives a move costs a star. In homework, all help counts."""
-        return self.counts_lines and not self.homework
+        """Whether only a hint that gives a move has a cost. In packs before format 3, all help counts."""
+        return self.is_marked_by_night or (self.counts_lines and not self.homework)
+
+    @property
+    def is_marked_by_night(self) -> bool:
+        """Whether it is a level of cards in a pack of format 3, where each night earns its own points."""
+        return self.counts_lines and bool(self.dealer or self.deal)
+
+    @property
+    def set_nights(self) -> tuple[int, ...]:
+        """The numbers of the first and last night, if a pack has left any out; otherwise ()."""
+        is_part = self.first_stage or len(self.stages) < len(self.data.get("night", ()))
+        return (self.first_stage + 1, len(self.stages)) if is_part else ()
 
     @property
     def intro(self) -> str:

@@ -50,6 +50,7 @@ class Home:
         is_reworded: whether a game is of one of the pack's levels under other wording, and so counts too.
         levels: the play digests of the pack's levels; if empty, all its games count. Two courses
             may use the same pack ID.
+        nights: the nights that the pack sets, by level. Games with other nights do not count.
         signs: the symbols and terms that have been explained to the player.
         sent: what really happened in the games that were sent to a friend.
         verdicts: the cached verdicts on the player's standing orders.
@@ -76,6 +77,7 @@ class Home:
         self.digests: frozenset[str] = frozenset()
         self.is_reworded: Callable[[Header], bool] = lambda header: False
         self.levels: frozenset[str] = frozenset()
+        self.nights: Mapping[str, tuple[int, ...]] = {}
         self.sent = SentLetters(self._records)
         self.verdicts = VerdictCache(self.path / "verdicts")
         self.signs = KnownSymbols(self.path / "signs.txt", self._warn, self.personal)
@@ -186,7 +188,8 @@ class Home:
         if header.level == SANDBOX:
             return True
         if header.pack == self.pack:
-            return not self.levels or header.digest in self.levels or self.is_reworded(header)
+            is_known = not self.levels or header.digest in self.levels or self.is_reworded(header)
+            return is_known and header.nights == self.nights.get(header.level, header.nights)
         return header.digest in self.digests and not header.pack
 
     # Saved games.

@@ -8,7 +8,7 @@ from typing import Any
 from levels.io.sanitize import clean
 from levels.player_data.transcript import Header, Transcript
 
-_COUNTED = ("set", "dispatch", "bet", "next", "hint", "claim", "argue", "poke", "honest")
+_COUNTED = ("set", "dispatch", "bet", "next", "hint", "hinted", "claim", "argue", "poke", "honest")
 """The moves that count for `GameSummary.moves`. A game without any of them is not offered as unfinished."""
 
 Judge = Callable[[Transcript], tuple[bool, int]]

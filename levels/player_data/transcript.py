@@ -58,6 +58,8 @@ _SHAPES: Final[Mapping[str, Mapping[str, type]]] = {
     "goto": {"node": int},
     "hint": {},
     "helped": {},
+    "hinted": {"stage": int},
+    "hinted-before": {"stage": int},
     "consult": {},
     "bet": {"option": int},
     "predict": {"option": int},
@@ -103,7 +105,8 @@ class Header:
             release.
         began: when the game began, by the player's clock, in UTC (`2026-12-24T18:30:00Z`); "" if not known.
         pack: the ID of the pack that the level is from; "" for shipped levels and level files.
-        deal: which cases the student was dealt; 0 unless the pack has format 2.
+        deal: which cases the student was dealt; 0 unless the pack has format 2 or later.
+        nights: the first and last night, if the pack sets only some.
     """
 
     level: str
@@ -116,6 +119,7 @@ class Header:
     began: str = ""
     pack: str = ""
     deal: int = 0
+    nights: tuple[int, ...] = ()
 
     @property
     def began_at(self) -> int | None:
@@ -132,6 +136,7 @@ class Header:
                 "seed": self.seed,
                 "student": clean(self.student, STUDENT),
                 **{name: value for name in ("play", "began", "pack", "deal") if (value := getattr(self, name))},
+                **({"nights": self.nights} if self.nights else {}),
                 **({} if self.setting is None else {"setting": dict(self.setting)}),
             }
         )
@@ -295,7 +300,7 @@ def _header_error(header: object) -> str:
     if header["format"] != FORMAT or type(header["format"]) is not int:
         return f"the format is not {FORMAT}: another version of the game wrote it"
     kinds = {"format": int, "engine": int, "level": str, "digest": str, "seed": int, "student": str}
-    wrong = set(header) - {"setting", "play", "began", "pack", "deal"} != set(kinds)
+    wrong = set(header) - {"setting", "play", "began", "pack", "deal", "nights"} != set(kinds)
     if wrong or any(type(header[name]) is not kind for name, kind in kinds.items()):
         return f"a header needs the keys {', '.join(kinds)}"
     if not _ID.match(header["level"]) or len(header["level"]) > 40:
@@ -306,6 +311,9 @@ def _header_error(header: object) -> str:
         return "a number is out of range"
     if type(deal := header.get("deal", 0)) is not int or not 0 <= deal <= MAX_DEAL:
         return f"“deal” is not a number from 0 to {MAX_DEAL:,}"
+    nights = header.get("nights", [1, 1])
+    if not isinstance(nights, list) or list(map(type, nights)) != [int, int] or not 1 <= nights[0] <= nights[1]:
+        return "“nights” is not a first and a last night"
     if not isinstance(header.get("setting", {}), Mapping):
         return "“setting” is not a table"
     play, began, pack = (header.get(name, "") for name in ("play", "began", "pack"))
@@ -330,6 +338,7 @@ def _header(record: Mapping[str, Any]) -> Header:
         began=record.get("began", ""),
         pack=record.get("pack", ""),
         deal=record.get("deal", 0),
+        nights=tuple(record.get("nights", ())),
     )
 
 

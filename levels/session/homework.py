@@ -2,14 +2,15 @@
 
 import hashlib
 import json
+from collections.abc import Iterator
 from contextlib import suppress
 from typing import Final
 
 from levels.player_data.home import Home
 from levels.player_data.students import clean_id
-from levels.player_data.transcript import MAX_DEAL, Header, TranscriptError, read_transcript
+from levels.player_data.transcript import MAX_DEAL, Header, Move, TranscriptError, read_transcript
 
-_HELP: Final = frozenset(("hint", "consult", "watch", "helped"))
+_HELP: Final = frozenset(("hint", "consult", "watch", "helped", "hinted"))
 
 
 def deal_of(pack: str, student: str) -> int:
@@ -25,9 +26,15 @@ def has_own_deal(header: Header) -> bool:
 
 def had_help(home: Home, level: str) -> bool:
     """Whether the student asked for help in any saved attempt at a level of the current pack."""
+    return any(move["move"] in _HELP for move in _saved_moves(home, level))
+
+
+def hinted_stages(home: Home, level: str) -> set[int]:
+    """The nights in which a hint gave a move, in any saved attempt at a level of the current pack."""
+    return {move["stage"] for move in _saved_moves(home, level) if move["move"] in ("hinted", "hinted-before")}
+
+
+def _saved_moves(home: Home, level: str) -> Iterator[Move]:
     for file, game in home.plays().items():
         with suppress(TranscriptError):
-            moves = read_transcript(file).moves if game.header.level == level else ()
-            if any(move["move"] in _HELP for move in moves):
-                return True
-    return False
+            yield from read_transcript(file).moves if game.header.level == level else ()

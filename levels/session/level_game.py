@@ -28,6 +28,7 @@ from levels.session.move_rules import (
     history_refusal,
 )
 from levels.session.position import Position, Step
+from levels.session.stars import NightWin, Score, long_nights
 from levels.stage.playable import PlayableStage
 from levels.stage.preview import preview_run
 from levels.stage.snapshot import MoveKind, Part, Snapshot
@@ -60,6 +61,12 @@ class LevelGame(Game):
         self.workings = workings or LevelCache(level, seed)
         self.oracle = LevelOracle(level, self.workings)
         self.default_limits = DEFAULT_LIMITS
+
+    def start(self, chapter: str = "", limits: SearchLimits = DEFAULT_LIMITS, stage: int = 0) -> Position:
+        """Nights that a pack skips count as won, at no cost."""
+        first = self.level.first_stage
+        position = super().start(chapter, limits, max(stage, first))
+        return position.updated(score=Score((0,) * first)) if first else position
 
     def never(self) -> frozenset[MoveKind]:
         never: set[MoveKind] = {"finish"}
@@ -131,7 +138,11 @@ class LevelGame(Game):
             score = replace(score, standing=standing, spent=(0,) * (standing.passed == standing.tests))
         if run.over and turns.judge(run).reached:
             spent = (*score.spent, self._cost(position), *score.later)
-            return position.updated(score=replace(score, spent=spent, later=()))
+            score, stage = replace(score, spent=spent, later=()), position.stage
+            if self.level.is_marked_by_night:
+                win = NightWin(stage, stage in long_nights(self.level, score), stage in score.hinted)
+                score = replace(score, wins=(*score.wins, win))
+            return position.updated(score=score)
         if run.over and self._grades_decisions(position):
             return position.updated(score=replace(score, wrong_checks=score.wrong_checks + 1))
         if isinstance(turns.model, Task) and not run.over:
@@ -191,6 +202,10 @@ class LevelGame(Game):
                 return self._take_hint(position, limits, answers)
             case moves.Helped():
                 after = position.updated(score=replace(position.score, helped_before=True))
+            case moves.Hinted(stage):
+                after = _hinted(position, stage, hints=position.score.hints + 1)
+            case moves.HintedBefore(stage):
+                after = _hinted(position, stage, helped_before=True)
             case moves.AskHints():
                 return Step(position, hints=tuple(hint.text for hint in self._hints(position, limits)))
             case moves.TryOut() if conflict := position.hidden_conflict:
@@ -286,8 +301,11 @@ class LevelGame(Game):
         taken = self._hints(after, limits) if answers else ()
         texts = tuple(hint.text for hint in taken)
         are_free = all(hint.free or (self.level.free_nudges and hint.tier < 3) for hint in taken)
-        if taken and not position.score.helped and are_free:
+        by_night = self.level.is_marked_by_night
+        if taken and are_free and (by_night or not position.score.helped):
             return Step(after.updated(score=position.score, free_hints=position.free_hints + 1), hints=texts)
+        if by_night:
+            return Step(_hinted(after, position.stage), moves.Hinted(position.stage).record, hints=texts)
         return Step(after, moves.Hint().record, hints=texts)
 
     # Queries.
@@ -390,6 +408,10 @@ class LevelGame(Game):
             answers=position.answers,
         )
         return replace(debrief(self.level, ended), small_star=position.small_star)
+
+
+def _hinted(position: Position, stage: int, **changes: Any) -> Position:
+    return position.updated(score=replace(position.score, hinted=position.score.hinted | {stage}, **changes))
 
 
 def _watch(position: Position, limits: SearchLimits, answers: bool) -> Step:

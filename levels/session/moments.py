@@ -12,6 +12,7 @@ from levels.session.session import Record, Session
 BACK: Final = ("undo", "redo", "goto")
 MOVE_TITLES: Final = {
     "hint": "asks for a hint",
+    "hinted": "gets a move from a hint",
     "consult": "asks the oracle",
     "watch": "watches the solution",
 }

@@ -151,6 +151,20 @@ class Helped(Move, kind="hint", name="helped"):
 
 
 @dataclass(frozen=True)
+class Hinted(Move, kind="hint", name="hinted"):
+    """The record of a `Hint` that gave a move, in a level that is marked by night."""
+
+    stage: int
+
+
+@dataclass(frozen=True)
+class HintedBefore(Move, kind="hint", name="hinted-before"):
+    """Carry over a `Hinted` from another attempt at the same homework."""
+
+    stage: int
+
+
+@dataclass(frozen=True)
 class ToggleOracle(Move, kind="consult"):
     """Turn the oracle's verdicts on or off."""
 

@@ -3,7 +3,7 @@
 import os
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final, TypeVar
 
@@ -16,11 +16,11 @@ from levels.format.play_id import new_play_id
 from levels.player_data.home import Home
 from levels.player_data.recorder import Busy, Recorder
 from levels.player_data.transcript import Header, Transcript, TranscriptError
-from levels.session.homework import deal_of, had_help
+from levels.session.homework import deal_of, had_help, hinted_stages
 from levels.session.level_cache import LevelCache
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
-from levels.session.moves import Helped
+from levels.session.moves import Helped, HintedBefore
 from levels.session.position import Position, Step
 from levels.session.session import Session
 from levels.session.stars import Score
@@ -63,7 +63,7 @@ def open_match(
         # The lecturer may grade with an older release, which refuses newer rules.
         header = replace(header, rules=max(stage.oldest_rules for stage in level.stages))
     if level.counts_lines:
-        header = replace(header, rules=CARD_RULES)
+        header = replace(header, rules=CARD_RULES, nights=level.set_nights)
     if level.dealer:
         deal = deal_of(level.dealer, header.student or header.play)
         header, level = replace(header, pack=level.dealer, deal=deal), level.with_deal(deal)
@@ -99,7 +99,12 @@ def with_verdicts(level: Level, store: "VerdictStore | None", rough: bool = Fals
 
 def _carry_help(session: LevelSession, home: Home) -> None:
     position = session.step.position
-    if session.level.deal and not position.over and position.asking_costs and had_help(home, session.level.id):
+    level, score = session.level, position.score
+    if level.is_marked_by_night:
+        for stage in sorted(hinted_stages(home, level.id) - score.hinted):
+            if len(score.spent) <= stage < len(level.stages):
+                session.play(HintedBefore(stage))
+    elif level.deal and not position.over and position.asking_costs and had_help(home, level.id):
         session.play(Helped())
 
 
@@ -169,6 +174,8 @@ def recording_session(make: Callable[[Write], C], recorder: Recorder, moves: Seq
 
 EARLIER: Final = "This level has changed since you started. You are continuing the old version."
 
+OTHER_NIGHTS: Final = "This was played with other nights than the homework sets now."
+
 END_STATES: Final = ("won", "over")
 """The states in which a result is recorded. Moves can still be undone."""
 
@@ -196,6 +203,14 @@ def level_for_transcript(header: Header, level: Level) -> Level:
     form = version_for_game(level, header.digest, header.play)
     if form is None:
         raise Refused("The level has changed since this was played.")
+    if header.nights != level.set_nights and (level.dealer or level.set_nights):
+        raise Refused(OTHER_NIGHTS)
+    if header.nights:
+        from levels.format.orders.stages import with_nights
+
+        if not form.has_nights or header.nights[1] > len(form.stages):
+            raise Refused(OTHER_NIGHTS)
+        form = with_nights(form, *header.nights)
     form = form.with_rules(header.rules).with_deal(header.deal)
     if form.has_nights:
         form = replace(form, counts_lines=header.rules >= CARD_RULES)
@@ -222,6 +237,7 @@ class Replayed:
         won, stars: the real result.
         whole: whether all moves could be made.
         scores: the score at the moment when each stage was won.
+        last_score: the score after the last move, even if `match` is at an earlier win.
     """
 
     match: Session
@@ -231,6 +247,7 @@ class Replayed:
     stars: int
     whole: bool = True
     scores: tuple[Score, ...] = ()
+    last_score: Score = field(default=Score(()), compare=False)
 
 
 def replay(
@@ -303,11 +320,12 @@ def replay_session(transcript: Transcript, match: Session, watch: Watch | None =
             actual = (bool(end["won"]), int(end["stars"]))
             if stated != actual:
                 line, why = number, f"The file says {_end(*stated)}, but the result is {_end(*actual)}."
+    last = match.step.position.score
     if wins and whole and (best := max(wins, key=lambda win: win[0]))[0] > _end_of(match)["stars"]:
         # Going back to shorten a night's orders never costs the win, or a star.
         match.step, scores = best[1], list(best[2])
     end = _end_of(match)
-    return Replayed(match, line, why, bool(end["won"]), int(end["stars"]), whole, tuple(scores))
+    return Replayed(match, line, why, bool(end["won"]), int(end["stars"]), whole, tuple(scores), last)
 
 
 def _end(won: bool, earned: int) -> str:

@@ -283,7 +283,9 @@ class Position:
 
     @property
     def asking_costs(self) -> bool:
-        """Whether the next verdict, or the next hint that tells something new, would cost a star."""
+        """Whether the next verdict, or the next hint that tells something new, would cost a star or points."""
+        if self.level and self.level.is_marked_by_night:
+            return self.level.move_hints and not self.viewing and self.stage not in self.score.hinted
         is_free = self.level is None or self.level.is_page
         return not (is_free or self.viewing or self.score.helped or self.score.moved_on)
 

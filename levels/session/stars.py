@@ -1,7 +1,7 @@
 """The three stars of a won level: for the goal, for par, and for playing without help."""
 
 from dataclasses import dataclass, field, replace
-from typing import Final
+from typing import Final, NamedTuple
 
 from levels.format.level import Level, Stage
 from levels.io.problems import join_words
@@ -14,6 +14,10 @@ ORACLE_WARNING: Final = f"It costs a star. {_PAY_ONCE}"
 
 HINT_WARNING: Final = f"It may cost a star, unless it tells you nothing new. {_PAY_ONCE}"
 MOVE_WARNING: Final = f"The next hint may give you a move, which costs a star. {_PAY_ONCE}"
+HALF_WARNING: Final = (
+    "The next hint may give you a move. If so, winning this night afterwards earns at most half of its points, "
+    "even if you undo or start again."
+)
 FREE_HINT: Final = "This hint is free."
 
 HELPED_BEFORE: Final = "you had help in an earlier attempt"
@@ -39,6 +43,14 @@ class Star:
         return self.label or self.name
 
 
+class NightWin(NamedTuple):
+    """A win of a night: whether its orders were longer than the best known, and a hint had given a move."""
+
+    stage: int
+    is_long: bool
+    hinted: bool
+
+
 @dataclass(frozen=True, slots=True)
 class Score:
     """The facts about a game that its stars depend on.
@@ -56,6 +68,7 @@ class Score:
         moved_on: whether the player left a series of cases before its end.
         standing: on a blank page, its weathers and records.
         later: while an earlier night is being shortened, the costs of the nights that were won after it.
+        hinted, wins: in a level that is marked by night, the stages in which a hint gave a move, and every win.
     """
 
     spent: tuple[int | None, ...]
@@ -71,6 +84,8 @@ class Score:
     moved_on: bool = False
     standing: Standing | None = None
     later: tuple[int | None, ...] = ()
+    hinted: frozenset[int] = frozenset()
+    wins: tuple[NightWin, ...] = ()
 
     @property
     def helped(self) -> bool:
@@ -113,7 +128,7 @@ def _for_records(standing: Standing) -> tuple[Star, ...]:
 
 
 def _goal(level: Level) -> Star:
-    count = len(level.stages)
+    count = len(level.stages) - level.first_stage
     if count == 1 and level.stages[0].goal.expect == "impossible":
         return Star("the goal", True, "shown to be impossible")
     stages = {1: "reached", 2: "reached in both stages"}

@@ -13,7 +13,7 @@ from levels.session.fooled import friend_message
 from levels.session.position import Step
 from levels.session.run_moves import displaced_draft
 from levels.session.session import Session
-from levels.session.stars import FREE_HINT
+from levels.session.stars import FREE_HINT, HALF_WARNING
 from levels.session.undo import redo_move, undo_move
 from levels.stage.snapshot import MoveKind
 from tui.plain._menu import Menu, actions
@@ -254,6 +254,7 @@ class PlainGame(Narrator):
         board = board_of(match)
         words = [board.act] if board.act and "dispatch" in board.moves else []
         cost = {"hint": " (may cost a star)", "oracle": " (costs a star)"} if match.asking_costs else {}
+        cost |= {"hint": " (may halve this night's points)"} if _hint_may_halve(match) else {}
         cost |= {"hint": ""} if match.step.position.next_hint_is_free else {}
         cost |= {"impossible": " (nobody can do this)"} if board.terms else {}
         offered = board.moves if self.scripted or match.step.position.has_failed else board.moves - {"claim"}
@@ -312,6 +313,8 @@ class PlainGame(Narrator):
             self.say(step.hints[-1])
             if step.record is None:
                 self.say(FREE_HINT)
+            if _hint_may_halve(match):
+                self.say(HALF_WARNING)
         elif word == "worlds":
             self._print_worlds(match)
         elif word == "watch":
@@ -503,3 +506,8 @@ class PlainGame(Narrator):
 
 def _pair(board: Board) -> Panel | None:
     return next((panel for panel in board.panels if isinstance(panel.body, Pair)), None)
+
+
+def _hint_may_halve(match: Session) -> bool:
+    by_night = match.level is not None and match.level.is_marked_by_night
+    return by_night and match.asking_costs and not match.step.position.next_hint_is_free

@@ -74,7 +74,7 @@ class Narrator(Console):
         if board.header.subtitle:
             self.say(board.header.subtitle)
         self.say()
-        if match.before and not match.stage and not board.intro:
+        if match.before and match.level and match.stage == match.level.first_stage and not board.intro:
             self.say(match.before)
             self.say()
         self.print_opening(board)

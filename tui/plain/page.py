@@ -109,7 +109,7 @@ class PlainPage:
     def _hint(self) -> None:
         hints = self._level.hints_for(0)
         now, taken = self._match.run.now, self._match.step.position.author_hints
-        for _ in range(hints_to_take(self._page, now.passed, now.last, taken)):
+        for _ in range(hints_to_take(self._page, now.passed, now.last, taken, self._level)):
             self._play(moves.Hint())
         taken = self._match.step.position.author_hints
         if not taken:

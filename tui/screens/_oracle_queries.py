@@ -8,7 +8,7 @@ from levels.key_text import template
 from levels.session import moves
 from levels.session.level_game import FORECAST_HINT
 from levels.session.position import Step
-from levels.session.stars import FREE_HINT, HINT_WARNING, MOVE_WARNING, ORACLE_WARNING
+from levels.session.stars import FREE_HINT, HALF_WARNING, HINT_WARNING, MOVE_WARNING, ORACLE_WARNING
 from levels.stage.snapshot import MoveKind
 from tui.screens.confirm import Confirm
 from tui.screens.dialogs import Hint, Notice
@@ -101,6 +101,8 @@ class OracleQueries:
             screen.say(refusal, "gold")
         elif screen.match.asking_costs and not (kind == "hint" and position.next_hint_is_free):
             hint_warning = MOVE_WARNING if position.level and position.level.free_nudges else HINT_WARNING
+            if position.level and position.level.is_marked_by_night:
+                hint_warning = HALF_WARNING
             text = hint_warning if kind == "hint" else ORACLE_WARNING
             warning = Confirm(title, text, yes="yes, show it", no="no, play on")
             screen.app.push_screen(warning, lambda yes: ask() if yes else None)

@@ -27,6 +27,7 @@ class Guessability:
     games: int
     stages: tuple[float, ...]
     first_option_wins: tuple[bool, ...]
+    skipped: int = 0
 
     @property
     def share(self) -> float:
@@ -44,7 +45,7 @@ class Guessability:
     def warnings(self) -> list[str]:
         return [
             f"the first option under the cursor wins{f' stage {number}' * (len(self.stages) > 1)}"
-            for number, wins in enumerate(self.first_option_wins, 1)
+            for number, wins in enumerate(self.first_option_wins, self.skipped + 1)
             if wins
         ]
 
@@ -59,7 +60,7 @@ def guessability(level: Level, limits: Limits, cache: LevelCache | None = None) 
         return None
     game, games = LevelGame(level, workings=cache), SLOW_GAMES if level.slow else GAMES
     shares, first = [], []
-    for number in range(len(level.stages)):
+    for number in range(level.first_stage, len(level.stages)):
         try:
             with limits.stage(number):
                 shares.append(random_win_rate(game, number, games, limits.agents))
@@ -67,7 +68,7 @@ def guessability(level: Level, limits: Limits, cache: LevelCache | None = None) 
                 first.append(any(_wins_at_cursor(start, change, limits.agents) for change in (False, True)))
         except Stopped:
             return None
-    return Guessability(games, tuple(shares), tuple(first))
+    return Guessability(games, tuple(shares), tuple(first), level.first_stage)
 
 
 def _wins_at_cursor(position: Position, change: bool, limits: SearchLimits) -> bool:

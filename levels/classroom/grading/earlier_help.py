@@ -1,4 +1,4 @@
-"""Counts help across a student's attempts at a level, in packs of format 2.
+"""Counts help across a student's attempts at a level, in packs of format 2 or later.
 
 The game carries help over by itself, but only among the attempts in one data folder.
 """
@@ -12,15 +12,20 @@ from levels.session.stars import HELPED_BEFORE
 
 
 def after_earlier_help(attempt: Attempt, others: Iterable[Attempt]) -> Attempt:
-    """The attempt without its third star, if one that had help ended before it began."""
-    if not attempt.unaided or not attempt.began:
+    """The attempt with the cost of the help in those that ended before it began."""
+    if not (attempt.unaided or attempt.wins) or not attempt.began:
         return attempt
     # A hint at a level that had to be corrected does not count against the corrected one.
     others = (each for each in others if each.version == attempt.version)
     helped = (
         each for each in others if each.level == attempt.level and each.counts and each.help and each.began
     )
-    if all(_began(each) + (each.seconds or 0) >= _began(attempt) for each in helped):
+    earlier = [each for each in helped if _began(each) + (each.seconds or 0) < _began(attempt)]
+    if attempt.wins:
+        hinted = {stage for each in earlier for stage in each.hinted}
+        wins = tuple(win._replace(hinted=win.hinted or win.stage in hinted) for win in attempt.wins)
+        attempt = replace(attempt, wins=wins)
+    if not earlier or not attempt.unaided:
         return attempt
     stars = tuple(each - (stage < attempt.unaided) for stage, each in enumerate(attempt.stage_stars))
     attempt = replace(attempt, stage_stars=stars, unaided=0)

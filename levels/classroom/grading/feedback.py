@@ -67,6 +67,7 @@ def _lines(homework: Homework, result: Result) -> Iterator[str]:
         if row.level:
             points = f"{row.points:g} of {homework.max_points_of(row.level):g}"
             yield f"{homework.title_of(row.level)}: {points} ({_explanation(row)})"
+            yield from (f"    {night}" for night in row.nights if row.points)
         elif row.decision:
             yield f"Part of your submission was {_DECISIONS[row.decision]}."
         elif row.verdict != "missing":

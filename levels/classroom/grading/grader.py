@@ -31,9 +31,9 @@ from levels.session.homework import has_own_deal
 from levels.session.level_cache import SharedLevelCache
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
-from levels.session.opening import Replayed, replay
+from levels.session.opening import OTHER_NIGHTS, Replayed, replay
 from levels.session.practice import FULL_SERIES
-from levels.session.stars import stars_so_far
+from levels.session.stars import NightWin, stars_so_far
 
 if TYPE_CHECKING:
     from levels.format.verdict_store import VerdictStore
@@ -48,6 +48,8 @@ UNCHECKED: Final = "the variant's owner was not checked, because no key was give
 REWORDED: Final = "the variant's owner was not checked, because the level was reworded after it was played"
 
 FORMAT_1: Final = "played from a pack of format 1, and graded as such"
+
+FORMAT_2: Final = "played from a pack of format 2, and graded as such"
 
 LEFT_EARLY: Final = "it was played in the campaign, and moved on before the end of a series of cases"
 
@@ -76,6 +78,7 @@ class Attempt:
         remarks: the clauses of `reason` that follow the number of stars.
         version: the number of the earlier version of the homework that it is graded on; 0 for the current one.
         overruled: the verdict that it would have without the earlier versions; "" if they played no part.
+        wins, hinted: see `Score`. `wins` is None unless the level was marked by night.
     """
 
     level: str
@@ -100,6 +103,8 @@ class Attempt:
     remarks: tuple[str, ...] = field(default=(), compare=False)
     version: int = 0
     overruled: str = ""
+    wins: tuple[NightWin, ...] | None = None
+    hinted: frozenset[int] = frozenset()
 
 
 @dataclass(frozen=True, slots=True)
@@ -241,6 +246,8 @@ class Grader:
             began=header.began,
             seconds=play.times[-1] if play.times else None,
         )
+        if header.nights != level.set_nights and self.homework.pack:
+            return replace(attempt, verdict="other-level", reason=_as_clause(OTHER_NIGHTS))
         exact = self._identify(level, header, student)
         found = exact or self._identify_reworded(level, header, student)
         if found is None:
@@ -263,7 +270,7 @@ class Grader:
         except Refused as refused:
             return replace(attempt, verdict="other-level", reason=_as_clause(str(refused)))
         counted = played.has_nights and header.rules >= CARD_RULES
-        if counted and self.homework.pack and not self.homework.pack.short_orders and not header.pack:
+        if counted and self.homework.pack and not header.pack:
             replayed = _with_lines_waived(replayed)
         attempt = self._with_result(attempt, replayed, play.moves, tries)
         owner = player_id(self.roster, header.student)
@@ -289,9 +296,19 @@ class Grader:
                 reason = "it was not played from this pack or from an assignment of it"
                 return _rejected(attempt, "other-level", reason)
             attempt = _with_remark(attempt, FORMAT_1)
-        if played.has_nights and not counted and (pack := self.homework.pack) and pack.short_orders:
-            reason = "it was played without the star for short orders, which this pack has"
-            return _rejected(attempt, "other-level", reason)
+        if (
+            played.has_nights
+            and header.deal
+            and not counted
+            and (pack := self.homework.pack)
+            and pack.format > 2
+        ):
+            if not pack.upgraded:
+                reason = (
+                    "it was played from a pack of format 2: to count it, write upgraded = true in pack.toml"
+                )
+                return _rejected(attempt, "other-level", reason)
+            attempt = _with_remark(attempt, FORMAT_2)
         if header.seed != SEED:
             reason = f"the game plays levels with the seed {SEED}, not {header.seed}"
             return _rejected(attempt, "edited", reason)
@@ -380,6 +397,8 @@ class Grader:
             right_bet = level.bet is None or play.bet_made == level.bet.answer
             unaided = sum(right_bet and not score.helped for score in replayed.scores)
             attempt = replace(attempt, stages=len(level.stages), stage_stars=stars, unaided=unaided)
+        if level.is_marked_by_night:
+            attempt = replace(attempt, wins=replayed.last_score.wins, hinted=replayed.last_score.hinted)
         return replace(
             attempt,
             verdict="ok" if solved or lost else "unfinished",
@@ -461,8 +480,9 @@ def _result(play: LevelSession, solved: bool) -> str:
         return f"the best protocol holds in {standing.passed} of {standing.tests} weathers with faults"
     stages = len(play.level.stages)
     where = f"in stage {play.stage + 1} of {stages}" if stages > 1 else ""
-    if play.level.deal and (won := len(play.spent_by_stage)):
-        return f"{won} of {stages} stages won"
+    skipped = play.level.first_stage
+    if play.level.deal and (won := len(play.spent_by_stage) - skipped):
+        return f"{won} of {stages - skipped} stages won"
     if play.status == "lost":
         return f"lost {where}".strip()
     return "not played to the end" + (f": it stops {where}" if where else "")

@@ -7,6 +7,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
 from levels.classroom.clock import end_of_minute
+from levels.classroom.night_marks import NightMark
 from levels.classroom.pack import Pack, is_pack, open_pack
 from levels.format import campaign
 from levels.format.exam_file import QUESTIONS
@@ -62,10 +63,18 @@ class Homework:
 
     def points_of(self, attempt: "Attempt") -> int | float:
         """The points for an attempt, with the share that its won stages earn."""
+        if self.pack and attempt.wins is not None:
+            return self.pack.night_points(attempt.level, attempt.wins)
         points = self.points(attempt.stars, attempt.solved, attempt.right)
         if self.pack is None or not attempt.stage_stars:
             return points
         return max(points, self.pack.share(attempt.stage_stars[: attempt.stages - 1], attempt.stages))
+
+    def nights_of(self, attempt: "Attempt") -> tuple[NightMark, ...]:
+        """What each night of an attempt earns; () unless it counts and is marked by night."""
+        if self.pack is None or attempt.wins is None or not attempt.counts:
+            return ()
+        return self.pack.night_marks(attempt.level, attempt.wins)
 
     @property
     def max_points(self) -> int | float:

@@ -16,6 +16,7 @@ from levels.classroom.grading.earlier_help import after_earlier_help
 from levels.classroom.grading.grader import Attempt, Graded, Verdict
 from levels.classroom.grading.homework import Homework
 from levels.classroom.identity import Identifier, same_id
+from levels.classroom.night_marks import halved_remark
 from levels.classroom.pack import round_points
 from levels.classroom.roster import Roster
 from levels.phrases import count, join_names
@@ -48,6 +49,7 @@ class Mark:
         file: where the attempt is; "" if it is missing.
         source: what identified the student.
         decision: for a suspicion in `grade`'s output, "undecided", "accepted", "confirmed" or "mark".
+        nights: in a level that is marked by night, a line on the points of each.
     """
 
     student: str
@@ -68,6 +70,7 @@ class Mark:
     file: str = ""
     source: Source = ""
     decision: str = ""
+    nights: tuple[str, ...] = ()
 
 
 class _Entry(NamedTuple):
@@ -243,7 +246,8 @@ class Marks:
         attempt, graded = chosen.attempt, chosen.graded
         players = (self._players.get(trait, set()) for trait in attempt.traits)
         same = sorted(set().union(*players) - {person.id} - person.teammates)
-        reason = attempt.reason + (f"; same file as {join_names(same)}" if same else "")
+        nights = self.homework.nights_of(attempt)
+        reason = attempt.reason + halved_remark(nights) + (f"; same file as {join_names(same)}" if same else "")
         return Mark(
             person.id,
             name,
@@ -262,6 +266,7 @@ class Marks:
             _total_help(person, attempt) if attempt.stages else attempt.help,
             graded.file,
             graded.source,
+            nights=tuple(each.text for each in nights),
         )
 
     def _late(self, person: _Person, attempt: Attempt, graded: Graded) -> str:

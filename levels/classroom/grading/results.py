@@ -301,6 +301,7 @@ def _apply_decisions(row: Mark, cases: Sequence[Case], decisions: Decisions, hom
                     points=points,
                     reason=row.reason if about.level else "another attempt was accepted by the lecturer",
                     file=about.file,
+                    nights=tuple(each.text for each in homework.nights_of(replace(attempt, counts=True))),
                     **{
                         name: getattr(attempt, name)
                         for name in ("solved", "stars", "moves", "began", "seconds", "help")

@@ -276,7 +276,8 @@ class _Reader:
             for id_, table in file.goals.items()
         }
         hand, constants, solution = list[str](), dict[str, Any](self._people), Orders()
-        has_solutions = any(each.solution for each in file.night)
+        # A student's copy states the lengths, and may have only the solutions of the nights that it skips.
+        has_solutions = any(n.solution for n in file.night) and all(n.best_lines is None for n in file.night)
         last: Night | None = None
         for at, (table, paths) in enumerate(self._inherited()):
             path = ("night", at)

@@ -60,6 +60,21 @@ def nights_of(level: Level) -> tuple[Night, ...]:
     return tuple(stage.task.night for stage in level.stages if isinstance(stage.task, NightTask))
 
 
+def with_nights(level: Level, first: int, last: int) -> Level:
+    """Nights `first` to `last` of a level. The player starts with the author's orders for the night before."""
+    if level.set_nights == (first, last):
+        return level
+    stages, nights, text = list(level.stages[:last]), nights_of(level), level.text
+    if last < len(nights):
+        text = text.model_copy(update={"won": nights[last - 1].lesson})
+    if first > 1:
+        night = nights[first - 1]
+        story = f"You start at night {first}, with ready-made orders. {night.story}"
+        texts = StageText.model_construct(before=story, won=night.lesson, rules=night.rule)
+        stages[first - 1] = stages[first - 1].model_copy(update={"text": texts})
+    return replace(level, stages=tuple(stages), text=text, first_stage=first - 1)
+
+
 def stage_of(night: Night, inherited: Orders, *, shortening: bool = False) -> Stage:
     task = NightTask(kind="orders")
     task._night, task._inherited, task._shortening = night, inherited, shortening

@@ -5,7 +5,7 @@ from typing import Annotated, Any, Final, Literal, Self
 from pydantic import Field, model_validator
 
 from levels.format.field_types import Id, Label, Prose, Sentence, Table, Title
-from levels.format.level import Head, Hint, LevelText
+from levels.format.level import Head, LevelText, OrdersHint
 from levels.format.orders.tables import Amount, Assignments, Budget, Cast, GoalTable, Name, Names, Words
 from levels.io.problems import Problem, report
 
@@ -111,7 +111,7 @@ class FinaleTable(SituationTable):
     lesson: Prose = Field(description="Shown once the winning protocol has failed.")
 
 
-class PageHint(Hint):
+class PageHint(OrdersHint):
     """`[[hint]]` on a blank page."""
 
     until: Title | None = Field(None, description="A weather. The hint is skipped once a protocol survives it.")

@@ -149,14 +149,14 @@ def mark(capsys, folder, game):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize(("short_orders", "stars"), [("false", "3"), soak("true", "2")])
-def test_a_pack_counts_lines_only_if_it_says_so(tmp_path, capsys, short_orders, stars):
-    folder, file = handed_out(tmp_path, f"format = 2\nshort_orders = {short_orders}")
+@pytest.mark.parametrize(("format", "stars"), [(2, "3"), soak(3, "2")])
+def test_a_pack_counts_lines_only_in_format_3(tmp_path, capsys, format, stars):
+    folder, file = handed_out(tmp_path, f"format = {format}")
     home, pack = Home(tmp_path / "home"), open_pack(file)
     select_homework(home, pack)
     win_with_a_long_first_night(open_match(pack.level("urn"), home=home))
     assert mark(capsys, folder, saved(home)) == (stars, "ok")
-    if short_orders == "true":
+    if format == 3:
         as_release_1912e0c9_saved_it(saved(home))
         assert mark(capsys, folder, saved(home))[1] == "other-level"
     else:
@@ -173,7 +173,7 @@ def test_long_orders_from_the_campaign_cost_nothing_in_an_old_pack(tmp_path, cap
 
 @pytest.mark.soak
 def test_a_copy_without_solutions_knows_their_lengths(tmp_path):
-    _, file = handed_out(tmp_path, "format = 2\nshort_orders = true\nmove_hints = false")
+    _, file = handed_out(tmp_path, "format = 3\nmove_hints = false")
     level = open_pack(file).level("urn")
     assert "urn.scrambled" not in zipfile.ZipFile(file).namelist()
     assert not any("solution" in night for night in level.data["night"])

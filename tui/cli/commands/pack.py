@@ -100,18 +100,24 @@ def _format_warnings(pack: Pack, file: Path) -> Iterator[str]:
     if old.id != pack.id:
         return
     name = clean(str(file))
-    if pack.format > 1 and not pack.upgraded and (old.format == 1 or old.upgraded):
+    if pack.format > 1 and not pack.upgraded and (old.format < pack.format or old.upgraded):
         yield (
-            f"{name} now has format 2, and no longer counts attempts of format 1. "
+            f"{name} now has format {pack.format}, and no longer counts attempts of format "
+            f"{min(old.format, pack.format - 1)}. "
             f"If students have made any, add upgraded = true to {PACK_FILE} and pack again"
         )
     elif old.format < pack.format:
-        yield f"{name} had format 1, and now has format 2, as {PACK_FILE} says"
+        yield f"{name} had format {old.format}, and now has format {pack.format}, as {PACK_FILE} says"
     elif old.format > pack.format:
         yield (
-            f"{name} had format 2, and now has format 1, as {PACK_FILE} says. "
-            "If students have the old file, write format = 2 and upgraded = true there, and pack again"
+            f"{name} had format {old.format}, and now has format {pack.format}, as {PACK_FILE} says. "
+            f"If students have the old file, write format = {old.format} and upgraded = true there, "
+            "and pack again"
         )
+    for id in (
+        id for id in pack.ids if id in old.ids and old.level(id).set_nights != pack.level(id).set_nights
+    ):
+        yield f"{name} now sets other nights of {id}: earlier attempts need `grade --earlier`"
 
 
 def _is_packed(file: Path) -> bool:

@@ -50,8 +50,9 @@ def heading(pack: "Homework", student: str) -> tuple[str, ...]:
 def score_summary(pack: "Homework", progress: "Progress", key: str) -> str:
     """Report the points so far, and the key that exports the submission."""
     solved = [id for id in pack.ids if progress.won(id)]
-    if solved and any(pack.level(id).exam for id in pack.ids):
-        # An exam's score is only known after replaying it.
+    by_night = any(pack.level(id).is_marked_by_night and progress.stars(id) < 3 for id in solved)
+    if by_night or (solved and any(pack.level(id).exam for id in pack.ids)):
+        # The score of an exam, or of each night, is only known after replaying it.
         return f"{len(solved)} of {len(pack.ids)} done. {key} saves your submission."
     points = sum(pack.points(progress.stars(id), True) for id in solved)
     score = f"{points} of {pack.max_points} points"
