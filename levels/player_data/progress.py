@@ -136,6 +136,7 @@ def entry_of(play: GameSummary) -> dict[str, Any]:
     return {
         **({"play": header.play} if header.play else {}),
         **({"pack": header.pack} if header.pack else {}),
+        **({"nights": list(header.nights)} if header.nights else {}),
         **({"predicted": True} if play.predicted else {}),
         "stamp": list(play.stamp),
         "header": [header.level, header.digest, header.seed, header.student, header.rules],
@@ -155,12 +156,13 @@ def summary_from_entry(entry: Any) -> GameSummary:
     texts = " ".join((level, digest, student, number, pack))
     if texts != clean(texts):
         raise ValueError("a text is not valid")
-    numbers = (size, changed, seed, rules, entry["moves"], entry["stars"])
+    nights = tuple(entry.get("nights", ()))
+    numbers = (size, changed, seed, rules, entry["moves"], entry["stars"], *nights)
     if {*map(type, numbers)} != {int} or min(numbers) < 0 or entry["stars"] > 3:
         raise ValueError("a number is not valid")
     if type(entry["won"]) is not bool or type(entry["ended"]) is not bool:
         raise ValueError("a flag is not valid")
-    header = Header(level, digest, seed, student, rules, play=number, pack=pack)
+    header = Header(level, digest, seed, student, rules, play=number, pack=pack, nights=nights)
     predicted = entry.get("predicted") is True
     return GameSummary(
         (size, changed), header, entry["moves"], entry["ended"], entry["won"], entry["stars"], predicted

@@ -54,7 +54,10 @@ class Course:
         return open_match(self.pack.levels[0], home=self.home)
 
     def export(self, name="ada.jsonl"):
-        return write_submission(self.pack, self.home, str(self.folder / name))
+        """As a later run of the game does it, from the cached summaries."""
+        self.home.progress()
+        select_homework(home := Home(self.home.path), self.pack)
+        return write_submission(self.pack, home, str(self.folder / name))
 
     def grade(self, *more, levels=None):
         self.capsys.readouterr()
