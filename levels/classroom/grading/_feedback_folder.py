@@ -12,11 +12,17 @@ from levels.io.files import reason
 _CONFLICT = "was edited or is not feedback, and would be overwritten: move it, or use another --feedback folder"
 
 
-def update_folder(folder: Path, texts: Mapping[str, bytes], absent: Collection[str]) -> dict[str, bytes]:
+def update_folder(
+    folder: Path,
+    texts: Mapping[str, bytes],
+    absent: Collection[str],
+    results: Mapping[str, bytes] | None = None,
+) -> dict[str, bytes]:
     """Write each student's text, whose first two lines name the homework and the student.
 
     Returns the files that were kept instead, by ID: edited ones whose text is still current, and those of
     students who are `absent` from this run. If an edit would be lost, raises `LevelErrors` before writing.
+    `results` are the parts of the texts that do not depend on classmates. Only they must still be current.
     """
     index = folder / ".checksums"
     written = dict(line.partition(" ")[::2] for line in _read(index).decode(errors="replace").splitlines())
@@ -24,20 +30,23 @@ def update_folder(folder: Path, texts: Mapping[str, bytes], absent: Collection[s
     for id, name in file_names(texts).items():
         path = (folder / name).with_suffix(".txt")
         old, new = _read(path), texts[id]
+        result, known = _checksum((results or texts)[id]), written.get(path.name, "").split()
         if old in (b"", new):
-            pending[path] = new
-        elif written.get(path.name) == _checksum(new) or (id in absent and _has_earlier_work(old, new)):
+            pending[path] = new, result
+        elif id in absent and _has_earlier_work(old, new):
             kept[id] = old
-        elif written.get(path.name) == _checksum(old):
-            pending[path] = new
+        elif _checksum(old) in known:
+            pending[path] = new, result
+        elif result in known:
+            kept[id] = old
         else:
             conflicts.append(whole_file_error(str(path), _CONFLICT))
     if conflicts:
         raise LevelErrors(conflicts)
     try:
-        for path, text in pending.items():
+        for path, (text, result) in pending.items():
             write_file(path, text)
-            written[path.name] = _checksum(text)
+            written[path.name] = " ".join(dict.fromkeys([_checksum(text), result]))
     finally:
         write_file(index, "".join(f"{name} {checksum}\n" for name, checksum in written.items()).encode())
     return kept

@@ -25,9 +25,16 @@ _DECISIONS: Final = {
 
 
 def write_feedback(
-    folder: str, homework: Homework, results: Sequence[Result], worksheet: Mapping[str, Student]
+    folder: str,
+    homework: Homework,
+    results: Sequence[Result],
+    worksheet: Mapping[str, Student],
+    places: Mapping[str, str] | None = None,
 ) -> list[str]:
-    """Write the files, and a zip for the students in Moodle's `worksheet`. Returns notes for the lecturer."""
+    """Write the files, and a zip for the students in Moodle's `worksheet`. Returns notes for the lecturer.
+
+    `places` has the end of each student's text, which depends on the rest of the class.
+    """
     texts = {
         each.student: "\n".join([*_lines(homework, each), ""]).encode() for each in results if each.student
     }
@@ -36,7 +43,8 @@ def write_feedback(
         for each in results
         if each.total is None and all(row.verdict == "missing" for row in each.rows)
     ]
-    kept = update_folder(Path(folder), texts, absent)
+    own, texts = texts, {id: text + (places or {}).get(id, "").encode() for id, text in texts.items()}
+    kept = update_folder(Path(folder), texts, absent, own)
     texts |= kept
     notes = [f"{clean(folder)}: {count(len(texts), 'feedback file')}"]
     if kept:

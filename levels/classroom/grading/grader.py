@@ -16,6 +16,7 @@ from levels.classroom.grading.assigned_variants import ByTable, VariantLookup
 from levels.classroom.grading.attempt_analysis import AttemptAnalysis, analyze_attempt
 from levels.classroom.grading.failed_tries import Tries
 from levels.classroom.grading.homework import Homework
+from levels.classroom.grading.scores import scores_of
 from levels.classroom.grading.submissions import Submission
 from levels.classroom.identity import Identifier, same_id
 from levels.classroom.roster import Roster
@@ -79,6 +80,7 @@ class Attempt:
         version: the number of the earlier version of the homework that it is graded on; 0 for the current one.
         overruled: the verdict that it would have without the earlier versions; "" if they played no part.
         wins, hinted: see `Score`. `wins` is None unless the level was marked by night.
+        scores: if it is solved, the name and value of each score of its orders or protocols.
     """
 
     level: str
@@ -105,6 +107,7 @@ class Attempt:
     overruled: str = ""
     wins: tuple[NightWin, ...] | None = None
     hinted: frozenset[int] = frozenset()
+    scores: tuple[tuple[str, int], ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -390,6 +393,8 @@ class Grader:
         solved = replayed.won and replayed.whole
         lost = not solved and play.status == "lost"
         level = play.level
+        if solved and (level.has_nights or level.is_page):
+            attempt = replace(attempt, scores=scores_of(play.step.position))
         if level.deal and (standing := play.step.position.score.standing):
             attempt = replace(attempt, stages=standing.tests, stage_stars=(0,) * standing.passed)
         elif level.deal and not level.exam:

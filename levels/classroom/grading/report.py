@@ -1,13 +1,14 @@
 """The report for a lecturer: a single, self-contained HTML page."""
 
 from base64 import b64encode
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from html import escape
 from typing import Final
 
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.insights import Insight
 from levels.classroom.grading.marks import Mark
+from levels.classroom.grading.spreads import SPREAD_STYLE
 from levels.classroom.grading.summary import head_count, needs_review
 
 _STYLE: Final = """
@@ -41,21 +42,23 @@ def report(
     levels: Sequence[Insight],
     pictures: Mapping[str, str],
     totals: Mapping[str, str] | None = None,
+    overview: Iterable[str] = (),
 ) -> str:
     """Render the report.
 
     `pictures` maps level IDs to an SVG of the board after the most common losing move. `totals` replaces the
-    sum of each student's points with a text.
+    sum of each student's points with a text. `overview` is HTML about the whole class.
     """
     title = _text(homework.title[:1].upper() + homework.title[1:])
     parts = [
         "<!doctype html>",
         '<html lang="en">',
         '<head><meta charset="utf-8"><meta name="viewport" content="width=device-width">',
-        f"<title>{title}</title><style>{_STYLE}</style></head>",
+        f"<title>{title}</title><style>{_STYLE}{SPREAD_STYLE}</style></head>",
         f"<body><h1>{title}</h1>",
         f"<p>{head_count(marks)}.</p>",
         *_review_table(marks),
+        *overview,
         *_students(homework, marks, levels, totals or {}),
         *(part for level in levels for part in _level(homework, level, pictures.get(level.level))),
         f"<p><small>{_REPORTED}</small></p>",

@@ -25,6 +25,7 @@ from levels.classroom.grading.publishing import publishing_warnings
 from levels.classroom.grading.report import report
 from levels.classroom.grading.results import Result, results_of
 from levels.classroom.grading.review import record_cases
+from levels.classroom.grading.spreads import places, spread_section, spreads_of
 from levels.classroom.grading.submissions import count_submissions, find_submissions
 from levels.classroom.grading.summary import (
     Diagnosis,
@@ -156,11 +157,13 @@ def grade(
         notes += [*warnings, *ledger_summary(homework, results, ledger)]
         review |= bool(warnings) or any(entry.reason for entry in ledger.entries)
 
+    spreads = spreads_of(homework, results, files)
     if feedback is not None:
         worksheet = {} if enrollment is None else enrollment.moodle_rows(marks.accounts())
-        notes[:0] = write_feedback(feedback, homework, results, worksheet)
+        notes[:0] = write_feedback(feedback, homework, results, worksheet, places(spreads, files))
     if html is not None:
-        write_file(html, _report(homework, results, insights, given, draw).encode())
+        overview = [*spread_section(spreads)]
+        write_file(html, _report(homework, results, insights, given, draw, overview).encode())
     if output is None:
         out.write(text)
         out.flush()
@@ -222,6 +225,7 @@ def _report(
     insights: Insights,
     given: VariantLookup | None,
     draw: Draw | None,
+    overview: Sequence[str],
 ) -> str:
     """Build the lecturer's HTML report, with a screenshot of each level's most common losing move."""
     rows = [row for result in results for row in result.rows]
@@ -232,7 +236,7 @@ def _report(
             boards[insight.level] = board_of(level, given, insight.commonest)
     pictures = draw(list(boards.values())) if draw is not None and boards else ()
     totals = {result.student: result.text for result in results if result.student}
-    return report(homework, rows, levels, dict(zip(boards, pictures, strict=True)), totals)
+    return report(homework, rows, levels, dict(zip(boards, pictures, strict=True)), totals, overview)
 
 
 def _upload(style: Format, book: Roster | None, homework: Homework, column: str) -> Upload | None:

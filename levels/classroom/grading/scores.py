@@ -1,0 +1,25 @@
+"""The scores of a solved level of standing orders or a blank page. Lower is better."""
+
+from levels.session.position import Position
+from levels.tasks.orders import StandingOrders
+from levels.tasks.page import PageState
+
+Scores = tuple[tuple[str, int], ...]
+
+
+def scores_of(position: Position) -> Scores:
+    """The best of each measure among a page's winning protocols, or the lines of each night's shortest win."""
+    best: dict[str, int] = {}
+    if isinstance(now := position.run.now, PageState):
+        for measure, score in (each for winner in now.winners for each in winner.scores.items()):
+            name = "disk writes" if measure == "writes" else measure
+            best[name] = min(score, best.get(name, score))
+        return tuple(best.items())
+    nights: dict[int, int] = {}
+    for run in position.endings:
+        if isinstance(run.model, StandingOrders) and not (
+            run.model.night.impossible or run.model.night.attack_wins
+        ):
+            number, lines = run.model.night.number, run.model.night.length(run.now.orders)
+            nights[number] = min(lines, nights.get(number, lines))
+    return (("lines", sum(nights.values())),) if nights else ()
