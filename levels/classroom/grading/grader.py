@@ -14,6 +14,7 @@ from levels.classroom.grading._downloads import parse_path
 from levels.classroom.grading._owners import Owners, Source, owners_of, player_id
 from levels.classroom.grading.assigned_variants import ByTable, VariantLookup
 from levels.classroom.grading.attempt_analysis import AttemptAnalysis, analyze_attempt
+from levels.classroom.grading.edit_history import EditHistory, Signature
 from levels.classroom.grading.failed_tries import Tries
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.scores import scores_of
@@ -33,6 +34,7 @@ from levels.session.level_cache import SharedLevelCache
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from levels.session.opening import OTHER_NIGHTS, Replayed, replay
+from levels.session.position import Position
 from levels.session.practice import FULL_SERIES
 from levels.session.stars import NightWin, stars_so_far
 
@@ -81,6 +83,7 @@ class Attempt:
         overruled: the verdict that it would have without the earlier versions; "" if they played no part.
         wins, hinted: see `Score`. `wins` is None unless the level was marked by night.
         scores: if it is solved, the name and value of each score of its orders or protocols.
+        signatures: digests of its edits and protocols, if requested.
     """
 
     level: str
@@ -108,6 +111,7 @@ class Attempt:
     wins: tuple[NightWin, ...] | None = None
     hinted: frozenset[int] = frozenset()
     scores: tuple[tuple[str, int], ...] = ()
+    signatures: tuple[Signature, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -166,6 +170,7 @@ class Grader:
         courses: bool = False,
     ) -> None:
         self.homework, self.roster, self.given, self.courses = homework, roster, given, courses
+        self.compares = courses
         self._level_cache = SharedLevelCache()
 
     def __reduce__(self) -> tuple[Any, ...]:
@@ -260,6 +265,13 @@ class Grader:
             return replace(attempt, verdict="other-level", reason=changed)
         level, expected, played = found
         tries = Tries() if self.courses and (played.has_nights or played.is_page) else None
+        edits = EditHistory() if self.compares and (played.has_nights or played.is_page) else None
+
+        def watch(position: Position) -> None:
+            for each in (tries, edits):
+                if each is not None:
+                    each.watch(position)
+
         try:
             form = self.homework.pack.under_own_rules(played) if header.deal and self.homework.pack else played
             replayed = replay(
@@ -268,7 +280,7 @@ class Grader:
                 self._level_cache,
                 self.verdicts,
                 rough=True,
-                watch=tries.watch if tries else None,
+                watch=watch,
             )
         except Refused as refused:
             return replace(attempt, verdict="other-level", reason=_as_clause(str(refused)))
@@ -276,6 +288,7 @@ class Grader:
         if counted and self.homework.pack and not header.pack:
             replayed = _with_lines_waived(replayed)
         attempt = self._with_result(attempt, replayed, play.moves, tries)
+        attempt = replace(attempt, signatures=edits.signatures() if edits else ())
         owner = player_id(self.roster, header.student)
         attempt = replace(attempt, player=header.student if owner and self.given else student)
         if owner and student and same_id(owner) != same_id(student):

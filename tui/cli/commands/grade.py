@@ -21,6 +21,7 @@ from levels.classroom.grading.insights import Insights, board_of
 from levels.classroom.grading.lateness import penalty_warning, points_per_day
 from levels.classroom.grading.ledger import Enrollment, Ledger
 from levels.classroom.grading.marks import Marks
+from levels.classroom.grading.matches import match_section, matches_in
 from levels.classroom.grading.publishing import publishing_warnings
 from levels.classroom.grading.report import report
 from levels.classroom.grading.results import Result, results_of
@@ -162,7 +163,7 @@ def grade(
         worksheet = {} if enrollment is None else enrollment.moodle_rows(marks.accounts())
         notes[:0] = write_feedback(feedback, homework, results, worksheet, places(spreads, files))
     if html is not None:
-        overview = [*spread_section(spreads)]
+        overview = [*match_section(homework, matches_in(files), results), *spread_section(spreads)]
         write_file(html, _report(homework, results, insights, given, draw, overview).encode())
     if output is None:
         out.write(text)

@@ -1,0 +1,108 @@
+"""Reduces an attempt at standing orders or a blank page to a few digests, to compare it with others."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import Final, Literal, NamedTuple
+
+from engine.standing_orders.setup import Orders
+from levels.classroom.grading.failed_tries import MAX_TRIES, without_comments
+from levels.classroom.grading.protocol_shape import digest_of, shape_of
+from levels.format import campaign
+from levels.format.page.page import Page, page_of
+from levels.session.position import Position
+from levels.tasks.orders import OrdersState, StandingOrders
+from levels.tasks.page import PageState
+
+MAX_WINNERS: Final = 5
+"""Only the last so many winning protocols are compared."""
+
+
+class Signature(NamedTuple):
+    """`size` is the number of wrong turns in a history, or of new statements in a protocol."""
+
+    kind: Literal["history", "protocol"]
+    digest: str
+    size: int
+
+
+@dataclass
+class _Stage:
+    """`failed` has the versions that the player ran in vain, with no hint since the run before."""
+
+    first: Orders | str
+    last: Orders | str
+    failed: set[Orders | str] = field(default_factory=set)
+
+
+class EditHistory:
+    """Watches a replay. A wrong turn is a failed version that is not on the way from the first to the last."""
+
+    def __init__(self) -> None:
+        self._digest = ""
+        self._stages: dict[int, _Stage] = {}
+        self._now: object = None
+        self._hints, self._hinted = 0, False
+
+    def watch(self, position: Position) -> None:
+        task, now = position.turns.model, position.run.now
+        self._hinted |= position.hints_taken > self._hints
+        self._hints = position.hints_taken
+        if now is self._now:
+            return
+        before, self._now = self._now, now
+        if isinstance(task, StandingOrders) and isinstance(now, OrdersState):
+            # In an impossible night, everybody has to fail in the same ways.
+            if not task.night.impossible:
+                self._add(position.stage, task.initial().orders, now.orders, now.news == "refuted")
+            self._hinted &= not now.news and now.phase != "won"
+        elif isinstance(now, PageState) and now.last and now.last is not getattr(before, "last", None):
+            self._add(0, now.last.page.file.page.starter, now.last.text, not now.last.verdict.holds)
+            self._hinted = False
+
+    def _add(self, number: int, first: Orders | str, version: Orders | str, has_failed: bool) -> None:
+        first, version = (_code(each) if isinstance(each, str) else each for each in (first, version))
+        stage = self._stages.setdefault(number, _Stage(first, first))
+        if version != stage.last:
+            content = version if isinstance(version, str) else sorted(version.blocks)
+            stage.last, self._digest = version, digest_of((self._digest, number, content))
+        if has_failed and not self._hinted and len(stage.failed) < MAX_TRIES:
+            stage.failed.add(version)
+
+    def signatures(self) -> tuple[Signature, ...]:
+        # Only the report needs these, so no bug may cost a mark.
+        with suppress(Exception):
+            turns = sum(_is_wrong_turn(each, stage) for stage in self._stages.values() for each in stage.failed)
+            return Signature("history", self._digest, turns), *self._protocols()
+        return ()
+
+    def _protocols(self) -> Iterator[Signature]:
+        if isinstance(now := self._now, PageState) and now.last:
+            page = now.last.page
+            known = {shape_of(page, text).digest for text in _solutions(page)}
+            texts = {each.text for each in (*now.winners[-MAX_WINNERS:], now.last) if each.program}
+            shapes = {shape_of(page, text) for text in texts}
+            yield from (Signature("protocol", *each) for each in sorted(shapes) if each.digest not in known)
+
+
+def _code(text: str) -> str:
+    return "\n".join(filter(None, ("".join(line.split()) for line in without_comments(text).split("\n"))))
+
+
+def _solutions(page: Page) -> tuple[str, ...]:
+    """The author's protocols, which the hints lead to. A pack leaves them out, but the campaign has its own."""
+    shipped = campaign.shipped()
+    level = shipped.level(page.file.id) if shipped.has(page.file.id) else None
+    return page.solutions or (page_of(level).solutions if level and level.is_page else ())
+
+
+def _is_wrong_turn(version: Orders | str, stage: _Stage) -> bool:
+    first, last = stage.first, stage.last
+    if isinstance(version, str) or isinstance(first, str) or isinstance(last, str):
+        return not set(str(version).split()) <= set(f"{first} {last}".split())
+    for block, lines in version.blocks - first.blocks:
+        # Lines that have yet to be deleted aside, the block must be a subsequence of the final one.
+        remaining = iter(last[block])
+        if not all(line in remaining for line in lines if line in last[block] or line not in first[block]):
+            return True
+    return False
