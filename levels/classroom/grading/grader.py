@@ -483,7 +483,7 @@ def _missing_stars(play: LevelSession) -> tuple[str, ...]:
 
 
 def stars_text(stars: int, remarks: Sequence[str]) -> str:
-    return f"{stars} of 3 stars: {'; '.join(remarks)}" if remarks else "all three stars"
+    return f"{stars} of 3 stars: {'; '.join(dict.fromkeys(remarks))}" if remarks else "all three stars"
 
 
 def _result(play: LevelSession, solved: bool) -> str:

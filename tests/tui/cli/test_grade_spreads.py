@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from levels.classroom.grading.grader import Attempt, Graded
+from levels.classroom.grading.grader import Attempt, Graded, stars_text
 from levels.classroom.grading.scores import scores_of
 from levels.classroom.grading.spreads import Spread, places, spread_section
 from levels.format.load import loads
@@ -78,3 +78,7 @@ def test_a_new_place_updates_feedback_but_keeps_an_edited_file(grade):
     assert Path("fb/s0.txt").read_text("utf-8") == edited
     assert "Points: 1. At least three quarters" in Path("fb/s1.txt").read_text("utf-8")
     assert "12 students; median 3." in Path("report").read_text("utf-8")
+
+
+def test_two_stars_that_are_missing_for_one_reason_give_it_once():
+    assert stars_text(1, ["you reached 0 of 3 records"] * 2) == "1 of 3 stars: you reached 0 of 3 records"
