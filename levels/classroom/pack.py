@@ -205,6 +205,11 @@ class Pack(campaign.Pack):
         other._loaded = {id: other._for_play(level) for id, level in self._loaded.items()}
         return other
 
+    def with_points_of(self, other: "Pack") -> "Pack":
+        pack = copy(self)
+        pack._points = other._points
+        return pack
+
     def under_own_rules(self, variant: Level) -> Level:
         """A variant of one of the levels, under that level's rules. It has no reference to tell them by."""
         rules = self.level(variant.id).stage_rules

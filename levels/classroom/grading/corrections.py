@@ -2,13 +2,12 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from typing import Any
 
-from levels.classroom.grading.assigned_variants import ByKey, VariantLookup
+from engine.cached import cached_property
+from levels.classroom.grading.assigned_variants import ByKey
 from levels.classroom.grading.grader import REWORDED, Attempt, Grader, stars_text
 from levels.classroom.grading.homework import Homework, homework_of
 from levels.classroom.grading.marks import Mark
-from levels.classroom.roster import Roster
 from levels.format.level import Level
 from levels.io.file_errors import file_error
 from levels.io.sanitize import clean
@@ -33,23 +32,14 @@ def earlier_homework(path: str, homework: Homework) -> Homework:
 class CorrectedGrader(Grader):
     """Accepts an attempt that is valid in any version of the homework, with the best result that it has."""
 
-    def __init__(
-        self,
-        homework: Homework,
-        roster: Roster | None,
-        given: VariantLookup | None,
-        courses: bool,
-        earlier: Sequence[Homework],
-    ) -> None:
-        super().__init__(homework, roster, given, courses)
-        # The report's runs are drawn on the current version, so older attempts are not analyzed.
-        self._earlier = [
-            Grader(each, roster, replace(given, homework=each) if isinstance(given, ByKey) else None)
-            for each in earlier
+    @cached_property
+    def _earlier(self) -> list[Grader]:
+        """The report's runs are drawn on the current version, so older attempts are not analyzed."""
+        given = self.given
+        return [
+            Grader(each, self.roster, replace(given, homework=each) if isinstance(given, ByKey) else None)
+            for each in self.homework.earlier
         ]
-
-    def __reduce__(self) -> tuple[Any, ...]:
-        return type(self), (*super().__reduce__()[1], [each.homework for each in self._earlier])
 
     def _judge_attempt(self, play: Transcript, level: Level, owners: Sequence[str]) -> Attempt:
         current = super()._judge_attempt(play, level, owners)
@@ -81,9 +71,9 @@ def _is_valid(attempt: Attempt) -> bool:
     return attempt.verdict in ("ok", "unfinished")
 
 
-def correction_notes(homework: Homework, earlier: Sequence[Homework], rows: Sequence[Mark]) -> Iterator[str]:
+def correction_notes(homework: Homework, rows: Sequence[Mark]) -> Iterator[str]:
     """Suggest `--earlier` if work does not match, and name the levels that an earlier version lacks."""
-    for each in earlier:
+    for each in homework.earlier:
         if new := [id for id in homework.expected if id not in each.expected]:
             yield (
                 f"{clean(each.path or '')} lacks {join_names(new)}: "

@@ -28,6 +28,7 @@ class Homework:
         single: the levels that are not in a pack, by ID.
         path: where it was read from; None for the campaign.
         student: the ID of the student it was assigned to; "" if each submission identifies its own.
+        earlier: the versions that were handed out before it was corrected; see `Attempt.version`.
     """
 
     title: str
@@ -36,10 +37,11 @@ class Homework:
     single: Mapping[str, Level] = field(default_factory=dict)
     path: str | None = None
     student: str = ""
+    earlier: "tuple[Homework, ...]" = ()
 
     def __reduce__(self) -> tuple[Any, ...]:
         # Workers reload the levels, because their cached state cannot be pickled.
-        return homework_of, (self.path, self.student)
+        return homework_of, (self.path, self.student), {"earlier": self.earlier}
 
     def level(self, id: str) -> Level | None:
         """The lecturer's copy of a level; None if it is not part of the homework."""
@@ -64,7 +66,7 @@ class Homework:
     def points_of(self, attempt: "Attempt") -> int | float:
         """The points for an attempt, with the share that its won stages earn."""
         if self.pack and attempt.wins is not None:
-            return self.pack.night_points(attempt.level, attempt.wins)
+            return self._marking(self.pack, attempt).night_points(attempt.level, attempt.wins)
         points = self.points(attempt.stars, attempt.solved, attempt.right)
         if self.pack is None or not attempt.stage_stars:
             return points
@@ -74,7 +76,16 @@ class Homework:
         """What each night of an attempt earns; () unless it counts and is marked by night."""
         if self.pack is None or attempt.wins is None or not attempt.counts:
             return ()
-        return self.pack.night_marks(attempt.level, attempt.wins)
+        return self._marking(self.pack, attempt).night_marks(attempt.level, attempt.wins)
+
+    def _marking(self, pack: Pack, attempt: "Attempt") -> Pack:
+        """An earlier version that set other nights is marked by those, with the current points."""
+        played = (self.earlier[attempt.version - 1].pack if attempt.version else None) or pack
+        nights = {
+            (each.level(attempt.level).first_stage, len(each.level(attempt.level).stages))
+            for each in (pack, played)
+        }
+        return pack if len(nights) == 1 else played.with_points_of(pack)
 
     @property
     def max_points(self) -> int | float:

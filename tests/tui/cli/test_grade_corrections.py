@@ -1,6 +1,7 @@
 """`strategikon grade --earlier`, and decisions for a whole team."""
 
 import pickle
+from dataclasses import replace
 from io import StringIO
 from pathlib import Path
 
@@ -61,7 +62,7 @@ def test_work_on_the_earlier_version_is_exported_and_counts(supper, grade):
     assert "--earlier" not in summary
     assert column("reason")[0] == "1 of 3 stages won; graded on an earlier version"
 
-    grader = CorrectedGrader(homework_of("lab"), None, None, False, [homework_of("old")])
+    grader = CorrectedGrader(replace(homework_of("lab"), earlier=(homework_of("old"),)))
     [submission] = find_submissions(["lab-zoe.jsonl"])
     assert pickle.loads(pickle.dumps(grader)).grade(submission) == grader.grade(submission)
 
@@ -72,6 +73,13 @@ def test_help_in_the_earlier_version_costs_nothing_in_the_corrected_one(supper, 
     files = {"zoe.jsonl": text.replace('"began":"20', '"began":"19', 1)}
     assert grade(files, "csv", "--earlier", "old")[:2] == (0, ["1", "0", "0"])
     assert column("plays")[0] == "2"
+
+
+def test_an_earlier_version_with_other_nights_is_marked_by_those(supper, grade):
+    for folder, more in (("old", "[nights.supper]\nlast = 1\n"), ("lab", "[points]\nsolved = 9\n")):
+        Path(folder, "pack.toml").write_text(f'format = 3\nid = "lab"\ntitle = "Lab"\n{more}')
+    files = supper("old", "add b 1", "add b 2", "run")
+    assert grade(files, "csv", "--earlier", "old")[:2] == (0, ["9", "0", "0"])
 
 
 @pytest.mark.soak

@@ -90,7 +90,7 @@ def grade(
     require_outside(feedback, "--feedback", paths)
     require_outside(decisions, "--decisions", paths)
     homework = homework_of(levels)
-    versions = [earlier_homework(path, homework) for path in earlier]
+    homework = replace(homework, earlier=tuple(earlier_homework(path, homework) for path in earlier))
     per_day = 0 if late_penalty is None else points_per_day(late_penalty, homework)
     students = None if roster is None else read_roster(roster)
     book = students if gradebook is None else read_roster(gradebook)
@@ -108,9 +108,7 @@ def grade(
         read_decisions(DecisionsFile(decisions), students, homework)
 
     given = None if key is None else ByKey(homework, key)
-    grader = Grader(homework, students, given, courses=html is not None)
-    if versions:
-        grader = CorrectedGrader(homework, students, given, grader.courses, versions)
+    grader = (CorrectedGrader if earlier else Grader)(homework, students, given, courses=html is not None)
     marks, insights, diagnosis = Marks(homework, students, last), Insights(), Diagnosis(homework)
     by_number = dict(_with_progress(grade_all(grader, find_submissions(paths), seconds=seconds), paths, err))
     files = list(by_number.values())
@@ -137,7 +135,7 @@ def grade(
 
     if key is None and any(UNCHECKED in row.reason for row in rows):
         notes.append("these attempts are on variants: pass --key-file to check that each is the student's own")
-    notes += () if cause else correction_notes(homework, versions, rows)
+    notes += () if cause else correction_notes(homework, rows)
     if output is not None or style != "text":
         notes += class_summary(homework, rows)
     if book is not None and enrollment is not None:
