@@ -79,13 +79,14 @@ class Homework:
         return self._marking(self.pack, attempt).night_marks(attempt.level, attempt.wins)
 
     def _marking(self, pack: Pack, attempt: "Attempt") -> Pack:
-        """An earlier version that set other nights is marked by those, with the current points."""
+        """If an earlier version set other nights, those count unless the current ones earn more."""
         played = (self.earlier[attempt.version - 1].pack if attempt.version else None) or pack
         nights = {
             (each.level(attempt.level).first_stage, len(each.level(attempt.level).stages))
             for each in (pack, played)
         }
-        return pack if len(nights) == 1 else played.with_points_of(pack)
+        options = [pack] if len(nights) == 1 else [pack, played.with_points_of(pack)]
+        return max(options, key=lambda each: each.night_points(attempt.level, attempt.wins or ()))
 
     @property
     def max_points(self) -> int | float:

@@ -176,7 +176,7 @@ def test_attempts_at_other_nights_do_not_count_and_assign_notices(course):
     win(course.start())
     (old := course.folder / "old.pack").write_bytes(pack_file(open_pack(course.week)))
     pack = course.set("[nights.pay-once]\nfirst = 3\nlast = 4")
-    assert course.grade("--earlier", old)["points"] == 5
+    assert course.grade("--earlier", old)["points"] == 10
     assert course.grade()["verdict"] == "other-level"
     (roster := course.folder / "roster.csv").write_text("id\nada\n", "utf-8")
     assert AssignmentFolder(course.folder, pack, b"key", read_roster(roster)).files[0].status == "changed"

@@ -144,7 +144,8 @@ def _refuse_changes(files: list[StudentFile]) -> None:
     if changed:
         more = f" (and {len(changed) - 1} more)" if len(changed) > 1 else ""
         message = (
-            "already exists with different levels: use another folder, or --replace if no student has it yet"
+            "already exists with different levels: use another folder, or --replace if no student has it yet. "
+            "To correct a level, use --replace, and later grade with --earlier OLD.pack"
         )
         errors = [
             whole_file_error(str(file.path), f"{file.student.label} would get different levels: {file.cause}")
