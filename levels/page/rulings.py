@@ -16,7 +16,7 @@ from engine.standing_orders.syntax import CodeError
 from engine.standing_orders.trace import Trace
 from engine.standing_orders.typed.calm import Cost, calm_run, cost_of
 from engine.standing_orders.typed.forgery import possible_letters
-from engine.standing_orders.typed.judge import judge, refute
+from engine.standing_orders.typed.judge import judge, judge_roughly
 from engine.standing_orders.typed.outline import MAX_CHARACTERS
 from engine.standing_orders.typed.program import Program, program_of
 from engine.standing_orders.world import World
@@ -182,7 +182,8 @@ def _judged(
     key = f"{page.digest} {limits.states} {fingerprint(program)}{' rough' * rough}"
 
     def search(limits: SearchLimits) -> tuple[int, Verdict]:
-        return (rough and refute(weathers, program.orders, limits)) or judge(weathers, program.orders, limits)
+        found = judge_roughly(weathers, program.orders, limits) if rough else None
+        return found or judge(weathers, program.orders, limits)
 
     def parsed(data: Any) -> tuple[int, Verdict] | None:
         found = from_data(data, setups, program.orders)

@@ -35,14 +35,16 @@ def performed(steps: Steps, acts: Sequence[Act]) -> tuple[list[Act], Locals]:
     return done, locals
 
 
-def shrunk(steps: Steps, acts: Sequence[Act], fails: Callable[[Locals], object]) -> tuple[list[Act], Locals]:
+def shrunk(
+    steps: Steps, acts: Sequence[Act], fails: Callable[[Locals], object], limit: int = 0
+) -> tuple[list[Act], Locals]:
     """A failing run in which each act and crash is needed (delta debugging), unless that takes long."""
     acts, locals = performed(steps, acts)
     size, work = max(1, len(acts) // 2), 0
     while size:
         before = len(acts)
         for start in reversed(range(0, len(acts), size)):
-            if (work := work + len(acts)) > MAX_WORK:
+            if (work := work + len(acts)) > (limit or MAX_WORK):
                 return acts, locals
             fewer, end = performed(steps, acts[:start] + acts[start + size :])
             if len(fewer) < len(acts) and fails(end):

@@ -39,6 +39,8 @@ PAUSE: Final = 3
 """After a calm run that is given up, a random run takes this many phases before the next. Those are costly."""
 WITHOUT_GRAPH: Final = 20_000
 """The states that are left for a search if one process alone has too many. Such a search rarely ends."""
+ROUGH_WORK: Final = 10_000
+"""The acts to perform for a rough shrinking. Only a run that needs dozens of steps takes more."""
 FIRST_PROBE: Final = 2_500
 PROBE_EVERY: Final = 500
 PROBE_RUNS: Final = 100
@@ -210,12 +212,14 @@ class Storm(AsynchronousSearch):
             same.append(step.act)
         return same if self.fails(mine) else None
 
-    def shrunk(self, acts: list[Act]) -> list[Act]:
+    def shrunk(self, acts: list[Act], rough: bool = False) -> list[Act]:
         """Without the acts that the failure does not need. A calm run that breaks a goal is shrunk too."""
         whole, end = performed(self._free, [*acts, *self._calm_after(acts)])
         acts, end = (whole, end) if self._free.violation(end) else performed(self._free, acts)
         kind = next(each for each in ((), _STUCK, _UNFINISHED) if self.fails(end, each))
         fails = partial(self.fails, outcomes=kind)
+        if rough:
+            return shrunk(self._free, acts, fails, ROUGH_WORK)[0]
         while True:
             acts = shrunk(self._free, acts, fails)[0]
             if acts == (acts := with_fewer_timeouts(self._free, acts, fails)):

@@ -3,7 +3,7 @@
 import gc
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import Final, NamedTuple
+from typing import Final, Literal, NamedTuple
 
 from engine.oracle.question import SearchLimits
 from engine.standing_orders.asynchronous.search import LimitError
@@ -31,8 +31,9 @@ OUT_OF_REACH: Final = 15
 """That search cannot get as far as a failure of this many steps, so it gets less for such."""
 COLLECTED: Final = 5_000
 """After a search of this many states, its memory is freed before the next begins."""
-ROUGH: Final = 600
-"""The limit in states on each search of `refute`."""
+ROUGH_RUNS: Final = 25
+ROUGH_STATES: Final = 600
+"""The short runs of `judge_roughly`, and its limit on each search."""
 
 
 class _Attack(NamedTuple):
@@ -55,10 +56,12 @@ def judge(weathers: Sequence[Weather], orders: Orders, limits: SearchLimits) -> 
 
 
 @gc_paused()
-def refute(weathers: Sequence[Weather], orders: Orders, limits: SearchLimits) -> tuple[int, Verdict] | None:
-    """What `judge` returns for a protocol that fails, but with any run in place of a short one.
+def judge_roughly(
+    weathers: Sequence[Weather], orders: Orders, limits: SearchLimits
+) -> tuple[int, Verdict] | None:
+    """What `judge` returns, but sooner, and with any failing run in place of a short one.
 
-    It is several times as fast. None means that the protocol holds, or that small searches cannot tell.
+    None if small searches cannot tell.
     """
     trial = _Trial(weathers, orders, replace(limits, states=limits.states * STATE_FACTOR))
     try:
@@ -122,22 +125,31 @@ class _Trial:
             if _is_calm(weather[0]):
                 if not (found := self._synchronous(weather)).holds:
                     return number, found
-                continue
-            if weather[0].bounds or not weather[0].enemy.asynchronous:
+            elif weather[0].bounds or not weather[0].enemy.asynchronous:
                 return None
-            left = list(range(len(weather)))
-            while left:
-                storm, is_searched = self._storm(number, left.pop(0)), False
-                with storm.fresh_limits(ROUGH):
-                    acts, is_searched = storm.exhaustive_attack(), True
-                if not is_searched:
-                    return None
-                if acts is not None:
-                    with storm.fresh_limits():
-                        return number, Verdict(False, self.states, storm.trace(storm.shrunk(acts)))
-                    return None
-                left = [each for each in left if not is_renaming(storm.world, self._storm(number, each).world)]
-        return None
+            elif isinstance(attack := self._small_search(number), _Attack):
+                with (storm := self._storm(number, attack.input)).fresh_limits():
+                    return number, Verdict(
+                        False, self.states, storm.trace(storm.shrunk(attack.acts, rough=True))
+                    )
+                return None
+            elif attack is None:
+                return None
+        return len(self._weathers), Verdict(True, self.states)
+
+    def _small_search(self, weather: int) -> _Attack | Literal[True] | None:
+        """True if every run was tried. Crashes are costly to search, so a few short runs go first."""
+        for input, setup in enumerate(self._weathers[weather]):
+            storm, acts, is_searched = self._storm(weather, input), None, False
+            with storm.fresh_limits():
+                acts = storm.short_attack(ROUGH_RUNS) if setup.enemy.crashes and not input else None
+            with storm.fresh_limits(ROUGH_STATES):
+                acts, is_searched = storm.exhaustive_attack() if acts is None else acts, True
+            if acts is not None:
+                return _Attack(weather, input, acts)
+            if not is_searched:
+                return self._random(weather, QUICK_RUNS, seed=0)
+        return True
 
     def _storm(self, weather: int, input: int) -> Storm:
         if (setup := self._weathers[weather][input]) not in self._storms:

@@ -7,6 +7,7 @@ The workers share their verdicts on standing orders through the parent, which ke
 worker that needs a verdict searches for it. Others wait for it, and leave their cores to other submissions.
 """
 
+import gc
 import os
 import signal
 from collections.abc import Iterator
@@ -33,6 +34,7 @@ MAX_VERDICTS: Final = 2_000
 
 _WORKERS_PER_CORE: Final = 2
 """The limit on workers, including those that wait for a verdict."""
+_YOUNG_OBJECTS: Final = 100_000
 _START_SECONDS: Final = 120.0
 _EXIT_SECONDS: Final = 2.0
 """How long a worker may take to start, and to exit before it is killed."""
@@ -251,6 +253,9 @@ def _work(pipe: Connection, grader: Grader, ours: list[Connection]) -> None:
     # Ctrl+C reaches every process in the terminal. The parent stops the workers.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     _limit_memory()
+    # Searches leave many objects that live until the submission is done. Scanning them often is wasted.
+    gc.freeze()
+    gc.set_threshold(_YOUNG_OBJECTS, 4, 1)
     grader.verdicts = store = _ParentStore(pipe)
     grader.untimed = store.untimed
     with suppress(OSError):

@@ -1,6 +1,8 @@
 """The class's failed orders, grouped by cause."""
 
+import re
 from functools import cache
+from time import monotonic
 
 import pytest
 
@@ -8,6 +10,7 @@ from levels.classroom.grading.failed_tries import without_comments
 from levels.classroom.grading.grader import Grader
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.misconceptions import Misconceptions, typical_wrong_orders
+from levels.classroom.grading.workers import grade_all
 from levels.format.orders.stages import nights_of
 from levels.page.rulings import rule, tidied
 from levels.session.level_session import LevelSession
@@ -15,8 +18,8 @@ from levels.session.moves import Dispatch, Draft
 from levels.standing_orders.edits import edit_towards
 from tests.levels.classroom.grading.plays import shipped
 from tests.levels.classroom.grading.tries import submission, typed
-from tests.levels.page.samples import FOLDER
-from tests.levels.page.treaty import COUNTS_COPIES, PAGE, STARTER, WRITES_TOO_LATE
+from tests.levels.page.samples import NAMES, page_for, text_of
+from tests.levels.page.treaty import COUNTS_COPIES, STARTER, WRITES_TOO_LATE
 
 HOMEWORK = Homework("all")
 COPY = "A process acts on a second copy of a letter"
@@ -96,9 +99,31 @@ def test_a_bug_in_the_analysis_costs_no_mark(monkeypatch):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("file", sorted(each.name for each in FOLDER.glob("treaty-[rw]*")))
-def test_a_rough_ruling_passes_the_same_weathers(file):
-    exact, rough = (
-        rule(PAGE, tidied((FOLDER / file).read_text("utf-8")), rough=each) for each in (False, True)
+@pytest.mark.parametrize("name", [each for each in NAMES if re.match("(treaty|first-page)-[rw]", each)])
+def test_a_rough_ruling_passes_the_same_weathers(name):
+    exact, rough = (rule(page_for(name), tidied(text_of(name)), rough=each) for each in (False, True))
+    assert (rough.passed, rough.verdict.holds, rough.scores) == (
+        exact.passed,
+        exact.verdict.holds,
+        exact.scores,
     )
-    assert (rough.passed, rough.verdict.holds) == (exact.passed, exact.verdict.holds)
+
+
+class Slow(Grader):
+    def _analysis(self, play, moves, tries):
+        analyzed = tries.analyzed
+
+        def slowly():
+            until = monotonic() + 4
+            while monotonic() < until:
+                pass
+            return analyzed()
+
+        tries.analyzed = slowly
+        return super()._analysis(play, moves, tries)
+
+
+@pytest.mark.soak
+def test_a_slow_analysis_changes_neither_the_mark_nor_the_mistakes():
+    ((_, found),) = grade_all(Slow(HOMEWORK, courses=True), iter([typed("omar", RENAMED)]), seconds=3)
+    assert found == treaty_class()[1]
