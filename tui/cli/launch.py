@@ -8,6 +8,7 @@ import gc
 import os
 import sys
 from collections.abc import Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -21,6 +22,7 @@ if TYPE_CHECKING:
     from levels.war_room import Setting
     from tui.app import StrategikonApp
     from tui.apps.challenge_watcher import FileWatcher
+    from tui.view.hall.show import Show
 
 
 def _require_stdin() -> None:
@@ -128,24 +130,17 @@ def present(
     from levels.format import campaign as packs
     from levels.format.scenario_file import kind_of
     from levels.war_room import ready_made
-    from tui.view.hall.show import NothingToVoteOn, show_for
 
     home, pack = open_home(), packs.shipped()
-    if name in ready_made.IDS or (is_path(name, pack) and Path(name).is_file() and kind_of(name) == "scenario"):
+    is_report = not pack.has(name) and _is_report(name)
+    is_file = not is_report and is_path(name, pack) and Path(name).is_file()
+    if name in ready_made.IDS or (is_file and kind_of(name) == "scenario"):
         if phones or address is not None or port is not None:
             raise CommandError("a cluster has no vote: omit --phones, --address and --port")
         return _present_cluster(name, home, pack, plain)
-    if is_path(name, pack):
-        homework = _homework(name, "")
-        if not homework.single:
-            raise CommandError("present takes a single level file, not a pack")
-        level = homework.levels[0]
-    else:
-        level = _level(name, pack)
-    try:
-        show = show_for(level, home)
-    except NothingToVoteOn as why:
-        raise CommandError(str(why)) from None
+    if is_report and (phones or address is not None or port is not None):
+        raise CommandError("a report has no vote: omit --phones, --address and --port")
+    show = _show_of_report(name) if is_report else _show_of_level(name, home, pack)
     if phones:
         if plain or no_terminal():
             raise CommandError("--phones needs a terminal in full-screen mode; omit it to count hands")
@@ -163,12 +158,45 @@ def present(
         try:
             present_plain(Console(sys.stdin, sys.stdout, home=home), home, show)
         except Ended:
-            print("Vote counts saved.")
+            if not is_report:
+                print("Vote counts saved.")
         return 0
     ascii = prepare_terminal()
     from tui.apps.present import PresentingApp
 
     return run_app(PresentingApp(show, home=home, pack=pack, ascii=ascii))
+
+
+def _is_report(name: str) -> bool:
+    """`grade --html` takes any file name."""
+    with suppress(OSError, ValueError):
+        if Path(name).is_file():
+            with open(name, "rb") as file:
+                return file.read(9).lower() == b"<!doctype" or name.endswith(".html")
+    return name.endswith(".html")
+
+
+def _show_of_report(file: str) -> "Show":
+    from levels.classroom.grading.lecture_data import read_mistakes
+    from tui.view.hall.mistakes import MistakeShow
+
+    return MistakeShow(read_mistakes(file))
+
+
+def _show_of_level(name: str, home: "Home", pack: "Pack") -> "Show":
+    from tui.view.hall.show import NothingToVoteOn, show_for
+
+    if is_path(name, pack):
+        homework = _homework(name, "")
+        if not homework.single:
+            raise CommandError("present takes a single level file, not a pack")
+        level = homework.levels[0]
+    else:
+        level = _level(name, pack)
+    try:
+        return show_for(level, home)
+    except NothingToVoteOn as why:
+        raise CommandError(str(why)) from None
 
 
 def _present_cluster(name: str, home: "Home", pack: "Pack", plain: bool) -> int:

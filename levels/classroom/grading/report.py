@@ -8,6 +8,7 @@ from typing import Final
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.insights import Insight
 from levels.classroom.grading.marks import Mark
+from levels.classroom.grading.mistake_report import MISTAKE_STYLE
 from levels.classroom.grading.spreads import SPREAD_STYLE
 from levels.classroom.grading.summary import head_count, needs_review
 
@@ -43,18 +44,19 @@ def report(
     pictures: Mapping[str, str],
     totals: Mapping[str, str] | None = None,
     overview: Iterable[str] = (),
+    head: str = "",
 ) -> str:
     """Render the report.
 
     `pictures` maps level IDs to an SVG of the board after the most common losing move. `totals` replaces the
-    sum of each student's points with a text. `overview` is HTML about the whole class.
+    sum of each student's points with a text. `overview` is HTML about the whole class, and `head` more tags.
     """
     title = _text(homework.title[:1].upper() + homework.title[1:])
     parts = [
         "<!doctype html>",
         '<html lang="en">',
         '<head><meta charset="utf-8"><meta name="viewport" content="width=device-width">',
-        f"<title>{title}</title><style>{_STYLE}{SPREAD_STYLE}</style></head>",
+        f"<title>{title}</title><style>{_STYLE}{SPREAD_STYLE}{MISTAKE_STYLE}</style>{head}</head>",
         f"<body><h1>{title}</h1>",
         f"<p>{head_count(marks)}.</p>",
         *_review_table(marks),

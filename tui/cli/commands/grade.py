@@ -19,9 +19,12 @@ from levels.classroom.grading.history import History
 from levels.classroom.grading.homework import Homework, homework_of
 from levels.classroom.grading.insights import Insights, board_of
 from levels.classroom.grading.lateness import penalty_warning, points_per_day
+from levels.classroom.grading.lecture_data import meta_tag
 from levels.classroom.grading.ledger import Enrollment, Ledger
 from levels.classroom.grading.marks import Marks
 from levels.classroom.grading.matches import match_section, matches_in
+from levels.classroom.grading.misconceptions import Misconceptions
+from levels.classroom.grading.mistake_report import mistakes_html, mistakes_summary
 from levels.classroom.grading.publishing import publishing_warnings
 from levels.classroom.grading.report import report
 from levels.classroom.grading.results import Result, results_of
@@ -110,7 +113,9 @@ def grade(
     given = None if key is None else ByKey(homework, key)
     grader = (CorrectedGrader if earlier else Grader)(homework, students, given, courses=html is not None)
     marks, insights, diagnosis = Marks(homework, students, last), Insights(), Diagnosis(homework)
-    by_number = dict(_with_progress(grade_all(grader, find_submissions(paths), seconds=seconds), paths, err))
+    misconceptions = Misconceptions(homework, students)
+    done = _with_progress(grade_all(grader, find_submissions(paths), seconds=seconds), paths, err)
+    by_number = {number: misconceptions.take(graded) for number, graded in done}
     files = list(by_number.values())
     if students is not None:
         files = shared_with_groups(files, students)
@@ -161,8 +166,13 @@ def grade(
         worksheet = {} if enrollment is None else enrollment.moodle_rows(marks.accounts())
         notes[:0] = write_feedback(feedback, homework, results, worksheet, places(spreads, files))
     if html is not None:
+        from tui.view.hall.mistakes import example_text
+
+        nights = list(misconceptions.nights())
+        notes[:0] = mistakes_summary(nights, html)
         overview = [*match_section(homework, matches_in(files), results), *spread_section(spreads)]
-        write_file(html, _report(homework, results, insights, given, draw, overview).encode())
+        overview += mistakes_html(nights, example_text, html)
+        write_file(html, _report(homework, results, insights, given, draw, overview, meta_tag(nights)).encode())
     if output is None:
         out.write(text)
         out.flush()
@@ -225,6 +235,7 @@ def _report(
     given: VariantLookup | None,
     draw: Draw | None,
     overview: Sequence[str],
+    head: str,
 ) -> str:
     """Build the lecturer's HTML report, with a screenshot of each level's most common losing move."""
     rows = [row for result in results for row in result.rows]
@@ -235,7 +246,7 @@ def _report(
             boards[insight.level] = board_of(level, given, insight.commonest)
     pictures = draw(list(boards.values())) if draw is not None and boards else ()
     totals = {result.student: result.text for result in results if result.student}
-    return report(homework, rows, levels, dict(zip(boards, pictures, strict=True)), totals, overview)
+    return report(homework, rows, levels, dict(zip(boards, pictures, strict=True)), totals, overview, head)
 
 
 def _upload(style: Format, book: Roster | None, homework: Homework, column: str) -> Upload | None:

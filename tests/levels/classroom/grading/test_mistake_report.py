@@ -1,0 +1,98 @@
+"""The class's mistakes in the report, in the terminal and in `present`."""
+
+import re
+from base64 import b64decode
+from io import StringIO
+from multiprocessing import get_start_method
+from pathlib import Path
+
+import pytest
+
+from engine.standing_orders.search import Verdict
+from levels.classroom.grading.lecture_data import read_mistakes
+from levels.classroom.grading.mistake_report import percent
+from levels.format.orders.stages import nights_of
+from levels.page import rulings
+from tests.levels.classroom.grading.plays import shipped
+from tests.levels.classroom.grading.test_misconceptions import COPY, cards
+from tests.levels.classroom.grading.tries import typed
+from tests.levels.page.treaty import ALL_TO_ALL, COUNTS_COPIES
+from tui.cli.entry import run
+from tui.view.hall.mistakes import MistakeShow
+from tui.widgets.wall import render_slide
+
+HOSTILE = COUNTS_COPIES.replace(
+    "city, on timer():", f'city, on timer():  # Nila Rao\n    print("</pre><script>{"x" * 900}")'
+)
+
+
+@pytest.fixture(autouse=True)
+def _folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
+
+
+def grade(*files, options=()):
+    for file in files:
+        Path(file.name).write_bytes(file.raw)
+    code = run(["grade", *(each.name for each in files), "--html", "my report.html", *options])
+    return code, Path("my report.html").read_text("utf-8")
+
+
+def test_the_report_shows_mistakes_as_text_and_present_opens_them_without_names(capsys, monkeypatch):
+    night = nights_of(shipped("paymaster"))[0]
+    code, page = grade(typed("nila", HOSTILE), cards("omar", next(iter(night.wrong.values())), night.solution))
+    printed = capsys.readouterr().err
+    assert code == 0
+    for text in (page, printed):
+        assert COPY in text
+        assert "1 of 1 student (100%) made this mistake; 1 (100%) never got past it." in text
+    assert 'strategikon present "my report.html"' in printed
+    assert "&lt;/pre&gt;&lt;script&gt;" in page
+    assert not re.search("<script|x{500}|Rao", page)
+    assert page.count("Typical orders, and their run") == 2
+    assert not re.search(b"(?i)nila|omar", b64decode(re.search('mistakes" content="(.*?)"', page)[1]))
+
+    monkeypatch.setattr("sys.stdin", StringIO("\n" * 40))
+    assert run(["present", "my report.html", "--plain"]) == 0
+    said = capsys.readouterr().out
+    assert all(each in said for each in (COPY, "city, on VOTE(agrees):", night.title, "Questions?"))
+    show = MistakeShow(read_mistakes("my report.html"))
+    while show.forward():
+        assert render_slide(show.page, 80, 21, False, (), 0).plain.strip()
+
+
+@pytest.mark.parametrize(
+    ("content", "says"),
+    [("<!doctype html>", "not a report"), ('<meta name="strategikon-mistakes" content="e30=">', "damaged")],
+)
+def test_present_rejects_other_pages(content, says, capsys):
+    Path("a.html").write_text(content)
+    assert run(["present", "a.html", "--plain"]) == 2
+    assert says in capsys.readouterr().err
+
+
+def test_only_nobody_is_0_percent_and_only_everybody_100():
+    assert [percent(each, 300) for each in (0, 1, 183, 299, 300)] == ["0%", "1%", "61%", "99%", "100%"]
+
+
+@pytest.mark.soak
+@pytest.mark.skipif(get_start_method() != "fork", reason="the workers must inherit the fake search")
+def test_endless_and_undecided_submissions_are_reported_and_cost_only_their_own_limit(monkeypatch, capsys):
+    real = rulings.judge_roughly
+
+    def judge(weathers, orders, limits):
+        while "FOREVER" in weathers[0][0].letters:
+            pass
+        return (1, Verdict(None, 0)) if "MAYBE" in weathers[0][0].letters else real(weathers, orders, limits)
+
+    monkeypatch.setattr(rulings, "judge_roughly", judge)
+    endless, undecided = (ALL_TO_ALL.replace("VOTE", each) for each in ("FOREVER", "MAYBE"))
+    files = typed("ada", endless), typed("bob", undecided, ALL_TO_ALL), typed("cy", COUNTS_COPIES, ALL_TO_ALL)
+    code, page = grade(*files, options=["--seconds", "6"])
+    assert code == 1
+    assert "checking one set of its orders took longer than 6 s" in page
+    assert "2 solved it" in page
+    for text in (page, capsys.readouterr().err):
+        assert "The search gave up on some orders, which earn nothing, by: bob" in text
+        assert "1 of 2 students (50%) made this mistake" in text

@@ -1,0 +1,113 @@
+"""Shows a class's typical mistakes: as text for the report, and as the slides of `present REPORT`."""
+
+import json
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from textwrap import wrap
+
+from engine.standing_orders.stored import from_data
+from engine.standing_orders.syntax import CodeError
+from levels.classroom.grading.misconceptions import Mistake, NightMistakes
+from levels.classroom.grading.mistake_report import ExampleText, place_of, shares
+from levels.classroom.hall.phone_votes import PhoneVotes
+from levels.format.orders.stages import nights_of
+from levels.format.page.page import page_of
+from levels.page.explain import Narrator
+from levels.page.rulings import read, situations
+from levels.page.story import Story
+from levels.tasks.orders import OrdersState
+from tui.view.hall._evidence import PROSE_WIDTH, evidence_pages
+from tui.view.hall.pages import Page
+from tui.view.hall.show import Show
+from tui.view.page import run as page_run
+from tui.view.page.report import steps
+from tui.view.panels.body import RenderContext
+from tui.view.panels.drawing import Drawing
+from tui.view.panels.lines import Place
+from tui.view.panels.scene import Scene
+from tui.view.scenes.film import Animation
+from tui.view.scenes.orders.run import Run
+from tui.view.scenes.orders.scene import OrdersScene
+from tui.view.tasks.orders import step_lines
+
+
+@dataclass(frozen=True)
+class _PageRun(Scene):
+    """The run of a typed protocol. The cursor's row is the index of a step."""
+
+    narrator: Narrator = field(compare=False)
+
+    def start(self) -> Place:
+        return len(self.narrator.story.steps) - 1, 0
+
+    def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
+        return (cursor[0] + dy, 0) if 0 <= cursor[0] + dy < len(self.narrator.story.steps) else None
+
+    def draw(self, room: RenderContext) -> Drawing:
+        shown, caption = (room.cursor or self.start())[0], [(self.narrator.consequence, "lie bold")]
+        return Drawing(page_run.draw(self.narrator, shown, caption, room.width, room.height, room.glyphs).lines)
+
+
+def _replayed(where: NightMistakes, mistake: Mistake) -> tuple[ExampleText, Animation] | None:
+    """None if there is no example, or its run does not fit the level. Nothing is searched."""
+    if mistake.example is None:
+        return None
+    orders, level = mistake.example.orders, where.level
+    with suppress(CodeError, ValueError):
+        data = json.loads(mistake.example.attack)
+        if isinstance(orders, str) and level.is_page:
+            program = read(page := page_of(level), orders)
+            setups = [each for weather in page.weathers for each in situations(program, weather.setups)]
+            if (found := from_data(data, setups, program.orders)) and found.attack:
+                narrator = Narrator(page, Story(program, found.attack))
+                code = [f"{number:>3} {line}" for number, line in enumerate(orders.split("\n"), 1) if line]
+                scene = _PageRun(narrator)
+                return ExampleText(code, list(steps(narrator)), narrator.text), Animation(scene, scene)
+        night = next((each for each in nights_of(level) if each.number == where.night), None)
+        if night and not isinstance(orders, str):
+            trace = (found := from_data(data, night.setups, orders)) and found.attack
+            if trace and (why := (run := Run(night, trace)).explanation):
+                cards = []
+                for block, heading in night.headings.items():
+                    own = [f"  {at} {night.text(line)}" for at, line in enumerate(orders[block], 1)]
+                    cards += [f"{heading}:", *(own or ["  (no orders)"])]
+                before = OrdersScene(night, OrdersState("writing", orders), None)
+                after = OrdersScene(night, OrdersState("writing", orders, trace, "refuted"), run)
+                return ExampleText(cards, [e.text for e in step_lines(run)], why.text), Animation(before, after)
+    return None
+
+
+def example_text(night: NightMistakes, mistake: Mistake) -> ExampleText | None:
+    return found[0] if (found := _replayed(night, mistake)) else None
+
+
+def _pages(night: NightMistakes, mistake: Mistake) -> Iterator[Page]:
+    """The orders come before the mistake is named, so that the audience can look for it."""
+    if found := _replayed(night, mistake):
+        text, film = found
+        rows = (row for line in text.orders for row in wrap(line, PROSE_WIDTH, subsequent_indent=" " * 8))
+        yield Page("text", place_of(night), lines=("What goes wrong with the following orders?",))
+        yield from evidence_pages(tuple(rows), "Orders from this class")
+        yield Page("text", "The run", film=film, described=tuple(text.run))
+        yield Page("text", lines=(text.conclusion,))
+    share = f"{mistake.students} of {night.students}"
+    yield Page("text", place_of(night), share, lines=(mistake.title, shares(night, mistake)))
+
+
+class MistakeShow(Show):
+    """A presentation with no votes, and nothing to compute or to save."""
+
+    def __init__(self, nights: Sequence[NightMistakes]) -> None:
+        self.level = replace(nights[0].level, id="your mistakes")
+        self._counts, self.phones = {}, PhoneVotes()
+        pages = (page for night in nights for each in night.mistakes for page in _pages(night, each))
+        self._pages = Page("title", big="Common mistakes"), *pages, Page("end", big="Questions?")
+        self.reset()
+
+    def _build_pages(self) -> Iterator[Page]:
+        return iter(self._pages)
+
+    @property
+    def saved_state(self) -> str:
+        return ""
