@@ -11,7 +11,7 @@ from levels.classroom.moodle_zip import HANDOUT_ZIP
 from levels.classroom.pack import ASSIGNMENT_FILE, PACK_FILE
 from levels.format import campaign
 from levels.format.earlier_versions import version_for_game
-from levels.format.friend_code import FriendCodeError, Letters
+from levels.format.friend_code import FriendCodeError, Letters, OrdersCode
 from levels.format.friend_code_level import find_letters, letters_text
 from levels.format.level import Level
 from levels.format.load import level_in
@@ -86,6 +86,10 @@ def _from_friend_code(path: str) -> Source | None:
     """The level for a friend code, given directly or in a file. Raises `LevelErrors` if it is damaged."""
     try:
         letters = find_letters(path)
+        if isinstance(letters, OrdersCode):
+            from levels.standing_orders.orders_code import puzzle_text
+
+            return source_of(puzzle_text(letters).encode(), path)
     except FriendCodeError as damaged:
         raise file_error(path, str(damaged)) from None
     return source_of(letters_text(letters).encode(), path) if isinstance(letters, Letters) else None

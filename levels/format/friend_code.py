@@ -1,7 +1,7 @@
-"""Friend codes: the messages that a general received, and the reply, as one line to paste into a chat.
+"""Friend codes: a general's messages, the reply, or orders to break, as one line to paste into a chat.
 
-A code is `INBOX-` or `REPLY-`, followed by a length, the content and a checksum in base 32. The alphabet has no
-I, L, O or U, so neither prefix can occur in the content. Case is ignored, and so is anything that a chat
+A code is one of the `KINDS`, followed by a length, the content and a checksum in base 32. The alphabet has no
+I, L, O or U, so no prefix can occur in the content. Case is ignored, and so is anything that a chat
 inserts (line breaks, quotes, spaces, borders). The checksum only catches typos: anybody can forge a code.
 """
 
@@ -15,6 +15,8 @@ from engine.orders import ATTACK, RETREAT, Order
 
 INBOX: Final = "INBOX"
 REPLY: Final = "REPLY"
+BREAKIT: Final = "BREAKIT"
+KINDS: Final = (REPLY, INBOX, BREAKIT)
 
 MAX_GENERALS: Final = 10
 MAX_TRAITORS: Final = 3
@@ -33,6 +35,9 @@ _FIELD: Final = 32
 _GROUP: Final = 5
 _CHECK: Final = 5
 _LONGEST: Final = 2 + 32 * 32 + _CHECK
+_ID_SYMBOLS: Final = " -abcdefghijklmnopqrstuvwxyz0123456789"
+"""A level's ID ends with the first of these."""
+_VERSIONS: Final = 2**16
 _ORDERS: Final[tuple[Order | None, ...]] = (None, ATTACK, RETREAT)
 
 
@@ -86,6 +91,27 @@ class Reply:
         return _encode(REPLY, _pack(self.letters, 1) * 2 * _FIELD + first)
 
 
+@dataclass(frozen=True, slots=True)
+class OrdersCode:
+    """Orders for a night of a built-in level. `levels.standing_orders.orders_code` packs their `lines`."""
+
+    level: str
+    version: int
+    night: int
+    lines: int
+
+    @staticmethod
+    def version_of(play_digest: str) -> int:
+        return int(play_digest, 16) % _VERSIONS
+
+    @property
+    def line(self) -> str:
+        number = (self.lines * _FIELD + self.night) * _VERSIONS + self.version
+        for symbol in reversed(f"{self.level} "):
+            number = number * len(_ID_SYMBOLS) + _ID_SYMBOLS.index(symbol)
+        return _encode(BREAKIT, number)
+
+
 def fits(generals: int, depth: int, most: int) -> bool:
     """Whether a run of this size fits into a code."""
     if not (3 <= generals <= MAX_GENERALS and 1 <= depth <= min(MAX_DEPTH, generals - 2)):
@@ -104,22 +130,22 @@ def paths(generals: int, depth: int, general: int) -> tuple[tuple[int, ...], ...
     return tuple(found)
 
 
-def parse_friend_code(text: str) -> Letters | Reply:
+def parse_friend_code(text: str) -> Letters | Reply | OrdersCode:
     """Find and decode a code in a text, preferring a reply. Raises `FriendCodeError` if none is valid."""
     symbols = "".join(
         symbol for symbol in text[:MAX_TEXT_LENGTH].upper() if symbol.isascii() and symbol.isalnum()
     )
-    damaged = False
-    for kind in (REPLY, INBOX):
+    damaged, upper = "", text.upper()
+    for kind, unpack in ((REPLY, _unpack_reply), (INBOX, _unpack), (BREAKIT, _unpack_orders)):
         for rest in _after(symbols, kind):
             content = _decode(kind, rest)
-            found = None if content is None else _unpack_reply(content) if kind == REPLY else _unpack(content)
+            found = None if content is None else unpack(content)
             if found is not None:
                 return found
-            damaged = damaged or f"{kind}-" in text.upper()
+            damaged = damaged or kind * (f"{kind}-" in upper)
     if damaged:
-        raise FriendCodeError("this code is damaged: copy the whole line again, from INBOX or REPLY onwards")
-    raise FriendCodeError("no friend code found: a code begins with INBOX- or REPLY-")
+        raise FriendCodeError(f"this code is damaged: copy the whole line again, from {damaged} onwards")
+    raise FriendCodeError("no friend code found: a code begins with INBOX-, REPLY- or BREAKIT-")
 
 
 def _after(symbols: str, word: str) -> Iterator[str]:
@@ -204,6 +230,16 @@ def _unpack(content: int) -> Letters | None:
     if content != 1:
         return None
     return Letters(generals, depth, general, most, RETREAT if retreats else ATTACK, tuple(orders), number)
+
+
+def _unpack_orders(content: int) -> OrdersCode:
+    level = ""
+    while not level.endswith(" "):
+        content, symbol = divmod(content, len(_ID_SYMBOLS))
+        level += _ID_SYMBOLS[symbol]
+    content, version = divmod(content, _VERSIONS)
+    lines, night = divmod(content, _FIELD)
+    return OrdersCode(level.rstrip(), version, night, lines)
 
 
 def _unpack_reply(content: int) -> Reply | None:

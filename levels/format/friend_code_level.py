@@ -6,11 +6,11 @@ from pathlib import Path
 from typing import Final
 
 from levels.format.friend_code import (
-    INBOX,
+    KINDS,
     MAX_TEXT_LENGTH,
-    REPLY,
     FriendCodeError,
     Letters,
+    OrdersCode,
     Reply,
     parse_friend_code,
 )
@@ -19,8 +19,8 @@ from levels.io.sanitize import clean
 
 PREFIX: Final = "letters-"
 
-_LINE: Final = re.compile(rf"\W*({INBOX}|{REPLY})[^\w.]", re.IGNORECASE)
-_INSIDE: Final = re.compile(rf"({INBOX}|{REPLY})-", re.IGNORECASE)
+_LINE: Final = re.compile(rf"\W*({'|'.join(KINDS)})[^\w.]", re.IGNORECASE)
+_INSIDE: Final = re.compile(rf"({'|'.join(KINDS)})-", re.IGNORECASE)
 _OTHER_SUFFIXES: Final = (".toml", ".pack", ".assignment", ".zip", ".jsonl")
 """Extensions of files that are never searched for a code."""
 
@@ -70,7 +70,7 @@ def letters_text(letters: Letters) -> str:
     )
 
 
-def find_letters(name: str) -> Letters | Reply | None:
+def find_letters(name: str) -> Letters | Reply | OrdersCode | None:
     """Read a friend code or reply, given directly or in a file; None if `name` is neither.
 
     Raises `FriendCodeError` if the code is damaged.

@@ -355,6 +355,11 @@ class Level:
         return "night" in self.data
 
     @property
+    def counts_tricks(self) -> bool:
+        """Whether its nights are puzzles, in which the player's attack has a par."""
+        return self.has_nights and "par" in self.data["night"][0]
+
+    @property
     def is_page(self) -> bool:
         """Whether it is a blank page, on which the player types a protocol."""
         return "page" in self.data

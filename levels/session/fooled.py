@@ -17,7 +17,7 @@ from engine.oracle.epistemic.possible_traitors import (
 )
 from engine.protocols.oral.oral_messages import OralMessages
 from engine.run import Run
-from levels.format.friend_code import NONCE_RANGE, FriendCodeError, Letters, Reply, fits, paths
+from levels.format.friend_code import NONCE_RANGE, FriendCodeError, Letters, OrdersCode, Reply, fits, paths
 from levels.format.friend_code_level import find_letters, letters_text
 from levels.format.level import Level
 from levels.format.load import loads
@@ -33,8 +33,9 @@ from levels.tasks.inbox import Inbox
 
 LETTERS_FILE: Final = "letters-for-a-friend"
 ANSWER_FILE: Final = "answer-for-a-friend"
+ORDERS_FILE: Final = "orders-for-a-friend"
 
-Kind = Literal["letters", "answer", "result"]
+Kind = Literal["letters", "answer", "result", "orders"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +43,7 @@ class FriendMessage:
     """A message to send to a friend.
 
     Attributes:
-        kind: the letters of a fooled general, the answer to such letters, or the result of a day.
+        kind: the letters of a fooled general, the answer to such letters, the result of a day, or orders.
         line: the friend code or result, as one line.
         told: a one-sentence description.
     """
@@ -59,7 +60,7 @@ class FriendMessage:
 
     def save(self) -> str:
         """Write a new file in the current folder and return its name, or raise `OSError`. Never overwrites."""
-        stem = LETTERS_FILE if self.kind == "letters" else ANSWER_FILE
+        stem = {"letters": LETTERS_FILE, "orders": ORDERS_FILE}.get(self.kind, ANSWER_FILE)
         for number in count(1):
             name = f"{stem}{'' if number == 1 else f'-{number}'}.txt"
             try:
@@ -162,6 +163,10 @@ def open_sent(name: str, home: Home) -> Level | tuple[str, ...] | None:
     try:
         if isinstance(found, Reply):
             return describe_reply(found, home)
+        if isinstance(found, OrdersCode):
+            from levels.standing_orders.orders_code import puzzle_text
+
+            return loads(puzzle_text(found))
         return loads(letters_text(found))
     except LevelErrors as wrong:
         raise FriendCodeError(wrong.errors[0].message) from None

@@ -151,6 +151,8 @@ class LevelGame(Game):
         return position
 
     def _cost(self, position: Position) -> int | None:
+        if self.level.counts_tricks:
+            return int(position.run.now.trace.tricks)
         if not self.level.counts_lines:
             return None if position.claimant else self.turns(position.stage).spent(position.run)
         from levels.session.shortening import lines_written

@@ -100,7 +100,8 @@ def stars(level: Level, score: Score) -> tuple[Star, ...]:
     last = _unaided_star(level, score)
     if last.earned and score.moved_on:
         last = Star(last.name, False, "you moved on before the end of a series", "practice")
-    return (_goal(level), (_short_orders if level.counts_lines else _par)(level, score), last)
+    second = _few_tricks if level.counts_tricks else _short_orders if level.counts_lines else _par
+    return (_goal(level), second(level, score), last)
 
 
 def stars_so_far(level: Level, score: Score) -> int:
@@ -193,6 +194,14 @@ def _short_orders(level: Level, score: Score) -> Star:
         [(stage, comparison)] = long.items()
         why = f"night {stage + 1} took {comparison}"
     return Star("par", not long, why, "short orders")
+
+
+def _few_tricks(level: Level, score: Score) -> Star:
+    for stage, used in zip(level.stages, score.spent, strict=True):
+        if used and (par := getattr(stage.task, "fewest_tricks", None)) and used > par.tricks:
+            why = f"you used {amount(used, 'tricks')}, but it can be done with {par.tricks or 'none'}"
+            return Star("par", False, why, "few tricks")
+    return Star("par", True, "no known attack has fewer tricks", "few tricks")
 
 
 def _unaided_star(level: Level, score: Score) -> Star:

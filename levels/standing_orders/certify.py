@@ -19,6 +19,7 @@ from levels.standing_orders.edits import Edit, edits
 from levels.standing_orders.explain import diagnose, explain
 from levels.standing_orders.lint.dead_parts import dead_parts
 from levels.standing_orders.lint.names import Doubt, unknown_names
+from levels.standing_orders.par import par_of
 from levels.standing_orders.portraits import portraits
 from levels.standing_orders.tricks import possible_part
 from levels.standing_orders.verdicts import verdicts_of
@@ -33,6 +34,8 @@ class Refutation(Problem):
 
 def lint(nights: Sequence[Night]) -> tuple[list[Problem], list[Problem]]:
     """The unknown names; and doubts, and the parts that can never apply. Each key is reported once."""
+    if nights[0].par:
+        return [], []  # A puzzle is cut out of a level, and keeps the parts that only its other nights use.
     first, names = dict[Path, Problem](), list(unknown_names(nights))
     for each in (*names, *dead_parts(nights)):
         first.setdefault(each.path[:2] if each.path[0] == "diagnosis" else each.path, each)
@@ -73,6 +76,9 @@ def _problems(night: Night, last_night: Orders, limits: SearchLimits) -> Iterato
     elif night.attack_wins:
         if solved.attack and (calm := play(solved.attack.world)).failure:
             yield Refutation(("attack_wins",), "the orders fail without any trick: change the goals", run=calm)
+        elif solved.attack and night.par and (par := par_of(solved.attack)) != night.par:
+            keys = par and f"write par = {par.tricks} and proven = {str(par.proven).lower()}"
+            yield Problem(("par",), keys or "the known attack cannot be made by hand: change the orders")
     elif solved.attack:
         message = f"correct these orders, which fail: {explain(night, solved.attack).text}"
         yield Refutation(("solution",), message, run=solved.attack)

@@ -233,8 +233,9 @@ class Inbox(Task[InboxState]):
 
 def _letters(task: InboxTask) -> Letters:
     found = parse_friend_code(task.line)
-    if isinstance(found, Reply):
-        raise FriendCodeError("this is an answer; the letters begin with INBOX-")
+    if not isinstance(found, Letters):
+        what = "an answer" if isinstance(found, Reply) else "a puzzle"
+        raise FriendCodeError(f"this is {what}; the letters begin with INBOX-")
     return found
 
 

@@ -20,12 +20,13 @@ from engine.standing_orders.syntax import CodeError
 from engine.standing_orders.trace import Trace, play
 from levels.format.level import Hint as AuthoredHint
 from levels.format.level import Stage, StageTables
-from levels.format.orders.night import Night
+from levels.format.orders.night import Night, Par
 from levels.format.orders.stages import NightTask, stage_of
 from levels.format.orders.tables import NightHint
 from levels.format.stage_tables import Reference
 from levels.io.problems import Problem
 from levels.key_text import KeyText
+from levels.phrases import amount
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Pick, Solution
 from levels.stage.task import TIERS, Hint, Judgement, PendingJudgement, Task, Tier
@@ -174,6 +175,8 @@ class StandingOrders(Task[OrdersState]):
         if now.phase != "won":
             return Judgement(None, f"the orders have not {'failed' if self.night.attack_wins else 'held'} yet")
         night = self.night
+        if night.par and now.trace:
+            return Judgement(True, _against_par(now.trace.tricks, night.par))
         if not self._wins(now.orders):
             return Judgement(True, "your attack works" if night.attack_wins else "no orders can hold tonight")
         return Judgement(True, f"{night.words.enemy} tried {runs_text(night)}, and your orders held")
@@ -323,6 +326,15 @@ class StandingOrders(Task[OrdersState]):
         if action is None and self._is_stuck(run.now):
             raise ValueError("the solution does not hold")
         return {0: label_of(action)}
+
+
+def _against_par(used: int, par: Par) -> str:
+    works = f"your attack works with {amount(used, 'tricks') if used else 'reordering alone'}"
+    if used < par.tricks:
+        return f"{works}, which beats the best known, {par.tricks}"
+    if used and used == par.tricks:
+        return f"{works}, {'the fewest possible' if par.proven else 'as few as the best known'}"
+    return works
 
 
 def _run_hint(tier: Tier, text: str) -> Hint:

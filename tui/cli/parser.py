@@ -59,7 +59,7 @@ def play(level: str | None, **options: Any) -> int:
     """Play a level, a pack, or the first lesson.
 
     LEVEL is a built-in level's ID, a level file, a pack, your assignment, `lesson`, or a friend's code (a line
-    starting with INBOX- or REPLY-, or a file containing one). Omit it to open the campaign.
+    starting with INBOX-, REPLY- or BREAKIT-, or a file containing one). Omit it to open the campaign.
 
     LEVEL can also be a situation in the war room: `raft-cluster` opens five running Raft servers.
     """

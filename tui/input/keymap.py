@@ -380,6 +380,9 @@ COMMANDS: tuple[Command, ...] = (
             "Saves your orders as code in a new text file, to edit and to check.", "Looking"),
     _orders("go-live", "g", "run live", "Run the orders in the live cluster",
             "Runs your orders in the war room's cluster, where you can crash and cut off anybody.", "Looking"),
+    _orders("dare", "f", "dare a friend", "Dare a friend to break the orders",
+            "Creates a line to share, if your orders fail only against the enemy. Your friend must find the "
+            "attack.", "Looking"),
     # A blank page. Its editor takes every printable key.
     _page("try-protocol", "f2 ctrl+r ctrl+s", "run", "Run the protocol against the enemy",
           "Lets the enemy try every run of your protocol, in each weather."),

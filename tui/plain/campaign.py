@@ -10,7 +10,7 @@ from engine.oracle.question import DEFAULT_LIMITS
 from levels.format import campaign as packs
 from levels.format.campaign import Card, Pack
 from levels.format.exam_file import exam_seed
-from levels.format.friend_code import INBOX, REPLY, FriendCodeError
+from levels.format.friend_code import KINDS, FriendCodeError
 from levels.format.level import Level
 from levels.format.today_file import today_id
 from levels.phrases import format_sentence
@@ -162,7 +162,7 @@ def _handle_code(game: PlainGame, home: Home, pack: Pack, levels: list[Level], a
         else:
             game.say(result.line)
         return True
-    if not answer.upper().startswith((INBOX, REPLY)):
+    if not answer.upper().startswith(KINDS):
         return False
     try:
         found = open_sent(answer, home)

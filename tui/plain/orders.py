@@ -7,6 +7,7 @@ from functools import partial
 from typing import Any, Final, TypeVar
 
 from levels.io.errors import LevelErrors
+from levels.session.dares import dare, may_dare
 from levels.session.move_rules import Refused
 from levels.session.position import Position
 from levels.standing_orders.edits import Edit
@@ -26,6 +27,7 @@ _EDITS: Final = ("add", "delete", "change", "up", "down")
 _TRICKS: Final = ("capture", "delay", "copy", "crash", "lie", "step")
 _PAGES: Final = ("code", "story")
 _ALWAYS: Final = (*_PAGES, "save", "live")
+_DARE: Final = "dare"
 _COMMANDS: Final = {
     "writing": "add a (or a1, to insert), delete a1, change a1, up a1, down a1, ",
     "attacking": "capture N, delay N, crash N, step N (all moves in step N), ",
@@ -50,16 +52,18 @@ class OrdersCommands:
     def words(self) -> str:
         copies = self._now.phase == "attacking" and self._night.setups[0].enemy.asynchronous
         lies = any(isinstance(each, Trick) and each.kind == "lie" for each in self._actions)
-        return _COMMANDS.get(self._now.phase, "") + "copy N, " * copies + "lie N, " * lies + ", ".join(_ALWAYS)
+        others = ", ".join(_ALWAYS) + f", {_DARE} (a friend)" * may_dare(self._position)
+        return _COMMANDS.get(self._now.phase, "") + "copy N, " * copies + "lie N, " * lies + others
 
     def knows(self, answer: str) -> bool:
-        return answer.partition(" ")[0] in (*_EDITS, *_TRICKS, *_ALWAYS)
+        return answer.partition(" ")[0] in (*_EDITS, *_TRICKS, *_ALWAYS, _DARE)
 
     def label(self, answer: str) -> str | None:
         """None if the command only prints something, or is cancelled. Raises `Refused`."""
         word, place, self._picked, self._number, *_ = *answer.split(), "", "", ""
-        if word in _ALWAYS:
-            {"save": self._save, "live": self._go_live}.get(word, partial(self._print_page, word))()
+        if word in (*_ALWAYS, _DARE):
+            commands = {"save": self._save, "live": self._go_live, _DARE: self._dare}
+            commands.get(word, partial(self._print_page, word))()
             return None
         if self._now.phase != ("writing" if word in _EDITS else "attacking"):
             raise Refused(f"You cannot {word} now. Type: {board_of(self._position).act}, or {self.words}.")
@@ -79,6 +83,11 @@ class OrdersCommands:
             raise Refused(f"{error}. Start the game in a folder that you can write to.") from None
         for line in saved_text(level, path):
             self._console.line(line)
+
+    def _dare(self) -> None:
+        line = dare(self._position).line
+        self._console.say("Can a friend find the run that breaks your orders? Send them this line:")
+        self._console.line(line)
 
     def _go_live(self) -> None:
         from levels.war_room.orders_cluster import known_attack, open_cluster

@@ -8,6 +8,9 @@ from textual.content import Content
 from engine.grammar import upper
 from engine.standing_orders.trace import Trace
 from levels.io.errors import LevelErrors
+from levels.session.dares import dare, may_dare
+from levels.session.fooled import FriendMessage
+from levels.session.move_rules import Refused
 from levels.standing_orders.text.writing import save, saved_text
 from tui.input.keymap import fit
 from tui.screens._board_keys import tab_labels
@@ -16,6 +19,7 @@ from tui.screens._orders_code import CodeNotice
 from tui.screens._orders_editing import EDITS, Editing
 from tui.screens._orders_mode import OrdersMode
 from tui.screens.dialogs import Notice
+from tui.screens.friend import ToFriend
 from tui.screens.worker import Wait
 from tui.view.panels.glyphs import spell
 from tui.view.panels.prose import Prose
@@ -64,6 +68,7 @@ class OrdersKeys(OrdersMode):
         others = {
             "hint": "hint",
             "undo": "undo",
+            "dare": "dare a friend",
             "next-panel": tab_labels(self._view)[1],
             "code": "code",
             "go-live": "live",
@@ -83,7 +88,8 @@ class OrdersKeys(OrdersMode):
     def inactive(self, usual: set[str]) -> set[str]:
         """The unavailable commands, given those of an ordinary board."""
         useful = {*self._labels(), *["add-line"] * self._editing.at_end_of_block}
-        return (usual | _OWN) - useful
+        useful |= {"dare"} if may_dare(self._screen.match.step.position) else set()
+        return (usual | _OWN | {"dare"}) - useful
 
     # Commands.
 
@@ -97,6 +103,9 @@ class OrdersKeys(OrdersMode):
             self._save()
         elif id == "go-live":
             self._go_live()
+        elif id == "dare":
+            position = screen.match.step.position
+            screen._worker.start(lambda _: dare(position), self._share, self.wait, self._explain)
         elif id == "act" and screen.takes_moves and not screen.covered:
             self._mode.act()
         elif id not in _OWN:
@@ -139,6 +148,14 @@ class OrdersKeys(OrdersMode):
         except LevelErrors as error:
             title, lines = "Not saved", [f"{error}.", "Start the game in a folder that you can write to."]
         self._screen.app.push_screen(Notice(title, [Content(each) for each in lines]).add_class("-code"))
+
+    def _share(self, message: FriendMessage) -> None:
+        self._screen.app.push_screen(ToFriend(message))
+
+    def _explain(self, error: Exception) -> None:
+        if not isinstance(error, Refused):
+            raise error
+        self._screen.say(str(error), "gold")
 
     def _go_live(self) -> None:
         from levels.war_room.orders_cluster import known_attack, open_cluster

@@ -46,12 +46,19 @@ class ToFriend(Notice):
         self.app.copy_to_clipboard(self._parcel.line)
 
 
-_TITLES = {"letters": "Fool a friend", "answer": "Your answer", "result": "Your result"}
+_TITLES = {
+    "letters": "Fool a friend",
+    "answer": "Your answer",
+    "result": "Your result",
+    "orders": "Break my orders",
+}
 _INSTRUCTIONS = {
     "letters": "Send a friend this line. They will see only the letters of the general you fooled. Can they "
     "make the right decision and spot the traitor?",
     "result": "Share this line with your friends. It gives nothing away: + is a success and - is a miss.",
     "answer": "Send this line back. Your friend's game knows who really lied.",
+    "orders": "Send a friend this line. They will see your orders, but not the run that breaks them. Can they "
+    "find it?",
 }
 
 
@@ -78,13 +85,13 @@ class FromFriend(Dialog[Any]):
     def compose(self) -> ComposeResult:
         with titled_box("From a friend"):
             yield Static(prose("Paste the line they sent you, or type a file name."))
-            yield steady(_Line(placeholder="INBOX-… or REPLY-…"))
+            yield steady(_Line(placeholder="INBOX-…, REPLY-… or BREAKIT-…"))
             yield Static(id="complaint")
             yield Static(keys_line(*self.KEYS), classes="keys")
 
     def on_input_submitted(self, event: Input.Submitted) -> None:
         event.stop()
-        line, wait = event.value.strip(), Wait("", "input")
+        line, wait = event.value.strip(), Wait("Checking the code", "input", has_count=False)
         self._worker.start(
             lambda _: open_sent(line, self._home) if line else None, self._open, wait, self._fail
         )

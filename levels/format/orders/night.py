@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Final
+from typing import Final, NamedTuple
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.standing_orders.search import Verdict, verdict
@@ -60,6 +60,17 @@ class Figure:
     notes: tuple[tuple[Code, Template], ...]
 
 
+class Par(NamedTuple):
+    """The fewest tricks that break a night's orders. Unless that is `proven`, it is the best known."""
+
+    tricks: int
+    proven: bool
+
+    @property
+    def name(self) -> str:
+        return "par" if self.proven else "best known"
+
+
 Pattern = Mapping[Block, tuple[frozenset[Line], ...]]
 """Block -> for each line that a condition names, the lines that match it."""
 
@@ -105,6 +116,7 @@ class Night:
         faults: the fault model; None if the night only has narrow enemies.
         lessons: those that replace `lesson` for some orders.
         best_lines: the `length` of the solution; None if that is unknown, or orders do not win the night.
+        par: in a puzzle, the tricks that earn the second star.
     """
 
     number: int
@@ -135,6 +147,7 @@ class Night:
     faults: FaultsTable | None = None
     lessons: tuple[Lesson, ...] = ()
     best_lines: int | None = None
+    par: Par | None = None
 
     @property
     def all_setups(self) -> tuple[Setup, ...]:

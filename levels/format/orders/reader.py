@@ -28,6 +28,7 @@ from levels.format.orders.night import (
     Figure,
     Lesson,
     Night,
+    Par,
     Pattern,
 )
 from levels.format.orders.setups import Situations, values_of
@@ -45,7 +46,7 @@ from levels.io.problems import Problem
 from levels.io.toml_positions import Path
 from levels.io.toml_source import Source
 
-_INHERITED: Final = (
+INHERITED: Final = (
     "goal",
     "rule",
     "cast",
@@ -103,7 +104,7 @@ class _Reader:
             enemies += night.cases or ()
             enemies += night.faults.first if night.faults else ()
         casts = [*(night.cast for night in tables.night), *(enemy.cast for enemy in enemies)]
-        self._people = {name: name for cast in casts for name in cast or ()}
+        self._people = {name: name for cast in (*casts, tables.absent) for name in cast or ()}
         self._constants = set(self._people).union(
             *({**night.constants, **(night.inputs or {})} for night in tables.night),
             *(enemy.constants for enemy in enemies),
@@ -287,6 +288,10 @@ class _Reader:
                 refuse(path, f"this night needs goal, cast, goals, {needs} and open: add them")
             if table.attack_wins and not table.attack:
                 refuse((*path, "attack_wins"), "add “attack”, which tells the player what to aim for")
+            if (table.par is None) != (file.night[0].par is None):
+                refuse(path, "either every night has a “par” or none has: add or remove it")
+            if table.par is not None and not (table.attack_wins and file.format > 1):
+                refuse((*path, "par"), "to use “par”, write attack_wins = true and format = 2")
             if table.solution and (table.attack_wins or table.impossible):
                 refuse((*path, "solution"), "this night is not won by orders that hold: remove the solution")
             for id_, card in table.cards.items():
@@ -354,6 +359,7 @@ class _Reader:
                 figures=figures,
                 words=file.words,
                 faults=table.faults,
+                par=None if table.par is None else Par(table.par, table.proven),
                 solution=solution,
                 wrong={
                     name: solution | self._lines(lines, tonight, (*path, "wrong", name))
@@ -376,7 +382,7 @@ class _Reader:
                 refuse(("night", at, "faults"), f"to use “faults”, {message}")
             for key in ("enemies", "rule") if table.faults else ("faults",) * bool(table.enemies):
                 values.pop(key, None)
-            for key in _INHERITED:
+            for key in INHERITED:
                 if (value := getattr(table, key)) is not None:
                     values[key], paths[key] = value, ("night", at, key)
             if "faults" in values and "rule" in values:

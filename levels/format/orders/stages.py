@@ -7,7 +7,7 @@ from pydantic import PrivateAttr
 
 from engine.standing_orders.setup import Orders
 from levels.format.level import Level, Stage, level_with
-from levels.format.orders.night import Night
+from levels.format.orders.night import Night, Par
 from levels.format.orders.reader import nights_in
 from levels.format.orders.tables import OrdersFile
 from levels.format.play_digest import play_digest
@@ -43,6 +43,10 @@ class NightTask(TaskTables):
     @property
     def best_lines(self) -> int | None:
         return self._night.best_lines
+
+    @property
+    def fewest_tricks(self) -> Par | None:
+        return self._night.par
 
 
 def orders_level(source: Source) -> Level:

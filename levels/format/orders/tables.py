@@ -31,6 +31,8 @@ _NOT_PLAYED: Final = (
     "removed",
     "solution",
     "best_lines",
+    "par",
+    "proven",
     "wrong",
 )
 
@@ -305,6 +307,13 @@ class NightTable(Table):
         None, description="Invites the player to attack first. If their orders already hold, they win at once."
     )
     attack_wins: bool = Field(False, description="Whether that attack ends the night, with nothing to repair.")
+    par: int | None = Field(
+        None,
+        ge=0,
+        le=1000,
+        description="With `attack_wins` in every night: the fewest tricks known, which earn the second star.",
+    )
+    proven: bool = Field(False, description="Whether no attack has fewer tricks than `par`.")
     impossible: Ids = Field(
         (),
         description="For a night that no orders survive: the goals that the player must see fail. A run "
@@ -394,6 +403,9 @@ class OrdersFile(Head):
     )
     to_self: bool = Field(
         True, description="Whether `send` delivers to the sender too, if named. In format 1 it never does."
+    )
+    absent: Annotated[tuple[Name, ...], Field(max_length=32)] = Field(
+        (), description="Processes that the code may name, although they are in no night's cast."
     )
     text: LevelText
     words: Words = Words()

@@ -11,7 +11,7 @@ from engine.standing_orders.setup import ANY, TIMER, Block, Enemy, Orders, Setup
 from levels.format.orders.faults import details_of
 from levels.format.orders.night import MAX_LINES, Night
 from levels.key_text import KeyText
-from levels.phrases import count, format_sentence
+from levels.phrases import amount, count, format_sentence
 from levels.stage.snapshot import Snapshot
 from levels.standing_orders.explain import explain
 from levels.standing_orders.tricks import could_make, enemy_texts, is_within, powers_used
@@ -88,6 +88,8 @@ def _spent(task: StandingOrders, now: OrdersState) -> str:
     night = task.night
     if task.shortening:
         return f"{count(night.length(now.orders), 'line')}, best {night.best_lines}"
+    if night.par:
+        return f"{amount(now.trace.tricks if now.trace else 0, 'tricks')}, {night.par.name} {night.par.tricks}"
     if now.phase != "attacking" or now.trace is None:
         return ""
     used, enemy = powers_used(now.trace), now.trace.world.enemy
@@ -210,6 +212,10 @@ def _night_lines(night: Night) -> Iterator[Line]:
     yield Line(night.story)
     yield Line(night.rule, "network")
     yield from (Line(each, "network") for each in (details_of if night.faults else _enemy_details)(night))
+    if night.par:
+        yield Line(
+            "Each move of yours counts as a trick, except choosing which letter arrives next.", "network"
+        )
     calm = " while nobody interferes" * night.setups[0].enemy.asynchronous
     yield Line(f"The road holds {night.setups[0].road} letters{calm}.", "network")
     yield Line(f"At most {MAX_LINES} lines fit under one heading.", "network")

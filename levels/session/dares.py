@@ -1,0 +1,31 @@
+"""Dares a friend to break the orders on the board."""
+
+from levels.session.fooled import FriendMessage
+from levels.session.move_rules import Refused
+from levels.session.position import Position
+from levels.standing_orders.orders_code import code_of, is_built_in
+from levels.standing_orders.puzzle import NoPuzzleError, survive_calm
+from levels.tasks.orders import StandingOrders
+
+
+def may_dare(position: Position) -> bool:
+    """Whether the run on the board breaks these orders, which work in calm weather. It never searches."""
+    level, task, now = position.level, position.turns.model, position.run.now
+    if not (level and isinstance(task, StandingOrders) and now.phase == "writing" and now.trace):
+        return False
+    is_broken = now.trace.failure is not None and now.trace.world.orders == now.orders
+    return is_broken and survive_calm(task.night, now.orders) and is_built_in(level)
+
+
+def dare(position: Position) -> FriendMessage:
+    """Searches, unless the verdict is known. Raises `Refused` with the reason, or `Stopped`."""
+    level, task = position.level, position.turns.model
+    assert level is not None
+    assert isinstance(task, StandingOrders)
+    try:
+        code = code_of(level, task.night, position.run.now.orders)
+    except NoPuzzleError as error:
+        raise Refused(f"No dare: {error}.") from None
+    return FriendMessage(
+        "orders", code.line, "These orders work as long as nobody interferes. Can you break them?"
+    )

@@ -1,0 +1,111 @@
+"""Turns wrong orders into a puzzle: an ordinary level file with one night, which the player's attack wins."""
+
+import hashlib
+from functools import lru_cache
+from typing import Any, Final
+
+from engine.standing_orders.setup import Orders
+from engine.standing_orders.syntax import CodeError
+from engine.standing_orders.trace import IDLE, play
+from engine.standing_orders.world import JAM, World
+from levels.format.level import Level
+from levels.format.orders.night import Night, Par
+from levels.format.orders.reader import INHERITED
+from levels.format.orders.stages import nights_of
+from levels.standing_orders.par import par_of
+from levels.standing_orders.verdicts import verdicts_of
+
+_COPIED: Final = ("source", "slow", "to_self", "words", "letters", "roles", "cards", "goals", "figure")
+"""The keys that a puzzle takes from its level. The others have solutions, or are about other orders."""
+
+
+class NoPuzzleError(Exception):
+    """The message says why, in one sentence without a full stop."""
+
+
+@lru_cache(maxsize=16)
+def survive_calm(night: Night, orders: Orders) -> bool:
+    """Whether orders work in every situation, as long as nobody interferes."""
+    try:
+        return not any(play(World(setup, orders)).failure for setup in night.all_setups)
+    except CodeError:
+        return False
+
+
+def puzzle_par(night: Night, orders: Orders) -> Par:
+    """Searches for an attack. Raises `NoPuzzleError`, or `Stopped` if the search is cancelled."""
+    if night.attack_wins:
+        raise NoPuzzleError("tonight's orders are already a puzzle")
+    if not survive_calm(night, orders):
+        raise NoPuzzleError("these orders fail even if nobody interferes")
+    verdict = verdicts_of(night)(orders)
+    if verdict.holds:
+        raise NoPuzzleError("these orders hold, so there is no attack to find")
+    if verdict.attack is None:
+        raise NoPuzzleError("the search cannot tell whether these orders can be broken")
+    if (par := par_of(verdict.attack)) is None:
+        raise NoPuzzleError("the known attack on these orders cannot be made by hand")
+    return par
+
+
+def puzzle_file(level: Level, night: Night, orders: Orders, author: str, title: str) -> dict[str, Any]:
+    """The content of the level file. `author` begins a sentence. Raises as `puzzle_par` does."""
+    par, data = puzzle_par(night, orders), level.data
+    given = {
+        str(block): [f"{card}: {night.cards[card].settings[at]}".removesuffix(": ") for card, at in lines]
+        for block, lines in sorted(orders.blocks)
+    }
+    digest = hashlib.sha256(repr((level.play_digest, night.number, given)).encode()).hexdigest()
+    earlier, tonight = data["night"][: night.number], _tonight(level, night)
+    goals = {*tonight["goals"], JAM, IDLE}
+    diagnoses = (
+        {**each, "goal": [goal for goal in each["goal"] if goal in goals]} for each in data.get("diagnosis", ())
+    )
+    story = f"{author} wrote these orders. They work as long as nobody interferes."
+    lesson = "A test without faults would have passed these orders. A protocol must survive every run."
+    return {
+        "format": 2,
+        "id": f"break-{level.id[:24].rstrip('-')}-{digest[:8]}",
+        "title": title[:60],
+        "idea": "One failing run refutes a protocol, however many other runs succeed.",
+        "theorem": "Testing can show the presence of bugs, but never their absence (Dijkstra).",
+        "to_self": data["format"] > 1,
+        "absent": sorted(_people(level) - {name for each in night.setups for name in each.cast}),
+        **{key: data[key] for key in _COPIED if key in data},
+        "text": {"before": f"From “{level.title}”, night {night.number}.", "won": lesson},
+        "cards": data["cards"] | {id_: card for each in earlier for id_, card in each.get("cards", {}).items()},
+        "diagnosis": [each for each in diagnoses if each["goal"]],
+        "night": [
+            {
+                **tonight,
+                "title": night.title,
+                "story": story,
+                "goal": "Break these orders",
+                "attack": f"Make them miss their goal: “{night.goal}”.",
+                "lesson": lesson,
+                "attack_wins": True,
+                "par": par.tricks,
+                "proven": par.proven,
+                "new": list(night.hand),
+                "given": given,
+            }
+        ],
+    }
+
+
+def _tonight(level: Level, night: Night) -> dict[str, Any]:
+    """The keys that a night has or inherits. The constants of other nights read as None."""
+    earlier = level.data["night"][: night.number]
+    replaced = ("enemies", "rule") if night.faults else ("faults",)
+    keys = {key: each[key] for each in earlier for key in INHERITED if key in each and key not in replaced}
+    setups = [setup for each in nights_of(level) for setup in each.all_setups]
+    constants = dict.fromkeys(
+        sorted({name for each in setups for name in each.constants} - _people(level)), "None"
+    )
+    constants |= {name: code for each in earlier for name, code in each.get("constants", {}).items()}
+    return {**keys, "constants": constants}
+
+
+def _people(level: Level) -> set[str]:
+    casts = (setup.cast for night in nights_of(level) for setup in night.setups)
+    return {name for cast in (*casts, level.data.get("absent", ())) for name in cast}
