@@ -65,6 +65,9 @@ class OrdersKeys(OrdersMode):
         own = {"leave": "close"} if screen.covered else self._labels()
         # The scene has the keys that move a line, and enter also leaves the run.
         own = {id: text for id, text in own.items() if id not in TOOLS and (id != "last-run" or self._line)}
+        if "dare" not in idle and self._scene.run and self._view.stage.cursor == self._scene.run.places[-1]:
+            # A narrow footer has no room for both. This key returns with the first step back.
+            own = {id: text for id, text in own.items() if id != "right"}
         others = {
             "hint": "hint",
             "undo": "undo",
