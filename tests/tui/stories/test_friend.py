@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from textual import events
 
-from levels.format.friend_code import INBOX, REPLY
+from levels.format.friend_code import BREAKIT, INBOX, REPLY
 from tests.levels.stages import typed_answers
 from tests.tui.stories.player import BriefingScreen, CampaignScreen, Player, player
 from tests.tui.stories.reference_keys import choose
@@ -85,3 +85,25 @@ def test_both_friends_play_in_plain_mode(tmp_path: Path) -> None:
     answered = typed(tmp_path, lines=f"{inbox}\n1\n4\nhand in\nquit\n")
     reply = line_in(answered, REPLY)
     assert "L1 was the traitor: he found one." in typed(tmp_path, lines=f"{reply}\nquit\n")
+
+
+async def test_a_dare_is_offered_once_the_orders_have_failed(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    async with player(tmp_path / "ada", start="pay-once") as ada:
+        assert "f" not in ada.footer
+        await ada.press("enter space")
+        assert ada.footer["f"] == "dare a friend"
+        await ada.press("f")
+        assert line_in(ada.shown(), BREAKIT) in Path("orders-for-a-friend.txt").read_text()
+        await ada.press("enter enter x f")
+        assert "f" not in ada.footer
+        assert "No dare: these orders fail even if nobody interferes." in ada.shown()
+
+
+def test_a_dare_in_plain_mode(tmp_path: Path) -> None:
+    told = typed(tmp_path, "pay-once", lines="run\ndare\nquit\n")
+    assert "dare (a friend)" in " ".join(told.split())
+    played = typed(tmp_path / "bob", lines=f"{line_in(told, BREAKIT)}\nattack\ncapture 2\nquit\n")
+    assert "with 1 trick, the fewest possible" in " ".join(played.split())
