@@ -63,6 +63,6 @@ def puzzle_text(code: OrdersCode) -> str:
     if night is None or (orders := _orders_in(code.lines, night)) is None:
         raise FriendCodeError("this code has orders that no game could have sent")
     try:
-        return toml_text(puzzle_file(level, night, orders, "A friend", "Break my orders"))
+        return toml_text(puzzle_file(level, night, orders, "a friend", "Break my orders"))
     except NoPuzzleError as error:
         raise FriendCodeError(f"this code is not a puzzle: {error}") from None

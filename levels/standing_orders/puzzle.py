@@ -48,8 +48,8 @@ def puzzle_par(night: Night, orders: Orders) -> Par:
     return par
 
 
-def puzzle_file(level: Level, night: Night, orders: Orders, author: str, title: str) -> dict[str, Any]:
-    """The content of the level file. `author` begins a sentence. Raises as `puzzle_par` does."""
+def puzzle_file(level: Level, night: Night, orders: Orders, origin: str, title: str) -> dict[str, Any]:
+    """The content of the level file. `origin` says where the orders come from. Raises as `puzzle_par` does."""
     par, data = puzzle_par(night, orders), level.data
     given = {
         str(block): [f"{card}: {night.cards[card].settings[at]}".removesuffix(": ") for card, at in lines]
@@ -61,7 +61,7 @@ def puzzle_file(level: Level, night: Night, orders: Orders, author: str, title: 
     diagnoses = (
         {**each, "goal": [goal for goal in each["goal"] if goal in goals]} for each in data.get("diagnosis", ())
     )
-    story = f"{author} wrote these orders. They work as long as nobody interferes."
+    story = f"These orders come from {origin}. They work as long as nobody interferes."
     lesson = "A test without faults would have passed these orders. A protocol must survive every run."
     return {
         "format": 2,

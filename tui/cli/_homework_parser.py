@@ -176,6 +176,24 @@ def grade(hand_ins: tuple[str, ...], autograder: tuple[Any, str] | None, **optio
 
 
 @click.command()
+@click.argument("submissions", nargs=-1, required=True)
+@path_option("--levels", help="The pack or level that the students played. [the campaign]")
+@output_option(required=True, metavar="DIR", help="Output folder: new or empty.")
+@click.option(
+    "--most", type=click.IntRange(1, 50), default=6, metavar="N", help="The most puzzles to make. [6]"
+)
+def puzzles(submissions: tuple[str, ...], **options: Any) -> int:
+    """Turn a class's wrong orders into attack puzzles.
+
+    SUBMISSIONS are as for `grade`. DIR gets a level for each of the most common mistakes, without any
+    student's name, and a pack.toml for `strategikon pack DIR`.
+    """
+    from tui.cli.commands.puzzles import write_puzzles
+
+    return write_puzzles(submissions, **options, out=sys.stdout)
+
+
+@click.command()
 @click.argument("packs", nargs=-1, metavar="[PACK]...")
 @output_option(
     required=True, metavar="DIR", help="Output folder: new, empty, or a site that you built earlier."
@@ -199,4 +217,4 @@ def _draw(matches: Sequence[Any]) -> Sequence[str]:
     return draw_boards(matches)
 
 
-COMMANDS = [export, whoami, pack, assign, grade, page]
+COMMANDS = [export, whoami, pack, assign, grade, puzzles, page]

@@ -12,7 +12,7 @@ from levels.session.dares import dare, may_dare
 from levels.session.fooled import FriendMessage
 from levels.session.move_rules import Refused
 from levels.standing_orders.text.writing import save, saved_text
-from tui.input.keymap import fit
+from tui.input.keymap import BY_ID, fit
 from tui.screens._board_keys import tab_labels
 from tui.screens._orders_attack import TRICKS, Attacking
 from tui.screens._orders_code import CodeNotice
@@ -31,6 +31,7 @@ if TYPE_CHECKING:
 
 _STYLES: Final = {"muted": "$muted", "network": "$network bold", "gold": "$gold"}
 _OWN: Final = frozenset((*EDITS, *TRICKS, "last-run"))
+_WIDE: Final = 100
 
 
 class OrdersKeys(OrdersMode):
@@ -65,16 +66,18 @@ class OrdersKeys(OrdersMode):
         own = {"leave": "close"} if screen.covered else self._labels()
         # The scene has the keys that move a line, and enter also leaves the run.
         own = {id: text for id, text in own.items() if id not in TOOLS and (id != "last-run" or self._line)}
-        if "dare" not in idle and self._scene.run and self._view.stage.cursor == self._scene.run.places[-1]:
-            # A narrow footer has no room for both. This key returns with the first step back.
-            own = {id: text for id, text in own.items() if id != "right"}
+        run = self._scene.run
+        if "dare" not in idle and run and self._view.stage.cursor == run.places[-1] and not screen.covered:
+            # A narrow footer has no room for both, so “line by line” waits for the first step back.
+            own = {id: text for id, text in own.items() if id != "right" or screen.size.width >= _WIDE}
+            own["dare"] = BY_ID["dare"].words
         others = {
             "hint": "hint",
             "undo": "undo",
-            "dare": "dare a friend",
             "next-panel": tab_labels(self._view)[1],
             "code": "code",
             "go-live": "live",
+            "dare": BY_ID["dare"].words,
         }
         labels = own | {id: text for id, text in others.items() if id not in idle} | {"help": "help"}
         arrows = {"up": "↑↓←→" if self._line else "↑↓", "right": "←→"}

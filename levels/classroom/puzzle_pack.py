@@ -1,0 +1,41 @@
+"""Makes the files of a pack in which students attack their class's most common wrong orders."""
+
+from collections.abc import Iterable
+from contextlib import suppress
+from typing import Any
+
+from levels.classroom.grading.homework import Homework
+from levels.classroom.grading.misconceptions import WrongOrders
+from levels.classroom.pack import PACK_FILE
+from levels.format.orders.stages import nights_of
+from levels.io.toml_text import toml_text
+from levels.standing_orders.puzzle import NoPuzzleError, puzzle_file
+
+
+def puzzles_of(wrong: Iterable[WrongOrders], most: int) -> list[tuple[WrongOrders, dict[str, Any]]]:
+    """The most common mistakes that make a puzzle, in their given order, each with its level file.
+
+    Cards have no text of a student's. A title does not name the mistake, which would give the attack away.
+    """
+    found: dict[int, tuple[WrongOrders, dict[str, Any]]] = {}
+    for place, each in sorted(enumerate(wrong), key=lambda pair: -pair[1].students):
+        if len(found) < most and not isinstance(each.orders, str):
+            night = nights_of(each.level)[each.night - 1]
+            with suppress(NoPuzzleError):
+                found[place] = each, puzzle_file(each.level, night, each.orders, "your class", "")
+    return [
+        (each, {**file, "title": f"Puzzle {number}: {each.level.title}"[:60]})
+        for number, (_, (each, file)) in enumerate(sorted(found.items()), 1)
+    ]
+
+
+def pack_texts(homework: Homework, puzzles: Iterable[dict[str, Any]]) -> dict[str, str]:
+    """File name -> content."""
+    files = {each["id"]: each for each in puzzles}
+    head = {
+        "format": 2,
+        "id": f"{homework.id[:32].rstrip('-')}-puzzles",
+        "title": f"Break these orders: {homework.title}"[:60],
+        "order": list(files),
+    }
+    return {PACK_FILE: toml_text(head)} | {f"{id_}.toml": toml_text(each) for id_, each in files.items()}

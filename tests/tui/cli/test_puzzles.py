@@ -1,0 +1,44 @@
+"""A class's wrong orders become next week's pack, which plays and grades."""
+
+from pathlib import Path
+
+import pytest
+
+from levels.classroom.pack import open_pack
+from levels.format.orders.stages import nights_of
+from tests.levels.classroom.grading.plays import shipped
+from tests.levels.classroom.grading.test_misconceptions import cards
+from tests.tui.stories.test_plain import typed
+from tui.cli.entry import run
+
+
+@pytest.fixture
+def strategikon(tmp_path, monkeypatch, capsys, quick_course):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
+    return lambda line: (run(line.split()), "".join(capsys.readouterr()))
+
+
+def submit(student, design):
+    Path("class").mkdir(exist_ok=True)
+    Path("class", f"{student}.jsonl").write_bytes(cards(student, design).raw)
+
+
+def test_wrong_orders_become_a_pack_that_grades(strategikon, tmp_path):
+    submit("lovelace", next(iter(nights_of(shipped("paymaster"))[0].wrong.values())))
+    code, told = strategikon("puzzles class -o next")
+    assert (code, "night 1, 1 student, par 1" in told) == (0, True)
+    assert not any("lovelace" in file.read_text() for file in Path("next").iterdir())
+    assert "already exists" in strategikon("puzzles class -o next")[1]
+    assert strategikon("pack next -o next.pack")[0] == 0
+    assert len(open_pack("next.pack").ids) == 1
+    typed(tmp_path / "home", "next.pack", "--student", "bob", lines="1\nattack\ncapture 3\nquit\n")
+    assert strategikon("export next.pack --student bob -o bob.jsonl")[0] == 0
+    assert '"stars": 3' in strategikon("grade bob.jsonl --levels next.pack --json")[1]
+
+
+@pytest.mark.soak
+def test_a_class_without_mistakes_gets_no_folder(strategikon):
+    submit("ada", nights_of(shipped("paymaster"))[0].solution)
+    assert strategikon("puzzles class -o next")[0] == 1
+    assert not Path("next").exists()

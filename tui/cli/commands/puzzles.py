@@ -1,0 +1,43 @@
+"""`strategikon puzzles`: turns a class's wrong orders into a folder of attack puzzles."""
+
+import shlex
+from collections.abc import Sequence
+from pathlib import Path
+from typing import TextIO
+
+from levels.classroom.grading.grader import Grader
+from levels.classroom.grading.homework import homework_of
+from levels.classroom.grading.misconceptions import typical_wrong_orders
+from levels.classroom.grading.submissions import find_submissions
+from levels.classroom.grading.workers import grade_all
+from levels.classroom.puzzle_pack import pack_texts, puzzles_of
+from levels.format.orders.night import Par
+from levels.io.file_errors import file_error, write_file
+from levels.io.sanitize import clean
+from levels.phrases import count
+from tui.cli.commands._overwrites import require_outside
+
+
+def write_puzzles(paths: Sequence[str], *, levels: str | None, output: str, most: int, out: TextIO) -> int:
+    """Returns 1 if no orders make a puzzle."""
+    require_outside(output, "-o", paths)
+    folder = Path(output)
+    if folder.exists() and (not folder.is_dir() or any(folder.iterdir())):
+        raise file_error(output, "already exists: give -o a new or empty folder")
+    homework = homework_of(levels)
+    graded = grade_all(Grader(homework, courses=True), find_submissions(paths))
+    wrong = typical_wrong_orders(homework, (each for _, each in graded))
+    if any(isinstance(each.orders, str) for each in wrong):
+        print("note: typed protocols are left out, because the attack board plays only cards", file=out)
+    if not (puzzles := puzzles_of(wrong, most)):
+        print("Nothing was written: no submission has cards that fail only against the enemy.", file=out)
+        return 1
+    for name, text in pack_texts(homework, (file for _, file in puzzles)).items():
+        write_file(folder / name, text.encode())
+    for each, file in puzzles:
+        par = Par(file["night"][0]["par"], file["night"][0]["proven"])
+        facts = f"night {each.night}, {count(each.students, 'student')}, {par.name} {par.tricks}"
+        print(clean(f"{file['title']}, {facts}: {each.mistake}", 400), file=out)
+    print(f"Set the points and the deadline in {clean(str(folder / 'pack.toml'))}, and then run:", file=out)
+    print(f"strategikon pack {shlex.quote(clean(output))}", file=out)
+    return 0
