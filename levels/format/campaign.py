@@ -305,12 +305,14 @@ def _card(file: Traversable) -> Card:
     names = ("id", "title", "source", "idea")
     id, title, source, idea = (" ".join(clean(tables[name]).split()) for name in names)
     before = clean(tables["text"]["before"], lines=True).strip()
+    role = "commander" if tables.keys() & {"night", "page"} else clean(first["player"]["role"])
+    is_puzzle = any("par" in night for night in tables.get("night", ()))
     return Card(
         id,
         title,
         source,
         idea,
-        "commander" if tables.keys() & {"night", "page"} else clean(first["player"]["role"]),
+        "attacker" if is_puzzle else role,
         before,
         "bet" in tables,
         bool(tables.get("predict")),

@@ -25,7 +25,7 @@ def dare(position: Position) -> FriendMessage:
     try:
         code = code_of(level, task.night, position.run.now.orders)
     except NoPuzzleError as error:
-        raise Refused(f"No dare: {error}.") from None
+        raise Refused(f"You cannot dare a friend: {error}.") from None
     return FriendMessage(
         "orders", code.line, "These orders work as long as nobody interferes. Can you break them?"
     )

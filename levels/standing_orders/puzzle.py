@@ -81,7 +81,10 @@ def puzzle_file(level: Level, night: Night, orders: Orders, origin: str, title: 
                 "title": night.title,
                 "story": story,
                 "goal": "Break these orders",
-                "attack": f"Make them miss their goal: “{night.goal}”.",
+                # An impossible night's goal is about losing it.
+                "attack": "Make them fail."
+                if night.impossible
+                else f"Make them miss their goal: “{night.goal}”.",
                 "lesson": lesson,
                 "attack_wins": True,
                 "par": par.tricks,

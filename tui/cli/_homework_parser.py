@@ -182,6 +182,7 @@ def grade(hand_ins: tuple[str, ...], autograder: tuple[Any, str] | None, **optio
 @click.option(
     "--most", type=click.IntRange(1, 50), default=6, metavar="N", help="The most puzzles to make. [6]"
 )
+@json_flag(help="Print one JSON object per puzzle.")
 def puzzles(submissions: tuple[str, ...], **options: Any) -> int:
     """Turn a class's wrong orders into attack puzzles.
 
@@ -190,7 +191,7 @@ def puzzles(submissions: tuple[str, ...], **options: Any) -> int:
     """
     from tui.cli.commands.puzzles import write_puzzles
 
-    return write_puzzles(submissions, **options, out=sys.stdout)
+    return write_puzzles(submissions, **options, out=sys.stdout, err=sys.stderr)
 
 
 @click.command()

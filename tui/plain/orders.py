@@ -77,6 +77,8 @@ class OrdersCommands:
     def _save(self) -> None:
         level = self._position.level
         assert level is not None
+        if self._night.par:
+            raise Refused("The orders of a puzzle cannot be saved as a file.")
         try:
             path = save(level, self._night, self._now.orders)
         except LevelErrors as error:

@@ -105,6 +105,8 @@ class OrdersKeys(OrdersMode):
         self._editing.note_command(id)
         if id == "code":
             self._show_code()
+        elif id == "save-orders" and self._scene.night.par:
+            screen.say("The orders of a puzzle cannot be saved as a file.", "gold")
         elif id == "save-orders":
             self._save()
         elif id == "go-live":

@@ -25,6 +25,7 @@ ROLES = {
     "architect": "You design the plan.",
     "lawgiver": "You write the rule.",
     "commander": "You write the protocol.",
+    "attacker": "You break the protocol.",
     "scribe": "You count the votes.",
     "briber": "You bribe the generals.",
     "witness": "You pair the worlds.",

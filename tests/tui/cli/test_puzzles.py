@@ -31,7 +31,7 @@ def test_wrong_orders_become_a_pack_that_grades(strategikon, tmp_path):
     assert not any("lovelace" in file.read_text() for file in Path("next").iterdir())
     assert "already exists" in strategikon("puzzles class -o next")[1]
     assert strategikon("pack next -o next.pack")[0] == 0
-    assert len(open_pack("next.pack").ids) == 1
+    assert [each.role for each in open_pack("next.pack").chapters[0].cards] == ["attacker"]
     typed(tmp_path / "home", "next.pack", "--student", "bob", lines="1\nattack\ncapture 3\nquit\n")
     assert strategikon("export next.pack --student bob -o bob.jsonl")[0] == 0
     assert '"stars": 3' in strategikon("grade bob.jsonl --levels next.pack --json")[1]

@@ -118,7 +118,7 @@ SHOTS = {
     "orders-broken": Shot(board("pay-once", 4), "enter", "k", "down", "down", "enter"),
     "orders-repair-large": Shot(board("watchtowers", 2, tried("run")), "enter", size=LARGE),
     "orders-price": Shot(board("pay-once", 4, solved)),
-    "orders-dare": Shot(board("pay-once", 2, tried("run")), "f"),
+    "orders-dare": Shot(board("pay-once", 1, tried("run")), "f"),
     "orders-code": Shot(board("pay-once", 3), "c", size=LARGE),
     "orders-crowded": Shot(board("three-scribes", 2), "enter", "right", "x", "k", "end", "enter"),
     "orders-number": Shot(board("flight-computers", 5), "enter", "enter", "5", "3", "7"),

@@ -99,7 +99,7 @@ async def test_a_dare_is_offered_once_the_orders_have_failed(
         assert line_in(ada.shown(), BREAKIT) in Path("orders-for-a-friend.txt").read_text()
         await ada.press("enter enter x f")
         assert "f" not in ada.footer
-        assert "No dare: these orders fail even if nobody interferes." in ada.shown()
+        assert "You cannot dare a friend: these orders fail even if nobody interferes." in ada.shown()
 
 
 def test_a_dare_in_plain_mode(tmp_path: Path) -> None:

@@ -16,9 +16,12 @@ from levels.io.file_errors import file_error, write_file
 from levels.io.sanitize import clean
 from levels.phrases import count
 from tui.cli.commands._overwrites import require_outside
+from tui.cli.commands.output import print_json
 
 
-def write_puzzles(paths: Sequence[str], *, levels: str | None, output: str, most: int, out: TextIO) -> int:
+def write_puzzles(
+    paths: Sequence[str], *, levels: str | None, output: str, most: int, as_json: bool, out: TextIO, err: TextIO
+) -> int:
     """Returns 1 if no orders make a puzzle."""
     require_outside(output, "-o", paths)
     folder = Path(output)
@@ -28,16 +31,23 @@ def write_puzzles(paths: Sequence[str], *, levels: str | None, output: str, most
     graded = grade_all(Grader(homework, courses=True), find_submissions(paths))
     wrong = typical_wrong_orders(homework, (each for _, each in graded))
     if any(isinstance(each.orders, str) for each in wrong):
-        print("note: typed protocols are left out, because the attack board plays only cards", file=out)
+        print("note: typed protocols are left out, because the attack board plays only cards", file=err)
     if not (puzzles := puzzles_of(wrong, most)):
-        print("Nothing was written: no submission has cards that fail only against the enemy.", file=out)
+        print("Nothing was written: no submission has cards that fail only against the enemy.", file=err)
         return 1
     for name, text in pack_texts(homework, (file for _, file in puzzles)).items():
         write_file(folder / name, text.encode())
     for each, file in puzzles:
         par = Par(file["night"][0]["par"], file["night"][0]["proven"])
-        facts = f"night {each.night}, {count(each.students, 'student')}, {par.name} {par.tricks}"
-        print(clean(f"{file['title']}, {facts}: {each.mistake}", 400), file=out)
-    print(f"Set the points and the deadline in {clean(str(folder / 'pack.toml'))}, and then run:", file=out)
-    print(f"strategikon pack {shlex.quote(clean(output))}", file=out)
+        if as_json:
+            about = {"level": each.level.id, "night": each.night, "mistake": each.mistake}
+            print_json(
+                {"id": file["id"], **about, "students": each.students, "par": par.tricks, "proven": par.proven},
+                out,
+            )
+        else:
+            facts = f"night {each.night}, {count(each.students, 'student')}, {par.name} {par.tricks}"
+            print(clean(f"{file['title']} ({facts}). {each.mistake}", 400), file=out)
+    print(f"Set the points and the deadline in {clean(str(folder / 'pack.toml'))}, and then run:", file=err)
+    print(f"strategikon pack {shlex.quote(clean(output))}", file=err)
     return 0
