@@ -138,17 +138,28 @@ class _Trial:
         return len(self._weathers), Verdict(True, self.states)
 
     def _small_search(self, weather: int) -> _Attack | Literal[True] | None:
-        """True if every run was tried. Crashes are costly to search, so a few short runs go first."""
+        """True if every run was tried. Crashes are costly to search, so a few short runs go first.
+
+        Without them, a search that does not end at once suggests a counter of retries, which long runs refute.
+        """
+        crashes = self._weathers[weather][0].enemy.crashes
+        with (storm := self._storm(weather, 0)).fresh_limits():
+            if crashes and (acts := storm.short_attack(ROUGH_RUNS)) is not None:
+                return _Attack(weather, 0, acts)
+        found = None if crashes else self._every_run(weather, ROUGH_STATES // 10)
+        if not (found or crashes):
+            found = self._random(weather, QUICK_RUNS, seed=0)
+        return found or self._every_run(weather, ROUGH_STATES)
+
+    def _every_run(self, weather: int, states: int) -> _Attack | Literal[True] | None:
+        """None if a search reaches this limit."""
         for input, setup in enumerate(self._weathers[weather]):
-            storm, acts, is_searched = self._storm(weather, input), None, False
-            with storm.fresh_limits():
-                acts = storm.short_attack(ROUGH_RUNS) if setup.enemy.crashes and not input else None
-            with storm.fresh_limits(ROUGH_STATES):
-                acts, is_searched = storm.exhaustive_attack() if acts is None else acts, True
-            if acts is not None:
-                return _Attack(weather, input, acts)
-            if not is_searched:
-                return self._random(weather, QUICK_RUNS, seed=0)
+            with (storm := self._storm(weather, input)).fresh_limits(states):
+                if (acts := storm.exhaustive_attack()) is not None:
+                    return _Attack(weather, input, acts)
+                continue
+            del self._storms[setup]  # No proof may rest on what a search left half done.
+            return None
         return True
 
     def _storm(self, weather: int, input: int) -> Storm:

@@ -255,7 +255,7 @@ def _work(pipe: Connection, grader: Grader, ours: list[Connection]) -> None:
     _limit_memory()
     # Searches leave many objects that live until the submission is done. Scanning them often is wasted.
     gc.freeze()
-    gc.set_threshold(_YOUNG_OBJECTS, 4, 1)
+    gc.set_threshold(_YOUNG_OBJECTS, 1, 1)
     grader.verdicts = store = _ParentStore(pipe)
     grader.untimed = store.untimed
     with suppress(OSError):
