@@ -70,7 +70,7 @@ class _Cache:
         failure = None if error is None else (error.line, str(error))
         found = HandlerRun(code, names, read, touched, log, failure, meter.used)
         if self._size >= MAX_RUNS:
-            self._trees, self._size = {}, 0
+            self.clear()
         self._size += 1
         answers = self._trees
         key: Any = code
@@ -81,10 +81,15 @@ class _Cache:
         answers[key] = found
         return found
 
+    def clear(self) -> None:
+        self._trees, self._size = {}, 0
+
 
 @lru_cache(maxsize=1_000)
 def _shared(read: tuple[str, ...], touched: frozenset[str]) -> tuple[tuple[str, ...], frozenset[str]]:
     return read, touched
 
 
-run_handler: Final = _Cache().run
+_CACHE: Final = _Cache()
+run_handler: Final = _CACHE.run
+forget_handler_runs: Final = _CACHE.clear

@@ -14,6 +14,7 @@ from engine.standing_orders.search import STATE_FACTOR, Verdict, gc_paused
 from engine.standing_orders.setup import Enemy, Orders, Setup
 from engine.standing_orders.syntax import CodeError
 from engine.standing_orders.typed.calm import calm_run
+from engine.standing_orders.typed.handler_runs import forget_handler_runs
 from engine.standing_orders.typed.renaming import is_renaming
 from engine.standing_orders.typed.rounds import verdict_in_rounds
 from engine.standing_orders.world import World
@@ -64,6 +65,7 @@ def judge_roughly(
     None if small searches cannot tell.
     """
     trial = _Trial(weathers, orders, replace(limits, states=limits.states * STATE_FACTOR))
+    forget_handler_runs()  # A class has thousands of protocols, and none comes back.
     try:
         return trial.rough()
     except CodeError:
