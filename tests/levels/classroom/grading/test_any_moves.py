@@ -105,10 +105,10 @@ def test_arbitrary_moves_get_a_verdict(runs: int) -> None:
 def test_a_bug_in_the_game_affects_only_one_attempt(monkeypatch: pytest.MonkeyPatch) -> None:
     replay = levels.classroom.grading.grader.replay
 
-    def faulty(transcript: Transcript, *others: Any) -> Any:
+    def faulty(transcript: Transcript, *others: Any, **options: Any) -> Any:
         if transcript.header.level == "last-word":
             raise KeyError("a fault")
-        return replay(transcript, *others)
+        return replay(transcript, *others, **options)
 
     monkeypatch.setattr(levels.classroom.grading.grader, "replay", faulty)
     text = play(shipped("last-word"), "ada") + play(shipped("the-order"), "ada")
