@@ -411,6 +411,8 @@ SPLIT = {
     "engine.standing_orders.world": "engine.standing_orders.lies engine.standing_orders.state",
     "levels.advice.solver": "levels.stage.solution",
     "levels.certification.certificate": "tui.view.certification",
+    "levels.classroom.grading.grader": "levels.classroom.grading.attempt_result "
+    "levels.classroom.grading.graded",
     "levels.classroom.grading.platform_runs": "levels.classroom.grading._platform_script",
     "levels.format.campaign": "levels.format.load levels.format.level_folder",
     "levels.format.level": "levels.format.cast levels.format.level_schema levels.format.script_lines "

@@ -5,7 +5,9 @@ from dataclasses import replace
 
 from engine.cached import cached_property
 from levels.classroom.grading.assigned_variants import ByKey
-from levels.classroom.grading.grader import REWORDED, Attempt, Grader, stars_text
+from levels.classroom.grading.attempt_result import stars_text
+from levels.classroom.grading.graded import Attempt
+from levels.classroom.grading.grader import REWORDED, Grader
 from levels.classroom.grading.homework import Homework, homework_of
 from levels.classroom.grading.marks import Mark
 from levels.format.level import Level

@@ -7,7 +7,8 @@ from collections.abc import Iterable
 from dataclasses import replace
 from datetime import datetime
 
-from levels.classroom.grading.grader import Attempt, stars_text
+from levels.classroom.grading.attempt_result import stars_text
+from levels.classroom.grading.graded import Attempt
 from levels.session.stars import HELPED_BEFORE
 
 

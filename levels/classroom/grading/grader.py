@@ -6,25 +6,26 @@ The result recorded in a file is only checked. What the moves actually do is wha
 import hashlib
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager, nullcontext
-from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any, Final, Literal
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any, Final
 
 from engine.machine import CARD_RULES
 from levels.classroom.grading._downloads import parse_path
-from levels.classroom.grading._owners import Owners, Source, owners_of, player_id
+from levels.classroom.grading._owners import Owners, owners_of, player_id
 from levels.classroom.grading.assigned_variants import ByTable, VariantLookup
 from levels.classroom.grading.attempt_analysis import AttemptAnalysis, analyze_attempt
-from levels.classroom.grading.edit_history import EditHistory, Signature
+from levels.classroom.grading.attempt_result import with_lines_waived, with_result
+from levels.classroom.grading.edit_history import EditHistory
 from levels.classroom.grading.failed_tries import Tries
+from levels.classroom.grading.graded import Attempt, Graded, Verdict
 from levels.classroom.grading.homework import Homework
-from levels.classroom.grading.scores import scores_of
 from levels.classroom.grading.submissions import Submission
-from levels.classroom.identity import Identifier, same_id
+from levels.classroom.identity import same_id
+from levels.classroom.pack import Pack
 from levels.classroom.roster import Roster
 from levels.classroom.variants import variants
 from levels.classroom.versions import played_versions, unrestricted
 from levels.format.earlier_versions import played_version
-from levels.format.exam_file import QUESTIONS
 from levels.format.level import Level
 from levels.format.play_id import fits
 from levels.format.wording import identity
@@ -33,15 +34,13 @@ from levels.session.homework import has_own_deal
 from levels.session.level_cache import SharedLevelCache
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
-from levels.session.opening import OTHER_NIGHTS, Replayed, replay
+from levels.session.opening import OTHER_NIGHTS, replay
 from levels.session.position import Position
 from levels.session.practice import FULL_SERIES
-from levels.session.stars import NightWin, stars_so_far
+from levels.session.session import Session
 
 if TYPE_CHECKING:
     from levels.format.verdict_store import VerdictStore
-
-Verdict = Literal["ok", "other-student", "other-level", "edited", "unfinished", "missing", "unreadable"]
 
 MIN_IDENTICAL_TIMES: Final = 10
 """The number of identical move times that rules out a coincidence."""
@@ -58,96 +57,6 @@ LEFT_EARLY: Final = "it was played in the campaign, and moved on before the end 
 
 SEED: Final = 0
 """The seed the game always uses. Any other would change the random draws."""
-
-
-@dataclass(frozen=True, slots=True)
-class Attempt:
-    """One attempt at a level.
-
-    Attributes:
-        verdict, reason: how it is judged, and why in a sentence.
-        solved, stars, moves: the result of the replay, and the number of moves.
-        counts: whether its result counts for the student.
-        right: how many answers are right, if this is an exam.
-        bet: whether the bet, or else the predictions, were right; None if none was made.
-        traits: values unique to this attempt: its random ID and its move times. Empty in old files.
-        began, seconds, help: when it began (UTC), how long it took, how often the oracle was asked. These
-            are unverified, and None or "" if the file lacks them.
-        course: its tries and losing moves, if requested.
-        player: the ID that determined its variant, which in a group or under blind marking is not the owner's.
-        fingerprint: a hash of its content, whichever file it is in.
-        stages: how many stages its level has; 0 unless it is from a pack of format 2.
-        stage_stars, unaided: the stars after each stage that was won, and how many of those had the third star.
-        remarks: the clauses of `reason` that follow the number of stars.
-        version: the number of the earlier version of the homework that it is graded on; 0 for the current one.
-        overruled: the verdict that it would have without the earlier versions; "" if they played no part.
-        wins, hinted: see `Score`. `wins` is None unless the level was marked by night.
-        scores: if it is solved, the name and value of each score of its orders or protocols.
-        signatures: digests of its edits and protocols, if requested.
-    """
-
-    level: str
-    verdict: Verdict
-    reason: str
-    solved: bool = False
-    stars: int = 0
-    moves: int = 0
-    counts: bool = False
-    right: int | None = None
-    bet: bool | None = None
-    traits: tuple[str, ...] = ()
-    began: str = ""
-    seconds: int | None = None
-    help: int | None = None
-    course: AttemptAnalysis | None = None
-    player: str = ""
-    fingerprint: str = field(default="", compare=False)
-    stages: int = 0
-    stage_stars: tuple[int, ...] = ()
-    unaided: int = 0
-    remarks: tuple[str, ...] = field(default=(), compare=False)
-    version: int = 0
-    overruled: str = ""
-    wins: tuple[NightWin, ...] | None = None
-    hinted: frozenset[int] = frozenset()
-    scores: tuple[tuple[str, int], ...] = ()
-    signatures: tuple[Signature, ...] = ()
-
-
-@dataclass(frozen=True, slots=True)
-class Graded:
-    """A submission after its attempts were replayed.
-
-    Attributes:
-        student: the ID of its student; "" if nobody is named.
-        source: what identified the student.
-        problem: why some or all of it is unreadable; "" otherwise.
-        late: whether the learning platform marks it as late.
-        time, submitted: see `Submission`.
-        others: how many attempts are at levels that are not part of the homework.
-        foreign: see `Submission`.
-        teammates: the other members, if a group submitted it.
-        account: the Canvas or Moodle account it came from, if known.
-        doubt: why its owner, or one of its owners, could not be identified.
-        unknown_player: an ID in its attempts that is not in the roster.
-        other_pack: the pack its attempts are from, if that is not the one being graded.
-    """
-
-    file: str
-    student: str = ""
-    source: Source = ""
-    attempts: tuple[Attempt, ...] = ()
-    problem: str = ""
-    late: bool = False
-    time: tuple[int, ...] = ()
-    others: int = 0
-    foreign: bool = False
-    teammates: tuple[str, ...] = ()
-    account: Identifier | None = None
-    doubt: str = ""
-    unknown_player: str = ""
-    other_pack: str = ""
-    submitted: str = ""
 
 
 class Grader:
@@ -275,19 +184,15 @@ class Grader:
         try:
             form = self.homework.pack.under_own_rules(played) if header.deal and self.homework.pack else played
             replayed = replay(
-                play,
-                form.as_homework(),
-                self._level_cache,
-                self.verdicts,
-                rough=True,
-                watch=watch,
+                play, form.as_homework(), self._level_cache, self.verdicts, rough=True, watch=watch
             )
         except Refused as refused:
             return replace(attempt, verdict="other-level", reason=_as_clause(str(refused)))
-        counted = played.has_nights and header.rules >= CARD_RULES
-        if counted and self.homework.pack and not header.pack:
-            replayed = _with_lines_waived(replayed)
-        attempt = self._with_result(attempt, replayed, play.moves, tries)
+        if played.has_nights and header.rules >= CARD_RULES and self.homework.pack and not header.pack:
+            replayed = with_lines_waived(replayed)
+        attempt = with_result(attempt, replayed)
+        if self.courses:
+            attempt = replace(attempt, course=self._analysis(replayed.match, play.moves, tries))
         attempt = replace(attempt, signatures=edits.signatures() if edits else ())
         owner = player_id(self.roster, header.student)
         attempt = replace(attempt, player=header.student if owner and self.given else student)
@@ -307,24 +212,10 @@ class Grader:
             return _rejected(attempt, "other-student", f"it was played on {whose}")
         if header.deal and not has_own_deal(header):
             return _rejected(attempt, "other-student", "it was dealt for another student")
-        if not header.deal and (pack := self.homework.pack) and pack.format > 1:
-            if not pack.upgraded or header.pack != pack.id:
-                reason = "it was not played from this pack or from an assignment of it"
-                return _rejected(attempt, "other-level", reason)
-            attempt = _with_remark(attempt, FORMAT_1)
-        if (
-            played.has_nights
-            and header.deal
-            and not counted
-            and (pack := self.homework.pack)
-            and pack.format > 2
-        ):
-            if not pack.upgraded:
-                reason = (
-                    "it was played from a pack of format 2: to count it, write upgraded = true in pack.toml"
-                )
-                return _rejected(attempt, "other-level", reason)
-            attempt = _with_remark(attempt, FORMAT_2)
+        if self.homework.pack:
+            attempt = _with_format_checked(attempt, header, played, self.homework.pack)
+            if not attempt.counts:
+                return attempt
         if header.seed != SEED:
             reason = f"the game plays levels with the seed {SEED}, not {header.seed}"
             return _rejected(attempt, "edited", reason)
@@ -398,61 +289,26 @@ class Grader:
         student = None if self.roster is None else self.roster.find(named)
         return named if student is None or not student.name else student.label
 
-    def _with_result(
-        self, attempt: Attempt, replayed: Replayed, moves: Sequence[Move], tries: Tries | None
-    ) -> Attempt:
-        play = replayed.match
+    def _analysis(self, play: Session, moves: Sequence[Move], tries: Tries | None) -> AttemptAnalysis:
         assert isinstance(play, LevelSession)
-        solved = replayed.won and replayed.whole
-        lost = not solved and play.status == "lost"
-        level = play.level
-        if solved and (level.has_nights or level.is_page):
-            attempt = replace(attempt, scores=scores_of(play.step.position))
-        if level.deal and (standing := play.step.position.score.standing):
-            attempt = replace(attempt, stages=standing.tests, stage_stars=(0,) * standing.passed)
-        elif level.deal and not level.exam:
-            stars = tuple(stars_so_far(level, score) for score in replayed.scores)
-            right_bet = level.bet is None or play.bet_made == level.bet.answer
-            unaided = sum(right_bet and not score.helped for score in replayed.scores)
-            attempt = replace(attempt, stages=len(level.stages), stage_stars=stars, unaided=unaided)
-        if level.is_marked_by_night:
-            attempt = replace(attempt, wins=replayed.last_score.wins, hinted=replayed.last_score.hinted)
-        return replace(
-            attempt,
-            verdict="ok" if solved or lost else "unfinished",
-            reason=_result(play, solved),
-            remarks=_missing_stars(play) if solved else (),
-            solved=solved,
-            stars=replayed.stars if solved else 0,
-            counts=True,
-            right=sum(each.right for each in play.answers) if play.level.exam else None,
-            bet=_guessed_right(play),
-            help=play.hints_used + play.consulted + bool(attempt.stages and play.shown_line),
-            course=self._analysis(play, moves, tries) if self.courses else None,
-        )
-
-    def _analysis(self, play: LevelSession, moves: Sequence[Move], tries: Tries | None) -> AttemptAnalysis:
         if tries is None:
             return analyze_attempt(play, moves)
         with self.untimed():
             return AttemptAnalysis(tries.wins, nights=tuple(tries.analyzed()), digest=play.level.play_digest)
 
 
-def _with_lines_waived(replayed: Replayed) -> Replayed:
-    """Format 1 accepts games from the campaign, whose long orders must not cost marks in such a pack."""
-    play = replayed.match
-    score = play.step.position.score
-    play.update_position(score=replace(score, spent=(0,) * len(score.spent)))
-    return replace(replayed, stars=sum(star.earned for star in play.stars))
-
-
-def _guessed_right(play: LevelSession) -> bool | None:
-    level = play.level
-    if level.bet is not None and play.bet_made:
-        return play.bet_made == level.bet.answer
-    made = play.step.position.predicted.items()
-    right = [chosen == level.predictions[at].answer for at, chosen in made if chosen]
-    return all(right) if right else None
+def _with_format_checked(attempt: Attempt, header: Header, played: Level, pack: Pack) -> Attempt:
+    """An attempt from an earlier format of a pack counts only if the pack says `upgraded`."""
+    if pack.format > 1 and not header.deal:
+        if pack.upgraded and header.pack == pack.id:
+            return _with_remark(attempt, FORMAT_1)
+        return _rejected(attempt, "other-level", "it was not played from this pack or from an assignment of it")
+    if pack.format > 2 and played.has_nights and header.rules < CARD_RULES:
+        if pack.upgraded:
+            return _with_remark(attempt, FORMAT_2)
+        reason = "it was played from a pack of format 2: to count it, write upgraded = true in pack.toml"
+        return _rejected(attempt, "other-level", reason)
+    return attempt
 
 
 def _copy_fingerprints(play: Transcript) -> Iterator[str]:
@@ -476,31 +332,3 @@ def _as_clause(sentence: str) -> str:
 
 def _with_remark(attempt: Attempt, remark: str) -> Attempt:
     return replace(attempt, reason=f"{attempt.reason}; {remark}", remarks=(*attempt.remarks, remark))
-
-
-def _missing_stars(play: LevelSession) -> tuple[str, ...]:
-    return tuple(star.why for star in play.stars if not star.earned)
-
-
-def stars_text(stars: int, remarks: Sequence[str]) -> str:
-    return f"{stars} of 3 stars: {'; '.join(dict.fromkeys(remarks))}" if remarks else "all three stars"
-
-
-def _result(play: LevelSession, solved: bool) -> str:
-    if play.level.exam:
-        right, done = sum(each.right for each in play.answers), len(play.answers)
-        left = "" if solved else f", {QUESTIONS - done} unanswered"
-        return f"{right} of {QUESTIONS} answers right{left}"
-    if solved:
-        missing = _missing_stars(play)
-        return stars_text(3 - len(missing), missing)
-    if play.level.is_page and (standing := play.step.position.score.standing):
-        return f"the best protocol holds in {standing.passed} of {standing.tests} weathers with faults"
-    stages = len(play.level.stages)
-    where = f"in stage {play.stage + 1} of {stages}" if stages > 1 else ""
-    skipped = play.level.first_stage
-    if play.level.deal and (won := len(play.spent_by_stage) - skipped):
-        return f"{won} of {stages - skipped} stages won"
-    if play.status == "lost":
-        return f"lost {where}".strip()
-    return "not played to the end" + (f": it stops {where}" if where else "")

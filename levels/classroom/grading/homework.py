@@ -15,7 +15,7 @@ from levels.format.level import Level
 from levels.format.load import load
 
 if TYPE_CHECKING:
-    from levels.classroom.grading.grader import Attempt
+    from levels.classroom.grading.graded import Attempt
 
 
 @dataclass(frozen=True)

@@ -7,7 +7,7 @@ from statistics import median
 
 from levels.classroom.grading.assigned_variants import VariantLookup
 from levels.classroom.grading.attempt_analysis import Loss
-from levels.classroom.grading.grader import Attempt, Graded
+from levels.classroom.grading.graded import Attempt, Graded
 from levels.classroom.grading.marks import Mark
 from levels.classroom.identity import same_id
 from levels.classroom.variants import variants

@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 from levels.classroom.grading._downloads import parse_path
 from levels.classroom.grading._owners import Source
 from levels.classroom.grading.earlier_help import after_earlier_help
-from levels.classroom.grading.grader import Attempt, Graded, Verdict
+from levels.classroom.grading.graded import Attempt, Graded, Verdict
 from levels.classroom.grading.homework import Homework
 from levels.classroom.identity import Identifier, same_id
 from levels.classroom.night_marks import halved_remark

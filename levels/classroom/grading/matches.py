@@ -5,7 +5,7 @@ from html import escape
 from typing import Final, NamedTuple
 
 from levels.classroom.grading.edit_history import Signature
-from levels.classroom.grading.grader import Graded
+from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.results import Result
 from levels.classroom.identity import same_id

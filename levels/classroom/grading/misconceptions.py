@@ -7,7 +7,7 @@ from typing import Final, NamedTuple
 
 from engine.standing_orders.setup import Orders
 from levels.classroom.grading.failed_tries import UNDECIDED, FailedTry
-from levels.classroom.grading.grader import Attempt, Graded
+from levels.classroom.grading.graded import Attempt, Graded
 from levels.classroom.grading.homework import Homework
 from levels.classroom.identity import same_id
 from levels.classroom.roster import Roster

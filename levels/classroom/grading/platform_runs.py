@@ -6,7 +6,8 @@ from pathlib import Path
 from typing import Final
 
 from levels.classroom.grading.assigned_variants import read_table
-from levels.classroom.grading.grader import UNCHECKED, Graded, Grader
+from levels.classroom.grading.graded import Graded
+from levels.classroom.grading.grader import UNCHECKED, Grader
 from levels.classroom.grading.homework import Homework, homework_of
 from levels.classroom.grading.marks import Marks
 from levels.classroom.grading.submissions import Submission, find_submissions

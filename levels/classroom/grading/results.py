@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 
 from levels.classroom.grading.cells import Cell
 from levels.classroom.grading.decisions import Decisions
-from levels.classroom.grading.grader import Attempt
+from levels.classroom.grading.graded import Attempt
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.lateness import CLOCK, FLAG, LECTURER, UNKNOWN, Lateness, lateness
 from levels.classroom.grading.marks import Mark, Marks, _Entry, _fingerprints, _Person

@@ -9,7 +9,7 @@ from itertools import count as counting
 from statistics import median
 from typing import Final
 
-from levels.classroom.grading.grader import Graded
+from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.insights import _is_solved
 from levels.classroom.grading.results import Result

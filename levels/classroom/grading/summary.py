@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from levels.classroom.grading._downloads import parse_path
-from levels.classroom.grading.grader import Graded
+from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.lateness import CLOCK, FLAG, NO_SUBMISSION, UNKNOWN
 from levels.classroom.grading.ledger import Enrollment, Ledger

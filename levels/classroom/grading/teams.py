@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from levels.classroom.grading._downloads import parse_path, path_parts
 from levels.classroom.grading._owners import group_named, named_after
-from levels.classroom.grading.grader import Graded
+from levels.classroom.grading.graded import Graded
 from levels.classroom.identity import GROUP_WORDS, plain_words
 from levels.classroom.roster import Roster
 from levels.phrases import join_names

@@ -20,7 +20,8 @@ from pathlib import Path
 from time import monotonic
 from typing import Any, Final
 
-from levels.classroom.grading.grader import Graded, Grader
+from levels.classroom.grading.graded import Graded
+from levels.classroom.grading.grader import Grader
 from levels.classroom.grading.submissions import Submission
 from levels.io.sanitize import clean
 

@@ -15,7 +15,8 @@ from engine.standing_orders.stored import from_data, to_data
 from engine.standing_orders.syntax import CodeError
 from levels.classroom.export import best_attempt
 from levels.classroom.grading import workers
-from levels.classroom.grading.grader import Graded, Grader
+from levels.classroom.grading.graded import Graded
+from levels.classroom.grading.grader import Grader
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.submissions import Submission
 from levels.format.campaign import shipped

@@ -5,7 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from levels.classroom.grading.grader import Attempt, Graded, stars_text
+from levels.classroom.grading.attempt_result import stars_text
+from levels.classroom.grading.graded import Attempt, Graded
 from levels.classroom.grading.scores import scores_of
 from levels.classroom.grading.spreads import Spread, places, spread_section
 from levels.format.load import loads

@@ -10,7 +10,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from levels.classroom.grading.decisions import Decisions, _extension
-from levels.classroom.grading.grader import Attempt, Graded
+from levels.classroom.grading.graded import Attempt, Graded
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.marks import Marks
 from levels.classroom.grading.results import results_of

@@ -6,7 +6,8 @@ from json import dumps
 import pytest
 
 from levels.classroom.grading.edit_history import EditHistory, Signature
-from levels.classroom.grading.grader import Attempt, Graded, Grader
+from levels.classroom.grading.graded import Attempt, Graded
+from levels.classroom.grading.grader import Grader
 from levels.classroom.grading.homework import homework_of
 from levels.classroom.grading.matches import MIN_SIZE, match_section, matches_in
 from levels.classroom.grading.protocol_shape import shape_of

@@ -9,7 +9,8 @@ import pytest
 
 from levels.classroom.grading import workers
 from levels.classroom.grading.assigned_variants import ByKey
-from levels.classroom.grading.grader import Graded, Grader
+from levels.classroom.grading.graded import Graded
+from levels.classroom.grading.grader import Grader
 from levels.classroom.grading.homework import Homework, homework_of
 from levels.classroom.grading.submissions import Submission
 from levels.classroom.grading.workers import MEMORY, grade_all

@@ -1,0 +1,102 @@
+"""What grading finds out about a submission and each of its attempts."""
+
+from dataclasses import dataclass, field
+from typing import Literal
+
+from levels.classroom.grading._owners import Source
+from levels.classroom.grading.attempt_analysis import AttemptAnalysis
+from levels.classroom.grading.edit_history import Signature
+from levels.classroom.identity import Identifier
+from levels.session.stars import NightWin
+
+Verdict = Literal["ok", "other-student", "other-level", "edited", "unfinished", "missing", "unreadable"]
+
+
+@dataclass(frozen=True, slots=True)
+class Attempt:
+    """One attempt at a level.
+
+    Attributes:
+        verdict, reason: how it is judged, and why in a sentence.
+        solved, stars, moves: the result of the replay, and the number of moves.
+        counts: whether its result counts for the student.
+        right: how many answers are right, if this is an exam.
+        bet: whether the bet, or else the predictions, were right; None if none was made.
+        traits: values unique to this attempt: its random ID and its move times. Empty in old files.
+        began, seconds, help: when it began (UTC), how long it took, how often the oracle was asked. These
+            are unverified, and None or "" if the file lacks them.
+        course: its tries and losing moves, if requested.
+        player: the ID that determined its variant, which in a group or under blind marking is not the owner's.
+        fingerprint: a hash of its content, whichever file it is in.
+        stages: how many stages its level has; 0 unless it is from a pack of format 2 or later.
+        stage_stars, unaided: the stars after each stage that was won, and how many of those had the third star.
+        remarks: the clauses of `reason` that follow the number of stars.
+        version: the number of the earlier version of the homework that it is graded on; 0 for the current one.
+        overruled: the verdict that it would have without the earlier versions; "" if they played no part.
+        wins, hinted: see `Score`. `wins` is None unless the level was marked by night.
+        scores: if it is solved, the name and value of each score of its orders or protocols.
+        signatures: digests of its edits and protocols, if requested.
+    """
+
+    level: str
+    verdict: Verdict
+    reason: str
+    solved: bool = False
+    stars: int = 0
+    moves: int = 0
+    counts: bool = False
+    right: int | None = None
+    bet: bool | None = None
+    traits: tuple[str, ...] = ()
+    began: str = ""
+    seconds: int | None = None
+    help: int | None = None
+    course: AttemptAnalysis | None = None
+    player: str = ""
+    fingerprint: str = field(default="", compare=False)
+    stages: int = 0
+    stage_stars: tuple[int, ...] = ()
+    unaided: int = 0
+    remarks: tuple[str, ...] = field(default=(), compare=False)
+    version: int = 0
+    overruled: str = ""
+    wins: tuple[NightWin, ...] | None = None
+    hinted: frozenset[int] = frozenset()
+    scores: tuple[tuple[str, int], ...] = ()
+    signatures: tuple[Signature, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Graded:
+    """A submission after its attempts were replayed.
+
+    Attributes:
+        student: the ID of its student; "" if nobody is named.
+        source: what identified the student.
+        problem: why some or all of it is unreadable; "" otherwise.
+        late: whether the learning platform marks it as late.
+        time, submitted: see `Submission`.
+        others: how many attempts are at levels that are not part of the homework.
+        foreign: see `Submission`.
+        teammates: the other members, if a group submitted it.
+        account: the Canvas or Moodle account it came from, if known.
+        doubt: why its owner, or one of its owners, could not be identified.
+        unknown_player: an ID in its attempts that is not in the roster.
+        other_pack: the pack its attempts are from, if that is not the one being graded.
+    """
+
+    file: str
+    student: str = ""
+    source: Source = ""
+    attempts: tuple[Attempt, ...] = ()
+    problem: str = ""
+    late: bool = False
+    time: tuple[int, ...] = ()
+    others: int = 0
+    foreign: bool = False
+    teammates: tuple[str, ...] = ()
+    account: Identifier | None = None
+    doubt: str = ""
+    unknown_player: str = ""
+    other_pack: str = ""
+    submitted: str = ""
