@@ -180,6 +180,12 @@ class Marks:
     def _points(self, attempt: Attempt) -> int | float:
         return self.homework.points_of(attempt) if attempt.counts else 0
 
+    def _may_beat(self, rejected: Attempt, chosen: Attempt) -> bool:
+        """An attempt that was not replayed may have every star. Nights earn points, whatever the stars."""
+        stars = 3 if rejected.verdict in ("unreadable", "other-level") else rejected.stars
+        by_night = rejected.wins is not None
+        return stars > chosen.stars or (by_night and self.homework.points_of(rejected) > self._points(chosen))
+
     # The rows.
 
     def rows(self) -> Iterator[Mark]:
@@ -205,10 +211,8 @@ class Marks:
             reason = f"files from the accounts {numbers} all match this student: check whose they are"
             yield Mark(person.id, name, "", "other-student", reason), None
         for attempt, graded, *_ in entries:
-            # A rejected attempt may beat the one that counts. If it was not replayed, it may have every star.
             chosen = levels[attempt.level].attempt
-            stars = 3 if attempt.verdict in ("unreadable", "other-level") else attempt.stars
-            if not attempt.counts and chosen.counts and stars > chosen.stars:
+            if not attempt.counts and chosen.counts and self._may_beat(attempt, chosen):
                 reason = f"an attempt at {attempt.level} was not counted: {attempt.reason}"
                 yield Mark(person.id, name, "", attempt.verdict, reason, file=graded.file), attempt
         others = [id for id in plays if id not in self.homework.expected]

@@ -9,6 +9,9 @@ import pytest
 from levels.classroom.assignment import assignment_of
 from levels.classroom.assignment_folder import AssignmentFolder
 from levels.classroom.export import write_submission
+from levels.classroom.grading.graded import Attempt, Graded
+from levels.classroom.grading.homework import homework_of
+from levels.classroom.grading.marks import Marks
 from levels.classroom.homework import select_homework
 from levels.classroom.pack import open_pack
 from levels.classroom.publishing import pack_file, public_pack
@@ -21,6 +24,7 @@ from levels.page.hints import hints_to_take
 from levels.player_data.home import Home
 from levels.session import moves
 from levels.session.opening import open_match
+from levels.session.stars import NightWin
 from levels.standing_orders.edits import edits
 from levels.tasks.orders import RUN
 from tests.levels.session.test_short_orders import make, write_solution
@@ -228,3 +232,14 @@ def test_the_campaign_marks_its_outlines():
 def test_mistakes_have_a_place_and_a_fix(course, more, format, message):
     with pytest.raises(LevelErrors, match=message):
         course.set(more, format)
+
+
+def test_a_rejected_attempt_with_more_points_but_no_more_stars_is_reported(course):
+    def attempt(verdict, *hinted):
+        wins = tuple(NightWin(stage, False, stage in hinted) for stage in (1, 2))
+        return Attempt("pay-once", verdict, "", True, 2, counts=verdict == "ok", wins=wins)
+
+    course.set()
+    marks = Marks(homework_of(course.week))
+    marks.add(0, Graded("ada.jsonl", "ada", attempts=(attempt("ok", 1, 2), attempt("other-student", 1))))
+    assert [row.verdict for row in marks.rows()] == ["other-student", "ok"]
