@@ -15,6 +15,7 @@ from engine.standing_orders.setup import Enemy, Orders, Setup
 from engine.standing_orders.syntax import CodeError
 from engine.standing_orders.typed.calm import calm_run
 from engine.standing_orders.typed.handler_runs import forget_handler_runs
+from engine.standing_orders.typed.machine import IN_PROTOCOL
 from engine.standing_orders.typed.renaming import is_renaming
 from engine.standing_orders.typed.rounds import verdict_in_rounds
 from engine.standing_orders.world import World
@@ -64,12 +65,23 @@ def judge_roughly(
 
     None if small searches cannot tell.
     """
+    if _may_fail_on_restart(weathers[0][0]):
+        return None
     trial = _Trial(weathers, orders, replace(limits, states=limits.states * STATE_FACTOR))
     forget_handler_runs()  # A class has thousands of protocols, and none comes back.
     try:
         return trial.rough()
     except CodeError:
         return None
+
+
+def _may_fail_on_restart(setup: Setup) -> bool:
+    """Whether the player's first values read a variable. An error in one costs every weather in `judge`."""
+    return any(
+        code.origin[:1] == (IN_PROTOCOL,) and not code.reads.isdisjoint(role.variables)
+        for role in setup.roles.values()
+        for code in role.variables.values()
+    )
 
 
 def _is_calm(setup: Setup) -> bool:
@@ -122,7 +134,7 @@ class _Trial:
         return passed, self._verdict(attack) if attack else found
 
     def rough(self) -> tuple[int, Verdict] | None:
-        """From the mildest weather up. Bounds end it, because within them `run` may not find every attack."""
+        """Starts with the mildest weather. Gives up at one with bounds, where `run` may miss an attack."""
         for number, weather in enumerate(self._weathers):
             if _is_calm(weather[0]):
                 if not (found := self._synchronous(weather)).holds:
@@ -131,9 +143,8 @@ class _Trial:
                 return None
             elif isinstance(attack := self._small_search(number), _Attack):
                 with (storm := self._storm(number, attack.input)).fresh_limits():
-                    return number, Verdict(
-                        False, self.states, storm.trace(storm.shrunk(attack.acts, rough=True))
-                    )
+                    trace = storm.trace(storm.shrunk(attack.acts, rough=True))
+                    return number, Verdict(False, self.states, trace)
                 return None
             elif attack is None:
                 return None

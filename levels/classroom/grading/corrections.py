@@ -49,7 +49,7 @@ class CorrectedGrader(Grader):
         for version, grader in enumerate(self._earlier, 1):
             old = grader.homework.level(level.id)
             if old is not None and not (old.digest == level.digest and _is_valid(current)):
-                grader.verdicts, grader.compares = self.verdicts, self.compares
+                grader.verdicts, grader.untimed, grader.compares = self.verdicts, self.untimed, self.compares
                 attempt = grader._judge_attempt(play, old, owners)
                 found.append(replace(attempt, version=version, overruled=current.verdict))
         # Only the version with the same wording can tell whose variant was played.

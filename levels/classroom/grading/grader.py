@@ -5,7 +5,7 @@ The result recorded in a file is only checked. What the moves actually do is wha
 
 import hashlib
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import AbstractContextManager, nullcontext
+from contextlib import AbstractContextManager, nullcontext, suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final
 
@@ -177,9 +177,11 @@ class Grader:
         edits = EditHistory() if self.compares and (played.has_nights or played.is_page) else None
 
         def watch(position: Position) -> None:
-            for each in (tries, edits):
-                if each is not None:
-                    each.watch(position)
+            # Only the report needs these, so no bug in them may cost a mark.
+            with suppress(Exception):
+                for each in (tries, edits):
+                    if each is not None:
+                        each.watch(position)
 
         try:
             form = self.homework.pack.under_own_rules(played) if header.deal and self.homework.pack else played
@@ -193,7 +195,9 @@ class Grader:
         attempt = with_result(attempt, replayed)
         if self.courses:
             attempt = replace(attempt, course=self._analysis(replayed.match, play.moves, tries))
-        attempt = replace(attempt, signatures=edits.signatures() if edits else ())
+        if edits:
+            with self.untimed():
+                attempt = replace(attempt, signatures=edits.signatures())
         owner = player_id(self.roster, header.student)
         attempt = replace(attempt, player=header.student if owner and self.given else student)
         if owner and student and same_id(owner) != same_id(student):

@@ -19,7 +19,7 @@ from levels.standing_orders.edits import edit_towards
 from tests.levels.classroom.grading.plays import shipped
 from tests.levels.classroom.grading.tries import submission, typed
 from tests.levels.page.samples import NAMES, page_for, text_of
-from tests.levels.page.treaty import COUNTS_COPIES, STARTER, WRITES_TOO_LATE
+from tests.levels.page.treaty import COUNTS_COPIES, PAGE, STARTER, WRITES_TOO_LATE
 
 HOMEWORK = Homework("all")
 COPY = "A process acts on a second copy of a letter"
@@ -93,8 +93,11 @@ def test_a_student_who_wins_the_night_got_past_the_mistake():
     assert [(each.students, each.stuck, each.example.orders) for each in found.mistakes] == [(2, 1, wrong)]
 
 
-def test_a_bug_in_the_analysis_costs_no_mark(monkeypatch):
-    monkeypatch.setattr("levels.classroom.grading.failed_tries.kind_of_mistake", lambda story: 1 / 0)
+@pytest.mark.parametrize(
+    "name", ["failed_tries.kind_of_mistake", "failed_tries.Tries.watch", "edit_history.EditHistory.watch"]
+)
+def test_a_bug_in_the_analysis_costs_no_mark(monkeypatch, name):
+    monkeypatch.setattr(f"levels.classroom.grading.{name}", lambda *_: 1 / 0)
     assert graded(typed("omar", RENAMED))[0].attempts[0].verdict == "unfinished"
 
 
@@ -107,6 +110,20 @@ def test_a_rough_ruling_passes_the_same_weathers(name):
         exact.verdict.holds,
         exact.scores,
     )
+
+
+def test_a_rough_ruling_does_not_miss_an_error_that_needs_a_crash():
+    text = "city, disk:\n    seen = 0\ncity, memory:\n    first = (1,)[seen]\n" + COUNTS_COPIES
+    text = text.replace("city, on start():\n", "city, on start():\n    seen = 1\n")
+    exact, rough = (rule(PAGE, tidied(text), rough=each) for each in (False, True))
+    assert exact.mistake.line == 4
+    assert (rough.passed, str(rough.mistake)) == (exact.passed, str(exact.mistake))
+
+
+def test_an_ordinary_mistake_needs_no_full_search(monkeypatch):
+    monkeypatch.setattr("levels.page.rulings._searched", {})
+    monkeypatch.setattr("levels.page.rulings.judge", lambda *_: 1 / 0)
+    assert rule(PAGE, tidied(COUNTS_COPIES), rough=True).verdict.attack
 
 
 class Slow(Grader):
