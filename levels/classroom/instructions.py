@@ -101,7 +101,7 @@ def _points(pack: Pack) -> str:
         lines += [_PAGES if any(level.is_page for level in pack.levels) else ""]
         if any(level.is_marked_by_night for level in pack.levels):
             lines += [_NIGHTS, _HALF if pack.move_hints else "", *_set_nights(pack)]
-        elif any(nights):
+        elif any(level.has_nights and not level.counts_tricks for level in pack.levels):
             lines += [_FREE_TRIES]
         if pack.format > 1:
             lines += [_SHARES.format(stage="stage or night" if any(nights) else "stage")]

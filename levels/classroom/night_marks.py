@@ -37,6 +37,8 @@ def night_problems(
         first, last = table.first, table.last or nights
         if not by_id[id].has_nights:
             yield Problem(path, f"{id} is not a level of cards, so it has no nights: remove this table", True)
+        elif by_id[id].counts_tricks:
+            yield Problem(path, f"{id} is an attack puzzle, not marked by night: remove this table", True)
         elif max(first, last) > nights:
             key = "first" if first > nights else "last"
             yield Problem((*path, key), f"{id} has {count(nights, 'night')}: write a number up to {nights}")

@@ -185,7 +185,7 @@ class Pack(campaign.Pack):
     def _for_play(self, level: Level) -> Level:
         level, dealer = level.as_homework(), self.id if self.format > 1 else ""
         if level.has_nights:
-            level = replace(level, counts_lines=self.format > 2)
+            level = replace(level, counts_lines=self.format > 2 and not level.counts_tricks)
         if self.format > 2:
             level = replace(level, hints=tuple(h for h in level.hints if not getattr(h, "outline", False)))
         if table := self.nights.get(level.id):

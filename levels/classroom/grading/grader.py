@@ -307,7 +307,7 @@ def _with_format_checked(attempt: Attempt, header: Header, played: Level, pack: 
         if pack.upgraded and header.pack == pack.id:
             return _with_remark(attempt, FORMAT_1)
         return _rejected(attempt, "other-level", "it was not played from this pack or from an assignment of it")
-    if pack.format > 2 and played.has_nights and header.rules < CARD_RULES:
+    if pack.format > 2 and played.has_nights and not played.counts_tricks and header.rules < CARD_RULES:
         if pack.upgraded:
             return _with_remark(attempt, FORMAT_2)
         reason = "it was played from a pack of format 2: to count it, write upgraded = true in pack.toml"

@@ -17,6 +17,7 @@ from levels.classroom.pack import open_pack
 from levels.classroom.publishing import pack_file, public_pack
 from levels.classroom.roster import read_roster
 from levels.format.campaign import shipped
+from levels.format.load import loads
 from levels.format.orders.stages import nights_of
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
@@ -29,6 +30,7 @@ from levels.standing_orders.edits import edits
 from levels.tasks.orders import RUN
 from tests.levels.session.test_short_orders import make, write_solution
 from tests.levels.stages import win
+from tests.levels.standing_orders.test_puzzles import FIRST, text_of
 from tests.soak import soak
 from tui.cli.entry import run
 
@@ -243,3 +245,16 @@ def test_a_rejected_attempt_with_more_points_but_no_more_stars_is_reported(cours
     marks = Marks(homework_of(course.week))
     marks.add(0, Graded("ada.jsonl", "ada", attempts=(attempt("ok", 1, 2), attempt("other-student", 1))))
     assert [row.verdict for row in marks.rows()] == ["other-student", "ok"]
+
+
+def test_an_attack_puzzle_is_marked_by_its_par(course):
+    text = text_of(*FIRST).replace("par = 1\n", "par = 0\n")
+    (course.week / f"{(id := loads(text).id)}.toml").write_text(text, "utf-8")
+    course.hand_out("", level=id)
+    session = course.start()
+    make(session, RUN)
+    make(session, "step 2: capture 0")
+    row = course.grade()
+    assert (row["verdict"], row["stars"], row["points"]) == ("ok", 2, 8)
+    with pytest.raises(LevelErrors, match="is an attack puzzle"):
+        course.set(f"[nights.{id}]\nweights = [1]", level=id)
