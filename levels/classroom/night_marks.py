@@ -65,15 +65,11 @@ class NightMark(NamedTuple):
 
     @property
     def text(self) -> str:
-        why = "not won"
-        if self.win:
-            why = "won"
-            why += (
-                "; a hint gave you a move: no third star, and half points"
-                if self.win.hinted
-                else " on your own"
-            )
-            why += "; no second star: shorter orders exist" * self.win.is_long
+        why = "won on your own" if self.win else "not won"
+        if self.win and self.win.hinted:
+            why = "won; a hint gave you a move: no third star, and half points"
+        if self.win and self.win.is_long:
+            why += "; no second star: shorter orders exist"
         points = f"{round(self.points, 2):g} of {round(self.maximum, 2):g}"
         return f"Night {self.number}, {self.title}: {points} ({why})"
 
@@ -90,11 +86,8 @@ def night_marks(
     weights = weights or [1] * len(stages)
     marks = []
     for stage, weight in zip(stages, weights, strict=True):
-        best, share = (
-            max((w for w in wins if w.stage == stage), key=earned, default=None),
-            weight / sum(weights),
-        )
-        title = level.stages[stage].title or ""
+        best = max((win for win in wins if win.stage == stage), key=earned, default=None)
+        share, title = weight / sum(weights), level.stages[stage].title or ""
         marks.append(NightMark(stage + 1, title, earned(best) * share, points(3) * share, best))
     return tuple(marks)
 

@@ -59,11 +59,6 @@ def edits(night: Night, orders: Orders) -> Iterator[Edit]:
             yield from (Edit("add", block, at, each) for at in range(len(lines) + 1) for each in offered)
 
 
-def replacements(night: Night, block: Block, at: int) -> list[Edit]:
-    """The lines that can be added in the place of one that has just been deleted."""
-    return [Edit("add", block, at, each) for each in night.offered(block)]
-
-
 def move_out(night: Night, orders: Orders, block: Block, at: int, upwards: bool) -> list[Edit]:
     """The edits, if any, that take a block's first or last line to the nearest block that it fits."""
     blocks = [each for each in night.headings if each in night.open][:: -1 if upwards else 1]

@@ -11,7 +11,7 @@ from levels.format.campaign import file_of
 from levels.format.load import load
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.certify import fails_again
-from levels.standing_orders.edits import edits, move_out, replacements
+from levels.standing_orders.edits import Edit, edits, move_out
 
 
 def tries(night, orders):
@@ -19,7 +19,7 @@ def tries(night, orders):
     for edit in edits(night, orders):
         yield edit.label, edit.applied_to(orders)
         if edit.kind == "delete":
-            for other in replacements(night, edit.block, edit.at):
+            for other in (Edit("add", edit.block, edit.at, line) for line in night.offered(edit.block)):
                 yield f"replace: {other.label}", other.applied_to(edit.applied_to(orders))
             for moved in (move_out(night, orders, edit.block, edit.at, upwards) for upwards in (True, False)):
                 if moved:

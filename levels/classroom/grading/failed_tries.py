@@ -83,7 +83,7 @@ class Tries:
 
     def watch(self, position: Position) -> None:
         task, now = position.turns.model, position.run.now
-        self.wins += position.status == "won" != self._status
+        self.wins += position.status == "won" and self._status != "won"
         self._status = position.status
         if isinstance(task, StandingOrders) and isinstance(now, OrdersState):
             night, has_failed = task.night, now.news in ("refuted", "unknown") and not now.error

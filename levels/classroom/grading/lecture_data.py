@@ -1,4 +1,4 @@
-"""The commonest mistakes as data inside the HTML report, so that `present` needs no other file.
+"""Stores the most common mistakes inside the HTML report, so that `present` needs no other file.
 
 It holds the levels, the typical orders and their runs, and no student's name or ID.
 """
@@ -7,12 +7,11 @@ import json
 import re
 from base64 import b64decode, b64encode
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import Any, Final
 
 from engine.standing_orders.setup import Block, Line, Orders
 from levels.classroom.grading.failed_tries import FailedTry
-from levels.classroom.grading.misconceptions import Mistake, NightMistakes
+from levels.classroom.grading.misconceptions import Mistake, NightMistakes, most_common
 from levels.format.load import loads
 from levels.io.file_errors import file_error, read_file
 from levels.io.sanitize import clean
@@ -28,15 +27,13 @@ _TAG: Final = '<meta name="strategikon-mistakes" content="{}">'
 
 def meta_tag(nights: Sequence[NightMistakes]) -> str:
     """The tag for the report's head; "" if there is no mistake."""
-    ranked = sorted((each for night in nights for each in night.mistakes), key=lambda each: -each.students)
-    chosen = set(map(id, ranked[:PRESENTED]))
-    shown = [replace(night, mistakes=tuple(m for m in night.mistakes if id(m) in chosen)) for night in nights]
+    chosen = most_common(nights, PRESENTED)
+    shown = [(night, own) for night in nights if (own := [each for where, each in chosen if where is night])]
     data = {
-        "levels": {each.level.id: toml_text(each.level.data) for each in shown if each.mistakes},
+        "levels": {night.level.id: toml_text(night.level.data) for night, _ in shown},
         "nights": [
-            [each.level.id, each.night, each.title, each.students, list(map(_data, each.mistakes))]
-            for each in shown
-            if each.mistakes
+            [night.level.id, night.night, night.title, night.students, list(map(_data, own))]
+            for night, own in shown
         ],
     }
     return _TAG.format(b64encode(json.dumps(data).encode()).decode()) if chosen else ""

@@ -64,7 +64,7 @@ class WrongOrders(NamedTuple):
 
 class _Rank(NamedTuple):
     is_outdated: bool
-    is_signed: bool
+    names_author: bool
     size: int
     text: str
 
@@ -84,7 +84,7 @@ class _Cause:
         rank = min(self.candidates, key=lambda each: (each[:2], -len(self.candidates[each][1]), each))
         typical = self.candidates[rank][0]
         example = None if rank.is_outdated else typical
-        return Mistake(typical.title, len(self.students), stuck, example, not rank.is_signed)
+        return Mistake(typical.title, len(self.students), stuck, example, not rank.names_author)
 
 
 @dataclass
@@ -126,8 +126,8 @@ class Misconceptions:
             for failed in tries.failed:
                 orders = failed.orders
                 text = orders if isinstance(orders, str) else repr(sorted(orders.blocks))
-                is_signed = isinstance(orders, str) and not names.isdisjoint(_words(text))
-                rank = _Rank(attempt.course.digest != level.play_digest, is_signed, failed.size, text)
+                names_author = isinstance(orders, str) and not names.isdisjoint(_words(text))
+                rank = _Rank(attempt.course.digest != level.play_digest, names_author, failed.size, text)
                 night.causes.setdefault(failed.cause, _Cause()).add(student, rank, failed)
             for failed in tries.failed[-1:]:
                 night.last[student] = max(night.last.get(student, ("", "")), (attempt.began, failed.cause))
@@ -144,6 +144,11 @@ class Misconceptions:
             undecided = sorted(night.causes.get(UNDECIDED, _Cause()).students)
             if level and causes:
                 yield NightMistakes(level, number, title, len(night.students), tuple(found), tuple(undecided))
+
+
+def most_common(nights: Iterable[NightMistakes], limit: int) -> list[tuple[NightMistakes, Mistake]]:
+    every = ((night, each) for night in nights for each in night.mistakes)
+    return sorted(every, key=lambda pair: -pair[1].students)[:limit]
 
 
 def _words(text: str) -> set[str]:

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from html import escape
 from typing import Final, NamedTuple
 
-from levels.classroom.grading.misconceptions import Mistake, NightMistakes
+from levels.classroom.grading.misconceptions import Mistake, NightMistakes, most_common
 from levels.classroom.grading.publishing import _first_few
 from levels.io.sanitize import clean
 from levels.phrases import count
@@ -60,11 +60,10 @@ def present_command(report: str) -> str:
 
 
 def mistakes_summary(nights: Sequence[NightMistakes], report: str) -> Iterator[str]:
-    every = [(night, each) for night in nights for each in night.mistakes]
-    for night, each in sorted(every, key=lambda pair: -pair[1].students)[:_IN_TERMINAL]:
+    for night, each in (common := most_common(nights, _IN_TERMINAL)):
         yield f"{place_of(night)}\n  {clean(each.title, _MAX_LINE).rstrip('.')}.\n  {shares(night, each)}"
     yield from (f"{place_of(night)}\n  {_undecided(night)}" for night in nights if night.undecided)
-    if every:
+    if common:
         yield f"To show the most common mistakes in a lecture: {present_command(report)}"
 
 

@@ -17,9 +17,8 @@ def scores_of(position: Position) -> Scores:
         return tuple(best.items())
     nights: dict[int, int] = {}
     for run in position.endings:
-        if isinstance(run.model, StandingOrders) and not (
-            run.model.night.impossible or run.model.night.attack_wins
-        ):
-            number, lines = run.model.night.number, run.model.night.length(run.now.orders)
-            nights[number] = min(lines, nights.get(number, lines))
+        night = run.model.night if isinstance(run.model, StandingOrders) else None
+        if night and not (night.impossible or night.attack_wins):
+            lines = night.length(run.now.orders)
+            nights[night.number] = min(lines, nights.get(night.number, lines))
     return (("lines", sum(nights.values())),) if nights else ()

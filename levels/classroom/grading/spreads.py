@@ -59,9 +59,9 @@ def spreads_of(homework: Homework, results: Sequence[Result], files: Iterable[Gr
     spreads = {("", 0, ""): Spread("Points", max(each.maximum for each in marked), totals)}
     for row in (row for each in marked for row in each.rows if _is_solved(row)):
         if attempt := attempts.get((row.file, row.level, row.began, row.moves)):
-            level = homework.title_of(row.level) + f" (earlier version {attempt.version})" * bool(
-                attempt.version
-            )
+            level = homework.title_of(row.level)
+            if attempt.version:
+                level += f" (earlier version {attempt.version})"
             for name, score in attempt.scores:
                 spread = spreads.setdefault((row.level, attempt.version, name), Spread(f"{level}, {name}"))
                 spread.values[row.student] = score

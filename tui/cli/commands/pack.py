@@ -114,10 +114,9 @@ def _format_warnings(pack: Pack, file: Path) -> Iterator[str]:
             f"If students have the old file, write format = {old.format} and upgraded = true there, "
             "and pack again"
         )
-    for id in (
-        id for id in pack.ids if id in old.ids and old.level(id).set_nights != pack.level(id).set_nights
-    ):
-        yield f"{name} now sets other nights of {id}: earlier attempts need `grade --earlier`"
+    for id in pack.ids:
+        if id in old.ids and old.level(id).set_nights != pack.level(id).set_nights:
+            yield f"{name} now sets other nights of {id}: earlier attempts need `grade --earlier`"
 
 
 def _is_packed(file: Path) -> bool:

@@ -118,10 +118,8 @@ def _direct_causes(run: Run, step: int) -> list[int]:
 
 def letters_under_way(run: Run, lesson: str) -> set[int]:
     """The numbers of the letters that come too late, if the text names their receiver and a word in them."""
-    words, step = (
-        set(re.findall(r"[A-Za-z]\w*", _text(run, lesson))),
-        run.explanation.step if run.explanation else None,
-    )
+    words = set(re.findall(r"[A-Za-z]\w*", _text(run, lesson)))
+    step = run.explanation.step if run.explanation else None
     heard = {each.envelope[1:] for each in run.journeys if each.ended is not None and not each.captured}
     late = [
         e
