@@ -39,7 +39,7 @@ class Entry:
         real: how it applies to real systems; may be "".
         after: the IDs of the levels that must be won before `theorem` and `real` are shown.
         or_after: the IDs of optional levels that together unlock them too.
-        once_after: `after` in an earlier release, if it named other levels. They still unlock them.
+        formerly_after: the levels that unlocked them in an earlier release, and still do.
         levels: the IDs of the levels that teach it.
         panels: the IDs of the related board panels.
     """
@@ -57,7 +57,7 @@ class Entry:
     papers: tuple[Paper, ...]
     panels: tuple[str, ...]
     or_after: tuple[str, ...] = ()
-    once_after: tuple[str, ...] = ()
+    formerly_after: tuple[str, ...] = ()
 
 
 @cache
@@ -90,7 +90,7 @@ def _entries(tables: dict[str, Any]) -> Iterator[Entry]:
                 tuple(known[key] for key in table.get("papers", ())),
                 tuple(table.get("panels", ())),
                 tuple(table.get("or_after", ())),
-                tuple(table.get("once_after", ())),
+                tuple(table.get("formerly_after", ())),
             )
 
 

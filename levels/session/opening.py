@@ -174,7 +174,7 @@ def recording_session(make: Callable[[Write], C], recorder: Recorder, moves: Seq
 
 EARLIER: Final = "This level has changed since you started. You are continuing the old version."
 
-OTHER_NIGHTS: Final = "This was played with other nights than the homework sets now."
+OTHER_NIGHTS: Final = "The homework now sets different nights from those that were played."
 
 END_STATES: Final = ("won", "over")
 """The states in which a result is recorded. Moves can still be undone."""

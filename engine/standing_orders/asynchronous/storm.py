@@ -40,7 +40,7 @@ PAUSE: Final = 3
 WITHOUT_GRAPH: Final = 20_000
 """The states that are left for a search if one process alone has too many. Such a search rarely ends."""
 ROUGH_WORK: Final = 10_000
-"""The acts to perform for a rough shrinking. Only a run that needs dozens of steps takes more."""
+"""The most acts that rough shrinking replays. Only a failure of dozens of steps needs more."""
 FIRST_PROBE: Final = 2_500
 PROBE_EVERY: Final = 500
 PROBE_RUNS: Final = 100

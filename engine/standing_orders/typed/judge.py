@@ -35,7 +35,7 @@ COLLECTED: Final = 5_000
 """After a search of this many states, its memory is freed before the next begins."""
 ROUGH_RUNS: Final = 25
 ROUGH_STATES: Final = 600
-"""The short runs of `judge_roughly`, and its limit on each search."""
+"""The number of short runs that `judge_roughly` tries, and its limit in states on each search."""
 
 
 class _Attack(NamedTuple):
@@ -68,7 +68,7 @@ def judge_roughly(
     if _may_fail_on_restart(weathers[0][0]):
         return None
     trial = _Trial(weathers, orders, replace(limits, states=limits.states * STATE_FACTOR))
-    forget_handler_runs()  # A class has thousands of protocols, and none comes back.
+    forget_handler_runs()  # A class has thousands of protocols, and none is judged twice.
     try:
         return trial.rough()
     except CodeError:

@@ -15,7 +15,7 @@ from levels.tasks.orders import OrdersState, StandingOrders
 from levels.tasks.page import PageState
 
 MAX_WINNERS: Final = 5
-"""Only the last so many winning protocols are compared."""
+"""How many of the latest winning protocols are compared."""
 
 
 class Signature(NamedTuple):
@@ -28,7 +28,7 @@ class Signature(NamedTuple):
 
 @dataclass
 class _Stage:
-    """`failed` has the versions that the player ran in vain, with no hint since the run before."""
+    """`failed` has the versions that were run and failed, with no hint since the run before."""
 
     first: Orders | str
     last: Orders | str

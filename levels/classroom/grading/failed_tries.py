@@ -21,7 +21,7 @@ from levels.tasks.orders import OrdersState, StandingOrders
 from levels.tasks.page import BlankPage, PageState
 
 MAX_TRIES: Final = 200
-"""Only the last so many different tries at a night are analyzed."""
+"""How many of the latest different tries at a night are analyzed."""
 UNDECIDED: Final = "Undecided: the search gave up, which is not a win"
 
 _COMMENT: Final = re.compile(

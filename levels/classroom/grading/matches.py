@@ -14,7 +14,7 @@ from levels.phrases import join_names
 MIN_SIZE: Final = {"history": 4, "protocol": 15}
 """Anything smaller is too easily the same by chance. See `Signature.size`."""
 COMMON: Final = 5
-"""What so many students or teams share is a common solution, unless it has twice the minimum size."""
+"""Work shared by this many students or teams is a common solution, unless it is twice the minimum size."""
 
 _WHAT: Final = {
     "history": "the same history of edits, with {} wrong turns",

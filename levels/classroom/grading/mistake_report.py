@@ -42,7 +42,7 @@ def place_of(night: NightMistakes) -> str:
 
 
 def percent(part: int, whole: int) -> str:
-    """Only nobody is 0%, and only everybody 100%."""
+    """Never rounds to 0% or 100% unless that is exact."""
     return f"{min(max(round(100 * part / whole), min(part, 1)), 100 - (part < whole))}%"
 
 
@@ -68,7 +68,7 @@ def mistakes_summary(nights: Sequence[NightMistakes], report: str) -> Iterator[s
 
 
 def _undecided(night: NightMistakes) -> str:
-    return f"The search gave up on some orders, which earn nothing, by: {_first_few(list(night.undecided))}"
+    return f"The search gave up on some orders by {_first_few(night.undecided)}. That does not count as a win."
 
 
 def mistakes_html(nights: Sequence[NightMistakes], describe: Describe, report: str) -> Iterator[str]:

@@ -72,8 +72,8 @@ def spreads_of(homework: Homework, results: Sequence[Result], files: Iterable[Gr
 def places(spreads: Sequence[Spread], files: Iterable[Graded]) -> dict[str, str]:
     """The end of each student's feedback, by ID.
 
-    It tells only roughly how many did better, out of everyone with a mark. A count of ties or of those who
-    have a score could give away everybody's result.
+    It says only roughly how many did better, out of everyone with a mark. Counting ties, or the students who
+    have a score, could reveal everybody's result.
     """
     marked = spreads[0].values if spreads else {}
     teams = {

@@ -116,7 +116,7 @@ def _format_warnings(pack: Pack, file: Path) -> Iterator[str]:
         )
     for id in pack.ids:
         if id in old.ids and old.level(id).set_nights != pack.level(id).set_nights:
-            yield f"{name} now sets other nights of {id}: earlier attempts need `grade --earlier`"
+            yield f"{name} now sets different nights of {id}: earlier attempts need `grade --earlier`"
 
 
 def _is_packed(file: Path) -> bool:

@@ -94,5 +94,5 @@ def test_endless_and_undecided_submissions_are_reported_and_cost_only_their_own_
     assert "checking one set of its orders took longer than 6 s" in page
     assert "2 solved it" in page
     for text in (page, capsys.readouterr().err):
-        assert "The search gave up on some orders, which earn nothing, by: bob" in text
+        assert "The search gave up on some orders by bob. That does not count as a win." in text
         assert "1 of 2 students (50%) made this mistake" in text
