@@ -107,7 +107,7 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
     attempts = {level.id: _best(level, replayed[level.id]) for level in pack.levels}
     started = [each for id, best in attempts.items() if best for each in _to_export(pack, best, replayed[id])]
     every = home.plays(outdated=True) if pack.format > 1 else {}
-    outdated = [each for level in pack.levels for each in _outdated(level, every)]
+    outdated = [each for level in pack.levels for each in _outdated(level, every, attempts[level.id])]
     started[:0] = outdated
     by_student = f" by {home.student}" if home.student else ""
     earlier = {play.header.level for play in (plays | every).values() if play.moves}
@@ -160,11 +160,20 @@ def _to_export(pack: Pack, best: Attempt, every: Sequence[Attempt]) -> Sequence[
     return [each for at, each in enumerate(every) if each in (best, richest) or at >= len(every) - MAX_ATTEMPTS]
 
 
-def _outdated(level: Level, plays: Mapping[Path, GameSummary]) -> Iterator[Attempt]:
-    """The best and the latest games at other versions of a level, which only `grade --earlier` can replay."""
+def _outdated(level: Level, plays: Mapping[Path, GameSummary], current: Attempt | None) -> Iterator[Attempt]:
+    """The best and the latest games at other versions of a level, unless the `current` one is as good.
+
+    Only `grade --earlier` can replay them, so they hold up the mark until the lecturer uses it.
+    """
     own = (file for file, play in plays.items() if play.header.level == level.id and play.moves)
     files = [file for file in own if plays[file].header.pack and mismatch_reason(plays[file].header, level)]
     best = max(files, key=lambda file: (plays[file].won, 0 if level.exam else plays[file].stars), default=None)
+    if (
+        current
+        and current.won
+        and not any(plays[file].won and plays[file].stars > current.stars for file in files)
+    ):
+        return
     for file in files:
         if file == best or file in files[-MAX_ATTEMPTS:]:
             with suppress(TranscriptError):

@@ -67,6 +67,17 @@ def test_work_on_the_earlier_version_is_exported_and_counts(supper, grade):
     assert pickle.loads(pickle.dumps(grader)).grade(submission) == grader.grade(submission)
 
 
+def test_a_win_of_the_corrected_version_needs_no_earlier_one(supper, grade):
+    for folder in ("old", "lab"):
+        Path(folder, "pack.toml").write_text(
+            'format = 3\nid = "lab"\ntitle = "Lab"\n[nights.supper]\nlast = 1\n'
+        )
+    supper("old", "add b 1")
+    code, _, summary = grade(supper("lab", "hint", "hint", "hint", "hint", "add b 1", "add b 2", "run"), "csv")
+    assert code == 0
+    assert "--earlier" not in summary
+
+
 def test_help_in_the_earlier_version_costs_nothing_in_the_corrected_one(supper, grade):
     supper("old", "hint", "hint", "hint", "add b 1")
     text = supper("lab", "add b 1", "add b 2", "run")["zoe.jsonl"]
