@@ -349,7 +349,8 @@ class PlainGame(Narrator):
             self.reset_panels()
             self.print_panels([panel for panel in board.panels if not panel.body.LOG])
         else:
-            self._help(board.panels if word == "help" else ())
+            level = match.step.position.origin.level
+            self._help(board.panels if word == "help" else (), listed=bool(level and level.has_nights))
 
     def _pick(self, match: Session, number: int, wanted: str) -> None:
         """Pick the choice with this number. `wanted` is the value in a range, or what to do with a letter."""
@@ -458,9 +459,13 @@ class PlainGame(Narrator):
                 else:
                     watching.play(moves.Redo())
 
-    def _help(self, panels: tuple[Panel, ...]) -> None:
-        self.say("Type the number of a choice, or a command.")
-        self.say(f"Commands: {WORDS}.")
+    def _help(self, panels: tuple[Panel, ...], *, listed: bool = False) -> None:
+        """With `listed`, the prompt has the commands, and most of the general ones do not apply."""
+        if listed:
+            self.say("Type one of the commands below. You can also type board or codex.")
+        else:
+            self.say("Type the number of a choice, or a command.")
+            self.say(f"Commands: {WORDS}.")
         for panel in panels:
             self.say(f"{panel.title}. {template(without_pointing(panel.help))}")
 
