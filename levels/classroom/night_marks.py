@@ -1,13 +1,13 @@
 """Marks for levels of cards in packs of format 3: which nights are set, and what each of them earns."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from difflib import get_close_matches
 from typing import Annotated, NamedTuple
 
 from pydantic import Field
 
 from levels.format.field_types import Table
 from levels.format.level import Level
-from levels.format.parameter_values import suggestion
 from levels.io.problems import Problem, join_words
 from levels.phrases import count
 from levels.session.stars import NightWin
@@ -30,7 +30,8 @@ def night_problems(
     for id, table in tables.items():
         path = ("nights", id)
         if id not in by_id:
-            advice = suggestion(id, list(by_id)) or ": add it to “order”, or remove this table"
+            near = get_close_matches(id, by_id, 1)
+            advice = f"; did you mean “{near[0]}”?" if near else ": add it to “order”, or remove this table"
             yield Problem(path, f"there is no level “{id}” in this pack{advice}", True)
             continue
         nights = len(by_id[id].stages)

@@ -314,7 +314,7 @@ def open_pack(path: str | os.PathLike[str]) -> Pack:
     lines = 'format = 3, id = "week-1" and title = "Week 1"'
     files = text_files(path, PACK_FILE, f"write one with the lines {lines}")
     source = source_of(files[PACK_FILE], f"{file}/{PACK_FILE}", dates=True)
-    tables = tables_of(PackTables, source, newest=3)
+    tables = tables_of(PackTables, source, newest=3, no_format="begin the file with format = 3")
     assignment = None
     if ASSIGNMENT_FILE in files:
         assignment = tables_of(Assignment, source_of(files[ASSIGNMENT_FILE], f"{file}/{ASSIGNMENT_FILE}"))

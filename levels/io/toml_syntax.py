@@ -60,6 +60,7 @@ _COMMENT_LINE: Final = re.compile(r"[ \t]*(;|%|--).*")
 _SENTENCE: Final = re.compile(r"[^\W\d][^\n#\"]*[^\s#\"](?=[ \t]*(?:#|\n|\Z))")
 _KEY_BEFORE: Final = re.compile(r"[ \t]*[\w.-]+[ \t]*=[ \t]*\Z")
 _ZERO: Final = re.compile(r"(?<![\w.])0[0-9]+(?![\w.])")
+_DECIMAL_COMMA: Final = re.compile(rf",[0-9]+{_END.pattern}")
 _QUOTES_INSIDE: Final = re.compile(
     r'[ \t]*[\w.-]+[ \t]*=[ \t]*"([^\n\\]*"[^\n\\]*)"[ \t]*(?:#[^\n"]*)?(?:\n|\Z)'
 )
@@ -244,6 +245,8 @@ def _repairs(text: str, at: int, parser_message: str) -> Iterator[tuple[int, int
         if comma:
             name = "comma" if comma[1] == "," else "semicolon"
             yield at, at + 1, " ", f"unexpected {name} at the end of this line: delete it"
+        elif text[at - 1 : at].isdigit() and _DECIMAL_COMMA.match(text, at):
+            yield at, at + 1, ".", "write a decimal point, not a comma; a list needs [brackets]"
         elif zero := _ZERO.match(text, at - 1):
             yield at - 1, at, "", f"write {int(zero[0])}, not {zero[0]}"
         elif (quoted := _QUOTES_INSIDE.match(text, text.rfind("\n", 0, at) + 1)) and not _SECOND_KEY.search(

@@ -186,10 +186,14 @@ def _show_of_report(file: str) -> "Show":
 def _show_of_level(name: str, home: "Home", pack: "Pack") -> "Show":
     from tui.view.hall.show import NothingToVoteOn, show_for
 
+    if name.lower().endswith((".csv", ".jsonl")):
+        raise CommandError("present takes a level, or the report that `grade --html` writes, not this file")
     if is_path(name, pack):
         homework = _homework(name, "")
         if not homework.single:
-            raise CommandError("present takes a single level file, not a pack")
+            raise CommandError(
+                "present takes a single level file, not a pack: give the ID or file of a level in it"
+            )
         level = homework.levels[0]
     else:
         level = _level(name, pack)

@@ -190,6 +190,7 @@ def test_a_file_that_windows_saved_in_utf_16_is_read(mark: bytes, encoding: str)
         ),
         ("a = yes", True, "2:5: write true, not yes"),
         ("a = [False]", [False], "2:6: write false, not False"),
+        ("a = 4,5", 4.5, "2:6: write a decimal point, not a comma; a list needs [brackets]"),
         ("a = 1,", 1, "2:6: unexpected comma at the end of this line: delete it"),
         ("a = 1 ;  # one", 1, "2:7: unexpected semicolon at the end of this line: delete it"),
         ("a = [0 3]", [0, 3], "2:7: a comma is missing between entries of a list"),
