@@ -140,8 +140,11 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
 
 
 def _told(pack: Pack, best: Attempt, every: Sequence[Attempt]) -> str:
-    """Stars do not show the points of a level that is marked by night."""
+    """Add the points where they are certain: in other levels, help in another attempt may cost a star."""
     richest, id = max(every, key=lambda each: _share(pack, each)), best.transcript.header.level
+    if pack.format > 2 and pack.level(id).is_page:
+        points = pack.points(best.stars, True) if best.won else _share(pack, richest)
+        return f"{best.told}, {points} of {pack.max_points_of(id)} points"
     if any(each.wins is None for each in every):
         return best.told
     return f"{richest.told}, {_share(pack, richest)} of {pack.max_points_of(id)} points"

@@ -6,14 +6,14 @@ from dataclasses import replace
 from engine.cached import cached_property
 from levels.classroom.grading.assigned_variants import ByKey
 from levels.classroom.grading.attempt_result import stars_text
-from levels.classroom.grading.graded import Attempt
+from levels.classroom.grading.graded import Attempt, Graded
 from levels.classroom.grading.grader import REWORDED, Grader
 from levels.classroom.grading.homework import Homework, homework_of
 from levels.classroom.grading.marks import Mark
 from levels.format.level import Level
 from levels.io.file_errors import file_error
 from levels.io.sanitize import clean
-from levels.phrases import join_names
+from levels.phrases import count, join_names
 from levels.player_data.transcript import Transcript
 
 
@@ -71,6 +71,12 @@ class CorrectedGrader(Grader):
 
 def _is_valid(attempt: Attempt) -> bool:
     return attempt.verdict in ("ok", "unfinished")
+
+
+def earlier_work_note(files: Sequence[Graded]) -> str:
+    """Say how much work the report's mistakes leave out; "" if none."""
+    old = sum(bool(attempt.version) for file in files for attempt in file.attempts)
+    return f"The report's mistakes leave out {count(old, 'attempt')} at an earlier version" if old else ""
 
 
 def correction_notes(homework: Homework, rows: Sequence[Mark]) -> Iterator[str]:

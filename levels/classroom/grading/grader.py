@@ -168,7 +168,7 @@ class Grader:
         exact = self._identify(level, header, student)
         found = exact or self._identify_reworded(level, header, student)
         if found is None:
-            changed = "this level differs from your copy: it was edited after it was assigned"
+            changed = "this level differs from your copy: one of the two was changed after it was assigned"
             if self._other_pack(play):
                 changed = f"this attempt is from the pack {header.pack}: pass that pack with --levels"
             return replace(attempt, verdict="other-level", reason=changed)

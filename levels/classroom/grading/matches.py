@@ -18,11 +18,12 @@ COMMON: Final = 5
 
 _WHAT: Final = {
     "history": "the same history of edits, with {} wrong turns",
-    "protocol": "the same protocol apart from its names, with {} statements that are not in the starter",
+    "protocol": "the same protocol if names are ignored, with {} statements that are not in the starter",
 }
 _CAUTION: Final = (
     "This is not evidence of cheating, and it changes no mark. Students may have worked together, used the "
-    "same source, or had the same idea. Teammates and short or common solutions are not listed."
+    "same source, or had the same idea. Short or common solutions are not listed, nor are students who "
+    "were graded as one team."
 )
 
 

@@ -76,9 +76,9 @@ def mistakes_html(nights: Sequence[NightMistakes], describe: Describe, report: s
         return
     yield "<section><h2>Mistakes</h2>"
     yield (
-        "<p>Failed orders, grouped by the cause of the run that breaks them. Shares are of the students who ran"
-        " orders in that night. A student never got past a mistake if it was their last one in a night that"
-        " they did not win.</p>"
+        "<p>Failed orders, grouped by the cause of the run that breaks them. Percentages are of the students"
+        " who ran orders in that night, and a team counts as one student. A student never got past a mistake"
+        " if it was their last one in a night that they did not win.</p>"
     )
     if any(night.mistakes for night in nights):
         command = _text(present_command(report))

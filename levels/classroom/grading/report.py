@@ -119,8 +119,9 @@ def _cell(mark: Mark | None) -> str:
     stars = f"{'★' * mark.stars}{'☆' * (3 - mark.stars)}" if mark.solved else "not solved"
     odd = f' <span class="odd">{mark.verdict}</span>' if mark.verdict in _VERDICTS else ""
     odd += f" <small>{_text(mark.decision)}</small>" if mark.decision else ""
+    points = f" <small>({mark.points:g} point{'s' * (mark.points != 1)})</small>"
     late = " <small>late</small>" if mark.late else ""
-    return f'<td class="mark" title="{_text(mark.reason)}">{stars}{odd}{late}</td>'
+    return f'<td class="mark" title="{_text(mark.reason)}">{stars}{points}{odd}{late}</td>'
 
 
 def _level(homework: Homework, level: Insight, picture: str | None) -> Iterator[str]:
@@ -133,8 +134,10 @@ def _level(homework: Homework, level: Insight, picture: str | None) -> Iterator[
     facts = [
         f"{len(level.solved)} solved it, {len(level.stuck)} did not, {len(level.missing)} submitted nothing."
     ]
-    if level.tries is not None:
-        facts.append(f"Median number of completed attempts in the submitted games: {level.tries:g}.")
+    played = homework.level(level.level)
+    # A failed run of orders or of a protocol does not end the game, so it is not counted as a try.
+    if level.tries is not None and not (played and (played.has_nights or played.is_page)):
+        facts.append(f"Median number of tries: {level.tries:g}.")
     if level.right + level.wrong:
         facts.append(f"{level.right} of {level.right + level.wrong} predicted correctly.")
     yield f"<p>{' '.join(facts)}</p>"

@@ -101,7 +101,7 @@ def spread_section(spreads: Sequence[Spread]) -> Iterator[str]:
         return
     yield "<section><h2>Scores</h2><p>Each bar counts students. Withheld marks are left out."
     if spreads[1:]:
-        yield "Scores other than points are of solved levels, and lower is better."
+        yield "A level's scores count only those who solved it, and lower is better."
     yield '</p><div class="spreads">'
     for spread in spreads:
         yield from _histogram(spread)

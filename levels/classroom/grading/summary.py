@@ -151,6 +151,17 @@ def outdated_worksheet_warning(enrollment: Enrollment, marks: Marks) -> str:
     return ""
 
 
+def missing_pack_warning(homework: Homework, files: Sequence[Graded]) -> str:
+    """Work on a pack of built-in levels is valid without the pack, but gets other points than it set."""
+    packs = sorted({clean(file.other_pack) for file in files if file.attempts and file.other_pack})
+    if homework.path is not None or not packs:
+        return ""
+    return (
+        f"Warning: work from the pack {_first_few(packs)} was graded without that pack's points and deadline. "
+        "To apply them, pass the pack with --levels"
+    )
+
+
 class Diagnosis:
     """Notices when most submissions fail in the same way, which points to a wrong or missing option."""
 

@@ -14,7 +14,7 @@ from levels.classroom.identity import GROUP_WORDS, plain_words
 from levels.classroom.roster import Roster
 from levels.phrases import join_names
 
-_FIX = "If they worked together, list them as one group in the roster's “group” column, and pass --teams"
+_FIX = "If they worked together, pass --teams. The roster's “group” column must have them in one group"
 
 
 def shared_with_groups(files: Sequence[Graded], roster: Roster) -> list[Graded]:

@@ -61,6 +61,9 @@ def test_work_on_the_earlier_version_is_exported_and_counts(supper, grade):
     assert (code, marks) == (0, ["1", "0", "0"])
     assert "--earlier" not in summary
     assert column("reason")[0] == "1 of 3 stages won; graded on an earlier version"
+    left_out = "mistakes leave out 1 attempt at an earlier version"
+    assert left_out in summary
+    assert left_out in Path("report").read_text("utf-8")
 
     grader = CorrectedGrader(replace(homework_of("lab"), earlier=(homework_of("old"),)))
     [submission] = find_submissions(["lab-zoe.jsonl"])

@@ -9,7 +9,12 @@ from typing import Any, Final, Literal, TextIO
 from levels.classroom.course_key import read_key
 from levels.classroom.grading.assigned_variants import ByKey, VariantLookup
 from levels.classroom.grading.autograders import Platform, write_autograder
-from levels.classroom.grading.corrections import CorrectedGrader, correction_notes, earlier_homework
+from levels.classroom.grading.corrections import (
+    CorrectedGrader,
+    correction_notes,
+    earlier_homework,
+    earlier_work_note,
+)
 from levels.classroom.grading.decisions import read_decisions
 from levels.classroom.grading.decisions_file import DecisionsFile
 from levels.classroom.grading.feedback import write_feedback
@@ -39,6 +44,7 @@ from levels.classroom.grading.summary import (
     lateness_warnings,
     ledger_summary,
     lock_warnings,
+    missing_pack_warning,
     needs_review,
     outdated_worksheet_warning,
 )
@@ -92,6 +98,7 @@ def grade(
     protect_files(feedback, "--feedback", (*inputs, decisions, html, output))
     require_outside(feedback, "--feedback", paths)
     require_outside(decisions, "--decisions", paths)
+    _refuse_packs(paths, levels)
     homework = homework_of(levels)
     homework = replace(homework, earlier=tuple(earlier_homework(path, homework) for path in earlier))
     per_day = 0 if late_penalty is None else points_per_day(late_penalty, homework)
@@ -140,7 +147,7 @@ def grade(
 
     if key is None and any(UNCHECKED in row.reason for row in rows):
         notes.append("these attempts are on variants: pass --key-file to check that each is the student's own")
-    notes += () if cause else correction_notes(homework, rows)
+    notes += () if cause else (*correction_notes(homework, rows), missing_pack_warning(homework, files))
     if output is not None or style != "text":
         notes += class_summary(homework, rows)
     if book is not None and enrollment is not None:
@@ -172,6 +179,9 @@ def grade(
         notes[:0] = mistakes_summary(nights, html)
         overview = [*match_section(homework, matches_in(files), results), *spread_section(spreads)]
         overview += mistakes_html(nights, example_text, html)
+        if left_out := earlier_work_note(files):
+            notes.append(left_out)
+            overview.append(f"<p>{left_out}.</p>")
         write_file(html, _report(homework, results, insights, given, draw, overview, meta_tag(nights)).encode())
     if output is None:
         out.write(text)
@@ -205,6 +215,14 @@ def autograder(
         for warning in publishing_warnings(files, students):
             print(f"Warning: {warning}", file=out)
     return 0
+
+
+def _refuse_packs(paths: Sequence[str], levels: str | None) -> None:
+    """With `--levels` and real submissions, a pack may be a student's wrong upload, which gets its own row."""
+    packs = [path for path in paths if path.lower().endswith(".pack")]
+    if packs and (levels is None or len(packs) == len(paths)):
+        usage = f"strategikon grade SUBMISSIONS --levels {clean(packs[0])}"
+        raise file_error(packs[0], f"this is the homework, not a submission: run {usage}")
 
 
 def _in_teams(roster: Roster | None) -> Roster:

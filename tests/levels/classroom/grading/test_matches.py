@@ -110,3 +110,5 @@ def test_a_match_names_the_students_as_text():
     html = "".join(match_section(homework_of(None), matches_in([submitted("<i>"), submitted("b", "c")]), ()))
     assert "<td>&lt;i&gt;, b and c</td>" in html
     assert "changes no mark" in html
+    # Members of a roster's group are listed, unless they share a submission.
+    assert "nor are students who were graded as one team" in html

@@ -180,7 +180,7 @@ def test_changed_levels_are_distinguished_from_other_weeks_levels(homework, rost
     digest = level(homework, "ada").play_digest
     found = row(graded(homework, roster, ("ada.jsonl", text.replace(digest, "0" * 64))))
     assert found.verdict == "other-level"
-    assert found.reason.startswith("this level differs from your copy")
+    assert found.reason.startswith("this level differs from your copy: one of the two was changed")
     other = play(level(homework, "ada"), "ada").replace("seven-tents", "eight-tents")
     first = graded(homework, roster, ("ada.jsonl", other))[0]
     assert (first.level, first.verdict) == ("", "other-level")
