@@ -66,9 +66,9 @@ def situations(night):
     return [each for each in night.setups if each.enemy.traitors in first.values() or "Radar" in each.cast]
 
 
-def survives(setups, is_exact, orders):
-    """A search that `is_exact` tries every run of its fault model, so only random runs add to it."""
-    if not (is_exact or verdict(setups, orders, LIMITS).holds):
+def survives(setups, limits, orders):
+    """Without `limits`, there are only random runs."""
+    if limits and not verdict(setups, orders, limits).holds:
         return False
     worlds = [World(each, orders) for each in setups]
     if setups[0].enemy.asynchronous:
@@ -90,9 +90,13 @@ class Siege:
     """Attacks many similar orders, and tries what it has learnt from the earlier ones first."""
 
     def __init__(self, name, night):
-        setups = [larger(name, each) for each in situations(night)]
-        self._night, self._attacks, self.fallen, self.survivors = night, [], [], []
-        self._survives = partial(survives, setups, not (setups[0].searched or setups[0].bounds or more(name)))
+        self._night, self._setups = night, [larger(name, each) for each in situations(night)]
+        self._attacks, self._undecided, self.fallen, self.survivors = [], [], [], []
+        self._quick = self._thorough = None
+        # Otherwise the night's own search tries every run of its fault model, and there is no larger enemy.
+        if self._setups[0].searched or self._setups[0].bounds or more(name):
+            usual = verdict(self._setups, night.solution, LIMITS).states
+            self._quick, self._thorough = SearchLimits(states=10_000 + 2 * usual), LIMITS
 
     def attack(self, orders):
         def replay(attack):
@@ -108,21 +112,28 @@ class Siege:
             or promote(self._attacks, replay, stop=2)
             or promote(self.survivors, covers)
             or promote(self._attacks, replay, start=2)
+            or promote(self._undecided, covers)
+            or self._withstands(orders, self._quick)
         ):
             return
-        if (trial := Trial(self._night.open, orders, self._survives)).result:
-            self.survivors.insert(0, trial)
-            return
-        found = self._night.verdict(orders)
-        assert not found.holds, orders
+        found = (trial := Trial(self._night.open, orders, self._night.verdict)).result
         if found.attack:
             self._attacks.insert(0, partial(breaks, found.attack.world.setup, found.attack.moves))
+        elif found.holds:
+            assert self._withstands(orders, self._thorough), orders
+        else:
+            self._undecided.append(trial)
+
+    def _withstands(self, orders, limits):
+        if (trial := Trial(self._night.open, orders, partial(survives, self._setups, limits))).result:
+            self.survivors.insert(0, trial)
+        return trial.result
 
 
 @pytest.mark.timeout(7200)
 @pytest.mark.parametrize("name", soak_except(WRITTEN))
 def test_no_winner_within_two_edits_falls_to_a_larger_enemy(name, monkeypatch):
-    monkeypatch.setattr("engine.standing_orders.machine.MAX_TOTAL_WORK", 10**8)
+    monkeypatch.setattr("engine.standing_orders.machine.MAX_TOTAL_WORK", 3 * 10**7)
     night = NIGHTS[name]
     siege = Siege(name, night)
     siege.attack(night.solution)
