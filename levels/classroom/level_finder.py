@@ -87,7 +87,7 @@ def _from_friend_code(path: str) -> Source | None:
     try:
         letters = find_letters(path)
         if isinstance(letters, OrdersCode):
-            from levels.standing_orders.orders_code import puzzle_text
+            from levels.page.protocol_code import puzzle_text
 
             return source_of(puzzle_text(letters).encode(), path)
     except FriendCodeError as damaged:

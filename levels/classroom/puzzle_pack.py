@@ -9,24 +9,31 @@ from levels.classroom.grading.misconceptions import WrongOrders
 from levels.classroom.pack import PACK_FILE
 from levels.format.orders.stages import nights_of
 from levels.io.toml_text import toml_text
+from levels.page.puzzle import typed_puzzle_file
 from levels.standing_orders.puzzle import NoPuzzleError, puzzle_file
 
 
 def puzzles_of(wrong: Iterable[WrongOrders], most: int) -> list[tuple[WrongOrders, dict[str, Any]]]:
     """The most common mistakes that make a puzzle, in their given order, each with its level file.
 
-    Cards have no text of a student's. A title does not name the mistake, which would give the attack away.
+    A title does not name the mistake, which would give the attack away.
     """
     found: dict[int, tuple[WrongOrders, dict[str, Any]]] = {}
     for place, each in sorted(enumerate(wrong), key=lambda pair: -pair[1].students):
-        if len(found) < most and not isinstance(each.orders, str):
-            night = nights_of(each.level)[each.night - 1]
+        if len(found) < most:
             with suppress(NoPuzzleError):
-                found[place] = each, puzzle_file(each.level, night, each.orders, "your class", "")
+                found[place] = each, _file_of(each)
     return [
         (each, {**file, "title": f"Puzzle {number}: {each.level.title}"[:60]})
         for number, (_, (each, file)) in enumerate(sorted(found.items()), 1)
     ]
+
+
+def _file_of(wrong: WrongOrders) -> dict[str, Any]:
+    level, orders = wrong.level, wrong.orders
+    if isinstance(orders, str):
+        return typed_puzzle_file(level, orders, "your class", level.title)
+    return puzzle_file(level, nights_of(level)[wrong.night - 1], orders, "your class", "")
 
 
 def pack_texts(homework: Homework, puzzles: Iterable[dict[str, Any]]) -> dict[str, str]:

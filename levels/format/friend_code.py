@@ -27,6 +27,8 @@ NONCE_RANGE: Final = 4096
 """The range of the random number that distinguishes games with identical messages."""
 MAX_TEXT_LENGTH: Final = 100_000
 """How many characters of a text are searched for a code."""
+MAX_PROTOCOL_BYTES: Final = 2_000
+"""The largest typed protocol in a code, compressed."""
 
 _ALPHABET: Final = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 _LOOKALIKES: Final = str.maketrans("OIL", "011")
@@ -34,7 +36,9 @@ _FIELD: Final = 32
 """One more than the largest number in a field. This leaves room to raise the limits above."""
 _GROUP: Final = 5
 _CHECK: Final = 5
-_LONGEST: Final = 2 + 32 * 32 + _CHECK
+_LONG: Final = "00"
+"""Comes before a length that needs three symbols instead of two."""
+_LONGEST: Final = 2 * MAX_PROTOCOL_BYTES
 _ID_SYMBOLS: Final = " -abcdefghijklmnopqrstuvwxyz0123456789"
 """A level's ID ends with the first of these."""
 _VERSIONS: Final = 2**16
@@ -93,7 +97,10 @@ class Reply:
 
 @dataclass(frozen=True, slots=True)
 class OrdersCode:
-    """Orders for a night of a built-in level. `levels.standing_orders.orders_code` packs their `lines`."""
+    """Orders for a night of a built-in level. `levels.standing_orders.orders_code` packs their `lines`.
+
+    A typed protocol is night 0.
+    """
 
     level: str
     version: int
@@ -160,7 +167,8 @@ def _after(symbols: str, word: str) -> Iterator[str]:
 
 def _encode(kind: str, content: int) -> str:
     digits = _digits(content)
-    body = _digits(len(digits), 2) + digits
+    length = _digits(len(digits), 2)
+    body = _LONG * (len(length) > 2) + length + digits
     body += _checksum(kind, body)
     return "-".join([kind, *(body[at : at + _GROUP] for at in range(0, len(body), _GROUP))])
 
@@ -168,13 +176,14 @@ def _encode(kind: str, content: int) -> str:
 def _decode(kind: str, symbols: str) -> int | None:
     """Decode the symbols after the prefix; None if the checksum does not match."""
     symbols = symbols.translate(_LOOKALIKES)
-    if len(symbols) < 2 or any(symbol not in _ALPHABET for symbol in symbols[:2]):
+    start = 5 if symbols.startswith(_LONG) else 2
+    if len(symbols) < start or any(symbol not in _ALPHABET for symbol in symbols[:start]):
         return None
-    end = 2 + _number(symbols[:2])
+    end = start + _number(symbols[:start])
     body, check = symbols[:end], symbols[end : end + _CHECK]
-    if end == 2 or any(symbol not in _ALPHABET for symbol in body) or check != _checksum(kind, body):
+    if end == start or check != _checksum(kind, body) or any(symbol not in _ALPHABET for symbol in body):
         return None
-    return _number(body[2:])
+    return _number(body[start:])
 
 
 def _checksum(kind: str, body: str) -> str:

@@ -352,7 +352,7 @@ class Level:
     @property
     def has_nights(self) -> bool:
         """Whether it is a level of standing orders, whose stages are `[[night]]` tables."""
-        return "night" in self.data
+        return bool(self.data.get("night"))
 
     @property
     def counts_tricks(self) -> bool:
@@ -362,7 +362,7 @@ class Level:
     @property
     def is_page(self) -> bool:
         """Whether it is a blank page, on which the player types a protocol."""
-        return "page" in self.data
+        return "page" in self.data and not self.has_nights
 
     @property
     def free_nudges(self) -> bool:

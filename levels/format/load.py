@@ -49,7 +49,7 @@ def level_in(source: Source) -> Level:
     if is_scenario(source) and not source.syntax_problems:
         message = f"this is a scenario, not a level: `strategikon new NAME --like {source.file}` converts it"
         raise file_error(source.file, message)
-    if "night" in source.data:
+    if "night" in source.data and "page" not in source.data:
         # Imported late: most levels need no interpreter.
         from levels.format.orders.stages import orders_level
 

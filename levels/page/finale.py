@@ -7,9 +7,10 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.standing_orders.state import Move
 from engine.standing_orders.trace import Trace
 from engine.standing_orders.typed.calm import calm_run
+from engine.standing_orders.typed.forgery import situations
 from engine.standing_orders.typed.rounds import verdict_in_rounds
 from engine.standing_orders.world import World
-from levels.page.rulings import Ruling, situations
+from levels.page.rulings import Ruling
 from levels.page.story import DEATH, Story
 from levels.stage.job_limits import run_search
 

@@ -2,6 +2,7 @@
 
 import ast
 import hashlib
+import re
 from dataclasses import dataclass, replace
 from functools import lru_cache
 from itertools import chain
@@ -15,7 +16,7 @@ from engine.standing_orders.stored import from_data, to_data
 from engine.standing_orders.syntax import CodeError
 from engine.standing_orders.trace import Trace
 from engine.standing_orders.typed.calm import Cost, calm_run, cost_of
-from engine.standing_orders.typed.forgery import possible_letters
+from engine.standing_orders.typed.forgery import situations
 from engine.standing_orders.typed.judge import judge, judge_roughly
 from engine.standing_orders.typed.outline import MAX_CHARACTERS
 from engine.standing_orders.typed.program import Program, program_of
@@ -30,6 +31,11 @@ from levels.stage.turns import Stopped
 from levels.standing_orders.text.file import read_text, text_of
 
 MAX_CACHED: Final = 256
+
+_COMMENT: Final = re.compile(
+    r"""(?ms)^[ ]*(?P<quotes>"{3}|'{3}).*?(?P=quotes)"""
+    r"""|(?P<text>"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*')|#[^\n]*"""
+)
 
 _searched: dict[str, Any] = {}
 """The results of this process's own searches, as data."""
@@ -110,6 +116,17 @@ def tidied(text: str) -> str:
     return cleaned(text)[: MAX_CHARACTERS + 1]
 
 
+def without_comments(text: str) -> str:
+    """Remove comments and the text of docstrings, where students write their names."""
+
+    def kept(found: re.Match[str]) -> str:
+        if quotes := found["quotes"]:
+            return found[0].partition(quotes)[0] + quotes + "\n" * found[0].count("\n") + quotes
+        return found["text"] or ""
+
+    return "\n".join(line.rstrip() for line in _COMMENT.sub(kept, text).rstrip().split("\n"))
+
+
 @lru_cache(maxsize=16)
 def read(page: Page, text: str) -> Program:
     """Raises `CodeError`."""
@@ -161,12 +178,6 @@ def rule_file(page: Page, file: str, limits: SearchLimits = DEFAULT_LIMITS) -> R
     if error := ruling.error:
         raise text.error(error.line, str(error))
     return ruling
-
-
-def situations(program: Program, setups: tuple[Setup, ...]) -> list[Setup]:
-    found = list(map(program.within, setups))
-    forged = possible_letters(found, program.orders) if any(each.enemy.traitors for each in found) else ()
-    return [replace(each, forged=forged) for each in found]
 
 
 def _judged(

@@ -15,8 +15,7 @@ from engine.standing_orders.setup import ERROR, START, Block, Role
 from engine.standing_orders.state import Envelope, Reaction
 from engine.standing_orders.trace import Trace
 from engine.standing_orders.typed.machine import Effect, TypedMachine
-from engine.standing_orders.typed.program import Program
-from engine.standing_orders.values import brief
+from engine.standing_orders.typed.program import Program, calls_in
 from engine.standing_orders.world import JAM
 
 DEATH: Final = "death"
@@ -210,13 +209,7 @@ class Story:
         return {name: value for name, value in last.items() if after[name] != value}
 
     def done(self, process: int, values: Mapping[str, Any], only_last: bool = False) -> list[str]:
-        """The deeds that these variables record, as calls."""
-        deeds = self.role(process).deeds
-        calls = ((name, each) for name in deeds for each in values.get(name, ())[-1 if only_last else 0 :])
-        return [
-            f"{name}({brief(each)})" if len(deeds[name].fields) == 1 else name + brief(each, is_key=True)
-            for name, each in calls
-        ]
+        return calls_in(self.role(process), values, only_last)
 
     def deeds(self, scene: Scene) -> list[str]:
         return [

@@ -1,5 +1,9 @@
-"""Dares a friend to break the orders on the board."""
+"""Dares a friend to break the orders on the board, or a typed protocol."""
 
+from levels.format.level import Level
+from levels.page.protocol_code import code_of_text
+from levels.page.puzzle import why_no_puzzle
+from levels.page.rulings import Ruling
 from levels.session.fooled import FriendMessage
 from levels.session.move_rules import Refused
 from levels.session.position import Position
@@ -28,4 +32,20 @@ def dare(position: Position) -> FriendMessage:
         raise Refused(f"You cannot dare a friend: {error}.") from None
     return FriendMessage(
         "orders", code.line, "These orders work as long as nobody interferes. Can you break them?"
+    )
+
+
+def may_dare_with(level: Level, ruling: Ruling) -> bool:
+    """Like `may_dare`, for a protocol on a blank page."""
+    return not why_no_puzzle(ruling) and is_built_in(level)
+
+
+def dare_with(level: Level, text: str) -> FriendMessage:
+    """Like `dare`, for a protocol on a blank page."""
+    try:
+        line = code_of_text(level, text).line
+    except NoPuzzleError as error:
+        raise Refused(f"You cannot dare a friend: {error}.") from None
+    return FriendMessage(
+        "protocol", line, "This protocol works as long as nobody interferes. Can you break it?"
     )

@@ -34,8 +34,9 @@ from levels.tasks.inbox import Inbox
 LETTERS_FILE: Final = "letters-for-a-friend"
 ANSWER_FILE: Final = "answer-for-a-friend"
 ORDERS_FILE: Final = "orders-for-a-friend"
+PROTOCOL_FILE: Final = "protocol-for-a-friend"
 
-Kind = Literal["letters", "answer", "result", "orders"]
+Kind = Literal["letters", "answer", "result", "orders", "protocol"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +44,7 @@ class FriendMessage:
     """A message to send to a friend.
 
     Attributes:
-        kind: the letters of a fooled general, the answer to such letters, the result of a day, or orders.
+        kind: the letters of a fooled general, the answer to such letters, the result of a day, or a dare.
         line: the friend code or result, as one line.
         told: a one-sentence description.
     """
@@ -60,7 +61,9 @@ class FriendMessage:
 
     def save(self) -> str:
         """Write a new file in the current folder and return its name, or raise `OSError`. Never overwrites."""
-        stem = {"letters": LETTERS_FILE, "orders": ORDERS_FILE}.get(self.kind, ANSWER_FILE)
+        stem = {"letters": LETTERS_FILE, "orders": ORDERS_FILE, "protocol": PROTOCOL_FILE}.get(
+            self.kind, ANSWER_FILE
+        )
         for number in count(1):
             name = f"{stem}{'' if number == 1 else f'-{number}'}.txt"
             try:
@@ -164,7 +167,7 @@ def open_sent(name: str, home: Home) -> Level | tuple[str, ...] | None:
         if isinstance(found, Reply):
             return describe_reply(found, home)
         if isinstance(found, OrdersCode):
-            from levels.standing_orders.orders_code import puzzle_text
+            from levels.page.protocol_code import puzzle_text
 
             return loads(puzzle_text(found))
         return loads(letters_text(found))

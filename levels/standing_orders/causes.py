@@ -11,7 +11,7 @@ from engine.standing_orders.state import Cut
 from engine.standing_orders.trace import Trace
 from levels.format.orders.night import Night
 from levels.phrases import number_word
-from levels.standing_orders.journeys import Journey, journeys_of, reactions_of
+from levels.standing_orders.journeys import Journey, journeys_of, reactions_of, statements_of
 
 MAX_FACTS: Final = 3
 
@@ -59,6 +59,8 @@ class _Facts:
 
     def _lines(self, step: int) -> list[str]:
         """The quoted lines of the block that runs in a step."""
+        if typed := self._night.typed:
+            return statements_of(typed.program, self._trace, step)
         reaction = self._reactions[step]
         assert reaction is not None
         block = Block(self._machine.role_ids[reaction.process], reaction.event)

@@ -8,7 +8,8 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.standing_orders.search import STATE_FACTOR, Verdict
 from engine.standing_orders.setup import Orders
 from engine.standing_orders.syntax import CodeError
-from engine.standing_orders.trace import Trace, play
+from engine.standing_orders.trace import Trace
+from engine.standing_orders.typed.calm import board_run
 from engine.standing_orders.world import World
 from levels.format.orders.night import Night
 from levels.format.orders.reader import problem_of
@@ -74,7 +75,7 @@ def _problems(night: Night, last_night: Orders, limits: SearchLimits) -> Iterato
     if night.impossible:
         yield from _impossibility_problems(night, judged, attacks)
     elif night.attack_wins:
-        if solved.attack and (calm := play(solved.attack.world)).failure:
+        if solved.attack and (calm := board_run(solved.attack.world)).failure:
             yield Refutation(("attack_wins",), "the orders fail without any trick: change the goals", run=calm)
         elif solved.attack and night.par and (par := par_of(solved.attack)) != night.par:
             keys = par and f"write par = {par.tricks} and proven = {str(par.proven).lower()}"
@@ -109,7 +110,7 @@ def fails_again(orders: Orders, attacks: list[Trace]) -> bool:
         if (key := (attack.world.setup, attack.moves)) not in tried:
             tried.add(key)
             world = world_of(attack.world.setup)
-            if play(world, possible_part(world, attack.moves)).failure:
+            if board_run(world, possible_part(world, attack.moves)).failure:
                 attacks.insert(0, attacks.pop(at))
                 return True
     return False

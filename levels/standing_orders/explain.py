@@ -8,9 +8,10 @@ from functools import cache
 from typing import Any, Final
 
 from engine.events import Send
+from engine.grammar import full_stop
 from engine.standing_orders.interpreter import Meter, Record, evaluate, fill
 from engine.standing_orders.machine import machine_of
-from engine.standing_orders.setup import Block, Line
+from engine.standing_orders.setup import ERROR, Block, Line
 from engine.standing_orders.syntax import Code, CodeError
 from engine.standing_orders.trace import IDLE, Trace, play
 from engine.standing_orders.world import JAM, World
@@ -78,6 +79,9 @@ def diagnose(night: Night, trace: Trace) -> Explanation:
         IDLE: f"Nothing was lost or late, yet all work stops until the {night.words.timer} runs out.",
         NEAR_MISS: "",
     }
+    if night.typed and goal == ERROR:
+        number, message = names[str(item)].fields[ERROR]
+        built_in[ERROR] = f"{item}'s code stops at line {number}: {full_stop(message)}"
     consequence = built_in[goal] if goal in built_in else fill(night.consequences[goal], names, meter)
     for diagnosis in (each for each in night.diagnoses if goal in each.goals):
         for step in reversed(steps):
@@ -135,7 +139,8 @@ def _computed(night: Night, trace: Trace, consequence: str) -> Explanation:
     main = min(facts, key=lambda each: each.line is None)
     named = tuple(dict.fromkeys(step for each in facts for step in (each.step, *each.others)))
     block = _block_behind(trace, main.step)
-    line = main.line if block and main.line is not None and alters_run(trace, block, main.line) else None
+    line = None if night.typed else main.line
+    line = line if block and line is not None and alters_run(trace, block, line) else None
     card = trace.world.orders[block][line].card if block and line is not None else ""
     used = (
         move for move, state in zip(trace.moves, trace.states, strict=False) if trace.world.tricks(state, move)

@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from engine.events import Send
 from engine.standing_orders.state import ON_ROAD, Envelope, Reaction
 from engine.standing_orders.trace import Trace
+from engine.standing_orders.typed.machine import TypedMachine
+from engine.standing_orders.typed.program import Program
 
 
 @dataclass
@@ -36,6 +38,23 @@ def reactions_of(trace: Trace) -> tuple[Reaction | None, ...]:
     steps = zip(trace.states, trace.moves, strict=False)
     whole = ((trace.world.reaction(state, move), move) for state, move in steps)
     return tuple(each and each.until(move.crash) for each, move in whole)
+
+
+def statements_of(program: Program, trace: Trace, step: int) -> list[str]:
+    """The statements of a typed protocol between which a crash can come in a step, each in different words."""
+    world, state, texts = trace.world, trace.states[step], program.text.split("\n")
+    machine, reaction = world.machine, world.reaction(state, trace.moves[step])
+    assert isinstance(machine, TypedMachine)
+    assert reaction is not None
+    process, event, envelope, _ = reaction
+    given = machine.fields_of(envelope.sender, envelope.letter) if envelope else {}
+    given["round"] = min(state.round, world.setup.rounds)
+    lines = [each.line for each in machine.effects(process, world.variables(state)[process], event, given)[1]]
+    return [
+        f"line {line}{f' (time {lines[: at + 1].count(line)})' * (lines.count(line) > 1)}, "
+        f"“{texts[line - 1].strip()}”"
+        for at, line in enumerate(lines)
+    ]
 
 
 def journeys_of(trace: Trace, reactions: Sequence[Reaction | None]) -> tuple[Journey, ...]:

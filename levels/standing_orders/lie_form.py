@@ -6,7 +6,7 @@ from typing import Any, Final, NamedTuple
 from engine.grammar import upper
 from engine.standing_orders.setup import SEALS
 from engine.standing_orders.trace import Trace
-from engine.standing_orders.values import text_of
+from engine.standing_orders.values import brief, text_of
 from levels.format.orders.night import Night
 from levels.standing_orders.tricks import Trick
 
@@ -87,6 +87,8 @@ class LieForm:
     def _text(self, key: str, value: Any) -> str:
         if key in (_FROM, _TO):
             return self._night.name(value)
+        if self._night.typed:
+            return brief(value)
         if key == SEALS and isinstance(value, tuple):
             return "".join(text_of(each)[:1] for each in value) or "none"
         return text_of(value) or "nothing"

@@ -12,6 +12,8 @@ from levels.format.orders.stages import nights_of
 from levels.io.toml_text import toml_text
 from levels.standing_orders.puzzle import NoPuzzleError, puzzle_file, puzzle_par
 
+OWN_LEVEL = "a code works only for a built-in level, which your friend's game has too"
+
 
 def _versions(id_: str) -> Iterator[Level]:
     """A level of the campaign, and then its earlier versions."""
@@ -29,7 +31,7 @@ def is_built_in(level: Level) -> bool:
 def code_of(level: Level, night: Night, orders: Orders) -> OrdersCode:
     """Raises `NoPuzzleError`, or `Stopped` if the search is cancelled."""
     if not (night.attack_wins or is_built_in(level)):
-        raise NoPuzzleError("a code works only for a built-in level, which your friend's game has too")
+        raise NoPuzzleError(OWN_LEVEL)
     puzzle_par(night, orders)
     lines = 0
     for block in reversed(night.open):
@@ -54,11 +56,17 @@ def _orders_in(number: int, night: Night) -> Orders | None:
     return None if number else orders
 
 
-def puzzle_text(code: OrdersCode) -> str:
-    """The level file for a code. Raises `FriendCodeError`, or `Stopped` if the search is cancelled."""
+def level_of(code: OrdersCode) -> Level:
+    """Raises `FriendCodeError`."""
     versions = (each for each in _versions(code.level) if code.version_of(each.play_digest) == code.version)
     if (level := next(versions, None)) is None:
         raise FriendCodeError("this code is for a level that your game lacks: you both need the same release")
+    return level
+
+
+def puzzle_text(code: OrdersCode) -> str:
+    """The level file for a code. Raises `FriendCodeError`, or `Stopped` if the search is cancelled."""
+    level = level_of(code)
     night = next((each for each in nights_of(level) if each.number == code.night), None)
     if night is None or (orders := _orders_in(code.lines, night)) is None:
         raise FriendCodeError("this code has orders that no game could have sent")

@@ -8,7 +8,8 @@ from engine.oracle.question import SearchLimits
 from engine.standing_orders.setup import ANY
 from engine.standing_orders.simplest import SimplestSearch
 from engine.standing_orders.syntax import CodeError
-from engine.standing_orders.trace import Trace, play
+from engine.standing_orders.trace import Trace
+from engine.standing_orders.typed.calm import board_run
 from engine.standing_orders.world import World
 from levels.format.orders.night import Par
 from levels.stage.job_limits import run_search
@@ -48,7 +49,7 @@ def _by_hand(attack: Trace) -> int | None:
 
     On the board, a run goes on calmly after the last trick, while the enemy can keep choosing for ever.
     """
-    trace = play(attack.world)
+    trace = board_run(attack.world)
     for _ in range(2 * len(attack.moves)):
         if trace.failure or (trick := trick_towards(attack, trace)) is None or trick not in tricks(trace):
             break

@@ -4,6 +4,8 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from engine.standing_orders.interpreter import Meter, evaluate, fill, items_of
+from engine.standing_orders.typed.program import Program, calls_in
+from engine.standing_orders.values import brief
 from levels.format.orders.night import Figure, Night
 
 
@@ -28,6 +30,8 @@ def portraits(night: Night, cast: Mapping[str, str], names: Mapping[str, Any]) -
         portrait = Portrait(night.name(process), process)
         if process in names["traitors"]:
             portrait = portrait._replace(notes=("traitor",))
+        elif night.typed:
+            portrait = portrait._replace(notes=_typed_notes(night.typed.program, role, names[process].fields))
         elif role in by_role:
             portrait = _described(portrait, by_role[role], {**names, "it": names[process]}, meter)
         found.append(portrait)
@@ -39,6 +43,13 @@ def portraits(night: Night, cast: Mapping[str, str], names: Mapping[str, Any]) -
                 _described(Portrait(fill(figure.name, known, meter), None, item), figure, known, meter)
             )
     return tuple(found)
+
+
+def _typed_notes(program: Program, role: str, values: Mapping[str, Any]) -> tuple[str, ...]:
+    """A process's deeds, its inputs, and its own variables."""
+    own = program.roles[role]
+    shown = (*(name for name in own.knows if name in own.inputs), *program.variables[role])
+    return *calls_in(own, values), *(f"{name}={brief(values[name])}" for name in shown)
 
 
 def _described(portrait: Portrait, figure: Figure, names: Mapping[str, Any], meter: Meter) -> Portrait:

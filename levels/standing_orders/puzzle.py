@@ -6,7 +6,8 @@ from typing import Any, Final
 
 from engine.standing_orders.setup import Orders
 from engine.standing_orders.syntax import CodeError
-from engine.standing_orders.trace import IDLE, play
+from engine.standing_orders.trace import IDLE
+from engine.standing_orders.typed.calm import board_run
 from engine.standing_orders.world import JAM, World
 from levels.format.level import Level
 from levels.format.orders.night import Night, Par
@@ -27,7 +28,7 @@ class NoPuzzleError(Exception):
 def survive_calm(night: Night, orders: Orders) -> bool:
     """Whether orders work in every situation, as long as nobody interferes."""
     try:
-        return not any(play(World(setup, orders)).failure for setup in night.all_setups)
+        return not any(board_run(World(setup, orders)).failure for setup in night.all_setups)
     except CodeError:
         return False
 
@@ -38,6 +39,11 @@ def puzzle_par(night: Night, orders: Orders) -> Par:
         raise NoPuzzleError("tonight's orders are already a puzzle")
     if not survive_calm(night, orders):
         raise NoPuzzleError("these orders fail even if nobody interferes")
+    return attack_par(night, orders)
+
+
+def attack_par(night: Night, orders: Orders) -> Par:
+    """The same for orders that are known to work in calm weather."""
     verdict = verdicts_of(night)(orders)
     if verdict.holds:
         raise NoPuzzleError("these orders hold, so there is no attack to find")
@@ -62,17 +68,12 @@ def puzzle_file(level: Level, night: Night, orders: Orders, origin: str, title: 
         {**each, "goal": [goal for goal in each["goal"] if goal in goals]} for each in data.get("diagnosis", ())
     )
     story = f"These orders come from {origin}. They work as long as nobody interferes."
-    lesson = "A test without faults would have passed these orders. A protocol must survive every run."
+    head = puzzle_head(level, digest, title, f"From “{level.title}”, night {night.number}.", "these orders")
     return {
-        "format": 2,
-        "id": f"break-{level.id[:24].rstrip('-')}-{digest[:8]}",
-        "title": title[:60],
-        "idea": "One failing run refutes a protocol, however many other runs succeed.",
-        "theorem": "Testing can show the presence of bugs, but never their absence (Dijkstra).",
+        **head,
         "to_self": data["format"] > 1,
         "absent": sorted(_people(level) - {name for each in night.setups for name in each.cast}),
         **{key: data[key] for key in _COPIED if key in data},
-        "text": {"before": f"From “{level.title}”, night {night.number}.", "won": lesson},
         "cards": data["cards"] | {id_: card for each in earlier for id_, card in each.get("cards", {}).items()},
         "diagnosis": [each for each in diagnoses if each["goal"]],
         "night": [
@@ -85,7 +86,7 @@ def puzzle_file(level: Level, night: Night, orders: Orders, origin: str, title: 
                 "attack": "Make them fail."
                 if night.impossible
                 else f"Make them miss their goal: “{night.goal}”.",
-                "lesson": lesson,
+                "lesson": head["text"]["won"],
                 "attack_wins": True,
                 "par": par.tricks,
                 "proven": par.proven,
@@ -93,6 +94,18 @@ def puzzle_file(level: Level, night: Night, orders: Orders, origin: str, title: 
                 "given": given,
             }
         ],
+    }
+
+
+def puzzle_head(level: Level, digest: str, title: str, before: str, what: str) -> dict[str, Any]:
+    lesson = f"A test without faults would have passed {what}. A protocol must survive every run."
+    return {
+        "format": 2,
+        "id": f"break-{level.id[:24].rstrip('-')}-{digest[:8]}",
+        "title": title[:60],
+        "idea": "One failing run refutes a protocol, however many other runs succeed.",
+        "theorem": "Testing can show the presence of bugs, but never their absence (Dijkstra).",
+        "text": {"before": before, "won": lesson},
     }
 
 

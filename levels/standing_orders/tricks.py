@@ -11,12 +11,14 @@ from engine.standing_orders.plans import planned
 from engine.standing_orders.setup import Block, Enemy
 from engine.standing_orders.state import ON_ROAD, Cut, Move, State
 from engine.standing_orders.syntax import CodeError
-from engine.standing_orders.trace import Trace, calm_move, play
+from engine.standing_orders.trace import Trace, calm_move
+from engine.standing_orders.typed.calm import board_run
 from engine.standing_orders.world import World
 from levels.format.orders.faults import bounds_text
 from levels.format.orders.night import Night
 from levels.format.orders.tables import Words
 from levels.phrases import count
+from levels.standing_orders.journeys import statements_of
 
 _FEW_NUMBERS: Final = 9
 """The most lies that are listed one by one, if they differ only in a number."""
@@ -36,7 +38,7 @@ class Trick(NamedTuple):
     @property
     def kind(self) -> str:
         """ "crash", "capture", "delay" if something else comes first, "copy" or "lie"."""
-        if self.move.crash is not None:
+        if self.move.crash is not None or self.move.kind == "kill":
             return "crash"
         return self.move.kind if self.move.kind in ("capture", "copy", "lie") else "delay"
 
@@ -46,10 +48,10 @@ class Trick(NamedTuple):
         moves = [*trace.moves[: self.at], self.move]
         if "lie" in (self.move.kind, trace.moves[self.at].kind):
             later = _lies_from(trace, self.at + (self.move.kind != "lie"))
-            return _with_lies(play(trace.world, moves), self.at + 1, later)
+            return _with_lies(board_run(trace.world, moves), self.at + 1, later)
         if (old.road, old.timers, old.agenda) == (new.road, new.timers, new.agenda):
-            return play(trace.world, possible_part(trace.world, [*moves, *trace.moves[self.at + 1 :]]))
-        return _with_letter_tricks(play(trace.world, moves), self.at + 1, trace)
+            return board_run(trace.world, possible_part(trace.world, [*moves, *trace.moves[self.at + 1 :]]))
+        return _with_letter_tricks(board_run(trace.world, moves), self.at + 1, trace)
 
     def takes_back(self, trace: Trace) -> bool:
         """Whether this only removes a lie from the run."""
@@ -60,6 +62,8 @@ class Trick(NamedTuple):
         world, state, move = trace.world, trace.states[self.at], self.move
         if self.takes_back(trace):
             return "Take back this lie"
+        if move.kind == "kill":
+            return f"Stop {night.name(world.machine.names[move.subject])} for good"
         letters = [_letter_text(night, world, number) for number in state.road]
         if (reaction := world.reaction(state, move)) is None:
             verb = {"capture": "Capture", "hold": "Hold back", "copy": "Keep a copy of"}.get(move.kind)
@@ -74,6 +78,8 @@ class Trick(NamedTuple):
                 when = f"in line {int(move.crash)}, after {count(move.crash.letters, 'letter')}"
             elif not move.crash and reaction.envelope:
                 when = "while opening the letter, which is then lost"
+            elif move.crash < len(reaction.lines) and night.typed:
+                when = f"before {statements_of(night.typed.program, trace, self.at)[move.crash]}"
             elif move.crash < len(reaction.lines):
                 when = f"before line {move.crash + 1}, “{night.text(lines[move.crash])}”"
             return f"Make {who} {night.words.crash} {when}"
@@ -85,6 +91,7 @@ class Trick(NamedTuple):
         if move.kind == "release":
             return f"Release {_letter_text(night, world, state.held[move.subject])}"
         if move.kind == "timeout":
+            letters = ["all letters"] if night.typed and letters[1:] else letters
             held = f"Hold {join_names(list(dict.fromkeys(letters)))} back until" if letters else "Wait until"
             return f"{held} {who}'s {night.words.timer} runs out"
         if move.kind == "deliver" and move.subject:
@@ -121,7 +128,7 @@ def _with_lies(trace: Trace, start: int, lies: Sequence[tuple[tuple[int, int], i
             if _moment(trace, at) >= moment or (trace.moves[at].kind, state.round) == ("bell", moment[0]):
                 for move in world.moves(state):
                     if move.kind == "lie" and world.lies(state)[move.subject] == envelope:
-                        trace, start = play(world, [*trace.moves[:at], move]), at + 1
+                        trace, start = board_run(world, [*trace.moves[:at], move]), at + 1
                 break
     return trace
 
@@ -138,7 +145,7 @@ def _with_letter_tricks(trace: Trace, start: int, old: Trace) -> Trace:
                 and now.road[0] == state.road[move.subject]
                 and again in old.world.moves(now)
             ):
-                trace, start = play(old.world, [*trace.moves[:at], again]), at + 1
+                trace, start = board_run(old.world, [*trace.moves[:at], again]), at + 1
                 break
     return trace
 
@@ -318,7 +325,7 @@ def powers_used(trace: Trace) -> Enemy:
         reorders=any(move.kind in ON_ROAD and move.subject for move in moves),
         crashes=last.crashes,
         lies=last.lies,
-        asynchronous=any(move.kind == "copy" for move in moves),
+        asynchronous=any(move.kind in ("copy", "kill") for move in moves),
     )
 
 

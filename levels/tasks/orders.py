@@ -17,7 +17,8 @@ from engine.run import Run
 from engine.standing_orders.search import STATE_FACTOR
 from engine.standing_orders.setup import Orders
 from engine.standing_orders.syntax import CodeError
-from engine.standing_orders.trace import Trace, play
+from engine.standing_orders.trace import Trace
+from engine.standing_orders.typed.calm import board_run
 from levels.format.level import Hint as AuthoredHint
 from levels.format.level import Stage, StageTables
 from levels.format.orders.night import Night, Par
@@ -141,7 +142,9 @@ class StandingOrders(Task[OrdersState]):
             return OrdersState("won", now.orders, now.trace)
         if verdict.attack is None:
             return replace(now, phase="writing", news="unknown", error=str(verdict.error or ""))
-        if (now.phase == "invited" or night.attack_wins) and not (calm := play(verdict.attack.world)).failure:
+        if (now.phase == "invited" or night.attack_wins) and not (
+            calm := board_run(verdict.attack.world)
+        ).failure:
             untouched = now.phase == "attacking" and now.trace and now.trace.moves == calm.moves
             return OrdersState("attacking", now.orders, calm, "untouched" if untouched else "")
         if night.attack_wins or self.is_exhausted(now):

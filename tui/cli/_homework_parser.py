@@ -187,7 +187,7 @@ def puzzles(submissions: tuple[str, ...], **options: Any) -> int:
     """Turn a class's wrong orders into attack puzzles.
 
     SUBMISSIONS are as for `grade`. DIR gets a level for each of the most common mistakes, without any
-    student's name, and a pack.toml for `strategikon pack DIR`.
+    student's ID or comments, and a pack.toml for `strategikon pack DIR`.
     """
     from tui.cli.commands.puzzles import write_puzzles
 

@@ -9,7 +9,6 @@ import os
 import sys
 from collections.abc import Sequence
 from contextlib import suppress
-from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tui.cli.common import CommandError, no_terminal, open_home, prepare_terminal, run_app
@@ -69,7 +68,7 @@ def open_game(
         return 0
     if watch:
         return _watch(scenario or name, home, pack, plain)
-    if scenario is not None or (is_path(name, pack) and Path(name or "").is_file()):
+    if scenario is not None or (is_path(name, pack) and os.path.isfile(name or "")):
         from levels.format.scenario_file import kind_of
 
         # Go by the file's content, whether or not --scenario was used.
@@ -133,7 +132,7 @@ def present(
 
     home, pack = open_home(), packs.shipped()
     is_report = not pack.has(name) and _is_report(name)
-    is_file = not is_report and is_path(name, pack) and Path(name).is_file()
+    is_file = not is_report and is_path(name, pack) and os.path.isfile(name)
     if name in ready_made.IDS or (is_file and kind_of(name) == "scenario"):
         if phones or address is not None or port is not None:
             raise CommandError("a cluster has no vote: omit --phones, --address and --port")
@@ -170,7 +169,7 @@ def present(
 def _is_report(name: str) -> bool:
     """`grade --html` takes any file name."""
     with suppress(OSError, ValueError):
-        if Path(name).is_file():
+        if os.path.isfile(name):
             with open(name, "rb") as file:
                 return file.read(9).lower() == b"<!doctype" or name.endswith(".html")
     return name.endswith(".html")
@@ -233,7 +232,7 @@ def play_today(*, plain: bool = False, student: str = "") -> int:
 
 def _watch(file: str | None, home: "Home", pack: "Pack", plain: bool) -> int:
     """Play a file, reloading it whenever it is saved."""
-    if file is None or (pack.has(file) and not Path(file).is_file()):
+    if file is None or (pack.has(file) and not os.path.isfile(file)):
         raise CommandError("--watch needs a level or scenario file, for example: play my-level.toml --watch")
     if plain or no_terminal():
         raise CommandError(
@@ -277,7 +276,7 @@ def is_path(name: str | None, pack: "Pack") -> bool:
     """Whether a name refers to a file or folder, rather than a level ID."""
     if name is None or pack.has(name) or name == "lesson":
         return False
-    return name.endswith((".toml", ".pack", ".assignment")) or os.sep in name or Path(name).exists()
+    return name.endswith((".toml", ".pack", ".assignment")) or os.sep in name or os.path.exists(name)
 
 
 def open_friend_code(name: str, home: "Home") -> "Level | tuple[str, ...] | None":

@@ -405,6 +405,9 @@ COMMANDS: tuple[Command, ...] = (
     Command("edit-here", ("enter",), "edit here", "Edit the code of this step",
             "Returns to the editor, at the selected step's code. In a finale, says why it fails.",
             "Orders", ("page-run",), rank=2),
+    Command("dare-protocol", ("f",), "dare a friend", "Dare a friend to break the protocol",
+            "Creates a line to share, if your protocol fails only against the enemy. Your friend must find the "
+            "attack.", "Orders", ("page-run",), rank=82),
     # Presentations. Slide remotes send page up and page down.
     Command("onward", ("enter", "right", "space", "pagedown"), "continue", "Continue",
             "Goes to the next page, or to the next number. Up and down choose a number.", "The game",

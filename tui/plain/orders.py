@@ -52,7 +52,9 @@ class OrdersCommands:
     def words(self) -> str:
         copies = self._now.phase == "attacking" and self._night.setups[0].enemy.asynchronous
         lies = any(isinstance(each, Trick) and each.kind == "lie" for each in self._actions)
-        others = ", ".join(_ALWAYS) + f", {_DARE} (a friend)" * may_dare(self._position)
+        others = ", ".join(_PAGES if self._night.typed else _ALWAYS) + f", {_DARE} (a friend)" * may_dare(
+            self._position
+        )
         return _COMMANDS.get(self._now.phase, "") + "copy N, " * copies + "lie N, " * lies + others
 
     def knows(self, answer: str) -> bool:
@@ -95,6 +97,8 @@ class OrdersCommands:
         from levels.war_room.orders_cluster import known_attack, open_cluster
         from tui.plain.cluster import PlainOrdersCluster
 
+        if self._night.typed:
+            raise Refused("A typed protocol cannot run in the live cluster.")
         attack = known_attack(self._position)
         steps = [each.text for each in step_lines(Run(self._night, attack))] if attack else []
         with suppress(Ended):

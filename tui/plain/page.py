@@ -14,6 +14,7 @@ from levels.page.rulings import Ruling
 from levels.page.story import Story
 from levels.player_data.home import Home
 from levels.session import moves
+from levels.session.dares import dare_with, may_dare_with
 from levels.session.move_rules import Refused
 from levels.session.position import Step
 from levels.session.session import Session
@@ -65,13 +66,14 @@ class PlainPage:
                 console.say(str(refused))
 
     def _commands(self) -> dict[str, Callable[[], object]]:
-        is_won = bool(self._match.run.now.winners)
+        is_won, last = bool(self._match.run.now.winners), self._match.run.now.last
         every: dict[str, tuple[object, Callable[[], object]]] = {
             "run": (True, lambda: None),
             "edit": (self._draft, self._edit),
             "show": (True, self._show),
             "hint": (self._level.hints_for(0), self._hint),
             "protocols": (self._draft, self._open_saved),
+            "dare": (last and may_dare_with(self._level, last), self._dare),
             "finale": (is_won and self._page.finale, self._finale),
             "next": (is_won, lambda: None),
         }
@@ -105,6 +107,11 @@ class PlainPage:
         if ruling.verdict.holds:
             earned = sum(each.earned for each in self._match.stars)
             self._console.say(f"{self._level.text.won} You have {earned} of 3 stars.")
+
+    def _dare(self) -> None:
+        line = dare_with(self._level, self._match.run.now.last.text).line
+        self._console.say("Can a friend find the run that breaks your protocol? Send them this line:")
+        self._console.line(line)
 
     def _hint(self) -> None:
         hints = self._level.hints_for(0)

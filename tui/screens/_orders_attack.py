@@ -99,6 +99,8 @@ class Attacking(OrdersMode):
             keys["delay"] = "hold back"
         elif self._longer_hold:
             keys["delay"] = "hold longer"
+        if {each.move.kind for each in self._tricks("crash")} == {"kill"}:
+            keys["interrupt"] = "stop for good"
         if self._releases:
             keys["cycle"] = "release here"
         if self._take_back:

@@ -63,7 +63,7 @@ class Editing(OrdersMode):
     def labels(self) -> dict[str, str]:
         scene, words = self._scene, self._scene.night.words
         if scene.now.phase == "invited":
-            return {"act": f"be {words.enemy}", "up": "select"}
+            return {"act": f"be {words.enemy}"} | ({} if scene.night.typed else {"up": "select"})
         if self._task.is_exhausted(scene.now):
             return {"act": "see why", "up": "select" if self._line else "step through"}
         if self._line is None:

@@ -95,7 +95,7 @@ class OrdersKeys(OrdersMode):
         """The unavailable commands, given those of an ordinary board."""
         useful = {*self._labels(), *["add-line"] * self._editing.at_end_of_block}
         useful |= {"dare"} if may_dare(self._screen.match.step.position) else set()
-        return (usual | _OWN | {"dare"}) - useful
+        return (usual | _OWN | {"dare", *["go-live"] * bool(self._scene.night.typed)}) - useful
 
     # Commands.
 
@@ -109,6 +109,8 @@ class OrdersKeys(OrdersMode):
             screen.say("The orders of a puzzle cannot be saved as a file.", "gold")
         elif id == "save-orders":
             self._save()
+        elif id == "go-live" and self._scene.night.typed:
+            screen.say("A typed protocol cannot run in the live cluster.", "gold")
         elif id == "go-live":
             self._go_live()
         elif id == "dare":
@@ -146,7 +148,10 @@ class OrdersKeys(OrdersMode):
         assert isinstance(code, Prose)
         glyphs = self._screen.game.glyphs
         lines = [Content.styled(spell(each.text, glyphs), _STYLES.get(each.tone, "")) for each in code.lines]
-        self._screen.app.push_screen(CodeNotice(lines, self._screen.action_command))
+        if self._scene.night.typed:
+            self._screen.app.push_screen(Notice("The protocol", lines).add_class("-code"))
+        else:
+            self._screen.app.push_screen(CodeNotice(lines, self._screen.action_command))
 
     def _save(self) -> None:
         level, scene = self._screen.match.level, self._scene

@@ -29,7 +29,7 @@ from tui.screens.campaign_list import recommended
 from tui.screens.dialogs import Notice
 from tui.screens.menu import Menu
 from tui.screens.page_dialogs import Briefing, Next, Victory, sections_text
-from tui.screens.page_run import FinaleScreen, RunScreen
+from tui.screens.page_run import FailureScreen, FinaleScreen, RunScreen
 from tui.screens.worker import Wait, Worker
 from tui.view.campaign.cards import card_of
 from tui.view.page.results import amounts, headline, open_records, saved_texts, title_line
@@ -205,7 +205,7 @@ class PageScreen(GameScreen):
         last = self._now.last
         assert last is not None
         if last.verdict.attack:
-            self._show_run(RunScreen(last, last.verdict.attack, f"{last.weather.title}: your protocol fails"))
+            self._show_run(FailureScreen(self._level, last, last.verdict.attack))
         else:
             self.game.finished.add(self._level.id)
             self.app.push_screen(Victory(self.match, last, self._is_finale_due), partial(self._go_on, last))

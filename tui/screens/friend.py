@@ -39,7 +39,10 @@ class ToFriend(Notice):
             written = f"Could not save the file: {reason(error)}. The line is enough."
         line = Content.styled(sent.line, "$gold bold")
         copied = f"Copied to the clipboard, if your {'browser' if IN_BROWSER else 'terminal'} allows it."
-        self._lines = (_INSTRUCTIONS[sent.kind], "", line, "", *filter(None, (copied, written)))
+        where: tuple[str | Content, ...] = (copied, written) if written else (copied,)
+        # A protocol's line can fill the screen.
+        rest: tuple[str | Content, ...] = (*where, "", line) if sent.kind == "protocol" else (line, "", *where)
+        self._lines = (_INSTRUCTIONS[sent.kind], "", *rest)
         yield from super().compose()
 
     def on_mount(self) -> None:
@@ -51,6 +54,7 @@ _TITLES = {
     "answer": "Your answer",
     "result": "Your result",
     "orders": "Break my orders",
+    "protocol": "Break my protocol",
 }
 _INSTRUCTIONS = {
     "letters": "Send a friend this line. They will see only the letters of the general you fooled. Can they "
@@ -59,6 +63,8 @@ _INSTRUCTIONS = {
     "answer": "Send this line back. Your friend's game knows who really lied.",
     "orders": "Send a friend this line. They will see your orders, but not the run that breaks them. Can they "
     "find it?",
+    "protocol": "Send a friend the line below. They will see your code without its comments, but not the "
+    "run that breaks it. Can they find it?",
 }
 
 

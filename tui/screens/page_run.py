@@ -6,14 +6,19 @@ from textual import events
 from textual.app import ComposeResult
 
 from engine.standing_orders.trace import Trace
+from levels.format.level import Level
 from levels.page.explain import Narrator
 from levels.page.finale import with_death, worse_moment
 from levels.page.rulings import Ruling
 from levels.page.story import DEATH, Scene, Story
+from levels.session.dares import dare_with, may_dare_with
+from levels.session.move_rules import Refused
 from tui.input.keymap import bindings
 from tui.screens.base import END_DISTANCE, GameScreen
 from tui.screens.dialogs import Notice
+from tui.screens.friend import ToFriend
 from tui.screens.window import ClosesOnce
+from tui.screens.worker import Wait, Worker
 from tui.view.page import run
 from tui.view.page.report import steps
 from tui.view.page.results import title_line
@@ -73,9 +78,10 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         self.show_keys()
 
     def inactive_commands(self) -> set[str]:
-        return {"stop-process"}
+        return {"stop-process", "dare-protocol"}
 
-    unsupported_commands = inactive_commands
+    def unsupported_commands(self) -> set[str]:
+        return self.inactive_commands()
 
     def footer_keys(self) -> list[tuple[str, str]]:
         return [("up down", "step"), *super().footer_keys()]
@@ -129,8 +135,39 @@ class RunScreen(GameScreen, ClosesOnce[None]):
     def do_stop_process(self) -> None:
         self.announce("You can stop a process only in the finale, after a win.")
 
+    def do_dare_protocol(self) -> None:
+        self.announce("You can dare a friend only with a protocol that fails in one of the weathers.")
+
     def do_close_run(self) -> None:
         self.dismiss(None)
+
+
+class FailureScreen(RunScreen):
+    """The enemy's attack on the player's protocol."""
+
+    def __init__(self, level: Level, ruling: Ruling, trace: Trace) -> None:
+        super().__init__(ruling, trace, f"{ruling.weather.title}: your protocol fails")
+        self._level, self._worker, self._may_dare = level, Worker(self), may_dare_with(level, ruling)
+
+    def inactive_commands(self) -> set[str]:
+        return {"stop-process"} if self._may_dare else super().inactive_commands()
+
+    def do_dare_protocol(self) -> None:
+        self._worker.start(
+            lambda _: dare_with(self._level, self._ruling.text),
+            lambda message: self.app.push_screen(ToFriend(message)),
+            Wait("Making the puzzle", has_count=False),
+            self._refused,
+        )
+
+    def _refused(self, error: Exception) -> None:
+        if not isinstance(error, Refused):
+            raise error
+        self.announce(str(error))
+
+    def do_close_run(self) -> None:
+        if not self._worker.interrupt():
+            super().do_close_run()
 
 
 class FinaleScreen(RunScreen):
@@ -151,7 +188,7 @@ class FinaleScreen(RunScreen):
         return self.narrator.story.trace is self._first
 
     def inactive_commands(self) -> set[str]:
-        return {"stop-process"} if self._first.failure else set()
+        return super().inactive_commands() if self._first.failure else {"dare-protocol"}
 
     def footer_keys(self) -> list[tuple[str, str]]:
         key, who = self.game.keyring.key, self.narrator.story.names[self.scene.process]

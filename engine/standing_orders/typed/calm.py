@@ -7,7 +7,7 @@ from engine.events import Send
 from engine.standing_orders.asynchronous.progress import MAX_LETTERS, MAX_TIMEOUTS, SHOWN_TIMEOUTS
 from engine.standing_orders.setup import TIMER
 from engine.standing_orders.state import Envelope, Move, State
-from engine.standing_orders.trace import Ending, Trace, calm_move
+from engine.standing_orders.trace import Ending, Trace, calm_move, play
 from engine.standing_orders.world import World
 
 
@@ -50,7 +50,7 @@ def calm_run(world: World, given: Sequence[Move] = ()) -> Trace:
             return ended("quiet", at)
         elif state in seen:
             return ended("loop", at)
-        elif at - max(timeouts, default=0) > MAX_LETTERS:
+        elif at - max(timeouts, default=len(given)) > MAX_LETTERS:
             return ended("cut", at)
         elif len(timeouts) > MAX_TIMEOUTS:
             return ended("cut", timeouts[SHOWN_TIMEOUTS * max(1, len(state.timers))])
@@ -60,6 +60,21 @@ def calm_run(world: World, given: Sequence[Move] = ()) -> Trace:
         moves.append(move)
         states.append(world.after(state, move))
     return ended("violation", len(moves))
+
+
+def board_run(world: World, given: Sequence[Move] = ()) -> Trace:
+    """The run that an attacking player sees after these moves. A typed protocol's ends as its judge says.
+
+    Once its work is done, one more timer runs out, so that the player can still interfere after that. If that
+    alone breaks a goal, it is left out: such a protocol passes in calm weather, where the run would be over.
+    """
+    if not world.setup.typed:
+        return play(world, given)
+    run = calm_run(world, given)
+    if run.failure or not (timers := run.states[-1].timers):
+        return run
+    longer = calm_run(world, [*run.moves, Move("timeout", timers[0])])
+    return run if longer.failure else longer
 
 
 def cost_of(run: Trace) -> Cost | None:

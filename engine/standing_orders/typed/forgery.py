@@ -5,6 +5,7 @@ At its limits it finds too few. That never grants a win, because `rounds` checks
 
 import ast
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
 from itertools import chain, count, islice, product
 from typing import Any, Final, NamedTuple
 
@@ -12,9 +13,10 @@ from engine.events import Send
 from engine.standing_orders.machine import Variables
 from engine.standing_orders.setup import DAWN, START, Block, Letter, Orders, Setup
 from engine.standing_orders.typed.machine import TypedMachine
+from engine.standing_orders.typed.program import Program
 from engine.standing_orders.values import items_of
 
-FORGERY_RULE: Final = "Each is a letter with values from your code, None, or a nonsense word."
+FORGERY_RULE: Final = "Each is a letter with values from the code, None, or a nonsense word."
 FORGERY_DETAILS: Final = (
     "A lie can be a letter of any kind. For each value in it, the enemy tries whatever your code could send "
     "there, None, and a nonsense word. Where you send a name, a truth value or a round's number, it tries the "
@@ -29,6 +31,13 @@ MAX_STATES: Final = 12
 
 _TRUSTED: Final = frozenset(("round", "len", "count", "sum"))
 """A comparison that uses one of these is about a number that no traitor writes."""
+
+
+def situations(program: Program, setups: tuple[Setup, ...]) -> list[Setup]:
+    """The setups of a weather, with a program and the lies that it can be told."""
+    found = list(map(program.within, setups))
+    forged = possible_letters(found, program.orders) if any(each.enemy.traitors for each in found) else ()
+    return [replace(each, forged=forged) for each in found]
 
 
 def possible_letters(setups: Sequence[Setup], orders: Orders) -> tuple[Letter, ...]:

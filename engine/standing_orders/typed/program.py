@@ -3,7 +3,7 @@
 import ast
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
-from typing import Final
+from typing import Any, Final
 
 from engine.standing_orders.library import FUNCTIONS
 from engine.standing_orders.places import guards_of
@@ -14,6 +14,7 @@ from engine.standing_orders.typed.expressions import Words
 from engine.standing_orders.typed.machine import IN_PROTOCOL, TypedMachine
 from engine.standing_orders.typed.outline import STORES, Handler, Outline, outline_of
 from engine.standing_orders.typed.sharing import guard
+from engine.standing_orders.values import brief
 
 MAX_VARIABLES: Final = 30
 """The most variables of one role."""
@@ -45,6 +46,16 @@ class Program:
 
     def within(self, setup: Setup) -> Setup:
         return replace(setup, roles=self.roles, cards=self.cards, letters=self.letters)
+
+
+def calls_in(role: Role, values: Mapping[str, Any], only_last: bool = False) -> list[str]:
+    """The deeds that these variables record, as calls."""
+    deeds = role.deeds
+    calls = ((name, each) for name in deeds for each in values.get(name, ())[-1 if only_last else 0 :])
+    return [
+        f"{name}({brief(each)})" if len(deeds[name].fields) == 1 else name + brief(each, is_key=True)
+        for name, each in calls
+    ]
 
 
 def events_of(setup: Setup) -> tuple[str, ...]:

@@ -6,10 +6,11 @@ from dataclasses import dataclass, field
 from typing import Final, Literal, NamedTuple
 
 from engine.standing_orders.setup import Orders
-from levels.classroom.grading.failed_tries import MAX_TRIES, without_comments
+from levels.classroom.grading.failed_tries import MAX_TRIES
 from levels.classroom.grading.protocol_shape import digest_of, shape_of
 from levels.format import campaign
 from levels.format.page.page import Page, page_of
+from levels.page.rulings import without_comments
 from levels.session.position import Position
 from levels.tasks.orders import OrdersState, StandingOrders
 from levels.tasks.page import PageState

@@ -1,7 +1,6 @@
 """Collects the orders that fail while an attempt is replayed, and names the cause of each without a search."""
 
 import json
-import re
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -13,7 +12,7 @@ from engine.standing_orders.stored import to_data
 from engine.standing_orders.trace import Trace
 from levels.format.orders.night import Night
 from levels.page.mistakes import kind_of_mistake
-from levels.page.rulings import Ruling
+from levels.page.rulings import Ruling, without_comments
 from levels.page.story import Story
 from levels.session.position import Position
 from levels.standing_orders.explain import explain
@@ -23,11 +22,6 @@ from levels.tasks.page import BlankPage, PageState
 MAX_TRIES: Final = 200
 """How many of the latest different tries at a night are analyzed."""
 UNDECIDED: Final = "Undecided: the search gave up, which is not a win"
-
-_COMMENT: Final = re.compile(
-    r"""(?ms)^[ ]*(?P<quotes>"{3}|'{3}).*?(?P=quotes)"""
-    r"""|(?P<text>"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*')|#[^\n]*"""
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,17 +101,6 @@ class Tries:
                 with suppress(Exception):
                     failed.append(_failed_try(seen.night, orders, result))
             yield NightTries(number, seen.night.title if seen.night else "", seen.won, tuple(failed))
-
-
-def without_comments(text: str) -> str:
-    """Remove comments and the text of docstrings, where students write their names."""
-
-    def kept(found: re.Match[str]) -> str:
-        if quotes := found["quotes"]:
-            return found[0].partition(quotes)[0] + quotes + "\n" * found[0].count("\n") + quotes
-        return found["text"] or ""
-
-    return "\n".join(line.rstrip() for line in _COMMENT.sub(kept, text).rstrip().split("\n"))
 
 
 def _failed_try(night: Night | None, orders: Orders | str, result: Trace | Ruling | None) -> FailedTry:

@@ -8,7 +8,10 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.standing_orders.search import Verdict, verdict
 from engine.standing_orders.setup import Block, Goal, Line, Orders, Setup
 from engine.standing_orders.syntax import Code, Template
+from engine.standing_orders.typed.judge import judge
+from engine.standing_orders.typed.program import Program
 from levels.format.orders.tables import FaultsTable, Words
+from levels.format.page.page import Page
 
 MAX_LINES: Final = 10
 """The most lines in one block."""
@@ -71,6 +74,13 @@ class Par(NamedTuple):
         return "par" if self.proven else "best known"
 
 
+class Typed(NamedTuple):
+    """A protocol that was typed on a blank page."""
+
+    page: Page
+    program: Program
+
+
 Pattern = Mapping[Block, tuple[frozenset[Line], ...]]
 """Block -> for each line that a condition names, the lines that match it."""
 
@@ -117,6 +127,7 @@ class Night:
         lessons: those that replace `lesson` for some orders.
         best_lines: the `length` of the solution; None if that is unknown, or orders do not win the night.
         par: in a puzzle, the tricks that earn the second star.
+        typed: in a puzzle from a blank page, the protocol to break.
     """
 
     number: int
@@ -148,6 +159,7 @@ class Night:
     lessons: tuple[Lesson, ...] = ()
     best_lines: int | None = None
     par: Par | None = None
+    typed: Typed | None = None
 
     @property
     def all_setups(self) -> tuple[Setup, ...]:
@@ -182,4 +194,4 @@ class Night:
         return next((each.says for each in self.lessons if each.fits(orders)), None)
 
     def verdict(self, orders: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> Verdict:
-        return verdict(self.setups, orders, limits)
+        return judge([self.setups], orders, limits)[1] if self.typed else verdict(self.setups, orders, limits)

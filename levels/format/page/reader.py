@@ -13,9 +13,10 @@ from levels.format.orders.faults import rule_of
 from levels.format.orders.mistakes import known, parsed, refuse
 from levels.format.orders.reader import goal_of, problem_of
 from levels.format.orders.setups import Situations, values_of
-from levels.format.orders.stages import stage_with
+from levels.format.orders.stages import stage_of, stage_with
 from levels.format.orders.tables import FaultsTable, NightTable
 from levels.format.page.page import Page, PageTask, Weather
+from levels.format.page.puzzle import puzzle_night
 from levels.format.page.tables import PageFile, PageRoleTable, SituationTable, WeatherTable
 from levels.format.play_digest import play_digest
 from levels.format.stage_tables import StageText
@@ -35,11 +36,13 @@ def page_level(source: Source) -> Level:
     played = play_digest(source.data, None, (), file.gameplay())
     try:
         page = _Reader(file).page(played)
+        night = puzzle_night(page) if file.night else None
     except CodeError as error:
         raise LevelErrors(source.errors([problem_of(error)])) from None
     stage = stage_with(PageTask.of(page), file.page.goal, None, StageText())
-    level = level_with(file, file.text, (stage,), digest(source), source.file, played)
-    return replace(level, data=source.data, free=True)
+    stages = (stage_of(night, Orders()) if night else stage,)
+    level = level_with(file, file.text, stages, digest(source), source.file, played)
+    return replace(level, data=source.data, free=True, counts_lines=bool(night))
 
 
 def _constant(source: str) -> Code:

@@ -23,6 +23,8 @@ _WORDING: Final = {
     "goal",
     "starter",
     "cards",
+    "par",
+    "proven",
 }
 """The keys that do not affect play."""
 
@@ -125,6 +127,19 @@ class ProtocolTable(Table):
     fails: Title | None = Field(None, description="The first weather that refutes it. Default: it wins.")
 
 
+class PuzzleTable(Table):
+    """`[[night]]` on a blank page: a wrong protocol, which the player attacks instead of writing one."""
+
+    story: Prose = Field(description="Where the protocol comes from.")
+    protocol: str = Field(description="The protocol to break.")
+    weather: Title = Field(description="The weather whose powers the player has.")
+    situation: Annotated[int, Field(ge=1)] = Field(
+        description="Which of that weather's combinations of inputs and traitors is played, from 1."
+    )
+    par: Annotated[int, Field(ge=0, le=1000)] = Field(description="The fewest tricks known.")
+    proven: bool = Field(False, description="Whether no attack has fewer tricks than `par`.")
+
+
 class PageTable(Table):
     """`[page]`: the task."""
 
@@ -166,6 +181,7 @@ class PageFile(Head):
     name: Annotated[tuple[NameTable, ...], Field(max_length=12)] = ()
     finale: FinaleTable | None = None
     protocol: Annotated[tuple[ProtocolTable, ...], Field(max_length=32)] = ()
+    night: Annotated[tuple[PuzzleTable, ...], Field(max_length=1)] = ()
 
     @model_validator(mode="after")
     def _head(self) -> Self:
@@ -185,7 +201,7 @@ class PageFile(Head):
 
     def gameplay(self) -> dict[str, Any]:
         """What affects play, for the play digest."""
-        include = {"page", "roles", "goals", "weather", "records"}
+        include = {"page", "roles", "goals", "weather", "records", *["night"] * len(self.night)}
         return {key: _played(getattr(self, key)) for key in include}
 
 

@@ -6,8 +6,10 @@ import pytest
 
 from levels.classroom.pack import open_pack
 from levels.format.orders.stages import nights_of
+from tests.levels.classroom.grading import tries
 from tests.levels.classroom.grading.plays import shipped
 from tests.levels.classroom.grading.test_misconceptions import cards
+from tests.levels.page.samples import text_of
 from tests.tui.stories.test_plain import typed
 from tui.cli.entry import run
 
@@ -42,3 +44,19 @@ def test_a_class_without_mistakes_gets_no_folder(strategikon):
     submit("ada", nights_of(shipped("paymaster"))[0].solution)
     assert strategikon("puzzles class -o next")[0] == 1
     assert not Path("next").exists()
+
+
+@pytest.mark.soak
+def test_typed_protocols_become_a_pack_that_grades(strategikon, tmp_path):
+    Path("class").mkdir()
+    text = f"# By Ada Lovelace\n{text_of('treaty-wrong-never-repeats')}"
+    Path("class", "lovelace.jsonl").write_bytes(tries.typed("lovelace", text).raw)
+    code, told = strategikon("puzzles class -o next")
+    assert (code, "(1 student, best known 1)" in told) == (0, True)
+    assert not any("lovelace" in file.read_text().lower() for file in Path("next").iterdir())
+    assert strategikon("check next")[0] == 0
+    assert strategikon("pack next -o next.pack")[0] == 0
+    assert [each.role for each in open_pack("next.pack").chapters[0].cards] == ["attacker"]
+    typed(tmp_path / "home", "next.pack", "--student", "bob", lines="1\nattack\ncapture 4\nquit\n")
+    assert strategikon("export next.pack --student bob -o bob.jsonl")[0] == 0
+    assert '"stars": 3' in strategikon("grade bob.jsonl --levels next.pack --json --html report.html")[1]

@@ -9,12 +9,15 @@ import pytest
 from levels.certification.reference_play import _stage, follow
 from levels.classroom.assignment import assignment_of
 from levels.classroom.pack import open_pack
+from levels.format.campaign import shipped
 from levels.format.friend_code import parse_friend_code
 from levels.format.friend_code_level import letters_text
 from levels.format.level import Level
 from levels.format.load import loads
 from levels.format.stage_tables import Reference
 from levels.io.errors import LevelErrors
+from levels.io.toml_text import toml_text
+from levels.page.puzzle import typed_puzzle_file
 from levels.session import moves
 from levels.session.fooled import friend_message
 from levels.session.level_session import LevelSession
@@ -24,6 +27,7 @@ from levels.tasks.day import END
 from levels.war_room import Setting, example, open_war_room, ready_made
 from tests.levels import samples
 from tests.levels.classroom.samples import level_text
+from tests.levels.page.samples import text_of
 from tests.tui.stories.player import Player
 from tests.tui.test_challenge_watch import FORGETFUL, MAJORITY, slides_for
 from tests.tui.test_host import URL, lecture_at
@@ -159,6 +163,18 @@ def board(level: str | Level, stage: int = 1, state: Callable[[LevelSession], No
             shared = reach(studio)
             position = shared.step.position
         _show(studio, shared)
+
+    return step
+
+
+def typed_puzzle(sample: str) -> Step:
+    """The puzzle that a wrong sample protocol makes."""
+
+    def step(studio: Studio) -> object:
+        file = typed_puzzle_file(
+            shipped().level(sample.partition("-wrong")[0]), text_of(sample), "a friend", "Dare"
+        )
+        return board(loads(toml_text(file)))(studio)
 
     return step
 

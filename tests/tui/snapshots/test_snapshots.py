@@ -21,6 +21,7 @@ from tests.tui.snapshots.states import (
     page,
     solved,
     tried,
+    typed_puzzle,
     until,
 )
 from tui.app import StrategikonApp
@@ -133,6 +134,7 @@ SHOTS = {
     "page-run": Shot(blank_page("treaty", treaty.STARTER), "f2"),
     "page-run-large": Shot(blank_page("treaty", treaty.NO_DISK), "f2", size=LARGE),
     "page-run-smallest": Shot(blank_page("treaty", treaty.COUNTS_COPIES), "f2", size=SMALLEST, ascii=True),
+    "page-puzzle": Shot(typed_puzzle("treaty-wrong-votes-then-writes"), "enter", "down", "k"),
     "page-victory": Shot(blank_page("treaty", treaty.TWO_PHASE), "f2"),
     "page-finale": Shot(blank_page("treaty", treaty.TWO_PHASE), "f2", "enter", "x"),
     "prediction": Shot(board("last-word", 1, states.asked), "down"),

@@ -30,10 +30,8 @@ def write_puzzles(
     homework = homework_of(levels)
     graded = grade_all(Grader(homework, courses=True), find_submissions(paths))
     wrong = typical_wrong_orders(homework, (each for _, each in graded))
-    if any(isinstance(each.orders, str) for each in wrong):
-        print("note: typed protocols are left out, because the attack board plays only cards", file=err)
     if not (puzzles := puzzles_of(wrong, most)):
-        print("Nothing was written: no submission has cards that fail only against the enemy.", file=err)
+        print("Nothing was written: no submission has orders that fail only against the enemy.", file=err)
         return 1
     for name, text in pack_texts(homework, (file for _, file in puzzles)).items():
         write_file(folder / name, text.encode())
@@ -46,8 +44,11 @@ def write_puzzles(
                 out,
             )
         else:
-            facts = f"night {each.night}, {count(each.students, 'student')}, {par.name} {par.tricks}"
+            facts = f"night {each.night}, " * bool(each.night)
+            facts += f"{count(each.students, 'student')}, {par.name} {par.tricks}"
             print(clean(f"{file['title']} ({facts}). {each.mistake}", 400), file=out)
+    if any(isinstance(each.orders, str) for each, _ in puzzles):
+        print("note: typed protocols keep their authors' names for variables, so read them first", file=err)
     print(f"Set the points and the deadline in {clean(str(folder / 'pack.toml'))}, and then run:", file=err)
     print(f"strategikon pack {shlex.quote(clean(output))}", file=err)
     return 0

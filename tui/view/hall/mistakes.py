@@ -8,13 +8,14 @@ from textwrap import wrap
 
 from engine.standing_orders.stored import from_data
 from engine.standing_orders.syntax import CodeError
+from engine.standing_orders.typed.forgery import situations
 from levels.classroom.grading.misconceptions import Mistake, NightMistakes
 from levels.classroom.grading.mistake_report import ExampleText, place_of, shares
 from levels.classroom.hall.phone_votes import PhoneVotes
 from levels.format.orders.stages import nights_of
 from levels.format.page.page import page_of
 from levels.page.explain import Narrator
-from levels.page.rulings import read, situations
+from levels.page.rulings import read
 from levels.page.story import Story
 from levels.tasks.orders import OrdersState
 from tui.view.hall._evidence import PROSE_WIDTH, evidence_pages

@@ -51,7 +51,7 @@ def draw(
     lanes = [
         restyle(line, "chosen") if row.scene is scene else line for row, line in zip(shown, lanes, strict=True)
     ]
-    code = _code(narrator, scene, width - left - 2, room + 1, glyphs)
+    code = code_beside(narrator, scene, width - left - 2, room + 1, glyphs)
     more = f" {glyphs.up * (top > 0)}{glyphs.down * (top + room < len(rows))}"
     heading = ((more.ljust(_GUTTER), "gold"), *_from(chart.heading, _GUTTER))
     pairs = zip_longest([heading, *lanes, *[()] * (room - len(lanes))], code, fillvalue=())
@@ -126,7 +126,7 @@ def _variables(narrator: Narrator, scene: Scene, processes: Sequence[int], width
         yield from list(_wrapped(line, width, indent))[:max_lines]
 
 
-def _code(narrator: Narrator, scene: Scene, width: int, height: int, glyphs: Glyphs) -> list[InkLine]:
+def code_beside(narrator: Narrator, scene: Scene, width: int, height: int, glyphs: Glyphs) -> list[InkLine]:
     """The code around the step's handler. The lines that run are in colour, with what they do below them.
 
     If they do not fit, the others are left out.

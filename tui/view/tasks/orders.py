@@ -27,6 +27,7 @@ from tui.view.panels.rows import Rows
 from tui.view.scenes.orders.picture import first_picture, picture_in
 from tui.view.scenes.orders.run import Run
 from tui.view.scenes.orders.scene import OrdersScene
+from tui.view.scenes.orders.typed import code_lines, task_lines
 
 HELP: Final = KeyText(
     "When the event in a heading happens, its lines run from top to bottom, until one says stop. {Act} lets the"
@@ -62,9 +63,9 @@ def board(snapshot: Snapshot, task: StandingOrders) -> Board:
     snapshot = replace(snapshot, part=replace(snapshot.part, words=role, traitor=traitor))
     if now.phase == "attacking" and not night.attack_wins:
         snapshot = replace(snapshot, sentence="Break these orders")
-    orders = Prose(tuple(_order_lines(night, now.orders)))
+    orders = Prose(tuple(code_lines(night.typed) if night.typed else _order_lines(night, now.orders)))
     steps = Prose(tuple(line for each in _runs(night, now) for line in step_lines(each))) if run else None
-    code = Prose(tuple(_code_lines(night, now.orders)))
+    code = orders if night.typed else Prose(tuple(_code_lines(night, now.orders)))
     outcome = Prose(tuple(_outcome_lines(snapshot, task, run)))
     panels = [
         Panel("orders", "Orders", orders, "main", HELP, first=True),
@@ -211,11 +212,16 @@ def _code_lines(night: Night, orders: Orders) -> Iterator[Line]:
 def _night_lines(night: Night) -> Iterator[Line]:
     yield Line(night.story)
     yield Line(night.rule, "network")
-    yield from (Line(each, "network") for each in (details_of if night.faults else _enemy_details)(night))
+    if night.typed:
+        yield from task_lines(night, night.typed)
+    else:
+        yield from (Line(each, "network") for each in (details_of if night.faults else _enemy_details)(night))
     if night.par:
         yield Line(
             "Each move of yours counts as a trick, except choosing which letter arrives next.", "network"
         )
+    if night.typed:
+        return
     calm = " while nobody interferes" * night.setups[0].enemy.asynchronous
     yield Line(f"The road holds {night.setups[0].road} letters{calm}.", "network")
     yield Line(f"At most {MAX_LINES} lines fit under one heading.", "network")

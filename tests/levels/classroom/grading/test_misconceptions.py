@@ -6,13 +6,12 @@ from time import monotonic
 
 import pytest
 
-from levels.classroom.grading.failed_tries import without_comments
 from levels.classroom.grading.grader import Grader
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.misconceptions import Misconceptions, typical_wrong_orders
 from levels.classroom.grading.workers import grade_all
 from levels.format.orders.stages import nights_of
-from levels.page.rulings import rule, tidied
+from levels.page.rulings import rule, tidied, without_comments
 from levels.session.level_session import LevelSession
 from levels.session.moves import Dispatch, Draft
 from levels.standing_orders.edits import edit_towards

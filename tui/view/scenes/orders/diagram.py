@@ -123,6 +123,8 @@ class _Events:
         yield from self._leaving(list(self._unsent), len(run.reactions))
         if run.trace.ending == "loop":
             yield Event("heading", "and so on, for ever", tone="muted", pinned=True, steps=0)
+        elif run.trace.ending == "cut" and run.trace.failure:
+            yield Event("heading", "and so on, until the search gives up", tone="muted", pinned=True, steps=0)
 
     # The order of the letters.
 

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final, NamedTuple
 
 from engine.cached import cached_property
@@ -14,6 +14,8 @@ from engine.standing_orders.state import Envelope, Reaction
 from engine.standing_orders.syntax import CodeError, Template
 from engine.standing_orders.trace import Trace
 from levels.format.orders.night import Card, Night
+from levels.page.explain import Narrator
+from levels.page.story import Scene, Story
 from levels.standing_orders.explain import Explanation, explain
 from levels.standing_orders.journeys import Journey, journeys_of, reactions_of
 from tui.view.panels.lines import Place
@@ -40,6 +42,18 @@ class Run:
     @cached_property
     def explanation(self) -> Explanation | None:
         return explain(self.night, self.trace) if self.trace.failure else None
+
+    @cached_property
+    def narrator(self) -> Narrator:
+        """For a typed protocol. It is not told of the failure, so that it leaves out no step."""
+        assert self.night.typed is not None
+        page, program = self.night.typed
+        return Narrator(page, Story(program, replace(self.trace, ending="quiet", failure=None)))
+
+    @cached_property
+    def scenes(self) -> dict[int, Scene]:
+        """The steps in which a typed protocol reacts."""
+        return {each.at: each for each in self.narrator.story.steps if self.reactions[each.at]}
 
     def name(self, process: int) -> str:
         return self.night.name(self.trace.world.machine.names[process])
@@ -83,6 +97,8 @@ class Run:
 
     def main_deeds(self, step: int) -> list[str]:
         """What the lines of a step achieve, by the `does` of their cards."""
+        if self.night.typed and step in self.scenes:
+            return [f"calls {each}" for each in self.narrator.story.deeds(self.scenes[step])]
         return self._deeds(step, lambda card: card.does)
 
     def card_deeds(self, step: int) -> list[str]:
@@ -134,6 +150,8 @@ class Run:
     def sentence(self, step: int) -> str:
         """What happens in a step."""
         reaction, journey, words = self.reactions[step], self.journey_ending(step), self.night.words
+        if (move := self.trace.moves[step]).kind == "kill":
+            return f"{upper(self.name(move.subject))} stops for good."
         if reaction is None:
             if journey is None:
                 return self.bell_text(step, "Round {} ends.", "The clock shows {} {}.")
@@ -148,7 +166,7 @@ class Run:
             text = f"{which}{self._described(journey)} reaches {who}"
         else:
             text = upper(who) + "'s" * (reaction.event == TIMER) + f" {self.event_text(reaction)}"
-        done = join_names([*deeds, *[words.crashes] * (self.trace.moves[step].crash is not None)])
+        done = join_names([*deeds, *[words.crashes] * (move.crash is not None)])
         subject = ", who" if journey else f", and {who}"
         return f"{text}{subject} {done}." if done else f"{text}."
 

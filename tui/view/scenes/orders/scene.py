@@ -21,6 +21,7 @@ from tui.view.scenes.orders.chart import RunChart
 from tui.view.scenes.orders.diagram import chart_of, rows_of, width_for
 from tui.view.scenes.orders.listing import Listing, Progress, place_of
 from tui.view.scenes.orders.run import OUTCOME, WATCHING, Run
+from tui.view.scenes.orders.typed import draw_code, draw_handler
 from tui.view.scenes.sketch import Sketch, paste
 
 TOOLS: Final = ("line-up", "line-down", "replace-line")
@@ -154,7 +155,7 @@ class OrdersScene(Scene):
             return _draw_twins((self.run, self.twin), room)
         if self.run and cursor and cursor[1] in (WATCHING, OUTCOME):
             return self._draw_run(self.run, cursor[0], cursor[1] == OUTCOME, room)
-        return self._draw_orders(room)
+        return draw_code(self.night.typed, room) if self.night.typed else self._draw_orders(room)
 
     def _draw_orders(self, room: RenderContext) -> Drawing:
         """Two columns of blocks. The picture, and then the last run, are added if they fit."""
@@ -208,6 +209,7 @@ class OrdersScene(Scene):
     def _draw_run(self, run: Run, index: int, outcome: bool, room: RenderContext) -> Drawing:
         narrowest = _MIN_LISTING_WIDTH - 4 * (run.trace.world.machine.processes > 3)
         split = min(max(width_for(run), room.width * 3 // 5), room.width - narrowest)
+        split = min(split, room.width * 3 // 5) if self.night.typed else split
         squeezes = range(0, 1 + _MAX_SQUEEZE * self._shows_win(run, index), 2)
         crops = get_args(_Crop) if index >= len(run.frames) else ("nothing",)
         ways = product(crops, squeezes)
@@ -258,6 +260,8 @@ class OrdersScene(Scene):
 
         Winning orders scroll rather than lose a line.
         """
+        if self.night.typed:
+            return draw_handler(run, index, room)
         found, orders = run.explanation, run.trace.world.orders
         blamed = (found.block, found.line) if found and found.block and index >= len(run.frames) else None
         progress = _progress(run, index)

@@ -1,0 +1,59 @@
+"""Presents the `[[night]]` of a blank page's file as a night of standing orders, which the player attacks."""
+
+from engine.standing_orders.syntax import CodeError
+from engine.standing_orders.typed.forgery import situations
+from engine.standing_orders.typed.program import program_of
+from levels.format.orders.mistakes import known, refuse
+from levels.format.orders.night import Card, Night, Par, Typed
+from levels.format.page.page import Page
+from levels.io.sanitize import clean
+
+
+def puzzle_night(page: Page) -> Night:
+    """Each handler is a card. Raises `CodeError`."""
+    [table], weathers = page.file.night, {each.title: each for each in page.weathers[1:]}
+    weather = weathers[known(table.weather, weathers, "weather with faults", ("night", 0, "weather"))]
+    if table.situation > len(weather.setups):
+        refuse(("night", 0, "situation"), f"write a number up to {len(weather.setups)}")
+    try:
+        program = program_of(
+            clean(table.protocol, len(table.protocol) + 1, lines=True), page.scored, page.public
+        )
+        setup = situations(program, weather.setups)[table.situation - 1]
+    except CodeError as error:
+        refuse(("night", 0, "protocol"), f"in line {error.line} of this protocol: {error}")
+    if not program.headings:
+        refuse(("night", 0, "protocol"), "this protocol has no handler: add one")
+    texts = {str(block): f"the code below line {line}" for block, line in program.headings.items()}
+    return Night(
+        number=1,
+        title=weather.title,
+        story=table.story,
+        goal="Break this protocol",
+        rule=weather.rule,
+        lesson=page.file.text.won,
+        attack=f"Make it miss its goal: “{page.file.page.goal}”.",
+        removed="",
+        attack_wins=True,
+        impossible=(),
+        shows=(),
+        headings={block: f"{block.role}, on {block.event}" for block in program.headings},
+        open=tuple(program.headings),
+        cards={
+            id_: Card(text, ("",), (text,), program.cards[id_], frozenset(), ((),), ((),), "")
+            for id_, text in texts.items()
+        },
+        hand=tuple(texts),
+        new=frozenset(),
+        given=dict(program.orders.blocks),
+        setups=(setup,),
+        earlier=(),
+        consequences=page.consequences,
+        diagnoses=(),
+        figures=(),
+        words=page.file.words,
+        solution=program.orders,
+        wrong={},
+        par=Par(table.par, table.proven),
+        typed=Typed(page, program),
+    )

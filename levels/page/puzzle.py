@@ -1,0 +1,66 @@
+"""Turns a wrong typed protocol into a puzzle: its level's `[page]`, with a `[[night]]` for the attack board."""
+
+import hashlib
+import re
+from typing import Any, Final
+
+from engine.standing_orders.typed.calm import board_run
+from levels.format.level import Level
+from levels.format.load import loads
+from levels.format.orders.stages import nights_of
+from levels.format.page.page import page_of
+from levels.io.toml_text import toml_text
+from levels.page.rulings import Ruling, rule, tidied, without_comments
+from levels.standing_orders.puzzle import NoPuzzleError, attack_par, puzzle_head
+
+MAX_PAR: Final = 50
+"""Nobody wants to lose the same letter a hundred times by hand."""
+_COPIED: Final = ("source", "slow", "words", "roles", "goals", "weather", "records")
+"""The keys that a puzzle takes from its level. The others have solutions, or give them away."""
+
+
+def shared_text(text: str) -> str:
+    """A protocol without its comments, or the gaps that they leave."""
+    lines = filter(None, without_comments(tidied(text)).split("\n"))
+    return re.sub(r"(?m)^( .*\n)(?=\w)", r"\1\n", "\n".join(lines))
+
+
+def why_no_puzzle(ruling: Ruling) -> str:
+    """The reason for a `NoPuzzleError`, if that needs no further search; or ""."""
+    if ruling.mistake:
+        return "this protocol has a mistake in its code"
+    if ruling.verdict.holds:
+        return "this protocol holds, so there is no attack to find"
+    if ruling.verdict.attack is None:
+        return "the search cannot tell whether this protocol can be broken"
+    if not ruling.passed or board_run(ruling.verdict.attack.world).failure:
+        calm = "the traitor sends nothing" if ruling.verdict.attack.world.traitors else "nobody interferes"
+        return f"this protocol fails even if {calm}"
+    return ""
+
+
+def typed_puzzle_file(level: Level, text: str, origin: str, title: str) -> dict[str, Any]:
+    """Like `puzzle_file`. The puzzle has the weather, inputs and traitors of the enemy's attack."""
+    page, text = page_of(level), shared_text(text)
+    if why := why_no_puzzle(ruling := rule(page, text)):
+        raise NoPuzzleError(why)
+    assert ruling.verdict.attack is not None
+    milder = sum(len(each.setups) for each in page.weathers[: ruling.passed])
+    table = {
+        "story": f"This protocol comes from {origin}. It works as long as nobody interferes.",
+        "weather": ruling.weather.title,
+        "situation": ruling.setups.index(ruling.verdict.attack.world.setup) - milder + 1,
+        "protocol": text,
+        "par": 0,
+    }
+    digest = hashlib.sha256(repr((level.play_digest, text)).encode()).hexdigest()
+    file = {
+        **puzzle_head(level, digest, title, f"From “{level.title}”.", "this protocol"),
+        **{key: level.data[key] for key in _COPIED if key in level.data},
+        "page": {**{key: each for key, each in level.data["page"].items() if key != "cards"}, "starter": ""},
+        "night": [table],
+    }
+    [night] = nights_of(loads(toml_text(file)))
+    if (par := attack_par(night, night.solution)).tricks > MAX_PAR:
+        raise NoPuzzleError(f"the known attack takes {par.tricks} tricks, and a puzzle may take {MAX_PAR}")
+    return {**file, "night": [{**table, "par": par.tricks, "proven": par.proven}]}

@@ -1,0 +1,80 @@
+"""A typed protocol becomes a friend's puzzle, whose par can be reached with the keys."""
+
+from pathlib import Path
+
+import pytest
+
+from levels.format.campaign import shipped
+from levels.format.load import loads
+from levels.io.toml_text import toml_text
+from levels.page.puzzle import typed_puzzle_file
+from levels.standing_orders.puzzle import NoPuzzleError
+from levels.standing_orders.tricks import Trick, trick_towards
+from tests.levels.page.samples import NAMES, text_of
+from tests.soak import soak_except
+from tests.tui.stories.player import Player, player
+from tests.tui.stories.test_friend import line_in
+from tests.tui.stories.test_plain import typed
+from tui.screens.lie_dialog import LieDialog
+
+WRONG = [each for each in NAMES if "-wrong-" in each and not each.startswith("road")]
+WRONG += ["road-wrong-waits-for-all", "road-wrong-promise-in-memory"]
+
+
+async def make(you: Player, trick: Trick) -> None:
+    """Select the trick's step, and choose it in the lie form or the menu of all moves."""
+    scene = you.screen.board.scene
+    for _ in range(2 * len(scene.run.frames)):
+        if (step := scene.run.frames[you.screen.view.stage.cursor[0]].step) == trick.at:
+            break
+        cursor = you.screen.view.stage.cursor
+        await you.press("right" if step < trick.at else "left")
+        if you.screen.view.stage.cursor == cursor:
+            await you.press("down" if step < trick.at else "up")
+    await you.press("enter")
+    if isinstance(form := you.screen, LieDialog) and trick in form.form.lies:
+        while form.lie != trick:
+            part = form.parts[form.row]
+            await you.press("down" if part.values[part.chosen] == form.form.lies[trick][part.key] else "right")
+        await you.press("enter")
+        return
+    if isinstance(form, LieDialog):
+        await you.press("tab")
+    await you.press("down " * you.screen.options.index(trick.text(scene.night, scene.now.trace)) + "enter")
+
+
+@pytest.mark.parametrize("name", soak_except(WRONG, "first-page-wrong-no-memory"))
+async def test_the_par_is_reached_with_the_keys(name: str, tmp_path: Path) -> None:
+    try:
+        file = typed_puzzle_file(shipped().level(name.partition("-wrong")[0]), text_of(name), "a test", "Test")
+    except NoPuzzleError as error:
+        why = str(error)
+    else:
+        async with player(tmp_path, level=loads(toml_text(file))) as you:
+            await you.press("enter")
+            task = you.match.step.position.turns.model
+            attack = task.verdicts(task.night.solution).attack
+            while not (trace := you.match.run.now.trace).failure:
+                await make(you, trick_towards(attack, trace))
+                assert you.match.run.now.trace is not trace
+            assert trace.tricks == task.night.par.tricks
+            assert you.says("Your attack works")
+        return
+    assert "fails even if" in why or "a puzzle may take" in why
+
+
+async def test_a_failing_run_offers_the_dare(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    async with player(tmp_path / "ada", start="first-page") as ada:
+        await ada.press("escape f2")
+        assert ada.footer["f"] == "dare a friend"
+        await ada.press("f")
+        assert ada.app.clipboard in Path("protocol-for-a-friend.txt").read_text()
+
+
+def test_both_friends_play_in_plain_mode(tmp_path: Path) -> None:
+    line = line_in(typed(tmp_path, "first-page", lines="run\ndare\nquit\n"), "BREAKIT")
+    told = typed(tmp_path / "bob", line, lines="story\nattack\nlive\ncapture 2\nquit\n")
+    for text in ("on PAY(shop, amount):", "BAKER = 3", "cannot run in the live", "attack works with 1 trick"):
+        assert text in " ".join(told.split())
+    assert "Anna runs this first" not in told
