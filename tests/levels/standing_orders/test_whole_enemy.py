@@ -25,7 +25,7 @@ from tui.view.scenes.orders.diagram import rows_of
 from tui.view.scenes.orders.run import Run
 
 LEVELS = [
-    "march-at-dawn", "the-urn", "two-traitors", "watchtowers", "chain-of-seals", "flight-computers",
+    "march-at-dawn", "the-urn", "watchtowers", "chain-of-seals", "flight-computers",
     "open-sesame", "granary-key", "group-chat", "pay-once", "three-scribes",
 ]  # fmt: skip
 NIGHTS = {
