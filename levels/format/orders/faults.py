@@ -50,7 +50,7 @@ def _letters(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
 
 
 def _some_letters(most: int | str, scope: Sequence[str], fate: str, setup: Setup, words: Words) -> str:
-    """As in "two letters from Anna may be late"."""
+    """As in "two letters from Anna may be lost"."""
     letters, items = "letter" if most == 1 else "letters", [each.split() for each in scope]
     owners = [f"{words.names.get(each[0], each[0])}'s" for each in items if each[0] in setup.cast]
     groups = [f"{'of ' * (most != 'any')}{join_names(owners)} letters"] * bool(owners)
@@ -58,6 +58,7 @@ def _some_letters(most: int | str, scope: Sequence[str], fate: str, setup: Setup
     groups += (f"{each[0]} {letters}" for each in items if each[0] in setup.letters)
     amount = f"{_number(most)} " if isinstance(most, int) else ""
     groups += (f"{letters} other than {each[1]}" for each in items if each[0] == "not")
+    fate = "held until the road is empty" if fate == "late" and most != "any" else fate
     return f"{amount}{join_names(groups) or letters} may be {fate}"
 
 

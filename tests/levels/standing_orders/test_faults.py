@@ -45,9 +45,18 @@ def test_every_night_of_the_campaign_has_a_fault_model():
         ('lost = 2, order = "any"', "Two letters may be lost. Letters arrive in any order."),
         ('lost = "any", late = "any", order = "any"', "Any letter may be lost, late or overtaken."),
         ('lost = "any", lost_only = ["Anna"]', "Anna's letters may be lost."),
-        ('late = 1, late_only = ["from Clerk"]', "One letter from the clerk may be late."),
-        ('late = 2, late_only = ["not PAY"]', "Two letters other than PAY may be late."),
-        ('lost = 1, late = 2, late_only = ["DONE"]', "One letter may be lost. Two DONE letters may be late."),
+        (
+            'late = 1, late_only = ["from Clerk"]',
+            "One letter from the clerk may be held until the road is empty.",
+        ),
+        (
+            'late = 2, late_only = ["not PAY"]',
+            "Two letters other than PAY may be held until the road is empty.",
+        ),
+        (
+            'lost = 1, late = 2, late_only = ["DONE"]',
+            "One letter may be lost. Two DONE letters may be held until the road is empty.",
+        ),
         ('max_delay = 3, timer = "current"', "Letters take up to 3 minutes."),
         ('crashes = 1, victims = ["Clerk"]', "The clerk may faint once."),
         ("crashes = 2", "Anybody may faint, 2 times in all."),
