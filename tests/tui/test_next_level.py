@@ -13,7 +13,10 @@ ROAD = [id for chapter in shipped().chapters for id in chapter.names if id not i
 
 @pytest.mark.parametrize(
     ("left", "words"),
-    [("group-chat", "Next up: The group chat."), ("", "Next (optional): Five evenings.")],
+    [
+        ("group-chat", "Next up: The group chat."),
+        ("", "You have won the whole main path! Next (optional): Five evenings"),
+    ],
 )
 @pytest.mark.usefixtures("unpainted", "no_campaign")
 async def test_only_main_path_levels_are_announced_as_next_on_the_path(left: str, words: str) -> None:

@@ -31,7 +31,7 @@ from tui.screens.menu import Menu
 from tui.screens.page_dialogs import Briefing, Next, Victory, sections_text
 from tui.screens.page_run import FailureScreen, FinaleScreen, RunScreen
 from tui.screens.worker import Wait, Worker
-from tui.view.campaign.cards import card_of
+from tui.view.campaign.cards import card_of, main_path
 from tui.view.page.results import amounts, headline, open_records, saved_texts, title_line
 from tui.view.panels.lines import InkLine, Tone
 from tui.widgets.clickable_footer import KeyLine
@@ -234,7 +234,9 @@ class PageScreen(GameScreen):
         elif wanted == "onward":
             game = self.game
             following = recommended(game.pack, game.home.progress(), game.lesson, self._level.id)
-            if following != self._level.id and card_of(game.pack, following):
+            main = main_path(game.pack)
+            ends_path = self._level.id in main and following not in main
+            if following != self._level.id and card_of(game.pack, following) and not ends_path:
                 game.select_level(following)
             else:
                 self.do_leave()

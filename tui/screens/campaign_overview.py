@@ -8,7 +8,15 @@ from levels.format.exam_file import EXAM, exam_seed
 from tui.look.rich_text import prose
 from tui.platform import IN_BROWSER, SET_ID
 from tui.screens.campaign_list import NUMERALS, recommended, stars
-from tui.view.campaign.cards import SECTIONS, exam_card, next_level, optional_ids, section_of, title_of
+from tui.view.campaign.cards import (
+    SECTIONS,
+    exam_card,
+    main_path,
+    next_level,
+    optional_ids,
+    section_of,
+    title_of,
+)
 from tui.view.campaign.homework import homework_of, score_summary
 
 if TYPE_CHECKING:
@@ -122,6 +130,8 @@ class Overview:
             return f"New here? Press {start} for the first lesson: four levels, about 40 minutes.", "gold"
         if not self.next:
             return "You have won every level. Go back for any stars you missed.", "loyal"
+        if (main := main_path(game.pack)) and all(map(self.progress.won, main)):
+            return f"You have won the whole main path! {next_level(game.pack, self.next)}", "loyal"
         if (chapter := self.chapter(selected)) is not None and self.next not in chapter.names:
             here = f"; {key('lesson')} starts it" if self.next in game.lesson else ""
             text = next_level(game.pack, self.next) + here
