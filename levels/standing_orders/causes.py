@@ -121,7 +121,7 @@ class _Facts:
                 text = f"{upper(who)} gets {self._from(letter)} a second time{after and ','}{after}."
                 yield Fact(step, text, others=(*same, *newer))
                 return
-            if newer and letter.late:
+            if newer and (letter.late or letter.overtaken):
                 yield Fact(step, f"{upper(self._from(letter))} reaches {who}{after}.", others=tuple(newer))
                 return
 
@@ -170,7 +170,8 @@ class _Facts:
                 yield Fact(step, f"{upper(self._occasion(step))}, {who} stops at {self._lines(step)[at]}.", at)
 
     def calm(self) -> Iterator[Fact]:
-        is_calm = not (self._trace.tricks or self._trace.world.traitors or any(e.late for e in self._journeys))
+        is_delayed = any(each.late or each.overtaken for each in self._journeys)
+        is_calm = not (self._trace.tricks or self._trace.world.traitors or is_delayed)
         if is_calm and self._trace.ending != "violation":
             yield Fact(len(self._trace.moves) - 1, f"{upper(self._night.words.enemy)} does not even interfere.")
 

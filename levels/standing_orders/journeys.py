@@ -27,6 +27,7 @@ class Journey:
     dropped: bool = False
     late: bool = False
     is_copy: bool = False
+    overtaken: bool = False
 
     @property
     def is_pending(self) -> bool:
@@ -58,7 +59,10 @@ def statements_of(program: Program, trace: Trace, step: int) -> list[str]:
 
 
 def journeys_of(trace: Trace, reactions: Sequence[Reaction | None]) -> tuple[Journey, ...]:
-    """A letter is late if it is held or overtaken, or if a timer runs out while it is on the road."""
+    """A letter is late if it is held, or if a timer runs out while it is on the road.
+
+    With a clock, letters and timers overlap in any run, so only the receiver's timer counts.
+    """
     journeys = list[Journey]()
     for step, (move, reaction) in enumerate(zip(trace.moves, reactions, strict=True)):
         state, pending = trace.states[step], [each for each in journeys if each.is_pending]
@@ -75,8 +79,11 @@ def journeys_of(trace: Trace, reactions: Sequence[Reaction | None]) -> tuple[Jou
             held[move.subject].ended = step
         elif move.kind == "lie" and reaction and reaction.envelope:
             journeys.append(Journey(len(journeys) + 1, reaction.envelope, step, step))
-        for waiting in road if move.kind == "timeout" else road[: move.subject * (move.kind == "deliver")]:
-            waiting.late = True
+        for waiting in road[: move.subject * (move.kind == "deliver")]:
+            waiting.overtaken = True
+        if move.kind == "timeout" and reaction:
+            for waiting in road:
+                waiting.late |= not trace.world.setup.clock or waiting.envelope.receiver == reaction.process
         for command in (each for line in (reaction.lines if reaction else ()) for each in line.commands):
             if reaction and isinstance(command, Send):
                 envelope = Envelope(reaction.process, command.receiver, command.payload)

@@ -70,6 +70,8 @@ def test_the_board_accounts_for_every_letter_and_step_of_a_run(night, count):
         assert sorted(waiting) == sorted(map(attack.world.envelope, (*last.road, *last.later, *last.held)))
         captures = sum(move.kind == "capture" for move in attack.moves)
         assert [told.fate_text(each) for each in told.journeys].count("captured") == captures
+        if attack.world.setup.rounds:
+            assert "late" not in map(told.fate_text, told.journeys)
         assert {step for row in rows_of(told) for step in row.steps} == set(range(len(attack.moves)))
 
 

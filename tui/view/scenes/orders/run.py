@@ -182,7 +182,7 @@ class Run:
         if journey.ended is not None:
             return "captured" if journey.captured else "late" if journey.late else "arrived"
         if not journey.dropped:
-            return "held back" if journey.late else "on the road"
+            return "on the road" if journey.held is None else "held back"
         if receiver in world.traitors:
             reaction, rounds = self.reactions[journey.sent], world.setup.rounds
             is_last_round = 0 < rounds <= self.trace.states[journey.sent].round
