@@ -5,7 +5,7 @@ from itertools import chain, islice
 from typing import Final
 
 from engine.standing_orders.world import JAM
-from levels.page.causes import decisions, faults, waiting
+from levels.page.causes import counts, decisions, faults, waiting
 from levels.page.causes.faults import Cause
 from levels.page.story import Scene, Story
 
@@ -27,7 +27,7 @@ def causes(story: Story, crash: Callable[[Scene], str]) -> list[Cause]:
     conflicts = list(islice(decisions.conflicts(story), 2))
     own_doing = chain(decisions.key_tests(story), decisions.changes_of_mind(story), faults.reversals(story))
     reversals = list(islice(own_doing, 1))
-    stale = list(islice(faults.stale_letters(story), 1))
+    stale = list(islice(chain(faults.stale_letters(story), counts.stale_counts(story)), 1))
     facts = [*reversals, *crashes[:1], *stale]
     if not (reversals or stale or conflicts):
         facts += decisions.deeds(story)
