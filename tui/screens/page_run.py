@@ -179,6 +179,10 @@ class FinaleScreen(RunScreen):
         super().__init__(ruling, trace, "Finale", "" if trace.failure else self._finale.story)
         self._chosen = 0
 
+    def _header(self, width: int, height: int) -> list[InkLine]:
+        """Without the weathers: their ticks are not about this run."""
+        return [((self._title, "gold bold"),)]
+
     @property
     def _has_failed(self) -> bool:
         return self.narrator.story.trace.failure is not None

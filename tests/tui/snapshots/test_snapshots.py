@@ -11,6 +11,7 @@ from textual.widgets import Input
 from levels.format.campaign import FIRST_LESSON
 from tests.earlier_levels import earlier_level
 from tests.levels.page import treaty
+from tests.levels.page.samples import text_of
 from tests.tui.snapshots import states
 from tests.tui.snapshots.states import (
     Step,
@@ -136,6 +137,7 @@ SHOTS = {
     "page-run-smallest": Shot(blank_page("treaty", treaty.COUNTS_COPIES), "f2", size=SMALLEST, ascii=True),
     "page-puzzle": Shot(typed_puzzle("treaty-wrong-votes-then-writes"), "enter", "down", "k"),
     "page-victory": Shot(blank_page("treaty", treaty.TWO_PHASE), "f2"),
+    "page-finale-away": Shot(blank_page("council", text_of("council-right-oral-messages")), "f2", "enter"),
     "page-finale": Shot(blank_page("treaty", treaty.TWO_PHASE), "f2", "enter", "x"),
     "prediction": Shot(board("last-word", 1, states.asked), "down"),
     "result-stage": Shot(board("last-word", 1, solved)),

@@ -34,7 +34,8 @@ class Chart:
 
     def __init__(self, narrator: Narrator, glyphs: Glyphs, selected: Scene, is_roomy: bool) -> None:
         self._narrator, self._story, self._glyphs, self._selected = narrator, narrator.story, glyphs, selected
-        self._names = [name[:_MAX_LANE] for name in self._story.names]
+        away = self._story.trace.world.setup.away
+        self._names = [" " if name in away else name[:_MAX_LANE] for name in self._story.names]
         widths = [max(3, cell_len(name) + 1) + 2 * is_roomy for name in self._names]
         self._lefts = list(accumulate(widths, initial=0))
         self._lanes = [
