@@ -9,6 +9,7 @@ from tui.view.panels.prose import Prose
 from tui.widgets.drawer import PINNED
 
 BLANK = Prose(())
+PLAYING = Prose((Line("The run is playing.", "muted"),))
 _LONG_RULES, _LONG_STORY = 170, 250
 """The lengths in characters from which these texts may not fit below the scene on the smallest screen."""
 

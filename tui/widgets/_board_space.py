@@ -63,6 +63,17 @@ class BoardSpace:
         return self._scene_width + drawer_width(self.size) <= self.size.width
 
     @property
+    def stays_open(self) -> bool:
+        """Whether the pinned pages are shown even if the player has not opened the drawer."""
+        size, scene = self.size, self._view.stage.scene
+        return is_large(size) and size.width - drawer_width(size) >= (scene.ROOMY_WIDTH if scene else 0)
+
+    @property
+    def visible_pages(self) -> list[str]:
+        drawer = self._view.drawer
+        return drawer.visible(self.stays_open or (is_large(self.size) and bool(drawer.page)))
+
+    @property
     def _scene_width(self) -> int:
         """The scene's minimum width, capped so that it fits beside the drawer on a large screen."""
         size, panel = self.size, self._view.stage.panel
@@ -73,7 +84,7 @@ class BoardSpace:
         """The space for a text below the scene or, if `full`, in its place too."""
         size = self.size
         height = size.height - 1 if full else text_height(size)
-        beside = is_large(size) and bool(self._view.drawer.visible(large=True))
+        beside = is_large(size) and bool(self.visible_pages)
         width = size.width - 2 - drawer_width(size) * beside
         return RenderContext(max(NARROW, width), max(DETAIL_HEIGHT, height), self._view.glyphs)
 

@@ -16,13 +16,13 @@ from tui.view.panels.glyphs import UNICODE, Glyphs
 from tui.view.panels.lines import InkLine, Place
 from tui.view.panels.prompts import Terms
 from tui.view.panels.signs import Meaning
-from tui.widgets._board_parts import BLANK, parts_of, rules_of, untitled
+from tui.widgets._board_parts import BLANK, PLAYING, parts_of, rules_of, untitled
 from tui.widgets._board_space import BoardSpace
 from tui.widgets._scene_view import SceneView
 from tui.widgets._story import StoryView
 from tui.widgets.drawer import Drawer
 from tui.widgets.panel import PanelView
-from tui.widgets.regions import Arrangement, arrange, is_large
+from tui.widgets.regions import Arrangement, arrange
 
 Bookmark = tuple[str, Place | None, Place | None]
 """The part that was being edited, and the cursors of the scene and the hand."""
@@ -114,8 +114,16 @@ class BoardView(Widget):
 
     def show_frame(self, frame: Body | None) -> None:
         """Show an animation frame in place of the scene. None ends the animation."""
+        was_outdated = self._pages_outdated
         self._frame, self._pending = frame, None
+        if self._pages_outdated != was_outdated:
+            self._update()
         self._show_overlays()
+
+    @property
+    def _pages_outdated(self) -> bool:
+        scene = self.stage.scene
+        return self._frame is not None and scene is not None and scene.FILMS_NEW_RUN
 
     def show_detail_text(self, body: Body | None, height: int = 8, *, full: bool = False) -> None:
         """Show a text in place of the hand (if `full`, also of the scene), without a cursor."""
@@ -173,6 +181,8 @@ class BoardView(Widget):
         if place is not None and place in panel.follows:
             title, body = panel.follows[place]
             panel = replace(panel, title=title, body=body)
+        if id in self.drawer.pages and self._pages_outdated:
+            panel = replace(panel, body=PLAYING)
         view = self._views[id]
         if view.panel is not panel and (id in self.drawer.pages or view.panel != panel):
             view.show(panel, 0)
@@ -180,13 +190,13 @@ class BoardView(Widget):
 
     def _update(self) -> None:
         """Update the hand, the drawer and the layout to match the board, the cursor and the focus."""
-        size, drawer, scene = self._space.size, self.drawer, self.stage.scene
+        drawer, scene = self.drawer, self.stage.scene
         if self._focused not in drawer.pages and not self._space.fits_beside:
             drawer.page = ""
         hand = self._fill_part(
             "#hand", self._below or untitled("hand", scene.detail_pane(self.stage.cursor) if scene else BLANK)
         )
-        visible = drawer.visible(is_large(size))
+        visible = self._space.visible_pages
         pages = {id: self._fill_part(id, drawer.pages[id]) for id in visible}
         self._fill_part("#index", untitled("index", drawer.index(self._focused, visible) if visible else BLANK))
         # A free try needs no warning.
@@ -238,7 +248,7 @@ class BoardView(Widget):
     @property
     def opened(self) -> bool:
         """Whether there is anything for `close` to close."""
-        return self._focused != self._home or (bool(self.drawer.page) and not is_large(self._space.size))
+        return self._focused != self._home or (bool(self.drawer.page) and not self._space.stays_open)
 
     @property
     def covered(self) -> bool:

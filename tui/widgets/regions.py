@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from textual.geometry import Region, Size
 
 LARGE_SIZE = (120, 33)
-"""The minimum size, excluding header and footer, at which the drawer is always open."""
+"""The minimum size, excluding header and footer, at which the drawer can stay open."""
 SCENE_WIDTH = 80
 """The width that an open drawer leaves to the scene on a large screen."""
 FRAME_X, FRAME_Y = 4, 2

@@ -22,10 +22,14 @@ class Scene(Body):
         unfinished: why enter does not submit the drafts yet; "" if it does.
         detail_height: the lines to keep free for a later turn's `detail_pane`, so that the picture stays put.
         MIN_WIDTH: if it exceeds half of the screen, the drawer never opens automatically.
+        ROOMY_WIDTH: a large screen keeps the drawer open only if that leaves the scene this many columns.
+        FILMS_NEW_RUN: whether an animation shows another run than the one that the drawer still describes.
         LONG_FILM: the most frames of an animation, if it needs more than the usual 14.
         STEPS_IN_RESULT: whether up and down still move the cursor once the stage is over.
     """
 
+    ROOMY_WIDTH: ClassVar[int] = 0
+    FILMS_NEW_RUN: ClassVar[bool] = False
     LONG_FILM: ClassVar[int] = 0
     STEPS_IN_RESULT: ClassVar[bool] = False
 

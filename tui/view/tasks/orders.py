@@ -14,6 +14,7 @@ from levels.key_text import KeyText
 from levels.phrases import amount, count, format_sentence
 from levels.stage.snapshot import Snapshot
 from levels.standing_orders.explain import explain
+from levels.standing_orders.journeys import Journey
 from levels.standing_orders.tricks import could_make, enemy_texts, is_within, powers_used
 from levels.standing_orders.victory import victory_runs
 from levels.tasks.orders import OrdersState, StandingOrders
@@ -238,12 +239,15 @@ def _enemy_details(night: Night) -> Iterator[str]:
 
 
 def _messages(run: Run | None) -> Panel:
-    rows = tuple(
-        Row((run.words(each.envelope), run.name(each.envelope.receiver), run.fate_text(each)))
-        for each in run.journeys
-    ) if run else ()  # fmt: skip
-    body = Rows(("letter", "to", ""), rows) if rows else Prose((Line("No letter has been sent.", "muted"),))
+    rows = tuple(_message(run, each) for each in run.journeys) if run else ()
+    empty = Prose((Line("No letter has been sent.", "muted"),))
+    body = Rows(("from", "to", "letter", ""), rows) if rows else empty
     return Panel("messages", "Messages", body, "more", "The letters of the last run, in the order sent.")
+
+
+def _message(run: Run, journey: Journey) -> Row:
+    letter = journey.envelope
+    return Row((run.name(letter.sender), run.name(letter.receiver), run.words(letter), run.fate_text(journey)))
 
 
 def _state(night: Night, run: Run | None) -> Panel:

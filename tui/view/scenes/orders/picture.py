@@ -107,7 +107,17 @@ class Picture:
         return "(o_o)", colour(self.world.machine.names.index(person.process)) if person.process else "muted"
 
     def sentences(self) -> list[str]:
-        return [f"{each.name}: {'; '.join(each.notes)}" for each in self.people if each.notes]
+        """The notes in words, without the bystanders' drawings."""
+        found = []
+        for each in self.people:
+            if notes := [note for note in each.notes if each.process or not _is_drawing(note)]:
+                found.append(f"{each.name}{':' * (not each.name.endswith('?'))} {'; '.join(notes)}")
+        return found
+
+
+def _is_drawing(note: str) -> bool:
+    """Whether most of its characters are symbols."""
+    return 2 * sum(not (each.isalnum() or each.isspace()) for each in note) > len(note)
 
 
 def _note_lines(person: Portrait, width: int, most: int) -> list[str]:

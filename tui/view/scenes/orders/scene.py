@@ -46,6 +46,8 @@ class OrdersScene(Scene):
     """
 
     MIN_WIDTH: ClassVar[int] = 72
+    ROOMY_WIDTH: ClassVar[int] = 110
+    FILMS_NEW_RUN: ClassVar[bool] = True
     LONG_FILM: ClassVar[int] = 60
     STEPS_IN_RESULT: ClassVar[bool] = True
 
