@@ -25,11 +25,11 @@ def test_play_reload_submit_and_move_to_another_browser(
     tab.press("Enter", "letter 2 to Belisarius")
     tab.press("x", "‹capture›")
     tab.press("Enter", "Narses: he had no way")
-    tab.press("Enter", "Capturing my answer")
+    tab.press("Enter", "Never again")
     tab.press("Enter", "letter 2 to Belisarius")
     tab.press("Enter", "letter 3 to Narses")
     tab.press("x", "‹capture›")
-    tab.press("Enter", "Each new letter rescues")
+    tab.press("Enter", "Each answer only moves")
 
     server.requests.clear()
     tab.page.reload()
