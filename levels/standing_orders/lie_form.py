@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
 from engine.grammar import upper
-from engine.standing_orders.setup import SEALS
+from engine.standing_orders.setup import SEALS, Letter
 from engine.standing_orders.trace import Trace
 from engine.standing_orders.values import brief, text_of
 from levels.format.orders.night import Night
@@ -14,6 +14,8 @@ _FROM: Final = "From"
 _LETTER: Final = "Letter"
 _TO: Final = "To"
 """The keys of the parts that every lie has. Those of the other parts are the names of the letter's fields."""
+_RESEND: Final = "Resend"
+"""The key of the part that chooses a letter which the traitors have seen, or None to write a new one."""
 
 
 class Part(NamedTuple):
@@ -40,8 +42,11 @@ class LieForm:
     Values are sorted. The order of the moves would give away which lies the night is about.
     """
 
-    def __init__(self, night: Night, trace: Trace, lies: Sequence[Trick]) -> None:
+    def __init__(self, night: Night, trace: Trace, lies: Sequence[Trick], *, resend: bool = False) -> None:
+        """With `resend`, the first row offers the letters that can be sent again unchanged."""
         self._night, self._trace = night, trace
+        self._seen = trace.states[lies[0].at].seen
+        self._copies = {lie: letter for lie in lies if resend and (letter := self._letter(lie)) in self._seen}
         self.lies = {lie: self._values_of(lie) for lie in lies}
         """Each lie with the values of its parts, in the order of the rows."""
         seen: dict[tuple[tuple[Any, ...], str], set[Any]] = {}
@@ -50,8 +55,12 @@ class LieForm:
                 seen.setdefault((tuple(values.values())[:at], key), set()).add(value)
         self._open = {key for (_, key), values in seen.items() if len(values) > 1}
         """The parts that are not always decided by those above."""
-        self.height = max(len(self._open & values.keys()) for values in self.lies.values())
+        self.height = max(len(self._open & values.keys()) for values in self.lies.values()) + bool(self._copies)
         """The most rows that any lie has."""
+
+    def _letter(self, lie: Trick) -> Letter:
+        world = self._trace.world
+        return world.envelope(world.lies(self._trace.states[lie.at])[lie.move.subject]).letter
 
     def _values_of(self, lie: Trick) -> dict[str, Any]:
         world = self._trace.world
@@ -62,18 +71,47 @@ class LieForm:
     def fill(self, wanted: Mapping[str, Any]) -> tuple[Trick, list[Part]]:
         """A lie and its rows. Each part has the wanted value if that is possible, or else its first."""
         left, parts, at = list(self.lies), list[Part](), 0
+        copy = wanted.get(_RESEND) if wanted.get(_RESEND) in self._copies.values() else None
+        if self._copies:
+            words = self._trace.world.machine.words
+            letters = sorted(set(self._copies.values()), key=lambda each: (words(each), text_of(each.values)))
+            names = ("no, write my own", *map(words, letters))
+            parts.append(Part(_RESEND, (None, *letters), names, [None, *letters].index(copy)))
+        if copy:
+            left = [lie for lie, letter in self._copies.items() if letter == copy]
         while at < len(keys := list(self.lies[left[0]])):
             key, at = keys[at], at + 1
             values = sorted({self.lies[each][key] for each in left}, key=self._rank)
             value = wanted[key] if key in wanted and wanted[key] in values else values[0]
             left = [each for each in left if self.lies[each][key] == value]
-            if key in self._open:
+            if key in self._open and (not copy or key in (_FROM, _TO)):
                 texts = tuple(self._text(key, each) for each in values)
                 parts.append(Part(key, tuple(values), texts, values.index(value), self._note(key, value)))
         return left[0], parts
 
     def text(self, lie: Trick) -> str:
         return lie.text(self._night, self._trace)
+
+    def missing_seals(self, lie: Trick) -> str:
+        """Why seals that the traitors have seen on other letters cannot go on this one, if any."""
+        setup, anywhere, here = self._trace.world.setup, set[str](), set[str]()
+        own = dict(zip(setup.letters[self._letter(lie).kind], self._letter(lie).values, strict=True))
+        if own.pop(SEALS, None) is None or self._letter(lie) in self._seen:
+            return ""
+        for letter in self._seen:
+            fields = dict(zip(setup.letters[letter.kind], letter.values, strict=True))
+            if isinstance(chain := fields.pop(SEALS), tuple):
+                anywhere.update(map(text_of, chain))
+                here.update(map(text_of, chain if fields == own else ()))
+        missing = sorted(anywhere - here - set(setup.enemy.traitors))
+        if len(missing) == 1:
+            name = upper(self._night.name(missing[0]))
+            return f"{name}'s seal is unavailable: you have not seen it on these contents."
+        return "Other seals are unavailable: you have not seen them on these contents." * bool(missing)
+
+    @property
+    def has_missing_seals(self) -> bool:
+        return any(map(self.missing_seals, self.lies))
 
     def _rank(self, value: Any) -> tuple[Any, ...]:
         """Short before long, processes in the order of the chart, and an empty value last."""

@@ -22,6 +22,8 @@ from levels.standing_orders.journeys import statements_of
 
 _FEW_NUMBERS: Final = 9
 """The most lies that are listed one by one, if they differ only in a number."""
+_LONGEST_WAIT: Final = 4
+"""The most timeouts that a held letter waits for by itself."""
 
 
 class Trick(NamedTuple):
@@ -91,7 +93,7 @@ class Trick(NamedTuple):
         if move.kind == "release":
             return f"Release {_letter_text(night, world, state.held[move.subject])}"
         if move.kind == "timeout":
-            letters = ["all letters"] if night.typed and letters[1:] else letters
+            letters = ["all letters"] if len(letters) > (1 if night.typed else 2) else letters
             held = f"Hold {join_names(list(dict.fromkeys(letters)))} back until" if letters else "Wait until"
             return f"{held} {who}'s {night.words.timer} runs out"
         if move.kind == "deliver" and move.subject:
@@ -298,6 +300,25 @@ def longer_hold(trace: Trace, at: int) -> list[Trick]:
         found.append(Trick(step, Move("timeout", waiting[0])))
         trace = found[-1].applied_to(trace)
         step = None if trace.failure else _next_release(trace, at)
+    return found
+
+
+def kept_held(trace: Trace, trick: Trick) -> list[Trick]:
+    """The timeouts that keep held letters held after a trick, for as long as waiting leads to something new.
+
+    A trick that chooses what happens next gets none. Nor does an asynchronous enemy, who could wait for ever.
+    """
+    if trace.world.enemy.asynchronous or (trick.kind == "delay" and trick.move.kind != "hold"):
+        return []
+    found, waits, trace = list[Trick](), list[State](), trick.applied_to(trace)
+    while not trace.failure and (step := _next_release(trace, trick.at)) is not None:
+        if (state := trace.states[step]) in waits:
+            return found[: waits.index(state)]
+        if state.road or not state.timers or len(found) == _LONGEST_WAIT:
+            break
+        waits.append(state)
+        found.append(Trick(step, Move("timeout", state.timers[0])))
+        trace = found[-1].applied_to(trace)
     return found
 
 

@@ -58,7 +58,7 @@ class OrdersState:
     phase: Phase
     orders: Orders
     trace: Trace | None = None
-    news: Literal["", "refuted", "broken", "untouched", "unknown"] = ""
+    news: Literal["", "refuted", "broken", "untouched", "unknown", "unbreakable"] = ""
     error: str = ""
     failed: frozenset[str] = frozenset()
 
@@ -139,7 +139,7 @@ class StandingOrders(Task[OrdersState]):
     def _after_search(self, now: OrdersState) -> OrdersState:
         verdict, night = self.verdicts(now.orders), self.night
         if verdict.holds:
-            return OrdersState("won", now.orders, now.trace)
+            return OrdersState("won", now.orders, now.trace, "unbreakable" if now.phase == "invited" else "")
         if verdict.attack is None:
             return replace(now, phase="writing", news="unknown", error=str(verdict.error or ""))
         if (now.phase == "invited" or night.attack_wins) and not (
@@ -182,7 +182,8 @@ class StandingOrders(Task[OrdersState]):
             return Judgement(True, _against_par(now.trace.tricks, night.par))
         if not self._wins(now.orders):
             return Judgement(True, "your attack works" if night.attack_wins else "no orders can hold tonight")
-        return Judgement(True, f"{night.words.enemy} tried {runs_text(night)}, and your orders held")
+        held = f"{night.words.enemy} tried {runs_text(night)}, and your orders held"
+        return Judgement(True, "there was nothing to attack: " * (now.news == "unbreakable") + held)
 
     def rejected(self, now: OrdersState) -> bool:
         return now.news in ("refuted", "untouched", "unknown")

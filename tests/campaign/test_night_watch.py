@@ -41,7 +41,7 @@ def test_only_holding_a_letter_to_anna_buries_her_and_each_miss_gets_a_comment()
 
 
 @pytest.mark.soak
-async def test_a_trick_shows_the_end_of_the_run_and_one_key_outwaits_every_hourglass(tmp_path):
+async def test_a_trick_shows_the_end_of_the_run_and_a_held_letter_outwaits_every_hourglass(tmp_path):
     async with player(tmp_path) as you:
         await you.play("night-watch")
         for _ in range(5):
@@ -52,9 +52,7 @@ async def test_a_trick_shows_the_end_of_the_run_and_one_key_outwaits_every_hourg
         for key in ("down", "up"):
             await you.press(key)
             assert "HUNTS" not in you.shown()
-        await you.press("down z up*3")
-        assert you.footer["z"] == "hold longer"
-        await you.press("z")
+        await you.press("down z")
         assert you.match.run.now.phase == "won"
         assert "Step " not in you.shown()
 

@@ -1,14 +1,17 @@
 """The keys with which you play the enemy, and attack standing orders."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
+from engine.standing_orders.syntax import CodeError
 from levels.standing_orders.lie_form import LieForm
 from levels.standing_orders.tricks import (
     Trick,
     crash_before,
     crash_before_text,
+    kept_held,
     longer_hold,
     next_delay,
     why_not,
@@ -24,12 +27,23 @@ if TYPE_CHECKING:
 
 TRICKS: Final = {"remove": "capture", "delay": "delay", "interrupt": "crash"}
 """Command id -> the kind of trick that it makes."""
+_VERBS: Final = {
+    "": "have a move",
+    "capture": "can capture a letter",
+    "delay": "can delay a letter",
+    "crash": "can make somebody {crash}",
+}
+REORDER: Final = "Let another letter arrive first…"
+_FEW_REORDERINGS: Final = 3
+"""More than these get a menu of their own."""
 
 
 class Attacking(OrdersMode):
     def __init__(self, screen: "PlayScreen") -> None:
         super().__init__(screen)
         self._last_lie: dict[str, Any] = {}
+        self._chosen: Trick | None = None
+        """The trick that the cursor follows, if others are made along with it."""
 
     @property
     def _step(self) -> int | None:
@@ -75,17 +89,19 @@ class Attacking(OrdersMode):
 
     def _tricks(self, kind: str = "") -> list[Trick]:
         """The possible tricks in the selected step."""
-        run, step = self._scene.run, self._step
+        return self._tricks_in(self._step, kind)
+
+    def _tricks_in(self, step: int | None, kind: str) -> list[Trick]:
+        run = self._scene.run
         tricks = [each for each in self._actions if isinstance(each, Trick) and each.at == step]
         tricks = [each for each in tricks if kind in ("", each.kind)]
         if run and kind == "delay":
-            return [] if self._is_held else next_delay(tricks, run.trace)
+            return [] if self._is_held(step) else next_delay(tricks, run.trace)
         return tricks
 
-    @property
-    def _is_held(self) -> bool:
-        """Whether the selected step holds a letter, so that any other delay would only shorten the wait."""
-        trace, step = self._scene.now.trace, self._step
+    def _is_held(self, step: int | None) -> bool:
+        """Whether a step holds a letter, so that any other delay would only shorten the wait."""
+        trace = self._scene.now.trace
         if trace is None or step is None or trace.world.enemy.asynchronous:
             return False
         return trace.moves[step].kind == "hold"
@@ -106,7 +122,8 @@ class Attacking(OrdersMode):
         if self._take_back:
             keys["remove"] = "take back"
         arrows = {"up": "row", "right": "step"} if scene.steps_in_rows else {"up": "step"}
-        return {**arrows, **keys, "act": "lie" if self._tricks("lie") else "all moves"}
+        act = "lie" if self._tricks("lie") else "all moves" if self._tricks() else "find a move"
+        return {**arrows, **keys, "act": act}
 
     def act(self) -> None:
         self._attack("")
@@ -127,37 +144,77 @@ class Attacking(OrdersMode):
         elif kind == "delay" and self._held_step is not None:
             self._screen.say("That letter is already held, and nothing is left to wait for.", "gold")
         elif not tricks:
-            self._screen.say(why_not(kind, night.words, trace), "gold")
+            self._find(kind)
         elif kind in ("capture", "delay") or (kind == "release" and len(tricks) == 1):
-            self._make(tricks[0])
+            self._play(tricks[0])
         elif not kind and (lies := self._tricks("lie")):
             others = partial(self._offer, [each for each in tricks if each not in lies], kind)
             lead = f"Round {self._round}: " if self._round else ""
-            dialog = LieDialog(LieForm(night, trace, lies), self._last_lie, lead, others)
-            self._screen.app.push_screen(dialog, lambda lie: self._make(lie) if lie else None)
+            dialog = LieDialog(LieForm(night, trace, lies, resend=True), self._last_lie, lead, others)
+            self._screen.app.push_screen(dialog, lambda lie: self._play(lie) if lie else None)
         else:
             self._offer(tricks, kind)
+
+    def _find(self, kind: str) -> None:
+        """Select the nearest step that has a trick of this kind. The player decides whether to use it."""
+        run, here = self._scene.run, self._step
+        assert run is not None
+        steps = [step for step in range(len(run.trace.moves)) if self._tricks_in(step, kind)]
+        if steps:
+            start = len(run.trace.moves) if here is None else here
+            step = min(steps, key=lambda each: (abs(each - start), -each))
+            self._select(run.places[step])
+            what = _VERBS[kind].format(crash=self._scene.night.words.crash)
+            self._screen.say(f"Moved to step {step + 1}, the nearest in which you {what}.", "gold")
+        elif kind:
+            others = " No other step allows it either." * (kind != "delay")
+            self._screen.say(why_not(kind, self._scene.night.words, run.trace) + others, "gold")
+        else:
+            self._offer([], kind)
+
+    def _play(self, action: Action) -> None:
+        """Make a move, and keep held letters held."""
+        trace, waits = self._scene.now.trace, list[Trick]()
+        if trace and isinstance(action, Trick):
+            with suppress(CodeError):  # The move itself reports a mistake in the level.
+                waits = kept_held(trace, action)
+            self._chosen = action if waits else None
+        self._make(action, *waits)
 
     def _offer(self, tricks: Sequence[Trick], kind: str) -> None:
         """A menu of tricks that are not lies."""
         night, trace, step = self._scene.night, self._scene.now.trace, self._step
         assert trace is not None
-        assert step is not None
-        options: dict[str, Action] = {}
-        if kind != "release" and (waiting := crash_before(trace, step, self._actions)):
+        options: dict[str, Action | list[Trick]] = {}
+        if (
+            kind not in ("release", "reorder")
+            and step is not None
+            and (waiting := crash_before(trace, step, self._actions))
+        ):
             options[crash_before_text(night, trace, waiting)] = waiting
+        reorderings = [each for each in tricks if each.kind == "delay" and each.move.kind == "deliver"]
+        folds = not kind and _FEW_REORDERINGS < len(reorderings) < len(tricks)
+        tricks = [each for each in tricks if not (folds and each in reorderings)]
         # The many ways to reorder letters come last.
         options |= {each.text(night, trace): each for each in sorted(tricks, key=lambda e: e.kind == "delay")}
+        if folds:
+            options[REORDER] = reorderings
         if not kind:
             give_up = "Start again" if night.attack_wins else f"Give up, and let {night.words.enemy} show you"
             options[give_up] = None
         menu = Menu(f"Your move in round {self._round}" if self._round else "Your move", list(options), "do it")
         actions = list(options.values())
-        self._screen.app.push_screen(menu, lambda at: None if at is None else self._make(actions[at]))
+        self._screen.app.push_screen(menu, lambda at: None if at is None else self._choose(actions[at]))
+
+    def _choose(self, option: Action | list[Trick]) -> None:
+        if isinstance(option, list):
+            self._offer(option, "reorder")
+        else:
+            self._play(option)
 
     def _follow(self, action: Action) -> None:
         """Move the cursor on from a trick."""
-        scene = self._scene
+        scene, action, self._chosen = self._scene, self._chosen or action, None
         if isinstance(action, Trick) and scene.run and self._attacking:
             is_delay = action.kind == "delay" and action.move.kind != "release"
             onward = is_delay or (action.kind == "capture" and scene.run.crowded)

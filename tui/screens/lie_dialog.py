@@ -46,7 +46,7 @@ class LieDialog(Dialog[Trick | None]):
         super().__init__()
         self.form, self._wanted, self._lead, self._others = form, wanted, lead, others
         self.lie, self.parts = form.fill(wanted)
-        self.row, self._typed = 0, ""
+        self.row, self._typed, self._explains = 0, "", form.has_missing_seals
         self._spots: dict[tuple[int, int], range] = {}
         """(row, index of a value) -> the columns in which it is drawn."""
         arrows = (("↑↓", "row"),) * (form.height > 1) + (("←→", "change"),) * (form.height > 0)
@@ -78,6 +78,10 @@ class LieDialog(Dialog[Trick | None]):
         lines = [self._line(row, part, width) for row, part in enumerate(self.parts)]
         lines = lines or [Content.styled("This is the only lie that you can send here.", "$muted")]
         lines += [Content("")] * (self.form.height - len(lines))
+        if self._explains:
+            lines.append(
+                Content.styled(spell(f"  {self.form.missing_seals(self.lie)}", glyphs), "$muted italic")
+            )
         self.query_one("#parts", Static).update(Content("\n").join(lines))
 
     def _line(self, row: int, part: Part, width: int) -> Content:

@@ -11,10 +11,15 @@ from textual.widgets import Static
 from tui.look.rich_text import keys_line
 from tui.screens.window import Dialog, titled_box
 from tui.view.panels.glyphs import spell
-from tui.view.panels.lines import fit
+from tui.view.panels.lines import wrap
 from tui.widgets.choice_list import Choices
 
 _MAX_WIDTH = 68
+
+
+def _wrapped(text: str) -> str:
+    """Long options may differ only at their ends, so none is cut."""
+    return text if len(text) <= _MAX_WIDTH else "\n  ".join(wrap(text, _MAX_WIDTH - 2))
 
 
 class Menu(Dialog[int | None]):
@@ -43,7 +48,7 @@ class Menu(Dialog[int | None]):
         glyphs = self.game.glyphs
         with titled_box(spell(self._title, glyphs)):
             with VerticalScroll(can_focus=False):
-                texts = [fit(spell(each, glyphs), _MAX_WIDTH, glyphs) for each in self.options]
+                texts = [_wrapped(spell(each, glyphs)) for each in self.options]
                 yield Choices(texts, ascii=self.game.ascii)
             yield Static(keys_line(*self.KEYS), classes="keys")
 

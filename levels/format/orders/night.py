@@ -128,6 +128,7 @@ class Night:
         best_lines: the `length` of the solution; None if that is unknown, or orders do not win the night.
         par: in a puzzle, the tricks that earn the second star.
         typed: in a puzzle from a blank page, the protocol to break.
+        failure_labels: what the player reads for each goal in `impossible`.
     """
 
     number: int
@@ -160,6 +161,7 @@ class Night:
     best_lines: int | None = None
     par: Par | None = None
     typed: Typed | None = None
+    failure_labels: tuple[str, ...] = ()
 
     @property
     def all_setups(self) -> tuple[Setup, ...]:

@@ -343,6 +343,7 @@ class _Reader:
                 impossible=tuple(
                     known(id_, table.goals, "goal", (*path, "impossible")) for id_ in table.impossible
                 ),
+                failure_labels=tuple(file.goals[id_].label or f"“{id_}”" for id_ in table.impossible),
                 shows=tuple(
                     self._goal(known(id_, file.goals, "goal", (*path, "shows"))) for id_ in table.shows
                 ),

@@ -89,6 +89,9 @@ class GoalTable(Table):
     """`[goals.ID]`: a way for orders to fail."""
 
     says: Sentence = Field(description="The consequence of the failure.")
+    label: Label | None = Field(
+        None, description="Names the failure in an `impossible` night, as in “a split army”. Default: its ID."
+    )
     never: str | None = Field(None, description="A condition that is a failure whenever it holds.")
     at_the_end: str | None = Field(
         None, description="A condition that is a failure if it holds at the end of a run."

@@ -2,6 +2,7 @@
 
 from levels.standing_orders.edits import Edit
 from levels.tasks.orders import label_of
+from tui.screens._orders_attack import REORDER
 from tui.screens.card_menu import CardMenu, card_text
 from tui.screens.lie_dialog import LieDialog
 from tui.screens.menu import Menu
@@ -38,6 +39,8 @@ async def make_move(player, label, select):
             return
         if isinstance(player.screen, LieDialog):
             await player.press("tab")
+        if isinstance(player.screen, Menu) and action.text(night, now.trace) not in player.screen.options:
+            await _pick(player, REORDER)
         await _pick(player, action.text(night, now.trace))
 
 
@@ -45,7 +48,7 @@ async def _write_lie(player, lie):
     dialog, row = player.screen, 0
     while row < len(dialog.parts):
         part, row = dialog.parts[row], row + 1
-        steps = (part.values.index(dialog.form.lies[lie][part.key]) - part.chosen) % len(part.values)
+        steps = (part.values.index(dialog.form.lies[lie].get(part.key)) - part.chosen) % len(part.values)
         await player.strike(*["right"] * steps, "down")
     await player.press("enter")
 

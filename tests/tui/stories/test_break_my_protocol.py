@@ -15,6 +15,7 @@ from tests.soak import soak_except
 from tests.tui.stories.player import Player, player
 from tests.tui.stories.test_friend import line_in
 from tests.tui.stories.test_plain import typed
+from tui.screens._orders_attack import REORDER
 from tui.screens.lie_dialog import LieDialog
 
 WRONG = [each for each in NAMES if "-wrong-" in each and not each.startswith("road")]
@@ -35,12 +36,16 @@ async def make(you: Player, trick: Trick) -> None:
     if isinstance(form := you.screen, LieDialog) and trick in form.form.lies:
         while form.lie != trick:
             part = form.parts[form.row]
-            await you.press("down" if part.values[part.chosen] == form.form.lies[trick][part.key] else "right")
+            await you.press(
+                "down" if part.values[part.chosen] == form.form.lies[trick].get(part.key) else "right"
+            )
         await you.press("enter")
         return
     if isinstance(form, LieDialog):
         await you.press("tab")
-    await you.press("down " * you.screen.options.index(trick.text(scene.night, scene.now.trace)) + "enter")
+    text = trick.text(scene.night, scene.now.trace)
+    for option in [text] if text in you.screen.options else [REORDER, text]:
+        await you.press("down " * you.screen.options.index(option) + "enter")
 
 
 @pytest.mark.parametrize("name", soak_except(WRONG, "first-page-wrong-no-memory"))

@@ -151,7 +151,7 @@ async def test_the_attacker_cannot_edit_and_may_give_up(tmp_path):
         await you.press("enter a")
         assert you.sentence == "You can change the orders after this attack."
         await you.press("k")
-        assert you.sentence == "Nobody can faint in this step."
+        assert you.sentence == "Nobody can faint in this step. No other step allows it either."
         await you.press("enter end enter")
         assert "An old PAY 1 arrived" in you.sentence
         assert (cards(you), you.match.run.now.phase) == (before, "writing")

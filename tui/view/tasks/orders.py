@@ -6,7 +6,7 @@ from functools import lru_cache
 from string import ascii_lowercase
 from typing import Final
 
-from engine.grammar import upper
+from engine.grammar import join_names, upper
 from engine.standing_orders.setup import ANY, TIMER, Block, Enemy, Orders, Setup
 from levels.format.orders.faults import details_of
 from levels.format.orders.night import MAX_LINES, Night
@@ -148,11 +148,15 @@ def _situation(setup: Setup) -> object:
 
 
 def _ending(task: StandingOrders, now: OrdersState) -> str:
-    """How far an impossible night has come."""
-    ways, left = len(task.night.impossible), len(task.still_to_fail(now))
-    if not left:
-        return " You have now seen each kind of failure." * bool(ways)
-    return f" Kinds of failure seen: {ways - left} of {ways}."
+    """What the last run of an impossible night counts as, and which failures are still wanted."""
+    labels = dict(zip(task.night.impossible, task.night.failure_labels, strict=True))
+    if not (left := [labels[goal] for goal in task.still_to_fail(now)]):
+        return " You have now seen each kind of failure." * bool(labels)
+    last = now.trace.failure.goal if now.trace and now.trace.failure else ""
+    text = f" This counts as {labels[last]}." if last in labels else " This failure does not count."
+    if seen := [label for goal, label in labels.items() if goal in now.failed and goal != last]:
+        text += f" Seen: {join_names(seen)}."
+    return f"{text} Still to find: {join_names(left)}."
 
 
 def _story(task: StandingOrders, now: OrdersState, run: Run | None) -> str:
@@ -213,6 +217,8 @@ def _code_lines(night: Night, orders: Orders) -> Iterator[Line]:
 def _night_lines(night: Night) -> Iterator[Line]:
     yield Line(night.story)
     yield Line(night.rule, "network")
+    if night.impossible:
+        yield Line(f"The failures that count: {join_names(night.failure_labels)}.", "network")
     if night.typed:
         yield from task_lines(night, night.typed)
     else:
