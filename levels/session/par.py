@@ -70,15 +70,20 @@ def short_orders(position: "Position") -> str:
 
 
 def invitation(position: "Position") -> str:
-    """Invites the player to shorten a night's orders; "" if there is no `night_to_shorten`."""
-    if position.level is None or (night := night_to_shorten(position)) is None:
+    """Invites the player to shorten a night, unless it has no more extra lines than the night before."""
+    level, night = position.level, night_to_shorten(position)
+    if level is None or night is None:
         return ""
-    long = long_nights(position.level, position.score)
-    if position.status == "between":
-        return f"Your orders have {long[night]}. Can you match it, for a star?"
-    # With one long night, the missing star has the numbers.
-    numbers = f"Night {night + 1} took {long[night]}. " * (len(long) > 1)
-    return f"{numbers}You can go back and shorten that night's orders. You keep this win."
+
+    def extra(stage: int) -> int:
+        best = best_lines(level.stages[stage])
+        return 0 if best is None else (position.score.spent[stage] or 0) - best
+
+    if night and extra(night) <= extra(night - 1):
+        return ""
+    which = "it" if position.status == "between" else f"night {night + 1}"
+    best = amount(best_lines(level.stages[night]) or 0, "lines")
+    return f"Can you win {which} with {best} instead of {position.score.spent[night]}, for a star?"
 
 
 def retry_helps(position: "Position") -> bool:

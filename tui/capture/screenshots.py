@@ -370,15 +370,15 @@ _OPENING = (
     ("", 2.5),
     # The city captures the request, so Anna gets a timer and a retry.
     ("enter", 3.5),
-    ("enter down enter down", 1.0),
+    ("enter down a down", 1.0),
     ("enter", 0.7),
-    ("down down enter enter", 0.7),
-    ("down enter down enter", 1.5),
+    ("down down a enter", 0.7),
+    ("down a down enter", 1.5),
     # The city captures the answer, and the rider is paid twice. The clerk learns to spot a repeat.
     ("enter", 3.5),
-    ("enter right a end up enter down", 1.2),
+    ("enter right a left end up enter down", 1.2),
     ("enter", 0.7),
-    ("down down a down down enter", 2.0),
+    ("down a down down enter", 2.0),
     ("enter", 5.0),
 )
 """The README's animation: the keys to press, and how many seconds to show the screen that they lead to."""

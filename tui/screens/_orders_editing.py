@@ -4,7 +4,7 @@ from collections.abc import Callable
 from itertools import groupby
 from typing import Final
 
-from engine.standing_orders.setup import Block, Line
+from engine.standing_orders.setup import Line
 from levels.format.orders.night import MAX_LINES
 from levels.key_text import KeyText
 from levels.standing_orders.edits import Edit, move_out, next_setting
@@ -34,19 +34,20 @@ _NO_EDIT: Final = {
 
 
 class Editing(OrdersMode):
-    _just_added: tuple[Block, int] | None = None
     _just_skipped = False
+    _just_closed = False
 
     def note_command(self, id: str) -> None:
-        """Called before every command of the screen, since some keys depend on the one before."""
+        """Called before every command of the screen, since one press too many must do no harm."""
         self._just_skipped &= id == "cycle"
-        if id not in ("add-line", "cycle", "hint", "help"):
-            self._just_added = None
+        self._just_closed &= id == "leave"
 
-    @property
-    def _continues(self) -> bool:
-        """Whether the selected line has just been added, so that the next one belongs below it."""
-        return self._line is not None and self._line == self._just_added
+    def prevents_leaving(self) -> bool:
+        """Right after esc has closed a menu or a page, one more press only says that the next will leave."""
+        warns, self._just_closed = self._just_closed and not self._view.opened, bool(self._view.opened)
+        if warns:
+            self._screen.say(KeyText("Press {leave} again to leave the level."), "gold")
+        return warns
 
     @property
     def at_end_of_block(self) -> bool:
@@ -75,10 +76,8 @@ class Editing(OrdersMode):
             }
         last_run = {"last-run": "last run"} if scene.run else {}
         if self.at_end_of_block:
-            return {"act": "add a line", "up": "select", **last_run}
+            return {"act": "run", "add-line": "add a line", "up": "select", **last_run}
         keys = {id: BY_ID[id].words for id, kind in EDITS.items() if self._edits(kind)}
-        if self._continues and "add-line" in keys:
-            keys["add-line"] = "add next"
         return {"act": "run", **keys, **(last_run or {"up": "select"})}
 
     def act(self) -> None:
@@ -86,8 +85,6 @@ class Editing(OrdersMode):
             self._make(None)
         elif self._line is None:
             self._switch_view()
-        elif self.at_end_of_block:
-            self._edit("add")
         else:
             self._make(None)
 
@@ -115,7 +112,7 @@ class Editing(OrdersMode):
         elif kind == "change":
             self._make(next_setting(edits, self._scene.now.orders))
         elif kind == "add":
-            self._choose_card(edits[0].at + self._continues)
+            self._choose_card(edits[0].at + (not self.at_end_of_block))
         elif kind == "replace":
             self._choose_card(edits[0].at, edits[0])
         else:
@@ -130,23 +127,29 @@ class Editing(OrdersMode):
         offered, below = night.offered(block), self._screen.size.height - self._view.stage.region.bottom
         cards = [list(own) for _, own in groupby(offered, lambda line: line.card)]
 
-        def ask(texts: list[str], then: Callable[[int], None], back: Callable[[], None] = lambda: None) -> None:
-            self._screen.app.push_screen(
-                CardMenu(gap, texts, below), lambda n: back() if n is None else then(n)
-            )
+        usable = {line.card for each in night.open for line in night.offered(each)} - {e.card for e in offered}
+        others = [card_text(night.cards[id]) for id in night.hand if id in usable]
+
+        def ask(menu: CardMenu, then: Callable[[int], None], back: Callable[[], None]) -> None:
+            self._screen.app.push_screen(menu, lambda n: back() if n is None else then(n))
+
+        def close() -> None:
+            self._just_closed = True
 
         def add(line: Line) -> None:
-            self._just_added = None if replaced else (block, gap.at)
             self._make(*first, Edit("add", block, gap.at, line))
 
         def choose_setting(card: int) -> None:
             if len(own := cards[card]) == 1:
                 add(own[0])
             else:
-                ask([night.text(each) for each in own], lambda n: add(own[n]), choose_card)
+                ask(
+                    CardMenu(gap, [night.text(each) for each in own], below), lambda n: add(own[n]), choose_card
+                )
 
         def choose_card() -> None:
-            ask([card_text(night.cards[own[0].card]) for own in cards], choose_setting)
+            texts = [card_text(night.cards[own[0].card]) for own in cards]
+            ask(CardMenu(gap, texts, below, others), choose_setting, close)
 
         choose_card()
 

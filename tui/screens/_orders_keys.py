@@ -93,7 +93,7 @@ class OrdersKeys(OrdersMode):
 
     def inactive(self, usual: set[str]) -> set[str]:
         """The unavailable commands, given those of an ordinary board."""
-        useful = {*self._labels(), *["add-line"] * self._editing.at_end_of_block}
+        useful = set(self._labels())
         useful |= {"dare"} if may_dare(self._screen.match.step.position) else set()
         return (usual | _OWN | {"dare", *["go-live"] * bool(self._scene.night.typed)}) - useful
 
@@ -103,6 +103,8 @@ class OrdersKeys(OrdersMode):
         """Run a command. Returns False if the screen should handle it instead."""
         screen = self._screen
         self._editing.note_command(id)
+        if id == "leave":
+            return self._editing.prevents_leaving()
         if id == "code":
             self._show_code()
         elif id == "save-orders" and self._scene.night.par:

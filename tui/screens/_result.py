@@ -100,7 +100,12 @@ class Result:
         self._after_debrief = action
         if self._screen._worker.wait is not _REVIEWING:
             self._ask()
-        self._screen._worker.wait_for_job("Reviewing your game …")
+        level, notice = self._match.level, "Reviewing your game …"
+        if self.ending.won and level is not None and level.has_nights:
+            # This can take many seconds, and the player may prefer to move on.
+            self._screen.say(notice, "muted")
+        else:
+            self._screen._worker.wait_for_job(notice)
 
     # Drawing.
 

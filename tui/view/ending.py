@@ -32,6 +32,7 @@ class Ending:
         headline: what happened, or the cause of a loss; "" if it has to come from the debrief.
         paragraphs: the level's text.
         notes: how this stage's predictions turned out, and how its cost compares with the best.
+        invitation: how to earn a missing star. It follows the text, and replaces the reasons for missing stars.
     """
 
     title: str
@@ -41,6 +42,7 @@ class Ending:
     stars: tuple[Star, ...] = ()
     small_star: Star | None = None
     notes: tuple[str, ...] = ()
+    invitation: str = ""
 
 
 def ending(step: Step) -> Ending:
@@ -80,7 +82,12 @@ def ending(step: Step) -> Ending:
     texts = [without_shell_commands(fill_outcome(text, why)) for text in texts]
     parts = (part.strip("\n") for text in texts for part in text.split("\n\n"))
     paragraphs = tuple(filter(None, (step.feedback, *parts)))
-    cost = par.invitation(position) or as_sentence(par.missed(position))
+    shortens = par.night_to_shorten(position) is not None
+    cost = "" if shortens else as_sentence(par.missed(position))
     notes = (*position.prediction_results, *filter(None, [cost]))
     result = None if position.answers else won
-    return Ending(title, result, headline, paragraphs, position.stars, position.small_star, notes)
+    invitation = par.invitation(position)
+    if level.counts_lines and position.status == "won" and not invitation:
+        missing = (star.why for star in position.stars if not star.earned)
+        invitation = next((f"One star is still open, because {why}." for why in missing), "")
+    return Ending(title, result, headline, paragraphs, position.stars, position.small_star, notes, invitation)

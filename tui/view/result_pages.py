@@ -276,11 +276,12 @@ def pages(
         ((line.center(room.width).rstrip(), f"{_TONES[end.won]} bold"),)
         for line in wrap(spell(headline, room.glyphs), setter.width)
     ]
-    missed = [star.why for star in end.stars if not star.earned and end.won]
+    missed = [star.why for star in end.stars if not star.earned and end.won and not end.invitation]
     lost = f"You missed {'two stars' if missed[1:] else 'a star'}: {', and '.join(missed)}." * bool(missed)
     # The reason comes first, so that a long text cannot push it to another page.
     story = [setter.text(lost, lead=(_star(False, room.glyphs),))]
     story += [setter.text(text, "gold") for text in end.notes] + [setter.text(text) for text in end.paragraphs]
+    story.append(setter.text(end.invitation, "muted", (_star(False, room.glyphs),)))
     details: list[Block] = []
     if debrief is not None:
         told = debrief.small_star and debrief.small_star.why == "\n".join(end.notes)

@@ -13,7 +13,7 @@ from engine.standing_orders.typed.program import Program
 from levels.format.orders.tables import FaultsTable, Words
 from levels.format.page.page import Page
 
-MAX_LINES: Final = 10
+MAX_LINES: Final = 16
 """The most lines in one block."""
 
 NEAR_MISS: Final = "near-miss"

@@ -79,7 +79,7 @@ def test_a_night_is_reopened_with_the_orders_that_won_it():
     write_long_orders(session)
     make(session, RUN)
     orders = session.run.now.orders
-    assert "5 lines; the best known has 4" in par.invitation(session.step.position)
+    assert par.invitation(session.step.position) == "Can you win it with 4 lines instead of 5, for a star?"
     session.play(moves.Retry())
     assert (session.status, session.run.now.orders) == ("playing", orders)
     assert "delete line 2" in [session.hint() for _ in range(3)][-1]

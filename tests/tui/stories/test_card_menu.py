@@ -3,8 +3,13 @@
 import pytest
 
 from engine.standing_orders.setup import Block
+from levels.format.campaign import shipped
+from levels.format.orders.stages import nights_of
 from tests.soak import soak
 from tests.tui.stories.player import player
+from tui.view.panels.body import RenderContext
+from tui.view.panels.lines import plain
+from tui.view.scenes.orders.listing import Listing
 
 
 def cards(you):
@@ -13,13 +18,33 @@ def cards(you):
 
 async def test_lines_go_in_the_order_typed_and_where_the_menu_shows(tmp_path):
     async with player(tmp_path, start="march-at-dawn") as you:
-        await you.press("a down enter")
-        assert you.footer["a"] == "add next"
+        await you.press("a left down enter")
         await you.press("a down*2")
         rows = [line.strip(" │") for line in you.shown().splitlines()[1:4]]
         assert rows == ["1 Decide to march", "+ 2 Decide to stay in camp", "3 If the omens are bad, stop"]
         await you.press("enter a left*3 enter")
         assert cards(you) == ["order", "march", "stay", "omens", "order"]
+
+
+async def test_the_menu_lists_the_whole_hand_and_no_stray_key_adds_a_line_or_leaves(tmp_path):
+    async with player(tmp_path, start="pay-once") as you:
+        board, orders = you.screen, you.match.run.now.orders
+        await you.press("x a")
+        assert "Remember that I have paid" in you.shown()
+        assert "Remember that I have paid" not in you.screen.options
+        await you.press("escape escape")
+        assert you.screen is board
+        assert "+ add a line with a" in you.shown()
+        await you.press("enter")
+        assert you.screen is board
+        assert you.match.run.now.trace.world.orders == orders | {Block("client", "start"): ()}
+
+
+def test_a_long_block_has_a_space_after_each_number():
+    night = nights_of(shipped().level("pay-once"))[0]
+    block = night.open[0]
+    listing = Listing(night, {block: night.offered(block)[:1] * 12})
+    assert plain(listing.draw([block], RenderContext(60, 20)).lines[12]).startswith("  12 Send")
 
 
 @pytest.mark.parametrize("size", [(80, 24), soak((60, 20)), soak((120, 36))])

@@ -24,7 +24,8 @@ async def delete_the_extra_line(you):
 async def test_a_won_night_invites_shorter_orders(tmp_path):
     async with player(tmp_path) as you:
         await win_with_long_orders(you)
-        assert you.says("Your orders have 5 lines; the best known has 4. Can you match it, for a star?")
+        assert you.says("Can you win it with 4 lines instead of 5, for a star?")
+        assert "for a star?" in you.screen.result.pages[0].text()[-1]
         assert you.footer["R"] == "shorten the orders"
         await you.press("R")
         assert you.says("You won with 5 lines. Can you do it with 4?")
@@ -38,7 +39,8 @@ async def test_the_victory_leads_back_to_the_long_night_alone(tmp_path):
     async with player(tmp_path) as you:
         await win_with_long_orders(you)
         await you.skip_to_result()
-        assert you.says("night 1 took 5 lines; the best known has 4")
+        assert you.says("Can you win night 1 with 4 lines instead of 5, for a star?")
+        assert not you.says("You missed")
         assert (you.stars, you.footer["R"]) == (2, "shorten night 1")
         await you.press("R")
         assert you.says("Night 1:")

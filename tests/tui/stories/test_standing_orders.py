@@ -17,14 +17,14 @@ from tui.view.scenes.orders.listing import place_of
 CLERK = Block("server", "PAY")
 
 NIGHTS = (
-    "down enter down enter  down*2 enter enter  down enter down enter"
-    "  right up*3 a end enter down enter  down*2 a down*2 enter  enter",
-    "down*7 enter enter  right up*4 x down x  a down*5 enter  up a end enter enter  enter",
-    "enter z z z z  enter space*2  left down*6 a end enter end enter  enter",
-    "enter k down*2 enter  enter x down x  up a end enter  down a down*4 enter  enter",
-    "right space  a end enter enter  down*4 a down*5 enter  enter",
-    "right x space  down a down*6 enter  down*3 x a end enter  enter",
-    "enter z*4 up k end enter  enter x up x  a end enter down*2 enter  down*5 x  enter",
+    "down a down enter  down*2 a enter  down a down enter"
+    "  right up*3 a left end enter down enter  down*2 a left down*2 enter  enter",
+    "down*7 a enter  right up*4 x down x  a left down*5 enter  up a left end enter enter  enter",
+    "enter z z z z  enter space*2  left down*6 a left end enter end enter  enter",
+    "enter k down*2 enter  enter x down x  up a left end enter  down a left down*4 enter  enter",
+    "right space  a left end enter enter  down*4 a left down*5 enter  enter",
+    "right x space  down a left down*6 enter  down*3 x a left end enter  enter",
+    "enter z*4 up k end enter  enter x up x  a left end enter down*2 enter  down*5 x  enter",
 )
 """The keys that win each night. Two spaces separate the edits."""
 
@@ -74,7 +74,7 @@ async def test_paymaster_is_won_by_keys_and_its_saved_game_replays(tmp_path):
 async def test_a_failure_shows_consequence_letter_line_and_cause_at_once(tmp_path, size):
     async with player(tmp_path, size) as you:
         await you.play("paymaster")
-        await you.press("down enter down enter  down*2 enter enter  down enter down enter  enter")
+        await you.press("down a down enter  down*2 a enter  down a down enter  enter")
         for part in ("2 coins", "paid more than once", "!1 Pay the rider a", "The city captured DONE 1"):
             assert part in text(you)
         assert any("››" in line and "pays #1" in line for line in you.shown().splitlines())

@@ -6,6 +6,7 @@ from typing import Final, NamedTuple
 
 from engine.standing_orders.setup import Block, Orders
 from levels.format.orders.night import MAX_LINES, Night
+from levels.key_text import KeyText
 from levels.phrases import count
 from tui.view.panels.body import RenderContext
 from tui.view.panels.cells import cell_len
@@ -16,7 +17,6 @@ from tui.view.panels.lines import InkLine, Place, fill, plain, restyle, wrap
 WRITING: Final = 0
 """The column of a cursor that is in the orders."""
 ADD: Final = "+ add a line"
-_GUTTER: Final = 4
 
 
 def place_of(night: Night, block: Block, line: int) -> Place:
@@ -93,11 +93,13 @@ class Listing:
     def _rows(self, block: Block, room: RenderContext) -> Iterator[tuple[Place | None, list[InkLine]]]:
         night, glyphs, lines = self.night, room.glyphs, self.orders[block]
         progress = self.progress if self.progress and self.progress.block == block else None
+        digits = len(str(len(lines))) + 1
+        gutter = digits + 2
 
         def row(mark: str, number: str, text: str, style: str) -> list[InkLine]:
-            first, *rest = wrap(spell(text, glyphs), room.width - _GUTTER) or [""]
-            head = (" ", "plain"), (mark, style), (f"{number:<2}", "muted")
-            return [(*head, (first, style)), *(((" " * _GUTTER + each, style),) for each in rest)]
+            first, *rest = wrap(spell(text, glyphs), room.width - gutter) or [""]
+            head = (" ", "plain"), (mark, style), (f"{number:<{digits}}", "muted")
+            return [(*head, (first, style)), *(((" " * gutter + each, style),) for each in rest)]
 
         closed = self.editable and block not in night.open
         resting = closed or (self.progress is not None and progress is None)
@@ -131,6 +133,7 @@ class Listing:
                 mark, style = "!", "lie bold"
             yield place_of(night, block, at), row(mark, str(at + 1), text + answer, style)
         if self.editable and block in night.open and not night.attack_wins:
-            yield place_of(night, block, len(lines)), row(" ", "", ADD, "muted")
+            end = place_of(night, block, len(lines))
+            yield end, row(" ", "", KeyText(f"{ADD} with {{add-line}}") if end == room.cursor else ADD, "muted")
         elif not lines:
             yield None, row(" ", "", "(no orders)", "muted")

@@ -8,6 +8,7 @@ from typing import ClassVar, Final, Literal, get_args
 from engine.cached import cached_property
 from engine.standing_orders.setup import Block
 from levels.format.orders.night import Night
+from levels.phrases import count
 from levels.standing_orders.tricks import main_steps
 from levels.tasks.orders import OrdersState
 from tui.view.panels.body import Body, RenderContext, Row
@@ -320,9 +321,12 @@ def _caption(run: Run, index: int, won: bool) -> tuple[str, str]:
         return run.explanation.consequence, "gold bold" if won else "lie bold"
     if run.trace.ending == "cut":
         return "This run goes on and on.", "muted"
-    return (
-        ("The attack fails.", "muted") if run.night.attack_wins else ("This run breaks no goal.", "loyal bold")
-    )
+    if run.night.attack_wins:
+        return "The attack fails.", "muted"
+    if not won or run.night.impossible:
+        return "This run ends well.", "loyal bold"
+    feat = f"survive {count(run.trace.tricks, 'trick')}" if run.trace.tricks else "are at work"
+    return f"Your orders hold! Here they {feat}.", "loyal bold"
 
 
 def _rule(sketch: Sketch, y: int, text: str, style: str) -> None:
