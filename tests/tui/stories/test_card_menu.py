@@ -1,5 +1,7 @@
 """Adding lines to standing orders, and the keys that must not edit them."""
 
+import re
+
 import pytest
 
 from engine.standing_orders.setup import Block
@@ -55,7 +57,7 @@ async def test_the_menu_shows_settings_and_the_failure_and_cuts_no_line(tmp_path
         await you.press("a")
         box = you.screen.query_one(".dialog").region
         assert (box.x, box.width) == (0, size[0])
-        assert "[stop | answer DONE and stop]" in " ".join(you.shown().replace("│", "").split())
+        assert "[stop | answer DONE and stop]" in " ".join(re.sub("[│▁-█]", "", you.shown()).split())
         assert box.bottom <= failure
 
 
