@@ -9,7 +9,7 @@ from engine.standing_orders.search import verdict
 from engine.standing_orders.setup import Block, Line
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain import diagnose, steps_of
+from levels.standing_orders.explain import diagnose, explain, steps_of
 from levels.standing_orders.victory import victory_runs
 from tests.campaign.lazy_player import lazy_wins
 from tests.soak import soak
@@ -67,6 +67,16 @@ def test_other_correct_orders_are_accepted(night, news):
 )
 def test_a_failure_says_what_happened(night, design, cause):
     assert cause in diagnose(night, night.verdict(night.wrong[design]).attack).cause
+
+
+def test_the_majority_includes_a_letter_at_which_the_captain_stopped():
+    assert FOG.verdict(on_news(FOG, "wait, majority, act")).holds
+
+
+def test_the_funeral_says_why_a_failure_does_not_count():
+    attack = FUNERAL.verdict(FUNERAL.solution | {Block("captain", "start"): ()}).attack
+    assert attack.failure.goal not in FUNERAL.impossible
+    assert "does not count" in explain(FUNERAL, attack).text
 
 
 def test_the_orders_are_never_replaced():
