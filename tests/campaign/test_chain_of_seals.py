@@ -14,7 +14,7 @@ from levels.standing_orders.explain import diagnose, steps_of
 from levels.standing_orders.victory import victory_runs
 from tests.levels.standing_orders.examples import against
 
-FRIEND, THIRD_ROUND, HORSES, VARUS = nights_of(shipped().level("chain-of-seals"))
+FRIEND, THIRD_ROUND, VARUS = nights_of(shipped().level("chain-of-seals"))
 
 
 @pytest.mark.parametrize(("traitor", "wish"), [("Caesar", "attack"), ("Titus", "attack"), ("Titus", "retreat")])
@@ -40,19 +40,9 @@ def test_the_last_solution_accepts_r_different_seals_with_caesar_first():
         assert (after != empty) == valid, (round_, seals)
 
 
-def test_only_the_first_two_different_orders_are_passed_on():
-    machine = machine_of(VARUS.setups[0], VARUS.solution)
-    for orders in product(("attack", "retreat", "feast"), repeat=4):
-        variables, relayed = machine.begin(machine.names.index("Primus")), []
-        for order in orders:
-            variables, sent = reaction(machine, variables, 2, order, ("Caesar", "Titus"))
-            relayed += [order] * sent
-        assert relayed == list(dict.fromkeys(orders))[:2]
-
-
 @pytest.mark.soak
 def test_the_general_rule_also_holds_with_fewer_traitors_and_rounds():
-    setup = next(each for each in HORSES.setups if "Caesar" in each.enemy.traitors)
+    setup = next(each for each in THIRD_ROUND.setups if "Caesar" in each.enemy.traitors)
     assert verdict([replace(setup, cards=VARUS.setups[0].cards)], VARUS.solution).holds
 
 
@@ -66,7 +56,6 @@ def test_the_general_rule_also_holds_with_fewer_traitors_and_rounds():
         (THIRD_ROUND, "always three signers", "it had only Caesar's seal on it"),
         (THIRD_ROUND, "any seals will do", "Caesar never said"),
         (THIRD_ROUND, "seal, then check", "without counting it"),
-        (HORSES, "each order once", "“attack”, “retreat” and “feast”"),
         (VARUS, "the rule for two traitors", "until round 4"),
         (VARUS, "a seal counts twice", "stamped the letter again"),
     ],
