@@ -13,18 +13,17 @@ from engine.standing_orders.trace import play
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain import explain
-from levels.standing_orders.tricks import crash_before, next_delay, tricks
+from levels.standing_orders.tricks import next_delay, tricks
 from tests.levels.standing_orders.examples import against, random_orders
 from tests.soak import soak
 
-LOCK, LEASE, AIRTIGHT, FENCE, BY_THE_BOOK, DUCK = NIGHTS = nights_of(shipped().level("granary-key"))
+LOCK, LEASE, AIRTIGHT, FENCE, DUCK = NIGHTS = nights_of(shipped().level("granary-key"))
 CAPTAINS = ("Anna", "Bruno", "Carla")
 DEATHS = Enemy(reorders=True, crashes=1, victims=CAPTAINS, restarts=False)
 STRONGER = {
     LOCK: [Enemy(reorders=True, holds=2)],
     LEASE: [replace(DEATHS, crashes=3)],
-    FENCE: [replace(DEATHS, holds=1)],
-    BY_THE_BOOK: [Enemy(reorders=True, delays=2)],
+    FENCE: [replace(DEATHS, holds=1), Enemy(reorders=True, delays=2)],
     DUCK: [replace(DEATHS, crashes=2, victims=(*CAPTAINS, "Keeper"))],
 }
 """Each faces three captains, with no more late letters than the night's rule allows."""
@@ -55,12 +54,11 @@ def survives_more(night, orders):
 @pytest.mark.parametrize(
     ("night", "changes"),
     [
-        (FENCE, {"store.WRITE": ["refuse: at most", "store", "note: always"]}),
-        (BY_THE_BOOK, {"captain.REFUSED": ["back", "ask"]}),
-        (BY_THE_BOOK, {"store.READ": ["refuse: below", "note: always", "tell"]}),
-        (BY_THE_BOOK, {"store.WRITE": ["note: if higher", "refuse: below", "store"]}),
+        (FENCE, {"captain.REFUSED": ["back", "ask"]}),
+        (FENCE, {"store.READ": ["refuse: below", "note: always", "tell"]}),
+        (FENCE, {"store.WRITE": ["note: if higher", "refuse: below", "store"]}),
         (DUCK, {"store.WRITE": ["refuse: at most", "note: always", "store"]}),
-        (DUCK, {"captain.SAVED": ["back"], "captain.KEY": ["tag: both", "read"]}),
+        (DUCK, {"captain.SAVED": ["back"]}),
     ],
 )
 def test_other_correct_orders_win_too(night, changes):
@@ -77,9 +75,10 @@ def test_other_correct_orders_win_too(night, changes):
         (LEASE, "give up, and lend to nobody", "waiting", "still in line"),
         (FENCE, "the count may never fall", "lost", "did not lower the count"),
         (FENCE, "no number on the letters", "lost", "There was none"),
-        (BY_THE_BOOK, "the refused captain gives up", "waiting", "was REFUSED"),
-        (BY_THE_BOOK, "no number on the read", "lost", "READ, and found none"),
-        (BY_THE_BOOK, "an old read lowers the number", "lost", "lowered the noted number"),
+        (FENCE, "fence only the writes", "lost", "the fence let both through"),
+        (FENCE, "the refused captain gives up", "waiting", "was REFUSED"),
+        (FENCE, "no number on the read", "lost", "READ, and found none"),
+        (FENCE, "an old read lowers the number", "lost", "lowered the noted number"),
         (DUCK, "the loser asks the keeper", "waiting", "The keeper is dead"),
         (DUCK, "the old fence", "lost", "read 0, but the count was 1 when the WRITE came"),
         (DUCK, "write again without reading", "waiting", "the same old #0"),
@@ -137,17 +136,14 @@ def test_random_orders_survive_a_stronger_enemy_or_get_an_explanation(night, cou
 
 
 def attacked(night, letters):
-    """The run after delaying each of these letters in turn. With `†`, its receiver falls before it arrives."""
+    """The run after delaying each of these letters in turn."""
     inherited = NIGHTS[night.number - 2].solution if night.number > 1 else night.solution
     trace, done = play(night.verdict(night.opening(inherited)).attack.world), -1
     for letter in letters.split():
         assert not trace.failure
         reactions = enumerate(map(trace.world.reaction, trace.states, trace.moves))
-        at = next(at for at, each in reactions if at > done and each and each.event == letter.strip("†"))
-        if "†" in letter:
-            trick = crash_before(trace, at, list(tricks(trace)))
-        else:
-            trick = next_delay([each for each in tricks(trace) if each.at == at], trace)[0]
+        at = next(at for at, each in reactions if at > done and each and each.event == letter)
+        trick = next_delay([each for each in tricks(trace) if each.at == at], trace)[0]
         trace, done = trick.applied_to(trace), trick.at
     return trace
 
@@ -158,8 +154,6 @@ def attacked(night, letters):
     [
         (LOCK, "WRITE", "both read 0"),
         (AIRTIGHT, "VALID VALID", "VALID when the keeper said so"),
-        (FENCE, "SAVED† WRITE", "the WRITE outlived her"),
-        (BY_THE_BOOK, "WRITE WRITE WRITE", "the fence let both through"),
     ],
 )
 def test_each_attack_takes_a_few_keys(night, letters, cause):
@@ -176,10 +170,6 @@ def test_each_attack_takes_a_few_keys(night, letters, cause):
         (LOCK, "SAVED", "it was still true"),
         (AIRTIGHT, "VALID", "no hourglass ran out"),
         (AIRTIGHT, "COUNT COUNT", "the CHECK caught it"),
-        (FENCE, "WRITE WRITE", "answered his PING"),
-        (FENCE, "COUNT†", "before sending the sack"),
-        (FENCE, "SAVED†", "already counted"),
-        (BY_THE_BOOK, "WRITE WRITE", "refused #1"),
     ],
 )
 def test_an_attack_that_nearly_works_gets_a_comment(night, letters, comment):

@@ -134,7 +134,7 @@ QUICK_NIGHTS = {
     "watchtowers": 2,
     "chain-of-seals": 2,
     "flight-computers": 1,
-    "granary-key": 4,
+    "granary-key": 3,
     "three-scribes": 3,
 }
 """The later nights of these levels take several seconds. The soak test below certifies them too."""
