@@ -76,7 +76,7 @@ def test_the_majority_includes_a_letter_at_which_the_captain_stopped():
 def test_the_funeral_says_why_a_failure_does_not_count():
     attack = FUNERAL.verdict(FUNERAL.solution | {Block("captain", "start"): ()}).attack
     assert attack.failure.goal not in FUNERAL.impossible
-    assert "does not count" in explain(FUNERAL, attack).text
+    assert "The archer did not even" in explain(FUNERAL, attack).text
 
 
 def test_the_orders_are_never_replaced():
