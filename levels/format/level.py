@@ -6,7 +6,7 @@ Either form is read into a `Level`.
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any, Literal
+from typing import Annotated, Any, Literal
 
 from pydantic import Field, PrivateAttr, field_validator, model_validator
 
@@ -110,10 +110,7 @@ class Hint(Table):
     stage: int | None = Field(None, ge=1, le=20, description="Limit the hint to this stage (from 1).")
 
 
-class OrdersHint(Hint):
-    """`[[hint]]` in a level of cards or on a blank page."""
-
-    outline: bool = Field(False, description="Whether it outlines a solution. Packs of format 3 leave it out.")
+Outline = Annotated[bool, Field(description="Whether it outlines a solution. Packs of format 3 leave it out.")]
 
 
 class LevelText(Table):

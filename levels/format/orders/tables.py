@@ -5,7 +5,7 @@ from typing import Annotated, Any, Final, Literal, Self
 from pydantic import Field, StringConstraints, model_validator
 
 from levels.format.field_types import Id, Label, Prose, Sentence, Table, Title
-from levels.format.level import Head, LevelText, OrdersHint
+from levels.format.level import Head, Hint, LevelText, Outline
 from levels.io.problems import report
 
 Name = Annotated[str, StringConstraints(pattern=r"^[A-Za-z][A-Za-z0-9_]*$", max_length=24)]
@@ -388,9 +388,10 @@ class NightTable(Table):
     )
 
 
-class NightHint(OrdersHint):
+class NightHint(Hint):
     """`[[hint]]` in a level of cards: shown after the oracle's first hint, and before its last."""
 
+    outline: Outline = False
     attack: bool = Field(
         False,
         description="Whether it is shown while the player attacks, instead of while they write. "

@@ -5,7 +5,7 @@ from typing import Annotated, Any, Final, Literal, Self
 from pydantic import Field, model_validator
 
 from levels.format.field_types import Id, Label, Prose, Sentence, Table, Title
-from levels.format.level import Head, LevelText, OrdersHint
+from levels.format.level import Head, Hint, LevelText, Outline
 from levels.format.orders.tables import Amount, Assignments, Budget, Cast, GoalTable, Name, Names, Words
 from levels.io.problems import Problem, report
 
@@ -13,6 +13,7 @@ Measure = Literal["letters", "hours", "writes"]
 Quotas = Annotated[dict[Name, Annotated[int, Field(ge=1, le=8)]], Field(max_length=8)]
 
 _WORDING: Final = {
+    "label",
     "means",
     "says",
     "title",
@@ -23,8 +24,6 @@ _WORDING: Final = {
     "goal",
     "starter",
     "cards",
-    "par",
-    "proven",
 }
 """The keys that do not affect play."""
 
@@ -113,9 +112,10 @@ class FinaleTable(SituationTable):
     lesson: Prose = Field(description="Shown once the winning protocol has failed.")
 
 
-class PageHint(OrdersHint):
+class PageHint(Hint):
     """`[[hint]]` on a blank page."""
 
+    outline: Outline = False
     until: Title | None = Field(None, description="A weather. The hint is skipped once a protocol survives it.")
     goal: Id | None = Field(None, description="The hint is skipped if the last run broke a different goal.")
 
@@ -201,8 +201,11 @@ class PageFile(Head):
 
     def gameplay(self) -> dict[str, Any]:
         """What affects play, for the play digest."""
-        include = {"page", "roles", "goals", "weather", "records", *["night"] * len(self.night)}
-        return {key: _played(getattr(self, key)) for key in include}
+        played = {key: _played(getattr(self, key)) for key in ("page", "roles", "goals", "weather", "records")}
+        for puzzle in self.night:
+            chosen = [each.title == puzzle.weather for each in self.weather]
+            played["night"] = puzzle.protocol, puzzle.situation, chosen
+        return played
 
 
 def _played(value: Any) -> Any:

@@ -24,6 +24,7 @@ from levels.format.load import loads
 from levels.format.play_id import current_label, new_play_id
 from levels.format.wording import identity, knob_labels
 from levels.io.toml_text import toml_text
+from levels.page.puzzle import typed_puzzle_file
 from levels.player_data.home import Home
 from levels.player_data.transcript import read_transcript
 from levels.session.opening import open_match, replay, resume
@@ -37,6 +38,10 @@ KEY = b"0123456789abcdef"
 RELEASED_GAMES = Path(__file__).parents[2] / "released/data-1912e0c9/games"
 OLD_URN = "old-urn"
 """The sample in format 1, whose nights have a `rule` of their own."""
+
+
+PUZZLE = "puzzle"
+"""The sample in which the player attacks a typed protocol."""
 
 
 def edited(level, old, new):
@@ -55,9 +60,13 @@ def with_names(level, **names):
 @cache
 def sample(id):
     """A campaign level, with the texts that none of them has. It is a lecturer's own, under another ID."""
+    if id == PUZZLE:
+        page = shipped().level("first-page")
+        return loads(toml_text(typed_puzzle_file(page, page.data["page"]["starter"], "a friend", "A puzzle")))
     level = released_level("urn", "1912e0c9") if id == OLD_URN else shipped().level(id)
     data = {**deepcopy(dict(level.data)), "id": f"my-{id}", "summary": "A note."}
     if "night" in data:
+        data["goals"] = {key: {"label": "a failure", **goal} for key, goal in data["goals"].items()}
         data["words"] = {"time": "hours", **data.get("words", {})}
     for stage in data.get("stage", [data]):
         if "play" in stage.get("claim", {}):
@@ -91,6 +100,7 @@ SAMPLES = (
     "paymaster",
     "urn",
     "treaty",
+    PUZZLE,
 )
 
 
@@ -118,7 +128,7 @@ def test_the_samples_have_every_kind_of_wording():
 
 
 @pytest.mark.sample(every=3)
-@pytest.mark.parametrize("id", soak_except([*shipped().ids, *shipped().successors], *SAMPLES))
+@pytest.mark.parametrize("id", soak_except([*shipped().ids, *shipped().successors, PUZZLE], *SAMPLES))
 def test_rewording_every_field_keeps_the_mark(id):
     assert mark(win(id), reworded(sample(id), *WORDING)) == mark(win(id), sample(id)) == ("ok", True, 3)
 

@@ -14,7 +14,7 @@ from levels.format.page.tables import PageFile
 from levels.format.task_tables import task_forms
 from levels.io.toml_text import toml_text
 
-_FORMS = {"night": OrdersFile, "stage": StagedFile, "page": PageFile}
+_FORMS = {"page": PageFile, "night": OrdersFile, "stage": StagedFile}
 
 
 def fields(**tables: str) -> frozenset[str]:
@@ -40,7 +40,7 @@ WORDING = fields(
     KnobChoice="label text",
     RoleTable="blocks",
     CardTable="text settings does also_does term",
-    GoalTable="says",
+    GoalTable="says label",
     DiagnosisTable="says assumption",
     FigureTable="name notes",
     Words="enemy timer time crash crashes names terms",
@@ -53,6 +53,7 @@ WORDING = fields(
     RecordsTable="when_scored",
     NameTable="title says",
     FinaleTable="story lesson",
+    PuzzleTable="story",
 )
 
 CODE = fields(
@@ -77,6 +78,7 @@ CODE = fields(
     SituationTable="constants",
     NameTable="when",
     ProtocolTable="text",
+    PuzzleTable="protocol",
 )
 
 NAMES = fields(
@@ -95,7 +97,7 @@ NAMES = fields(
     PlanTask="judge enemy price purse worlds",
     Knob="sets set add buy",
     KnobChoice="set add buy",
-    OrdersFile="letters roles cards goals",
+    OrdersFile="letters roles cards goals absent",
     CardTable="role only",
     DiagnosisTable="goal line block",
     FigureTable="role",
@@ -115,7 +117,12 @@ NAMES = fields(
 
 _LINES = fields(NightTable="given solution", LessonTable="has lacks")
 REPEATS = _LINES | fields(
-    Knob="start", Reference="picks cells", HallOption="picks", ProtocolTable="fails", PageHint="until"
+    Knob="start",
+    Reference="picks cells",
+    HallOption="picks",
+    ProtocolTable="fails",
+    PageHint="until",
+    PuzzleTable="weather",
 )
 """These repeat the labels of options, and follow them."""
 
@@ -181,7 +188,10 @@ def reworded(level: Level, *wanted: str) -> Level:
         value = table[key]
         if field == "Knob.start" and "KnobChoice.label" in wanted and "choices" in table:
             table[key] = _other(value)
-        if field in ("ProtocolTable.fails", "PageHint.until") and "WeatherTable.title" in wanted:
+        if (
+            field in ("ProtocolTable.fails", "PageHint.until", "PuzzleTable.weather")
+            and "WeatherTable.title" in wanted
+        ):
             table[key] = _other(value)
         if field in _LINES and "CardTable.settings" in wanted:
             table[key] = _lines(value)
