@@ -39,7 +39,7 @@ def test_a_seen_letter_can_be_resent_and_a_missing_seal_is_explained():
 
 
 def test_a_held_letter_waits_for_as_long_as_anything_new_happens():
-    night, trace = opening("granary-key", 4)
+    night, trace = opening("granary", 4)
     hold = next(each for each in tricks(trace) if each.text(night, trace).startswith("Hold back WRITE"))
     assert kept_held(trace, hold) == []  # Anna would answer every PING.
     trace = hold.applied_to(trace)
