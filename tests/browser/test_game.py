@@ -24,7 +24,7 @@ def test_play_reload_submit_and_move_to_another_browser(
     tab.press("Escape", "x capture")
     tab.press("Enter", "letter 2 to Belisarius")
     tab.press("x", "‹capture›")
-    tab.press("Enter", "Narses: he had no way")
+    tab.press("Enter", "Narses charged alone")
     tab.press("Enter", "Never again")
     tab.press("Enter", "letter 2 to Belisarius")
     tab.press("Enter", "letter 3 to Narses")

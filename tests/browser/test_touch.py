@@ -69,7 +69,7 @@ def test_an_assignment_is_played_and_submitted_by_touch_alone(browser, course, u
     tab.tap("skip", "x capture")
     tab.tap("confirm", "letter 2 to Belisarius")
     tab.tap("capture", "‹capture›")
-    tab.tap("confirm", "Narses: he had no way")
+    tab.tap("confirm", "Narses charged alone")
     tab.tap("next stage", "Never again")
     tab.tap("confirm", "letter 2 to Belisarius")
     tab.tap("confirm", "letter 3 to Narses")
