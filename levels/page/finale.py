@@ -56,7 +56,5 @@ def worse_moment(ruling: Ruling, calm: Trace, found: Story) -> str:
     if not deeds(found):
         for story in blocking_runs(ruling, calm):
             if deeds(story):
-                return (
-                    "There is a worse moment, after which the others could not safely give up. Can you find it?"
-                )
+                return "There is a worse moment, when the victim has already acted. Can you find it?"
     return ""

@@ -127,8 +127,10 @@ class Editing(OrdersMode):
         offered, below = night.offered(block), self._screen.size.height - self._view.stage.region.bottom
         cards = [list(own) for _, own in groupby(offered, lambda line: line.card)]
 
-        usable = {line.card for each in night.open for line in night.offered(each)} - {e.card for e in offered}
-        others = [card_text(night.cards[id]) for id in night.hand if id in usable]
+        texts = [card_text(night.cards[own[0].card]) for own in cards]
+        usable = {line.card for each in night.open for line in night.offered(each)}
+        hand = dict.fromkeys(card_text(night.cards[id]) for id in night.hand if id in usable)
+        others = [text for text in hand if text not in texts]  # Two roles may have cards that read alike.
 
         def ask(menu: CardMenu, then: Callable[[int], None], back: Callable[[], None]) -> None:
             self._screen.app.push_screen(menu, lambda n: back() if n is None else then(n))
@@ -148,7 +150,6 @@ class Editing(OrdersMode):
                 )
 
         def choose_card() -> None:
-            texts = [card_text(night.cards[own[0].card]) for own in cards]
             ask(CardMenu(gap, texts, below, others), choose_setting, close)
 
         choose_card()
