@@ -18,6 +18,8 @@ import pytest
 from levels.classroom.grading.platform_runs import grade_submission
 from levels.classroom.pack import open_pack
 from levels.format.load import load
+from levels.io.toml_text import toml_text
+from tests.released.versions import released_level
 from tests.soak import soak_except
 from tui.cli.entry import run
 
@@ -167,6 +169,8 @@ def test_an_older_release_plays_the_new_files_of_a_folder_of_format_1(python, re
 @pytest.mark.soak
 def test_release_1912e0c9_opens_files_with_scrambled_solutions(python):
     head = 'format = 2\nid = "week"\ntitle = "Week"\norder = ["urn", "last-word"]\n'
+    # That release cannot open today's `urn`, whose fault model needs format 2.
+    Path("week/urn.toml").write_text(toml_text(released_level("urn", "1912e0c9").data), encoding="utf-8")
     Path("week/pack.toml").write_text(head, encoding="utf-8")
     assert run(["pack", "week"]) == run(["assign", "week", *COURSE, "-o", "out"]) == 0
     code = "import sys; from levels.classroom.pack import open_pack; print(*open_pack(sys.argv[1]).ids)"

@@ -224,7 +224,7 @@ def test_the_campaign_marks_its_outlines():
     [
         ("[nights.pay-once]\nweights = [1]", 3, ":6:.*1 weight for 5 nights: write one for each night from 1"),
         soak("[nights.pay-once]\nfirst = 2", 2, "format 2 cannot set nights: write format = 3"),
-        soak("[nights.pay-onse]\nfirst = 2", 3, "no level “pay-onse” in this pack: add it to “order”"),
+        soak("[nights.pay-onse]\nfirst = 2", 3, "no level “pay-onse” in this pack; did you mean “pay-once”"),
         soak("[nights.pay-once]\nlast = 6", 3, ":6:.*has 5 nights: write a number up to 5"),
         soak("[nights.pay-once]\nfirst = 3\nlast = 2", 3, ":7:.*write 3 or more"),
         soak("[nights.pay-once]\nlast = 1\nweights = [0]", 3, "every weight is 0"),
