@@ -19,7 +19,7 @@ from tests.levels.standing_orders.examples import nights_in, random_orders
 from tests.soak import soak
 
 FILE = files("levels") / "campaign/01-two-armies/march-at-dawn.toml"
-NIGHTS = COPIES, ANSWERS, SILENCE, HAWKS, EXPERT, DIE, BET = nights_in(source_of(FILE.read_bytes(), FILE.name))
+NIGHTS = COPIES, ANSWERS, SILENCE, HAWKS, EXPERT, DIE = nights_in(source_of(FILE.read_bytes(), FILE.name))
 
 
 def title(value):
@@ -166,16 +166,10 @@ def test_each_comment_on_a_failed_attack_on_the_expert_is_true():
         if captured(trace) and not trace.failure:
             cause = diagnose(EXPERT, trace).cause.lower()
             assert ("both march" if all(at_dawn(trace, "marches")) else "stay in camp") in cause
-
-
-def test_one_bet_in_eight_wins_and_the_others_point_towards_it():
-    bets = {max(at_dawn(trace, "pebbles")): trace for trace in every_run(BET) if captured(trace)}
-    assert sorted(bets) == list(range(1, 9))
-    [roll] = [bet for bet, trace in bets.items() if trace.failure]
-    for bet in bets.keys() - {roll}:
-        cause = diagnose(BET, bets[bet]).cause
-        assert f"a roll of {bet}." in cause
-        assert ("snore" if bet < roll else "storm") in cause
+            if "out of his armour" in cause:
+                assert "ORDER" not in captured(trace)
+                assert captured(trace).count("SORRY") < 2
+            assert ("never got the order" in cause) is ("ORDER" in captured(trace))
 
 
 def test_capturing_any_one_letter_splits_the_generals_on_just_that_roll():
