@@ -80,7 +80,7 @@ def _chains(setup: Setup, kind: str, content: dict[str, Any], own: str, seen: fr
 
 
 def _odd_chains(setup: Setup, chains: list[Chain], round_: int) -> list[Chain]:
-    """A whole enemy can repeat his seal up to the round's number, or leave it off if anonymous."""
+    """A whole enemy can repeat his seal up to the round's number. Some may also leave it off."""
     sealed = [each for each in chains if each and setup.whole]
     padded = [each + each[-1:] * (round_ - len(each)) for each in sealed if len(each) < round_]
-    return padded + [each[:-1] for each in sealed if setup.anonymous]
+    return padded + [each[:-1] for each in sealed if setup.anonymous or setup.unsealed]

@@ -189,6 +189,7 @@ class Setup:
         typed: whether the orders are a typed protocol.
         away: the processes that are down from the start.
         forged: the letters that a traitor can send against a typed protocol.
+        unsealed: whether a traitor need not seal a letter, although its receiver knows who sent it.
     """
 
     cast: Mapping[str, str]
@@ -216,6 +217,7 @@ class Setup:
     typed: bool = False
     away: tuple[str, ...] = ()
     forged: tuple[Letter, ...] = ()
+    unsealed: bool = False
 
     @cached_property
     def keeping_ignored(self) -> "Setup":

@@ -27,7 +27,10 @@ RIGHT_FIRST = {
     "captain.NEWS": "believe: if it says sheep, tell: right",
 }
 DEPUTY = {"captain.start": "tell: left", "captain.NEWS": "deputy, leader, tell: right, tell: left"}
-OLD_CHECKS = {"lieutenant.ORDER": "late: 2, twice, drop, forward", "lieutenant.NOTE": "sealed, twice, drop"}
+OLD_CHECKS = {
+    "lieutenant.ORDER": "late: 2, sealed, twice, drop, forward",
+    "lieutenant.NOTE": "sealed, twice, drop",
+}
 
 WINNERS = [
     ("the-urn", 4, {}, GENERAL),

@@ -48,12 +48,20 @@ def changed(night, **blocks):
         (CHEAT, {"ORDER": "twice late:1 tell drop", "NOTE": "late:0 twice drop"}),
         (WAX, {"dawn": "majority:1"}),
         (WAX, {"dawn": "unanimous", "NOTE": "signed sealed drop"}),
-        (WAX, {"ORDER": "late:1 twice drop tell forward", "NOTE": "sealed twice drop"}),
+        (WAX, {"ORDER": "late:1 signed twice drop tell forward", "NOTE": "sealed twice drop"}),
     ],
     ids=title,
 )
 def test_other_correct_orders_are_accepted(night, blocks):
     assert night.verdict(changed(night, **blocks)).holds
+
+
+@pytest.mark.parametrize("lines", ["late:1 drop forward", "late:1 twice drop forward"])
+def test_an_unsealed_order_splits_lieutenants_who_check_only_notes(lines):
+    attack = WAX.verdict(changed(WAX, ORDER=lines)).attack
+    assert attack.failure.goal == "split"
+    assert "Caesar “forgot” his seal" in diagnose(WAX, attack).cause
+    assert "sealed or not" in WAX.rule
 
 
 def stronger(night):

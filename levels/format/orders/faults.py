@@ -101,9 +101,8 @@ def _traitors(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
         what = f"{_number(faults.lies)} letter{'s' * (faults.lies != 1)}"
     else:
         what = "any number of lies" if faults.lies == "any" else "one letter to each"
-    yield (
-        f"{who} may send {what}" + ", on time" * bool(faults.on_time) + ", but no copies" * (not faults.copies)
-    )
+    what += ", sealed or not" * (faults.unsealed and setup.sealed) + ", on time" * bool(faults.on_time)
+    yield f"{who} may send {what}" + ", but no copies" * (not faults.copies)
 
 
 def bounds_text(night: Night) -> str:
@@ -203,4 +202,5 @@ def _traitor_details(faults: FaultsTable, night: Night) -> Iterator[str]:
             yield "He need not add his own, and nobody can see who brought a letter."
         else:
             repeats = ", which he may repeat until there is one for each round" * (setup.rounds > 1)
-            yield f"His letters end with his own seal{repeats}."
+            start = "He can leave a letter as it is, or add" if faults.unsealed else "His letters end with"
+            yield f"{start} his own seal{repeats}."

@@ -158,6 +158,7 @@ class Situations:
             alone=tuple(known(name, faults.latecomers, "latecomer", (*path, "alone")) for name in faults.alone),
             targets=self._targets(conditions, path),
             anonymous=faults.anonymous,
+            unsealed=faults.unsealed,
             whole=True,
             bounds=faults.bounds if faults.asynchronous else {},
             keeps_ignored=faults.asynchronous,

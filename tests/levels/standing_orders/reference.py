@@ -180,7 +180,8 @@ class Reference:
                     letters = [content]
                     if "seals" in self.setup.letters[kind]:
                         chains = list(self.chains(traitor, content, seen))
-                        chains += [chain[:-1] for chain in chains if self.setup.anonymous] + [
+                        bare = self.setup.anonymous or self.setup.unsealed
+                        chains += [chain[:-1] for chain in chains if bare] + [
                             (*chain, *[traitor] * round_)[:round_]
                             for chain in chains
                             if self.setup.whole and len(chain) < round_
