@@ -4,14 +4,14 @@ from itertools import pairwise, permutations
 
 import pytest
 
-from engine.standing_orders.setup import Block, Line
+from engine.standing_orders.setup import Block, Line, Orders
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain import explain
 from levels.standing_orders.text.check import check
 from levels.standing_orders.text.file import read_text
 
-RETRY, RIDERS, DRAWER, FAINT, SWORD = NIGHTS = nights_of(shipped().level("pay-once"))
+RIDERS, DRAWER, FAINT, SWORD = NIGHTS = nights_of(shipped().level("pay-once"))
 PAY, RESTART = Block("server", "PAY"), Block("server", "restart")
 
 NEVER_LISTENS = """
@@ -29,8 +29,12 @@ server, on PAY(number):
 
 def test_the_clerk_must_acknowledge_each_payment(tmp_path):
     file = tmp_path / "orders.txt"
-    file.write_text(f"night = 5{NEVER_LISTENS}\n", encoding="utf-8")
+    file.write_text(f"night = 4{NEVER_LISTENS}\n", encoding="utf-8")
     assert check(shipped().level("pay-once"), read_text(str(file))).verdict.attack.failure.goal == "premature"
+
+
+def test_the_first_run_pays_a_rider_twice():
+    assert RIDERS.verdict(RIDERS.opening(Orders())).attack.failure.goal == "twice"
 
 
 def test_no_night_takes_away_a_line_or_a_card():
@@ -42,9 +46,9 @@ def test_no_night_takes_away_a_line_or_a_card():
 @pytest.mark.parametrize(
     ("night", "design", "cause"),
     [
-        (RETRY, "one retry", "captured PAY 1 again"),
-        (RETRY, "a repeat gets no answer", "said nothing"),
-        (RIDERS, "keep the flag as well", "But that was rider 1"),
+        (RIDERS, "one retry", "captured PAY 1 again"),
+        (RIDERS, "a repeat gets no answer", "said nothing"),
+        (RIDERS, "remember paying", "But that was rider 1"),
         (RIDERS, "send, then cross off", "sent PAY 1 again, and only then"),
         (DRAWER, "only the last number", "the last number was already 2"),
         (DRAWER, "any receipt will do", "mistook DONE 1 for the answer about rider 2"),
@@ -72,4 +76,4 @@ def test_exactly_once_needs_the_number_and_the_coin_in_one_transaction(cards):
 
 def test_the_story_states_the_timing_that_makes_one_remembered_number_enough():
     assert (RIDERS.faults.late, RIDERS.faults.order) == (0, "channel")
-    assert "in order, before the hourglass runs out" in RIDERS.story
+    assert "no letter is late" in RIDERS.story

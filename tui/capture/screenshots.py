@@ -368,17 +368,16 @@ def split_brain() -> Sandbox:
 
 _OPENING = (
     ("", 2.5),
-    # The city captures the request, so Anna gets a timer and a retry.
+    # The city captures the answer, and a rider is paid twice. The clerk learns to remember that he has paid.
     ("enter", 3.5),
-    ("enter down a down", 1.0),
-    ("enter", 0.7),
-    ("down down a enter", 0.7),
-    ("down a down enter", 1.5),
-    # The city captures the answer, and the rider is paid twice. The clerk learns to spot a repeat.
-    ("enter", 3.5),
-    ("enter right a left end up enter down", 1.2),
+    ("enter a left down down down enter down", 1.2),
     ("enter", 0.7),
     ("down a down down enter", 2.0),
+    # Now the second rider gets nothing, so the clerk remembers a number instead.
+    ("enter", 4.0),
+    ("enter =" + " down" * 7, 1.2),
+    ("enter enter", 0.7),
+    ("down down =" + " down" * 6 + " enter", 2.0),
     ("enter", 5.0),
 )
 """The README's animation: the keys to press, and how many seconds to show the screen that they lead to."""

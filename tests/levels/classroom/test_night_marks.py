@@ -36,7 +36,7 @@ from tui.cli.entry import run
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
-TWO_NIGHTS = "[nights.pay-once]\nfirst = 2\nlast = 3\nweights = [1, 3]"
+TWO_NIGHTS = "[nights.paymaster]\nfirst = 2\nlast = 3\nweights = [1, 3]"
 
 
 class Course:
@@ -44,7 +44,7 @@ class Course:
         self.folder, self.capsys, self.week = folder, capsys, folder / "week"
         self.week.mkdir()
 
-    def set(self, more=TWO_NIGHTS, format=3, level="pay-once"):
+    def set(self, more=TWO_NIGHTS, format=3, level="paymaster"):
         head = f'format = {format}\nid = "week"\ntitle = "Week"\norder = ["{level}"]\n'
         (self.week / "pack.toml").write_text(f"{head}{more}\n[points]\nsolved = 4\nper_star = 2", "utf-8")
         return open_pack(self.week)
@@ -92,7 +92,7 @@ def test_a_move_from_a_hint_halves_only_its_night_even_after_a_restart(course):
     course.hand_out()
     session = course.start()
     assert session.stage == 1
-    assert session.run.now.orders == nights_of(shipped().level("pay-once"))[0].solution
+    assert session.run.now.orders == nights_of(shipped().level("paymaster"))[0].solution
     move_hint(session)
     write_solution(session)
     session.play(moves.Restart())
@@ -158,7 +158,7 @@ def test_obeying_hints_earns_less_than_half_of_six_nights_unaided(course):
         (course.folder / "ada.jsonl").unlink(missing_ok=True)
         return course.grade()["points"]
 
-    course.hand_out("", level="paymaster")
+    course.hand_out("")
     assert (points("obeys", 7, True), points("thinks", 6, False)) == (4, 8.57)
 
 
@@ -167,8 +167,8 @@ def test_obeying_hints_earns_less_than_half_of_six_nights_unaided(course):
 def test_copies_without_solutions_start_from_the_same_orders(course, packed):
     course.hand_out(f"move_hints = false\n{TWO_NIGHTS}")
     with zipfile.ZipFile(course.file) as files:
-        assert "pay-once.scrambled" not in files.namelist()
-    assert ["solution" in night for night in course.pack.levels[0].data["night"]] == [True, *[False] * 4]
+        assert "paymaster.scrambled" not in files.namelist()
+    assert ["solution" in night for night in course.pack.levels[0].data["night"]] == [True, *[False] * 6]
     assert not course.start().asking_costs
     (copy := course.folder / "week.pack").write_bytes(packed(open_pack(course.week)))
     course.hand_out()
@@ -181,13 +181,13 @@ def test_attempts_at_other_nights_do_not_count_and_assign_notices(course):
     course.hand_out()
     win(course.start())
     (old := course.folder / "old.pack").write_bytes(pack_file(open_pack(course.week)))
-    pack = course.set("[nights.pay-once]\nfirst = 3\nlast = 4")
+    pack = course.set("[nights.paymaster]\nfirst = 3\nlast = 4")
     assert course.grade("--earlier", old)["points"] == 10
     assert course.grade()["verdict"] == "other-level"
     (roster := course.folder / "roster.csv").write_text("id\nada\n", "utf-8")
     assert AssignmentFolder(course.folder, pack, b"key", read_roster(roster)).files[0].status == "changed"
     select_homework(course.home, pack)
-    assert not course.home.progress().won("pay-once")
+    assert not course.home.progress().won("paymaster")
 
 
 @pytest.mark.soak
@@ -222,13 +222,13 @@ def test_the_campaign_marks_its_outlines():
 @pytest.mark.parametrize(
     ("more", "format", "message"),
     [
-        ("[nights.pay-once]\nweights = [1]", 3, ":6:.*1 weight for 5 nights: write one for each night from 1"),
-        soak("[nights.pay-once]\nfirst = 2", 2, "format 2 cannot set nights: write format = 3"),
-        soak("[nights.pay-onse]\nfirst = 2", 3, "no level “pay-onse” in this pack; did you mean “pay-once”"),
-        soak("[nights.pay-once]\nlast = 6", 3, ":6:.*has 5 nights: write a number up to 5"),
-        soak("[nights.pay-once]\nfirst = 3\nlast = 2", 3, ":7:.*write 3 or more"),
-        soak("[nights.pay-once]\nlast = 1\nweights = [0]", 3, "every weight is 0"),
-        soak("upgraded = true\n[nights.pay-once]\nlast = 1", 3, "a weight of 0 instead"),
+        ("[nights.paymaster]\nweights = [1]", 3, ":6:.*1 weight for 7 nights: write one for each night from 1"),
+        soak("[nights.paymaster]\nfirst = 2", 2, "format 2 cannot set nights: write format = 3"),
+        soak("[nights.paymastr]\nfirst = 2", 3, "no level “paymastr” in this pack; did you mean “paymaster”"),
+        soak("[nights.paymaster]\nlast = 8", 3, ":6:.*has 7 nights: write a number up to 7"),
+        soak("[nights.paymaster]\nfirst = 3\nlast = 2", 3, ":7:.*write 3 or more"),
+        soak("[nights.paymaster]\nlast = 1\nweights = [0]", 3, "every weight is 0"),
+        soak("upgraded = true\n[nights.paymaster]\nlast = 1", 3, "a weight of 0 instead"),
     ],
 )
 def test_mistakes_have_a_place_and_a_fix(course, more, format, message):
@@ -239,7 +239,7 @@ def test_mistakes_have_a_place_and_a_fix(course, more, format, message):
 def test_a_rejected_attempt_with_more_points_but_no_more_stars_is_reported(course):
     def attempt(verdict, *hinted):
         wins = tuple(NightWin(stage, False, stage in hinted) for stage in (1, 2))
-        return Attempt("pay-once", verdict, "", True, 2, counts=verdict == "ok", wins=wins)
+        return Attempt("paymaster", verdict, "", True, 2, counts=verdict == "ok", wins=wins)
 
     course.set()
     marks = Marks(homework_of(course.week))
@@ -253,7 +253,7 @@ def test_an_attack_puzzle_is_marked_by_its_par(course):
     course.hand_out("", level=id)
     session = course.start()
     make(session, RUN)
-    make(session, "step 2: capture 0")
+    make(session, "step 3: capture 0")
     row = course.grade()
     assert (row["verdict"], row["stars"], row["points"]) == ("ok", 2, 8)
     with pytest.raises(LevelErrors, match="is an attack puzzle"):

@@ -31,7 +31,6 @@ WRITTEN = [
     if name.rpartition("-")[0] in LEVELS and not (night.attack_wins or night.impossible)
 ]
 MORE = {
-    "pay-once-1": {},  # Its story has one rider.
     "pay-once": {"RIDERS": (1, 2, 3)},
     "flight-computers-1": {"LIES": (-1, 0, 300, 399, 400, 401, 500, 599, 600, 601, 700, 50000, 50001, 99999)},
     "flight-computers-2": {"LIES": (0, 299, 399, 500, 601, 750, 5000)},

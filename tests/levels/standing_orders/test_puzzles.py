@@ -25,7 +25,7 @@ from levels.standing_orders.puzzle import NoPuzzleError
 
 LEVEL = shipped().level("pay-once")
 NIGHTS = nights_of(LEVEL)
-UNPROVEN = NIGHTS[2], NIGHTS[2].wrong["only the last number"]
+UNPROVEN = NIGHTS[1], NIGHTS[1].wrong["only the last number"]
 FIRST = NIGHTS[0], NIGHTS[0].opening(Orders())
 
 
@@ -43,7 +43,7 @@ def attacked(text, *labels):
 
 
 def test_a_code_keeps_its_meaning():
-    line = "BREAKIT-0H4EM-HNKKT-7MYNF-9VFX6-P6BJ"
+    line = "BREAKIT-0KAM3-NTCTQ-3X5SY-TNVJZ-XGJ5C-7"
     [night] = nights_of(open_sent(f"try this:\n> {line[:17].lower()}\n> {line[17:]} :)", None))
     assert (night.opening(Orders()), night.par) == (FIRST[1], Par(1, proven=True))
 
@@ -72,7 +72,7 @@ def test_a_saved_game_finds_its_puzzle_by_the_code():
 )
 def test_a_win_is_compared_with_par(par, proven, why, star):
     text = text_of(*FIRST).replace("par = 1\nproven = true", f"par = {par}\nproven = {proven}")
-    position = attacked(text, "step 2: capture 0").step.position
+    position = attacked(text, "step 3: capture 0").step.position
     assert position.snapshot.why.endswith(why)
     assert [each.earned for each in position.stars] == [True, star, True]
 
@@ -121,7 +121,7 @@ def test_a_forged_code_is_refused(forged, why):
 
 def test_a_damaged_code_is_refused():
     line = code_of(LEVEL, *FIRST).line
-    for text in (line[:-1], line.replace("H", "J"), "BREAKIT-" + "Z" * 500_000, "BREAKIT-" * 100):
+    for text in (line[:-1], line.replace("-", "-J", 1), "BREAKIT-" + "Z" * 500_000, "BREAKIT-" * 100):
         with pytest.raises(FriendCodeError, match=r"damaged.*from BREAKIT"):
             parse_friend_code(text)
 

@@ -18,10 +18,9 @@ order = ["pay-once", "first-page"]
 solved = 4
 per_star = 2
 [nights.pay-once]
-first = 2
-last = 2
+last = 1
 """
-IDLE = ("delete d3", "delete d1", "add d1 9", "add d3 8", "run")
+IDLE = ("delete c2", "add d1 9", "add d3 8", "run")
 """Numbers the letters, but Anna sends nothing when DONE arrives."""
 
 

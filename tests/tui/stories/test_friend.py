@@ -105,5 +105,5 @@ async def test_a_dare_is_offered_once_the_orders_have_failed(
 def test_a_dare_in_plain_mode(tmp_path: Path) -> None:
     told = typed(tmp_path, "pay-once", lines="run\ndare\nquit\n")
     assert "dare (a friend)" in " ".join(told.split())
-    played = typed(tmp_path / "bob", lines=f"{line_in(told, BREAKIT)}\nattack\ncapture 2\nquit\n")
+    played = typed(tmp_path / "bob", lines=f"{line_in(told, BREAKIT)}\nattack\ncapture 3\nquit\n")
     assert "with 1 trick, the fewest possible" in " ".join(played.split())
