@@ -180,7 +180,8 @@ def test_the_order_of_settings_and_the_given_setting_are_part_of_the_identity():
     block = next(str(each) for each in level.stages[-1].task.night.cards[id].blocks)
     found = set()
     for label, _ in card["settings"]:
-        night = {**data["night"][-1], "given": {block: [f"{id}: {label}"]}}
+        night = data["night"][-1]
+        night = {**night, "given": {**night["given"], block: [f"{id}: {label}"]}}
         other = loads(toml_text({**data, "night": [*data["night"][:-1], night]}))
         assert identity(reworded(other, "CardTable.settings")) == identity(other)
         found.add(identity(other))

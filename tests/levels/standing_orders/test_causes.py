@@ -62,7 +62,8 @@ def test_each_fact_happens_in_the_step_that_it_is_about(name):
 
 def history(world, moves):
     run = play(world, possible_part(world, moves))
-    return [(world.variables(each), [*map(world.envelope, each.road)], each.timers) for each in run.states]
+    # A letter to a traitor is never on the road: he has `seen` it at once.
+    return [(world.variables(e), [*map(world.envelope, e.road)], e.timers, e.seen) for e in run.states]
 
 
 @pytest.mark.sample(every=3)

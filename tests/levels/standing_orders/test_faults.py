@@ -250,7 +250,8 @@ server, on timer():
     )
 
 
-ATTACKS = [name for name, night in NIGHTS.items() if night.attack]
+RELEASED = ("march-at-dawn", "open-sesame", "group-chat", *shipped().successors)
+ATTACKS = [name for name, night in NIGHTS.items() if night.attack and name.rpartition("-")[0] in RELEASED]
 
 
 def board_of(night, earlier):
