@@ -35,7 +35,7 @@ def apply_sample(cases: list[pytest.Item]) -> None:
 SAMPLE_LEVELS = (
     "last-word",
     "chain-of-worlds",
-    "three-tents",
+    "the-three-tents",
     "retreat-to-be-safe",
     "rule-forge",
     "count-the-notes",

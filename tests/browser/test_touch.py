@@ -74,7 +74,7 @@ def test_an_assignment_is_played_and_submitted_by_touch_alone(browser, course, u
     tab.tap("confirm", "letter 2 to Belisarius")
     tab.tap("confirm", "letter 3 to Narses")
     tab.tap("capture", "‹capture›")
-    tab.tap("confirm", "Each answer only moves")
+    tab.tap("confirm", "were decoys")
     tab.photograph("victory")
     assert_usable(tab)
     tab.tap("leave", "1 of 2 done")

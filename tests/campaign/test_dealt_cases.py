@@ -21,8 +21,6 @@ DIGESTS = {
     "twenty-five-notes 1": "7cc44e0d",
     "another-round 1": "463ec7c5",
     "another-round 2": "a8e91132",
-    "dead-or-slow 1": "12370b25",
-    "dead-or-slow 2": "12370b25",
     "crashed-or-slow 1": "12370b25",
     "crashed-or-slow 2": "2cd457e4",
     "dominoes 2": "536264aa",
@@ -53,7 +51,7 @@ DIGESTS = {
 
 def digests() -> Iterator[tuple[str, str]]:
     """A digest of the targets and answers of the first series, and of the case that follows a mistake."""
-    for id in shipped().ids:
+    for id in (*shipped().ids, *shipped().successors):
         for number, stage in enumerate(shipped().level(id).stages, 1):
             if isinstance(stage.task, CasesTask) or (stage.claim and stage.claim.play):
                 task = Cases.from_stage(stage, None)

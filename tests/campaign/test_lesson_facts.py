@@ -14,9 +14,6 @@ from engine.configuration import Configuration
 from engine.model import Faults, Model
 from engine.oracle.epistemic.worlds import behaviours, refuting_world
 from engine.oracle.oral.solver import fewest_lies
-from engine.oracle.plans.adversary import Enemy
-from engine.oracle.plans.assessment import assess
-from engine.oracle.plans.plan import Plan
 from engine.orders import ATTACK, ORDERS, RETREAT, majority
 from engine.properties import find_property
 from engine.protocols.oral.oral_messages import OralMessages
@@ -91,10 +88,10 @@ def test_only_losing_the_last_letter_splits_the_armies(number: int) -> None:
     assert at.begin().finish_honestly().now.decisions == (ATTACK, ATTACK)
 
 
-def test_a_third_letter_moves_the_danger_back_to_belisarius() -> None:
-    attack = assess(Plan.of("acknowledgements", depth=3), Enemy(captures=1)).attack
-    assert attack is not None
-    assert attack.run.now.decisions == (ATTACK, RETREAT)
+def test_the_last_three_letters_of_the_cunning_plan_are_decoys() -> None:
+    at = playing("last-word", 2)
+    ends = [walked(at, Script.of(capture=[taken])).now.decisions for taken in range(1, 7)]
+    assert ends == [*[(RETREAT, RETREAT)] * 2, (ATTACK, RETREAT), *[(ATTACK, ATTACK)] * 3]
     assert predicted("last-word") == "Narses", "with two letters"
 
 

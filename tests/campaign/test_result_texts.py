@@ -142,6 +142,8 @@ CLAIMS = [
     Claim("acting-on-the-ack", 1, WON, "alone on only 0.385%", why("alone on 0.385%")),
     Claim("acting-on-the-ack", 1, WON, "A fourth receipt", plan("3", "4")),
     Claim("three-tents", 2, LOST, "give the other answer", lambda e: len(set(e.run.now.decided)) == 1),
+    Claim("the-three-tents", 2, WON, "ran away from a perfectly good order", why("though the loyal commander")),
+    Claim("the-three-tents", 3, WON, "Caesar sends him in alone", lambda e: e.run.now.decisions[1] == "attack"),
     Claim("retreat-to-be-safe", 1, WON, "One false note caused a tie", why("though the loyal commander")),
     Claim("twin-worlds", 1, WON, "C had told you RETREAT", plan("retreat")),
     Claim("twin-worlds", 2, WON, "one order from C and the opposite from L2", plan("retreat")),

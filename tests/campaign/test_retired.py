@@ -26,6 +26,11 @@ def test_scripts_keep_the_numbers_of_retired_levels():
     assert set(people) <= set(PACK.ids)
 
 
+def test_a_retired_level_that_had_a_number_keeps_it_for_scripts():
+    people, scripts = ([card.id for card in numbered_cards(PACK, each)[0]] for each in (False, True))
+    assert scripts == [id.replace("the-three-tents", "three-tents") for id in people] != people
+
+
 def test_a_chapter_stays_complete():
     chapter = PACK.chapter_of("half-the-army")
     assert not complete(chapter, Progress())

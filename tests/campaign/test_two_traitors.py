@@ -1,4 +1,4 @@
-"""Checks the texts of `two-traitors` and `dead-or-slow`."""
+"""Checks the texts of `two-traitors`."""
 
 from itertools import combinations, product
 
@@ -48,8 +48,3 @@ def test_every_win_against_six_generals_ties_an_honest_note():
         assert any(
             run.now.decisions[lie.receiver] == "retreat" and {1, 2, 3} & set(lie.path) for lie in lies
         ), lies
-
-
-@pytest.mark.parametrize(("stage", "waits"), [(0, [("7",)]), (1, [])])
-def test_a_wait_is_right_only_if_rides_have_a_limit(stage, waits):
-    assert list(holding(plan("dead-or-slow", stage))) == waits

@@ -60,7 +60,7 @@ def home_with(folder, *games):
 
 
 def test_all_stars_are_kept(tmp_path):
-    assert set(IDS) <= set(shipped().ids)
+    assert all(map(shipped().has, IDS))
     assert home_with(tmp_path, *map(game, IDS)).progress().earned == {id: game(id)[-1]["stars"] for id in IDS}
 
 
@@ -92,6 +92,7 @@ def test_no_codex_entry_needs_more_wins_than_it_did():
     needs = {entry.id: (entry.after, entry.or_after or entry.after) for entry in entries()}
     for line in Path(__file__).with_name("codex-d6e8fee8.tsv").read_text(encoding="utf-8").splitlines():
         id, *won = line.split("\t")
+        won += [new for old, new in shipped().successors.items() if old in won]
         assert any(set(levels) <= set(won) for levels in needs[id]), id
 
 

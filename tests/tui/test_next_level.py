@@ -35,7 +35,7 @@ async def test_only_main_path_levels_are_announced_as_next_on_the_path(left: str
         # Somebody begins in the middle: he is not sent back to the first level.
         ((), ROAD[12], ROAD[13]),
         ((ROAD[13],), ROAD[12], ROAD[14]),
-        (("three-tents",), "twin-worlds", "the-urn"),
+        (("the-three-tents",), "twin-worlds", "the-urn"),
         ((), ROAD[-1], FIRST_LESSON[0]),
     ],
 )

@@ -359,7 +359,7 @@ def _play_plain(
             play_level(game, opening, home, pack, student, level)
         else:
             ids = packs.SCRIPTED_LESSON if game.scripted else packs.FIRST_LESSON
-            lesson = [id for id in ids if id in pack.ids]
+            lesson = [id for id in ids if pack.has(id)]
             campaign(game, opening, home, pack, student, lesson if name == "lesson" else None)
     except Ended:
         game.warn()

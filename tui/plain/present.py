@@ -16,7 +16,7 @@ def pick_and_present(voice: Console, home: Home, pack: "Pack") -> None:
     """Ask for a level and present it. Raises `Ended` if the lecturer leaves."""
     from tui.view.hall.show import NothingToVoteOn, show_for
 
-    every = [card for part in numbered_cards(pack) for card in part]
+    every = [card for part in numbered_cards(pack, voice.scripted) for card in part]
     level = pack.level(every[voice.number("Which level?", [card.title for card in every])].id)
     try:
         show = show_for(level, home)

@@ -59,7 +59,7 @@ def test_pack_mentions_it_for_the_campaigns_levels_too(tmp_path, capsys):
     assert "warning: the-order: the first option under the cursor wins" in out
 
 
-@pytest.mark.parametrize("id", soak_except(MAIN_PATH[1:], "three-tents"))
+@pytest.mark.parametrize("id", soak_except(MAIN_PATH[1:], "the-three-tents"))
 def test_the_main_path_is_hard_to_guess(id):
     found = guessability(shipped().level(id), Limits())
     assert found.share <= 0.05

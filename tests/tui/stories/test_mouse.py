@@ -35,8 +35,8 @@ async def test_a_level_is_won_with_the_mouse_alone(tmp_path: Path) -> None:
         )
         await traitor.pilot.click(Road, offset=(8, line))
         # So does one on the label of its optional levels, which selects the first.
-        await traitor.pilot.click(Road, offset=(8, road.line_of("three-tents") + 1))
-        await traitor.pilot.click(Road, offset=(8, road.line_of("three-tents")))
+        await traitor.pilot.click(Road, offset=(8, road.line_of("the-three-tents") + 1))
+        await traitor.pilot.click(Road, offset=(8, road.line_of("the-three-tents")))
         for _ in range(2):
             # The first click points at the level, the second opens it.
             await traitor.pilot.click(Road, offset=(8, road.line_of("retreat-to-be-safe")))
@@ -64,7 +64,7 @@ async def test_a_level_is_won_with_the_mouse_alone(tmp_path: Path) -> None:
         assert traitor.stars == 3
         await traitor.click_key("enter")
         assert isinstance(traitor.screen, PlayScreen)
-        assert traitor.match.level.id == "three-tents"
+        assert traitor.match.level.id == "the-three-tents"
 
 
 @pytest.mark.soak

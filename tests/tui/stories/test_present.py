@@ -12,13 +12,19 @@ from tests.soak import soak
 from tests.tui.stories.player import CampaignScreen, Player, player
 from tui.cli.entry import run
 from tui.screens.present import PresentScreen
+from tui.view.hall.show import show_for
 
 
 async def show(lecturer: Player, level: str) -> None:
     """Open the presentation of a level from the campaign."""
-    road = lecturer.screen.road
-    lecturer.screen._move(road.ids.index(level) - road.cursor)
-    await lecturer.press("p")
+    road, app = lecturer.screen.road, lecturer.app
+    if level in app.pack.successors:
+        # It is in no list, so this stands for `strategikon present ID`.
+        app.present(show_for(app.pack.level(level), app.home))
+        await lecturer.settled()
+    else:
+        lecturer.screen._move(road.ids.index(level) - road.cursor)
+        await lecturer.press("p")
     assert isinstance(lecturer.screen, PresentScreen)
 
 

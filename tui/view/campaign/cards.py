@@ -66,7 +66,9 @@ def numbered_cards(pack: "Pack", scripted: bool = False) -> "tuple[list[Card], l
     successors = pack.successors
     ids = (*UNNUMBERED, *successors.values()) if scripted else (successors.get(id, id) for id in UNNUMBERED)
     newer = [card for id in ids if pack.exams and (card := card_of(pack, id))]
-    return [card for card in cards(pack) if card not in newer], newer
+    numbered = {new: card_of(pack, old) for old, new in successors.items() if old not in UNNUMBERED}
+    listed = ((scripted and numbered.get(card.id)) or card for card in cards(pack))
+    return [card for card in listed if card not in newer], newer
 
 
 def exam_card(pack: "Pack") -> "Card | None":

@@ -206,7 +206,8 @@ def test_the_city_counts_down_its_captures_when_the_letters_reach_it() -> None:
 
 
 def test_the_other_letters_are_listed_in_order() -> None:
-    assert re.findall(r"letter (\d) not sent yet", picture(play("last-word", stage=3))) == ["2", "3"]
+    listed = re.findall(r"letters (.*) not sent yet", picture(play("last-word", stage=3)))
+    assert listed == ["2, 4 and 6", "3 and 5"]
 
 
 def test_a_par_that_every_win_matches_is_not_in_the_header() -> None:

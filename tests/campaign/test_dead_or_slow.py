@@ -1,0 +1,47 @@
+"""Checks the texts of `dead-or-slow`."""
+
+from itertools import product
+
+from engine.standing_orders.setup import Block, Line
+from engine.standing_orders.typed.calm import board_run
+from engine.standing_orders.world import World
+from levels.format.campaign import shipped
+from levels.format.orders.stages import nights_of
+from levels.standing_orders.tricks import kept_held, tricks
+from levels.standing_orders.victory import victory_runs
+
+LUNCH, RIDERS, MUSHROOMS, CONTRACT = nights_of(shipped().level("dead-or-slow"))
+
+
+def winning_holds(night):
+    """The letters that give Rome two emperors if they are held."""
+    world = World(night.setups[0], night.solution)
+    calm, found = board_run(world), set()
+    for hold in (each for each in tricks(calm) if each.move.kind == "hold"):
+        run = hold.applied_to(calm)
+        for wait in kept_held(calm, hold):
+            run = wait.applied_to(run)
+        if run.failure:
+            found.add(world.envelope(calm.states[hold.at].road[hold.move.subject]).letter.kind)
+    return found
+
+
+def test_one_rider_can_be_kept_at_lunch_but_three_fail_only_at_the_bathroom_door():
+    assert winning_holds(LUNCH) == {"ASK", "FINE"}
+    assert winning_holds(RIDERS) == {"KNOCK", "GRUNT"}
+    assert winning_holds(MUSHROOMS) == set()
+
+
+def test_nero_is_in_the_same_state_whether_claudius_is_dead_or_slow():
+    runs = victory_runs(MUSHROOMS, MUSHROOMS.solution, None)
+    dead, slow = (run.world.view(run.states[-1]) for run in runs)
+    assert dead["Nero"].fields == slow["Nero"].fields
+    assert (dead["Claudius"].fields["alive"], slow["Claudius"].fields["alive"]) == (False, True)
+
+
+def test_no_hourglass_wins_without_a_heartbeat():
+    asked = CONTRACT.wrong["time for one ride"]
+    for glass, card in product(range(3), ("crown", "sigh")):
+        start, timer = (Line("ask"), Line("glass", glass)), (Line(card),)
+        orders = asked | {Block("heir", "start"): start, Block("heir", "timer"): timer}
+        assert CONTRACT.verdict(orders).holds is False
