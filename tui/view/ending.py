@@ -1,5 +1,6 @@
 """The text shown as soon as a stage ends. Unlike the debrief, it never needs the oracle."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from levels.format.placeholders import fill_outcome
@@ -87,7 +88,13 @@ def ending(step: Step) -> Ending:
     notes = (*position.prediction_results, *filter(None, [cost]))
     result = None if position.answers else won
     invitation = par.invitation(position)
-    if level.counts_lines and position.status == "won" and not invitation:
-        missing = (star.why for star in position.stars if not star.earned)
-        invitation = next((f"One star is still open, because {why}." for why in missing), "")
+    if level.counts_lines and position.status == "won":
+        invitation = _missing_stars(position.stars, invitation)
     return Ending(title, result, headline, paragraphs, position.stars, position.small_star, notes, invitation)
+
+
+def _missing_stars(stars: Sequence[Star], invitation: str) -> str:
+    """A reason for each star that is missing. An invitation to shorten the orders stands for that of `par`."""
+    whys = [star.why for star in stars if not star.earned and not (invitation and star.name == "par")]
+    lead = "Another star is" if invitation else "Two stars are" if whys[1:] else "One star is"
+    return f"{invitation} {lead} still open, because {', and '.join(whys)}.".lstrip() if whys else invitation

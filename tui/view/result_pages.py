@@ -78,6 +78,9 @@ class Page(Body):
         # A wrong prediction costs nothing, so it must not appear beside a missing star.
         if (small := end.small_star) and small.earned:
             middle.append((f" {glyphs.small_star} {small.title} ", "gold"))
+        # The invitation follows the level's text, which may push it to the next page.
+        if end.invitation and (missed := [star.title for star in end.stars if not star.earned]):
+            middle.append((f" missed: {', '.join(missed)} ", "muted"))
         middle.append((" " * bool(end.stars), "plain"))
         side = max(0, (context.width - width_of(middle)) // 2)
         length = max(0, side - max(6, len(self.number) + 1)) * min(self.tick + 1, 4) // 4

@@ -41,6 +41,7 @@ async def test_the_victory_leads_back_to_the_long_night_alone(tmp_path):
         await you.skip_to_result()
         assert you.says("Can you win night 1 with 4 lines instead of 5, for a star?")
         assert not you.says("You missed")
+        assert you.says("missed: short orders")
         assert (you.stars, you.footer["R"]) == (2, "shorten night 1")
         await you.press("R")
         assert you.says("Night 1:")
