@@ -13,6 +13,7 @@ DEFAULT_KEYS: Final[Mapping[str, str]] = {
     "letter-x": "x", "letter-c": "c", "letter-n": "n", "letter-b": "b", "letter-e": "e", "letter-o": "o",
     "letter-k": "k", "letter-z": "z",
     "undo": "u", "redo": "U", "earlier": "[", "later": "]", "restart": "R", "losing-move": "l",
+    "no-orders": "i", "hand-over": "l",
     "by-itself": "p", "hint": "h", "consult": "v", "worlds": "w", "timeline": "t", "describe": "d",
     "left-right": "left and right", "next-panel": "tab", "hand-in": "e", "help": "?", "leave": "esc",
     "pause": "space", "request": "w", "crash": "x", "timeout": "o", "split": "p", "drop": "m", "heal": "h",

@@ -13,7 +13,10 @@ from levels.standing_orders.tricks import Trick
 _FROM: Final = "From"
 _LETTER: Final = "Letter"
 _TO: Final = "To"
-"""The keys of the parts that every lie has. Those of the other parts are the names of the letter's fields."""
+"""The keys of the parts that every lie has. They come first, so that their rows never move.
+
+Those of the other parts are the names of the letter's fields.
+"""
 _RESEND: Final = "Resend"
 """The key of the part that chooses a letter which the traitors have seen, or None to write a new one."""
 
@@ -43,10 +46,10 @@ class LieForm:
     """
 
     def __init__(self, night: Night, trace: Trace, lies: Sequence[Trick], *, resend: bool = False) -> None:
-        """With `resend`, the first row offers the letters that can be sent again unchanged."""
+        """With `resend`, the first row offers the letters that the traitors can send again."""
         self._night, self._trace = night, trace
         self._seen = trace.states[lies[0].at].seen
-        self._copies = {lie: letter for lie in lies if resend and (letter := self._letter(lie)) in self._seen}
+        self._copies = {lie: letter for lie in lies if resend and (letter := self._original(lie))}
         self.lies = {lie: self._values_of(lie) for lie in lies}
         """Each lie with the values of its parts, in the order of the rows."""
         seen: dict[tuple[tuple[Any, ...], str], set[Any]] = {}
@@ -62,11 +65,23 @@ class LieForm:
         world = self._trace.world
         return world.envelope(world.lies(self._trace.states[lie.at])[lie.move.subject]).letter
 
+    def _original(self, lie: Trick) -> Letter | None:
+        """The letter that a lie repeats. A traitor who is not anonymous has to add his seal.
+
+        With rounds, that is no repeat, since the number of seals matters there.
+        """
+        setup, letter = self._trace.world.setup, self._letter(lie)
+        if not (setup.anonymous or setup.rounds):
+            fields = zip(setup.letters[letter.kind], letter.values, strict=True)
+            values = (each[:-1] if key == SEALS and isinstance(each, tuple) else each for key, each in fields)
+            letter = Letter(letter.kind, tuple(values))
+        return letter if letter in self._seen else None
+
     def _values_of(self, lie: Trick) -> dict[str, Any]:
         world = self._trace.world
         sender, receiver, letter = world.envelope(world.lies(self._trace.states[lie.at])[lie.move.subject])
         fields, names = zip(world.setup.letters[letter.kind], letter.values, strict=True), world.machine.names
-        return {_FROM: names[sender], _LETTER: letter.kind, **dict(fields), _TO: names[receiver]}
+        return {_FROM: names[sender], _TO: names[receiver], _LETTER: letter.kind, **dict(fields)}
 
     def fill(self, wanted: Mapping[str, Any]) -> tuple[Trick, list[Part]]:
         """A lie and its rows. Each part has the wanted value if that is possible, or else its first."""
@@ -96,7 +111,7 @@ class LieForm:
         """Why seals that the traitors have seen on other letters cannot go on this one, if any."""
         setup, anywhere, here = self._trace.world.setup, set[str](), set[str]()
         own = dict(zip(setup.letters[self._letter(lie).kind], self._letter(lie).values, strict=True))
-        if own.pop(SEALS, None) is None or self._letter(lie) in self._seen:
+        if own.pop(SEALS, None) is None or self._original(lie):
             return ""
         for letter in self._seen:
             fields = dict(zip(setup.letters[letter.kind], letter.values, strict=True))

@@ -6,10 +6,11 @@ Each edit is a move, and so is each trick if the night begins with the player as
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache, partial
-from typing import Any, ClassVar, Final, Literal, Self
+from typing import Any, ClassVar, Final, Literal, NamedTuple, Self
 
 from engine.actions import Choose
 from engine.configuration import Choice, Option, Subject
+from engine.grammar import join_names
 from engine.journal import Entry
 from engine.oracle.question import MAX_STATES, Explanation, SearchLimits, stopped_after
 from engine.owner import Owner
@@ -42,8 +43,20 @@ RUN: Final = "run"
 
 _NO_SOLUTION: Final = Explanation("no solution", "This file has no solution that wins the night.")
 
+_DEFEATS: Final = 2
+"""How many different orders have to fail before the player may claim that all do."""
+
+
+class Claim(NamedTuple):
+    """The claim that no orders can hold tonight."""
+
+    label: str = "impossible"
+
+
+CLAIM: Final = Claim()
+
 Phase = Literal["invited", "attacking", "writing", "won"]
-Action = Edit | Trick | None
+Action = Edit | Trick | Claim | None
 """None is `RUN`."""
 
 
@@ -53,6 +66,7 @@ class OrdersState:
 
     `news` says what the last move led to, if it was not just an edit or a trick. `error` is a mistake in
     the level's code that it ran into. `failed` has the goals that the player has seen fail tonight.
+    `beaten` has the different orders that count towards a claim, of which the last to be run comes last.
     """
 
     phase: Phase
@@ -61,6 +75,7 @@ class OrdersState:
     news: Literal["", "refuted", "broken", "untouched", "unknown", "unbreakable"] = ""
     error: str = ""
     failed: frozenset[str] = frozenset()
+    beaten: tuple[Orders, ...] = ()
 
 
 class StandingOrders(Task[OrdersState]):
@@ -108,7 +123,9 @@ class StandingOrders(Task[OrdersState]):
         """The possible moves, in the order of the options."""
         if now.phase == "attacking" and now.trace:
             return None, *tricks(now.trace)
-        return (None, *edits(self.night, now.orders)) if now.phase == "writing" else (None,)
+        if now.phase != "writing":
+            return (None,)
+        return None, *edits(self.night, now.orders), *[CLAIM] * self.may_claim(now)
 
     def batch(self, configuration: OrdersState, owners: Collection[str] | None = None) -> tuple[Choice, ...]:
         if configuration.phase == "won":
@@ -122,6 +139,8 @@ class StandingOrders(Task[OrdersState]):
             raise IndexError("the night is over")
         if isinstance(action, Edit):
             return replace(now, orders=action.applied_to(now.orders), news="", error=""), ()
+        if isinstance(action, Claim):
+            return OrdersState("won", self.night.opening(self.inherited), now.trace, beaten=now.beaten), ()
         try:
             return self._after_trick(now, action) if action else self._after_search(now), ()
         except CodeError as error:
@@ -154,7 +173,20 @@ class StandingOrders(Task[OrdersState]):
 
     def _failed(self, now: OrdersState, trace: Trace, news: Literal["refuted", "broken"]) -> OrdersState:
         assert trace.failure is not None
-        return OrdersState("writing", now.orders, trace, news, failed=now.failed | {trace.failure.goal})
+        goal, beaten = trace.failure.goal, now.beaten
+        if self.night.claim and goal in self.night.impossible:
+            beaten = (*(each for each in beaten if each != now.orders), now.orders)
+        return OrdersState("writing", now.orders, trace, news, failed=now.failed | {goal}, beaten=beaten)
+
+    def may_claim(self, now: OrdersState) -> bool:
+        return now.phase == "writing" and len(now.beaten) >= _DEFEATS
+
+    def why_no_claim(self) -> str:
+        if not self.night.impossible:
+            return "Do not give up: tonight can be won."
+        if not self.night.claim:
+            return f"Tonight ends only after your orders have led to {join_names(self.night.failure_labels)}."
+        return f"Too early to say. First let {self.night.words.enemy} beat two different, serious attempts."
 
     def still_to_fail(self, now: OrdersState) -> list[str]:
         """In an impossible night, the goals that the player has not seen fail."""
@@ -162,7 +194,7 @@ class StandingOrders(Task[OrdersState]):
 
     def is_exhausted(self, now: OrdersState) -> bool:
         """Whether the player has lost an impossible night in every way, so that the next run ends it."""
-        return bool(self.night.impossible) and not self.still_to_fail(now)
+        return bool(self.night.impossible) and not (self.night.claim or self.still_to_fail(now))
 
     def pending_judgement(
         self, now: OrdersState, drafts: Mapping[int, str], sent: bool
@@ -180,6 +212,8 @@ class StandingOrders(Task[OrdersState]):
         night = self.night
         if night.par and now.trace:
             return Judgement(True, _against_par(now.trace.tricks, night.par))
+        if night.claim and now.beaten:
+            return Judgement(True, "you are right: no orders can hold tonight")
         if not self._wins(now.orders):
             return Judgement(True, "your attack works" if night.attack_wins else "no orders can hold tonight")
         held = f"{night.words.enemy} tried {runs_text(night)}, and your orders held"
@@ -205,26 +239,29 @@ class StandingOrders(Task[OrdersState]):
         """The next move towards the enemy's simplest attack, or towards the author's solution."""
         if now.phase == "attacking" and now.trace and (attack := self.verdicts(now.orders).attack):
             return trick_towards(attack, now.trace)
+        if self.may_claim(now):
+            return CLAIM
         return edit_towards(self.night, now.orders, self._aim(now)) if now.phase == "writing" else None
 
     def _aim(self, now: OrdersState) -> Orders:
         """The solution. In an impossible night, it is the next design that fails in a new way."""
         if not self.night.impossible:
             return self.night.solution
-        designs, wanted = (now.orders, self.night.solution, *self.night.wrong.values()), self.still_to_fail(now)
-        attacks = ((orders, self.verdicts(orders).attack) for orders in designs)
-        return next(
-            (o for o, attack in attacks if attack and attack.failure and attack.failure.goal in wanted),
-            now.orders,
-        )
+        designs = (now.orders, self.night.solution, *self.night.wrong.values())
+        return next((each for each in designs if self._fails_anew(now, each)), now.orders)
+
+    def _fails_anew(self, now: OrdersState, orders: Orders) -> bool:
+        """Whether running these orders brings the end of an impossible night nearer."""
+        wanted = self.night.impossible if self.night.claim else self.still_to_fail(now)
+        attack = None if orders in now.beaten else self.verdicts(orders).attack
+        return bool(attack and attack.failure and attack.failure.goal in wanted)
 
     def _is_stuck(self, now: OrdersState) -> bool:
         """Whether running the orders that `_best` has led to brings the win no nearer."""
         verdict = self.verdicts(now.orders)
         if now.phase != "writing" or verdict.holds:
             return False
-        failure, wanted = verdict.attack and verdict.attack.failure, self.still_to_fail(now)
-        return not (self.night.impossible and failure and (not wanted or failure.goal in wanted))
+        return not (verdict.attack and (self.is_exhausted(now) or self._fails_anew(now, now.orders)))
 
     def solve(self, turns: Turns, start: Run[Any], patience: SearchLimits) -> Solution:
         run, states = start, 0
@@ -266,6 +303,9 @@ class StandingOrders(Task[OrdersState]):
             return Hint(tier, "You are done.", free=True)
         if now.phase == "invited":
             return _run_hint(tier, f"Press {{act}} to play {self.night.words.enemy}.")
+        if self.may_claim(now):
+            text = KeyText("If you think that no orders can hold, say so. Press {no-orders}.")
+            return Hint(tier, text, place=0, label=CLAIM.label, free=True)
         attack = self.verdicts(now.orders).attack
         if now.phase == "attacking" and now.trace and attack:
             return self._attack_hint(now.trace, attack, tier)

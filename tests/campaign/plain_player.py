@@ -9,7 +9,7 @@ from levels.format.campaign import shipped
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from levels.standing_orders.tricks import Trick, trick_menu
-from levels.tasks.orders import RUN, label_of
+from levels.tasks.orders import CLAIM, RUN, label_of
 from tests.levels.page.ids import ON_A_BOARD
 from tests.levels.stages import at_stage
 from tui.plain import Ended, PlainGame
@@ -91,6 +91,8 @@ def orders_command(session: LevelSession, label: str) -> str:
     [action] = [each for each in actions if label_of(each) == label]
     if action is None:
         return "go"
+    if action == CLAIM:
+        return CLAIM.label
     if isinstance(action, Trick):
         here = [each for each in actions[1:] if each.at == action.at]
         for at, entry in enumerate(trick_menu(task.night, session.run.now.trace, here).values(), 1):

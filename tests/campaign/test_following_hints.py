@@ -38,8 +38,8 @@ SAMPLE = (
 )
 """One stage of each kind."""
 
-FAILED_RUNS = {("the-urn", 3): 2, ("the-urn", 4): 2}
-"""The third night is won by seeing orders fail in two ways, and those tries still count in the fourth."""
+FAILED_RUNS = {("the-urn", 3): 2, ("the-urn", 4): 2, ("watchtowers", 5): 2}
+"""An impossible night needs two defeats, and those tries still count in the next."""
 
 SEND = r"Submit|send them|show them|strike\.|end the day|change the leader|Go on to|[Hh]onest"
 PHRASES = {
@@ -128,6 +128,8 @@ class Follower(PlainPlayer):
             [block] = [line[0] for line in orders if line.endswith(f"{heading}:")]
             line, option = re.search(r"line (\d+)", rest)[1], re.search("“(.*)”", rest)[1]
             command = f"{rest.split()[-1] if verb == 'move' else verb} {block}{line}"
+        elif 'Type "impossible"' in hint:
+            command = "impossible"
         else:
             assert re.search('[Tt]ype "go"|Give up', hint), f"The player does not understand “{hint}”"
             command = "go"

@@ -13,9 +13,10 @@ from levels.format.campaign import shipped
 from levels.format.orders.night import Night
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain import diagnose
+from levels.standing_orders.look_alikes import real_failure
 from levels.standing_orders.tricks import tricks
 from levels.standing_orders.victory import victory_runs
-from levels.tasks.orders import StandingOrders
+from levels.tasks.orders import CLAIM, StandingOrders
 from tests.levels.standing_orders.examples import against, random_orders
 from tests.soak import soak
 from tui.view.scenes.orders.picture import first_picture
@@ -102,36 +103,40 @@ def letters_to(name, trace):
     ]
 
 
-def test_primus_gets_the_same_letters_in_both_worlds():
-    first, second = victory_runs(THREE, CHEAT.solution, None)
-    assert (first.world.enemy.traitors, second.world.enemy.traitors) == (("Secundus",), ("Caesar",))
-    assert letters_to("Primus", first) == letters_to("Primus", second)
-    assert [each.letter.values[0] for each in letters_to("Primus", first)] == ["attack", "retreat"]
-
-
 @pytest.mark.parametrize(
-    ("dawn", "acts"),
-    [("majority:0", ["retreat"] * 2), ("majority:1", ["attack"] * 2), ("obey", ["attack", "retreat"])],
+    ("change", "failures"),
+    [
+        ({"dawn": "majority:0"}, ["disobey", None, None]),
+        ({"dawn": "majority:1"}, [None, None, "disobey"]),
+        ({"dawn": "obey"}, [None, "split", None]),
+        ({"NOTE": "differs drop"}, [None, "split", None]),
+        ({"ORDER": "drop"}, [None, "split", None]),
+    ],
 )
-def test_world_2_splits_only_under_orders_that_obey_caesar(dawn, acts):
-    _, second = victory_runs(THREE, changed(CHEAT, dawn=dawn), None)
-    end = second.world.view(second.states[-1])
-    assert [end[name].fields["acts"] for name in ("Primus", "Secundus")] == acts
+def test_the_three_worlds_show_where_the_players_own_orders_fail(change, failures):
+    orders = changed(CHEAT, **change)
+    first, second, third = runs = victory_runs(THREE, CHEAT.solution, None, [orders])
+    assert [each.world.orders for each in runs] == [orders] * 3
+    assert [each.world.enemy.traitors for each in runs] == [("Secundus",), ("Caesar",), ("Primus",)]
+    assert letters_to("Primus", first) == letters_to("Primus", second)
+    assert letters_to("Secundus", second) == letters_to("Secundus", third)
+    assert [failure and failure.goal for failure in (real_failure(THREE, each) for each in runs)] == failures
 
 
 def test_the_urn_never_takes_a_line_from_the_player():
     assert all(night.opening(CHEAT.solution) == CHEAT.solution for night in (THREE, WAX))
 
 
-def test_the_impossible_night_ends_after_both_losses_and_gives_the_orders_back():
+def test_the_impossible_night_ends_only_with_a_claim_after_two_defeats_and_gives_the_orders_back():
     task = StandingOrders(THREE, CHEAT.solution)
     now = task.initial()
+    for orders in (CHEAT.solution, CHEAT.solution, changed(CHEAT, dawn="")):
+        now, _ = task.advance(replace(now, orders=orders), 0)
+        assert CLAIM not in task.actions(now)
     for _ in range(2):
-        now, _ = task.advance(now, 0)
-    assert (now.phase, task.still_to_fail(now)) == ("writing", ["split"])
-    now, _ = task.advance(replace(now, orders=THREE.wrong["obey Caesar"]), 0)
-    assert (now.phase, task.still_to_fail(now)) == ("writing", [])
-    now, _ = task.advance(now, 0)
+        now, _ = task.advance(replace(now, orders=THREE.wrong["obey Caesar"]), 0)
+        assert now.phase == "writing"
+    now, _ = task.advance(now, task.actions(now).index(CLAIM))
     assert (now.phase, now.orders) == ("won", CHEAT.solution)
 
 

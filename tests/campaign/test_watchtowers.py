@@ -80,7 +80,9 @@ def test_the_funeral_says_why_a_failure_does_not_count():
 
 
 def test_the_orders_are_never_replaced():
-    assert not any(night.given for night in (ARCHER, ARROWS, WINTER, FUNERAL))
+    assert not any(night.given for night in (ARCHER, ARROWS, FUNERAL))
+    assert list(WINTER.given) == [Block("captain", "dawn")]
+    assert not any(block.event == "dawn" for night in (WINTER, FUNERAL) for block in night.headings)
     assert set(FOG.hand) <= set(ARCHER.hand) <= set(ARROWS.hand) <= set(WINTER.hand) <= set(FUNERAL.hand)
 
 

@@ -6,7 +6,8 @@ from typing import Final
 from levels.key_text import DEFAULT_KEYS, fill_keys, template, without_keys
 
 _TYPED: Final = {
-    "act": "go", "claim": "impossible", "forge": "forge", "finish": "finish", "undo": "undo", "redo": "redo",
+    "act": "go", "claim": "impossible", "no-orders": "impossible", "forge": "forge", "finish": "finish",
+    "undo": "undo", "redo": "redo",
     "restart": "restart", "hint": "hint", "consult": "oracle", "worlds": "worlds", "timeline": "board",
     "next-panel": "board", "describe": "describe", "help": "help", "leave": "leave",
 }  # fmt: skip

@@ -14,7 +14,7 @@ from levels.standing_orders.edits import Edit
 from levels.standing_orders.lie_form import LieForm
 from levels.standing_orders.text.writing import save, saved_text
 from levels.standing_orders.tricks import Trick, nearest, next_delay, trick_menu, why_not
-from levels.tasks.orders import Action, StandingOrders, label_of
+from levels.tasks.orders import CLAIM, Action, StandingOrders, label_of
 from tui.plain.console import Ended, parse_number
 from tui.plain.narrator import Narrator
 from tui.view.game_board import board_of
@@ -45,6 +45,7 @@ class OrdersCommands:
         assert isinstance(position.turns.model, StandingOrders)
         self._console, self._position, self._now = console, position, position.run.now
         self._night, self._actions = position.turns.model.night, position.turns.model.actions(self._now)
+        self._task = position.turns.model
         self._picked = self._number = ""
         """The third and fourth words of the command, which answer its questions in advance."""
 
@@ -55,10 +56,12 @@ class OrdersCommands:
         others = ", ".join(_PAGES if self._night.typed else _ALWAYS) + f", {_DARE} (a friend)" * may_dare(
             self._position
         )
+        others = f"{CLAIM.label} (no orders can hold), " * self._task.may_claim(self._now) + others
         return _COMMANDS.get(self._now.phase, "") + "copy N, " * copies + "lie N, " * lies + others
 
     def knows(self, answer: str) -> bool:
-        return answer.partition(" ")[0] in (*_EDITS, *_TRICKS, *_ALWAYS, _DARE)
+        claims = self._night.claim and answer in (CLAIM.label, "i")
+        return claims or answer.partition(" ")[0] in (*_EDITS, *_TRICKS, *_ALWAYS, _DARE)
 
     def label(self, answer: str) -> str | None:
         """None if the command only prints something, or is cancelled. Raises `Refused`."""
@@ -67,6 +70,10 @@ class OrdersCommands:
             commands = {"save": self._save, "live": self._go_live, _DARE: self._dare}
             commands.get(word, partial(self._print_page, word))()
             return None
+        if word in (CLAIM.label, "i"):
+            if not self._task.may_claim(self._now):
+                raise Refused(self._task.why_no_claim())
+            return CLAIM.label
         if self._now.phase != ("writing" if word in _EDITS else "attacking"):
             raise Refused(f"You cannot {word} now. Type: {board_of(self._position).act}, or {self.words}.")
         action = self._edit(word, place) if word in _EDITS else self._trick(word, place)

@@ -5,13 +5,14 @@ from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
+from engine.grammar import join_names
 from engine.standing_orders.syntax import CodeError
+from levels.standing_orders.later_tricks import Sequel, sequel
 from levels.standing_orders.lie_form import LieForm
 from levels.standing_orders.tricks import (
     Trick,
     crash_before,
     crash_before_text,
-    kept_held,
     longer_hold,
     next_delay,
     why_not,
@@ -27,12 +28,6 @@ if TYPE_CHECKING:
 
 TRICKS: Final = {"remove": "capture", "delay": "delay", "interrupt": "crash"}
 """Command id -> the kind of trick that it makes."""
-_VERBS: Final = {
-    "": "have a move",
-    "capture": "can capture a letter",
-    "delay": "can delay a letter",
-    "crash": "can make somebody {crash}",
-}
 REORDER: Final = "Let another letter arrive first…"
 _FEW_REORDERINGS: Final = 3
 """More than these get a menu of their own."""
@@ -44,6 +39,9 @@ class Attacking(OrdersMode):
         self._last_lie: dict[str, Any] = {}
         self._chosen: Trick | None = None
         """The trick that the cursor follows, if others are made along with it."""
+        self._notice = ""
+        """What to say once they are all made."""
+        self._took_back = False
 
     @property
     def _step(self) -> int | None:
@@ -58,10 +56,19 @@ class Attacking(OrdersMode):
         return round_ if trace and round_ <= trace.world.setup.rounds else 0
 
     @property
+    def _title(self) -> str:
+        step = "" if self._step is None else f" in step {self._step + 1}"
+        return f"Your move in round {self._round}" if self._round else f"Your move{step}"
+
+    @property
     def _take_back(self) -> Trick | None:
-        """The trick that removes the lie in the selected step."""
-        trace = self._scene.now.trace
-        return next((each for each in self._tricks() if trace and each.takes_back(trace)), None)
+        """Removes the lie in the selected step. If there is no letter to capture either, the last before it."""
+        trace, step = self._scene.now.trace, self._step
+        if trace is None or step is None:
+            return None
+        first = step if self._tricks("capture") else 0
+        steps = [at for at in range(step, first - 1, -1) if trace.moves[at].kind == "lie"]
+        return next((each for at in steps for each in self._tricks_in(at, "") if each.takes_back(trace)), None)
 
     @property
     def _held_step(self) -> int | None:
@@ -115,6 +122,8 @@ class Attacking(OrdersMode):
             keys["delay"] = "hold back"
         elif self._longer_hold:
             keys["delay"] = "hold longer"
+        elif self._round:
+            keys.pop("delay", "")  # Within a round it only reorders letters, which is seldom the point.
         if {each.move.kind for each in self._tricks("crash")} == {"kill"}:
             keys["interrupt"] = "stop for good"
         if self._releases:
@@ -123,14 +132,14 @@ class Attacking(OrdersMode):
             keys["remove"] = "take back"
         arrows = {"up": "row", "right": "step"} if scene.steps_in_rows else {"up": "step"}
         act = "lie" if self._tricks("lie") else "all moves" if self._tricks() else "find a move"
-        return {**arrows, **keys, "act": act}
+        return {**arrows, **keys, "act": act, **self._hand_over_label}
 
     def act(self) -> None:
         self._attack("")
 
     def run(self, id: str) -> None:
         if id == "remove" and (trick := self._take_back):
-            self._make(trick)
+            self._play(trick)
         else:
             self._attack("release" if id == "cycle" and self._releases else TRICKS.get(id, ""))
 
@@ -149,14 +158,14 @@ class Attacking(OrdersMode):
             self._play(tricks[0])
         elif not kind and (lies := self._tricks("lie")):
             others = partial(self._offer, [each for each in tricks if each not in lies], kind)
-            lead = f"Round {self._round}: " if self._round else ""
+            lead = f"Round {self._round}: " if self._round else f"Before step {lies[0].at + 1}: "
             dialog = LieDialog(LieForm(night, trace, lies, resend=True), self._last_lie, lead, others)
             self._screen.app.push_screen(dialog, lambda lie: self._play(lie) if lie else None)
         else:
             self._offer(tricks, kind)
 
     def _find(self, kind: str) -> None:
-        """Select the nearest step that has a trick of this kind. The player decides whether to use it."""
+        """Use a trick of this kind in the nearest step that has one."""
         run, here = self._scene.run, self._step
         assert run is not None
         steps = [step for step in range(len(run.trace.moves)) if self._tricks_in(step, kind)]
@@ -164,8 +173,7 @@ class Attacking(OrdersMode):
             start = len(run.trace.moves) if here is None else here
             step = min(steps, key=lambda each: (abs(each - start), -each))
             self._select(run.places[step])
-            what = _VERBS[kind].format(crash=self._scene.night.words.crash)
-            self._screen.say(f"Moved to step {step + 1}, the nearest in which you {what}.", "gold")
+            self._attack(kind)
         elif kind:
             others = " No other step allows it either." * (kind != "delay")
             self._screen.say(why_not(kind, self._scene.night.words, run.trace) + others, "gold")
@@ -173,13 +181,15 @@ class Attacking(OrdersMode):
             self._offer([], kind)
 
     def _play(self, action: Action) -> None:
-        """Make a move, and keep held letters held."""
-        trace, waits = self._scene.now.trace, list[Trick]()
+        """Make a move, keep held letters held, and keep the later tricks."""
+        night, trace, after = self._scene.night, self._scene.now.trace, Sequel([], [])
         if trace and isinstance(action, Trick):
             with suppress(CodeError):  # The move itself reports a mistake in the level.
-                waits = kept_held(trace, action)
-            self._chosen = action if waits else None
-        self._make(action, *waits)
+                after = sequel(trace, action)
+            self._chosen, self._took_back = action, action.takes_back(trace)
+            lost = join_names([f"“{each.text(night, trace)}”" for each in after.lost])
+            self._notice = lost and f"No longer possible, so taken back: {lost}."
+        self._make(action, *after.moves)
 
     def _offer(self, tricks: Sequence[Trick], kind: str) -> None:
         """A menu of tricks that are not lies."""
@@ -202,7 +212,7 @@ class Attacking(OrdersMode):
         if not kind:
             give_up = "Start again" if night.attack_wins else f"Give up, and let {night.words.enemy} show you"
             options[give_up] = None
-        menu = Menu(f"Your move in round {self._round}" if self._round else "Your move", list(options), "do it")
+        menu = Menu(self._title, list(options), "do it")
         actions = list(options.values())
         self._screen.app.push_screen(menu, lambda at: None if at is None else self._choose(actions[at]))
 
@@ -215,9 +225,14 @@ class Attacking(OrdersMode):
     def _follow(self, action: Action) -> None:
         """Move the cursor on from a trick."""
         scene, action, self._chosen = self._scene, self._chosen or action, None
+        notice, took_back, self._notice, self._took_back = self._notice, self._took_back, "", False
         if isinstance(action, Trick) and scene.run and self._attacking:
-            is_delay = action.kind == "delay" and action.move.kind != "release"
-            onward = is_delay or (action.kind == "capture" and scene.run.crowded)
-            self._select((scene.run.places[action.at + onward][0], OUTCOME))
+            is_delay = action.kind == "delay" and action.move.kind != "release" and not took_back
+            # The next lie comes after this one, so that it can use the reply.
+            onward = is_delay or action.kind == "lie" or (action.kind == "capture" and scene.run.crowded)
+            step = min(action.at + onward, len(scene.run.trace.moves) - 1)
+            self._select((scene.run.places[step][0], OUTCOME))
+            if notice:
+                self._screen.say(notice)
         else:
             super()._follow(action)

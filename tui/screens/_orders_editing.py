@@ -64,7 +64,8 @@ class Editing(OrdersMode):
     def labels(self) -> dict[str, str]:
         scene, words = self._scene, self._scene.night.words
         if scene.now.phase == "invited":
-            return {"act": f"be {words.enemy}"} | ({} if scene.night.typed else {"up": "select"})
+            keys = {"act": f"be {words.enemy}", **self._hand_over_label}
+            return keys | ({} if scene.night.typed else {"up": "select"})
         if self._task.is_exhausted(scene.now):
             return {"act": "see why", "up": "select" if self._line else "step through"}
         if self._line is None:
@@ -93,6 +94,8 @@ class Editing(OrdersMode):
             self._skip_to_end()
         elif id == "last-run" or self._line is None:
             self._switch_view()
+            if id == "add-line":  # The other keys would change a line that the player has not seen yet.
+                self._edit("add")
         else:
             self._edit("add" if id == "cycle" and self.at_end_of_block else EDITS[id])
 

@@ -12,6 +12,7 @@ from levels.session.dares import dare, may_dare
 from levels.session.fooled import FriendMessage
 from levels.session.move_rules import Refused
 from levels.standing_orders.text.writing import save, saved_text
+from levels.tasks.orders import CLAIM
 from tui.input.keymap import BY_ID, fit
 from tui.screens._board_keys import tab_labels
 from tui.screens._orders_attack import TRICKS, Attacking
@@ -21,6 +22,7 @@ from tui.screens._orders_mode import OrdersMode
 from tui.screens.dialogs import Notice
 from tui.screens.friend import ToFriend
 from tui.screens.worker import Wait
+from tui.view.ending import NOT_YET
 from tui.view.panels.glyphs import spell
 from tui.view.panels.prose import Prose
 from tui.view.scenes.orders.scene import TOOLS
@@ -30,7 +32,7 @@ if TYPE_CHECKING:
     from tui.screens.play import PlayScreen
 
 _STYLES: Final = {"muted": "$muted", "network": "$network bold", "gold": "$gold"}
-_OWN: Final = frozenset((*EDITS, *TRICKS, "last-run"))
+_OWN: Final = frozenset((*EDITS, *TRICKS, "last-run", "hand-over", "no-orders"))
 _WIDE: Final = 100
 
 
@@ -55,9 +57,18 @@ class OrdersKeys(OrdersMode):
     def wait(self) -> Wait:
         return Wait(f"{upper(self._scene.night.words.enemy)} is trying every run", "input", has_count=False)
 
+    @property
+    def rejection(self) -> str:
+        """The label of a failed try. Where no orders can hold, “not yet” would be a false promise."""
+        night, now = self._scene.night, self._scene.now
+        return "Beaten" + " again" * (len(now.beaten) > 1) if night.impossible else NOT_YET
+
     def _labels(self) -> dict[str, str]:
         """Command id -> label, for the commands that do something here. The most important come first."""
-        return self._mode.labels() if self._screen.takes_moves else {}
+        labels = self._mode.labels() if self._screen.takes_moves else {}
+        if labels and self._task.may_claim(self._scene.now):
+            return {"act": labels["act"], "no-orders": BY_ID["no-orders"].words} | labels
+        return labels
 
     def footer(self) -> list[tuple[str, str]]:
         screen, keyring, idle = self._screen, self._screen.game.keyring, self._screen.inactive_commands()
@@ -124,9 +135,27 @@ class OrdersKeys(OrdersMode):
             return False
         elif refusal := self._refusal(id):
             screen.say(refusal, "gold")
+        elif id == "hand-over":
+            self._hand_over()
+        elif id == "no-orders":
+            self._make(CLAIM)
         else:
             self._mode.run(id)
         return True
+
+    def _hand_over(self) -> None:
+        """Give up the attack. One that the player is only invited to has to begin first."""
+
+        def give_up() -> None:
+            if self._attacking:
+                self._make(None)
+            else:
+                self._follow(None)
+
+        if self._attacking:
+            give_up()
+        else:
+            self._send(None, give_up)
 
     def click(self, tool: int) -> None:
         self._screen.action_command(TOOLS[tool])
@@ -137,13 +166,25 @@ class OrdersKeys(OrdersMode):
             return self._screen.match.refusal("set") or "Answer the question first."
         if self._screen.covered:
             return "Close this page first, with {leave}."
+        if id == "no-orders":
+            return "" if self._task.may_claim(scene.now) else self._task.why_no_claim()
+        if id == "hand-over" and scene.night.attack_wins:
+            return "Tonight, the attack is up to you. Press {hint} for a hint."
+        if id == "hand-over":
+            return "There is no attack to skip." * (scene.now.phase == "writing")
         if scene.now.phase == "invited":
-            return f"First be {scene.night.words.enemy}: press {{act}}."
+            skip = ", or skip the attack with {hand-over}" * (not scene.night.attack_wins)
+            return f"First be {scene.night.words.enemy}: press {{act}}{skip}."
         if self._attacking:
-            return "" if id in (*TRICKS, "cycle") else "You can change the orders after this attack."
+            return "" if id in (*TRICKS, "cycle") else self._attack_first
         if id == "last-run":
             return "" if scene.run else "You have not run these orders yet."
         return "" if id in EDITS else f"Only {scene.night.words.enemy} can do that."
+
+    @property
+    def _attack_first(self) -> str:
+        skip = " Press {hand-over} to skip it." * (not self._scene.night.attack_wins)
+        return f"You can change the orders after this attack.{skip}"
 
     def _show_code(self) -> None:
         [code] = [panel.body for panel in self._screen.board.panels if panel.id == "code"]

@@ -1,5 +1,6 @@
 """What editing and attacking share: reading the board of standing orders, and making a move on it."""
 
+from collections.abc import Callable
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -44,14 +45,22 @@ class OrdersMode:
         cursor = self._view.stage.cursor
         return line_at(self._scene.night, cursor) if cursor and cursor[1] == WRITING else None
 
+    @property
+    def _hand_over_label(self) -> dict[str, str]:
+        """The player may leave the attack to the enemy, unless it is all that the night is about."""
+        label = "skip" if self._attacking else "skip the attack"  # An attack needs the room for its own keys.
+        return {} if self._scene.night.attack_wins else {"hand-over": label}
+
     def _switch_view(self) -> None:
         scene = self._scene
         self._view.close()
         self._select(scene.run.places[-1] if scene.run and self._line else scene.first_line)
 
     def _make(self, action: Action, *rest: Action) -> None:
+        self._send(action, partial(self._make, *rest) if rest else partial(self._follow, action))
+
+    def _send(self, action: Action, then: Callable[[], None]) -> None:
         draft = moves.Draft(0, label_of(action))
-        then = partial(self._make, *rest) if rest else partial(self._follow, action)
         self._screen._send(draft, then, kind="dispatch", follow_up=lambda _: moves.Dispatch())
 
     def _follow(self, action: Action) -> None:

@@ -47,6 +47,7 @@ class LieDialog(Dialog[Trick | None]):
         self.form, self._wanted, self._lead, self._others = form, wanted, lead, others
         self.lie, self.parts = form.fill(wanted)
         self.row, self._typed, self._explains = 0, "", form.has_missing_seals
+        self._indent = max(7, *(len(key) + 1 for values in form.lies.values() for key in values))
         self._spots: dict[tuple[int, int], range] = {}
         """(row, index of a value) -> the columns in which it is drawn."""
         arrows = (("↑↓", "row"),) * (form.height > 1) + (("←→", "change"),) * (form.height > 0)
@@ -86,7 +87,7 @@ class LieDialog(Dialog[Trick | None]):
 
     def _line(self, row: int, part: Part, width: int) -> Content:
         glyphs, here = self.game.glyphs, row == self.row
-        indent = max(7, *(len(each.label) + 1 for each in self.parts))
+        indent = self._indent
         label = spell(f"{'›' if here else ' '} {part.label:<{indent}}", glyphs)
         line = Content.styled(label, "$gold bold" if here else "$muted")
         room = width - len(label) - 2

@@ -129,6 +129,7 @@ class Night:
         par: in a puzzle, the tricks that earn the second star.
         typed: in a puzzle from a blank page, the protocol to break.
         failure_labels: what the player reads for each goal in `impossible`.
+        claim: whether an `impossible` night ends with the player's claim, and not after each goal has failed.
     """
 
     number: int
@@ -162,6 +163,7 @@ class Night:
     par: Par | None = None
     typed: Typed | None = None
     failure_labels: tuple[str, ...] = ()
+    claim: bool = False
 
     @property
     def all_setups(self) -> tuple[Setup, ...]:

@@ -292,6 +292,8 @@ class _Reader:
                 refuse(path, "either every night has a “par” or none has: add or remove it")
             if table.par is not None and not (table.attack_wins and file.format > 1):
                 refuse((*path, "par"), "to use “par”, write attack_wins = true and format = 2")
+            if table.claim and not table.impossible:
+                refuse((*path, "claim"), "add “impossible”, with the goals that orders fail tonight")
             if table.solution and (table.attack_wins or table.impossible):
                 refuse((*path, "solution"), "this night is not won by orders that hold: remove the solution")
             for id_, card in table.cards.items():
@@ -343,6 +345,7 @@ class _Reader:
                 impossible=tuple(
                     known(id_, table.goals, "goal", (*path, "impossible")) for id_ in table.impossible
                 ),
+                claim=table.claim,
                 failure_labels=tuple(file.goals[id_].label or f"“{id_}”" for id_ in table.impossible),
                 shows=tuple(
                     self._goal(known(id_, file.goals, "goal", (*path, "shows"))) for id_ in table.shows

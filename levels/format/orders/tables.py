@@ -324,9 +324,14 @@ class NightTable(Table):
         "counts for the first that it breaks, and each needs a design in `wrong`. The player then "
         "gets back the orders that they came with.",
     )
-    shows: Annotated[Ids, Field(max_length=2)] = Field(
+    claim: bool = Field(
+        False,
+        description="With `impossible`: whether the player ends the night by [claiming](#impossible-nights) "
+        "that no orders can hold, instead of having to see each of those goals fail.",
+    )
+    shows: Annotated[Ids, Field(max_length=3)] = Field(
         (),
-        description="Goals that winning orders may still fail. The win shows such a run, or the ends of both.",
+        description="Goals that winning orders may still fail. The win shows such a run, or the ends of all.",
     )
     cast: Cast | None = Field(
         None, description="Each process with its role. Processes are used in alphabetical order."

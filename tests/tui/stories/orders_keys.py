@@ -1,7 +1,7 @@
 """Makes any move of standing orders with the keys."""
 
 from levels.standing_orders.edits import Edit
-from levels.tasks.orders import label_of
+from levels.tasks.orders import CLAIM, label_of
 from tui.screens._orders_attack import REORDER
 from tui.screens.card_menu import CardMenu, card_text
 from tui.screens.lie_dialog import LieDialog
@@ -16,8 +16,8 @@ async def make_move(player, label, select):
     task, now = player.match.turns.model, player.match.run.now
     [action] = [each for each in task.actions(now) if label_of(each) == label]
     night, scene = task.night, player.screen.board.scene
-    if task.is_exhausted(now):
-        await player.press("enter")
+    if action == CLAIM or task.is_exhausted(now):
+        await player.press("i" if action == CLAIM else "enter")
         return
     if now.phase == "writing" and player.panel.cursor[1]:
         await player.press("enter")

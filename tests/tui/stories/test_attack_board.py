@@ -8,11 +8,13 @@ from engine.standing_orders.state import Failure
 from engine.standing_orders.typed.calm import board_run
 from engine.standing_orders.world import World
 from levels.format.campaign import shipped
+from levels.standing_orders.later_tricks import sequel
 from levels.standing_orders.lie_form import LieForm
 from levels.standing_orders.tricks import kept_held, tricks
 from levels.tasks.orders import OrdersState, StandingOrders
 from tests.tui.stories.player import player
 from tui.screens._orders_attack import REORDER
+from tui.screens.card_menu import CardMenu
 from tui.view.tasks.orders import _ending
 
 
@@ -36,6 +38,37 @@ def test_a_seen_letter_can_be_resent_and_a_missing_seal_is_explained():
     lie, parts = form.fill({"text": "swordfish", resend.key: resend.values[1]})
     assert (len(parts), form.missing_seals(lie)) == (1, "")
     assert lie.applied_to(trace).failure
+
+
+def test_a_traitor_who_must_add_his_seal_can_resend_too_and_the_receivers_row_stays_put():
+    night, trace = opening("open-sesame", 5)
+    form = LieForm(night, trace, [e for e in tricks(trace) if (e.at, e.kind) == (1, "lie")], resend=True)
+    resend = form.fill({})[1][0]
+    copy = next(each for each in resend.values[1:] if each.kind == "OPEN")
+    assert form.text(form.fill({resend.key: copy})[0]) == "The spy sends OPEN 1 (CS) to Janus"
+    for wanted in ({resend.key: copy}, *({"To": "Janus", "Letter": kind} for kind in ("ASK", "OPEN", "YES"))):
+        assert [each.key for each in form.fill(wanted)[1][:2]] == ["Resend", "To"]
+
+
+def crashes_in(trace):
+    steps = zip(trace.states, trace.moves, strict=False)
+    return [trace.world.actor(state, move) for state, move in steps if move.crash is not None]
+
+
+def test_an_earlier_trick_keeps_a_later_one_or_names_it():
+    _, calm = opening("night-watch", 3)
+    late = [each for each in tricks(calm) if each.kind == "crash"][-1]
+    old, kept, lost = late.applied_to(calm), 0, 0
+    for trick in [each for each in tricks(old) if each.kind == "crash" and each.at < 4]:
+        trace, after = trick.applied_to(old), sequel(old, trick)
+        erased = len(crashes_in(trace)) == 1
+        for each in after.moves:
+            assert each in tricks(trace)
+            trace = each.applied_to(trace)
+        assert trace.failure or after.lost == ([] if len(crashes_in(trace)) == 2 else [late])
+        kept, lost = kept + (erased and len(crashes_in(trace)) == 2), lost + len(after.lost)
+    assert kept
+    assert lost
 
 
 def test_a_held_letter_waits_for_as_long_as_anything_new_happens():
@@ -65,14 +98,21 @@ def test_an_impossible_night_says_which_failures_count():
     ]
 
 
-async def test_a_key_that_does_nothing_here_finds_the_nearest_step(tmp_path):
+async def test_a_key_that_does_nothing_here_acts_in_the_nearest_step(tmp_path):
     async with player(tmp_path, start="granary") as you:
         await you.press("enter up*9")
-        before = you.match.run
+        assert "z" not in you.footer
         await you.press("z")
-        assert you.says("the nearest in which you can delay a letter")
-        assert you.match.run is before
-        assert you.footer["z"] == "hold back"
+        assert you.match.run.now.trace.states[-1].holds == 1
+
+
+async def test_the_attack_can_be_left_to_the_enemy_and_a_opens_the_cards_from_its_run(tmp_path):
+    async with player(tmp_path, start="granary") as you:
+        assert you.footer["l"] == "skip the attack"
+        await you.press("l")
+        assert (you.match.run.now.phase, you.match.run.now.news) == ("writing", "refuted")
+        await you.press("a")
+        assert isinstance(you.screen, CardMenu)
 
 
 @pytest.mark.soak

@@ -147,9 +147,9 @@ async def test_the_attacker_cannot_edit_and_may_give_up(tmp_path):
         await reach(you, 3)
         before = cards(you)
         await you.press("right x")
-        assert you.sentence == "First be the city: press enter."
+        assert you.sentence == "First be the city: press enter, or skip the attack with l."
         await you.press("enter a")
-        assert you.sentence == "You can change the orders after this attack."
+        assert you.sentence == "You can change the orders after this attack. Press l to skip it."
         await you.press("k")
         assert you.sentence == "Nobody can faint in this step. No other step allows it either."
         await you.press("enter end enter")

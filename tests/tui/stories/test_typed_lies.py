@@ -25,14 +25,15 @@ async def click(you, text):
 
 async def test_a_lie_is_written_below_the_chart_and_the_next_one_starts_from_it(tmp_path):
     async with player(tmp_path, start="chain-of-seals") as you:
-        await you.press("enter enter right down right down right")
+        await you.press("enter enter right down down right down right")
         assert you.screen.query_one(".dialog").region.y >= 17  # The chart ends above.
         assert "Titus sends ORDER retreat (CT) to Primus" in you.shown()
         assert "Caesar, then Titus" in you.shown()
-        await you.press("enter enter up right")
+        await you.press("enter enter down right")
         assert "Titus sends ORDER retreat (CT) to Sextus" in you.shown()
         await you.press("tab")
-        assert you.screen.options == ("Take back this lie", "Start again")
+        assert you.screen.options[-1] == "Start again"
+        assert "Take back this lie" not in you.screen.options  # The next lie goes after the first.
         await you.press("escape x")
         assert you.match.run.now.trace.states[-1].lies == 0
 
@@ -43,9 +44,9 @@ def test_plain_mode_asks_for_one_part_of_a_lie_after_the_other():
     def script():
         yield "go"
         assert "lie N" in you.reply
-        yield from ("lie 1", "back", "lie 1", "1")
-        assert "To: type a number" in you.reply
-        yield "2"
+        yield from ("lie 1", "back", "lie 1", "2")
+        assert "Feet: type a number" in you.reply
+        yield "1"
         assert heights(you.session) == [("Bea", 0)]
         yield from ("undo", "step 1 2 450", "step 1 1 0")
 
@@ -64,12 +65,12 @@ async def test_a_number_is_typed_corrected_or_clicked(tmp_path):
         assert "the nearest to 710" in you.shown()
         await you.press("enter")
         assert heights(you.match) == [("Ada", 700)]
-        await you.press("enter home")
+        await you.press("enter down home")
         await click(you, " 100 ")
         await click(you, "enter send")
-        assert heights(you.match) == [("Ada", 100), ("Ada", 700)]  # Ada reads only the first.
-        await you.press("enter 5 9 backspace 0 0 enter")
-        assert heights(you.match) == [("Ada", 500), ("Ada", 100), ("Ada", 700)]
+        assert heights(you.match) == [("Ada", 700), ("Ada", 100)]  # Ada reads only the first.
+        await you.press("x x enter 5 9 backspace 0 0 enter")
+        assert heights(you.match) == [("Ada", 500)]
         assert "All three computers divide by zero" in you.shown()
         assert "yes" not in you.shown()  # The line that crashes is not a question.
 

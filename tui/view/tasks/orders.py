@@ -10,7 +10,7 @@ from engine.grammar import join_names, upper
 from engine.standing_orders.setup import ANY, TIMER, Block, Enemy, Orders, Setup
 from levels.format.orders.faults import details_of
 from levels.format.orders.night import MAX_LINES, Night
-from levels.key_text import KeyText
+from levels.key_text import KeyText, template
 from levels.phrases import amount, count, format_sentence
 from levels.stage.snapshot import Snapshot
 from levels.standing_orders.explain import explain
@@ -42,8 +42,9 @@ _run_of = lru_cache(maxsize=4)(Run)
 
 @lru_cache(maxsize=4)
 def _runs(night: Night, now: OrdersState) -> tuple[Run, ...]:
-    traces = victory_runs(night, now.orders, now.trace) if now.phase == "won" else filter(None, [now.trace])
-    return tuple(_run_of(night, each) for each in traces)
+    if now.phase != "won":
+        return (_run_of(night, now.trace),) if now.trace else ()
+    return tuple(_run_of(night, each) for each in victory_runs(night, now.orders, now.trace, now.beaten))
 
 
 def _run(night: Night, now: OrdersState) -> Run | None:
@@ -116,12 +117,20 @@ def build_scene(snapshot: Snapshot, task: StandingOrders) -> OrdersScene:
         night,
         now,
         run,
-        headline=format_sentence(snapshot.why) * (now.phase == "won"),
-        cause=_cause(run) + _ending(task, now) if run and now.news == "refuted" else task.answer(now),
+        headline=(format_sentence(snapshot.why) + _whose(now, run)) * (now.phase == "won"),
+        cause=_with_ending(_cause(run), task, now) if run and now.news == "refuted" else task.answer(now),
         story=_story(task, now, run),
         covers=("orders", "run", "code"),
-        twin=next(iter(_runs(night, now)[1:]), None),
+        twins=_runs(night, now)[1:],
     )
+
+
+def _whose(now: OrdersState, run: Run | None) -> str:
+    """Which orders the proof of a claim shows."""
+    if not (run and now.beaten):
+        return ""
+    is_last = run.trace.world.orders == now.beaten[-1]
+    return " Above are your last ones." if is_last else " Above are last night's."
 
 
 def _cause(run: Run) -> str:
@@ -145,6 +154,12 @@ def _differs_in_powers(earlier: Setup, tonight: Setup) -> bool:
 def _situation(setup: Setup) -> object:
     targets = {trick: code.source for trick, code in setup.targets.items()}
     return setup.cast, setup.latecomers, setup.rounds, setup.enemy.traitors, targets
+
+
+def _with_ending(text: str, task: StandingOrders, now: OrdersState) -> str:
+    if task.may_claim(now):
+        return KeyText(f"{template(text)} Can any orders hold? If you think not, press {{no-orders}}.")
+    return text if task.night.claim else text + _ending(task, now)
 
 
 def _ending(task: StandingOrders, now: OrdersState) -> str:
@@ -173,7 +188,7 @@ def _story(task: StandingOrders, now: OrdersState, run: Run | None) -> str:
         return KeyText(f"{night.attack} {{pointing}}Select a step of this run, and interfere.")
     if run and run.explanation and now.phase == "writing":
         last = f"Last run: {run.explanation.cause or run.explanation.consequence}"
-        return (f"Your attack works! {_cause(run)}" if now.news == "broken" else last) + _ending(task, now)
+        return _with_ending(f"Your attack works! {_cause(run)}" if now.news == "broken" else last, task, now)
     if task.shortening:
         lines = count(night.length(task.inherited), "line")
         return KeyText(
@@ -217,7 +232,7 @@ def _code_lines(night: Night, orders: Orders) -> Iterator[Line]:
 def _night_lines(night: Night) -> Iterator[Line]:
     yield Line(night.story)
     yield Line(night.rule, "network")
-    if night.impossible:
+    if night.impossible and not night.claim:
         yield Line(f"The failures that count: {join_names(night.failure_labels)}.", "network")
     if night.typed:
         yield from task_lines(night, night.typed)

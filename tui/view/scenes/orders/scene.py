@@ -23,6 +23,7 @@ from tui.view.scenes.orders.diagram import chart_of, rows_of, width_for
 from tui.view.scenes.orders.listing import Listing, Progress, place_of
 from tui.view.scenes.orders.run import OUTCOME, WATCHING, Run
 from tui.view.scenes.orders.typed import draw_code, draw_handler
+from tui.view.scenes.orders.worlds import draw_worlds, rule
 from tui.view.scenes.sketch import Sketch, paste
 
 TOOLS: Final = ("line-up", "line-down", "replace-line")
@@ -43,7 +44,7 @@ _Crop = Literal["nothing", "notes", "bystanders"]
 class OrdersScene(Scene):
     """`playhead` is the index of a frame during the film. Its fraction moves a letter along.
 
-    A `twin` is a second run, whose end is shown below that of the first.
+    `twins` are further runs, whose ends are shown below that of the first.
     """
 
     MIN_WIDTH: ClassVar[int] = 72
@@ -58,7 +59,7 @@ class OrdersScene(Scene):
     playhead: float | None = None
     source: Callable[[RenderContext], Drawing] | None = field(default=None, compare=False)
     """Draws the player's own code beside a run, in place of the cards."""
-    twin: Run | None = field(default=None, compare=False)
+    twins: tuple[Run, ...] = field(default=(), compare=False)
 
     # The cursor.
 
@@ -154,8 +155,8 @@ class OrdersScene(Scene):
         cursor = room.cursor or self.start()
         if self.playhead is not None:
             cursor = int(self.playhead), WATCHING
-        if self.run and self.twin and cursor == self.run.places[-1]:
-            return _draw_twins((self.run, self.twin), room)
+        if self.run and self.twins and cursor == self.run.places[-1]:
+            return draw_worlds((self.run, *self.twins), room)
         if self.run and cursor and cursor[1] in (WATCHING, OUTCOME):
             return self._draw_run(self.run, cursor[0], cursor[1] == OUTCOME, room)
         return draw_code(self.night.typed, room) if self.night.typed else self._draw_orders(room)
@@ -187,7 +188,7 @@ class OrdersScene(Scene):
         sketch = Sketch(room, max(room.height, top + 1 + height))
         if top:
             first.draw(sketch, height=top)
-        _rule(sketch, top, f"Night {night.number}: {night.title}", "plain bold")
+        rule(sketch, top, f"Night {night.number}: {night.title}", "plain bold")
         if room.cursor and self.now.phase == "writing":
             _tools(sketch, top)
         for x, drawing in zip((1, room.width // 2 + 1), columns, strict=True):
@@ -197,7 +198,7 @@ class OrdersScene(Scene):
             overview = replace(self._chart(self.run), lanes=lanes, key="{last-run}" * bool(room.cursor))
             last_run = overview.draw(replace(room, height=spare, cursor=None))
             if len(last_run.lines) <= spare:
-                _rule(sketch, y, "The last run", "muted")
+                rule(sketch, y, "The last run", "muted")
                 paste(sketch, last_run, 0, y + 1)
         return sketch.drawing()
 
@@ -252,7 +253,7 @@ class OrdersScene(Scene):
         listing = self.source(column) if self.source else self._running(run, index, column)
         sketch = Sketch(room, top + max(left + len(drawn.lines), right + len(listing.lines)))
         for y, caption in enumerate(captions):
-            _rule(sketch, y, caption, style)
+            rule(sketch, y, caption, style)
         paste(sketch, figures.drawing(), 0, top)
         paste(sketch, drawn, 0, top + left)
         paste(sketch, listing, split + 1, top + right)
@@ -286,19 +287,6 @@ class OrdersScene(Scene):
         return chart_of(run, self.playhead, overview, lesson)
 
 
-def _draw_twins(runs: Sequence[Run], room: RenderContext) -> Drawing:
-    sketch, y = Sketch(room, room.height), 0
-    for run in runs:
-        for caption in wrap(_caption(run, len(run.frames), True)[0], room.width - 4):
-            _rule(sketch, y, caption, "gold bold")
-            y += 1
-        part = Sketch(room, picture.HEIGHT)
-        replace(picture.picture_in(run, len(run.frames)), failure=None).draw(part)
-        paste(sketch, part.drawing(), 0, y)
-        y += picture.HEIGHT + (room.height > 3 * picture.HEIGHT)
-    return sketch.drawing()
-
-
 def _progress(run: Run, index: int) -> Progress | None:
     """How far the block of a frame has run. The result shows the decisive step, or else the last crash."""
     crashes = [step for step, move in enumerate(run.trace.moves) if move.crash is not None]
@@ -327,11 +315,6 @@ def _caption(run: Run, index: int, won: bool) -> tuple[str, str]:
         return "This run ends well.", "loyal bold"
     feat = f"survive {count(run.trace.tricks, 'trick')}" if run.trace.tricks else "are at work"
     return f"Your orders hold! Here they {feat}.", "loyal bold"
-
-
-def _rule(sketch: Sketch, y: int, text: str, style: str) -> None:
-    sketch.put(0, y, sketch.glyphs.rule * sketch.width, "line")
-    sketch.stamp(1, y, f" {text} ", style)
 
 
 def _tools(sketch: Sketch, y: int) -> None:
