@@ -15,7 +15,7 @@ _SENDER: Final = "sender"
 _ALWAYS_SAFE: Final = ("captures", "reorders", "channels", "crashes", "victims", "restarts", "cuts", "repeats")
 _SAFE_IN_ANY_ORDER: Final = (*_ALWAYS_SAFE, "delays", "any_time")
 _SAFE_FOR_CLIENTS: Final = (*_SAFE_IN_ANY_ORDER, "holds", "traitors")
-_SAFE_IN_TURNS: Final = (*_ALWAYS_SAFE, "traitors", "lies")
+_SAFE_IN_TURNS: Final = (*_ALWAYS_SAFE, "traitors", "lies", "duplicates")
 """The powers under which the reductions are safe. A new power switches them off until it is listed here."""
 
 

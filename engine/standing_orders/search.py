@@ -14,6 +14,7 @@ from engine.standing_orders.plans import lifted
 from engine.standing_orders.setup import Orders, Setup
 from engine.standing_orders.simplest import SimplestSearch
 from engine.standing_orders.syntax import CodeError
+from engine.standing_orders.tallies import TallySearch, only_tallies
 from engine.standing_orders.trace import Trace
 from engine.standing_orders.world import World
 
@@ -84,7 +85,7 @@ class _Searches:
     def attack(self, world: World) -> Trace | None:
         """An attack by the narrow part of a world's enemy, if it has one."""
         kind = AsynchronousSearch if world.narrow.enemy.asynchronous else SimplestSearch
-        search = kind(world.narrow, self._limits, self.states)
+        search = (TallySearch if only_tallies(world.narrow) else kind)(world.narrow, self._limits, self.states)
         try:
             found = search.run()
         finally:

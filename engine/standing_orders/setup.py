@@ -126,6 +126,7 @@ class Enemy:
         any_time: whether a held letter may arrive, and a latecomer start, while letters are on the road.
         cuts: whether a crash can also come between the letters of one line.
         deaths: role -> how many of its processes an asynchronous enemy may also stop for good.
+        duplicates: whether a traitor may send the same letter to the same process again.
     """
 
     captures: int | None = 0
@@ -143,6 +144,7 @@ class Enemy:
     any_time: bool = False
     cuts: bool = False
     deaths: tuple[tuple[str, int], ...] = ()
+    duplicates: bool = True
 
 
 @dataclass(frozen=True, eq=False)

@@ -40,7 +40,8 @@ class State(NamedTuple):
         held: the letters that the enemy holds back, oldest first.
         asleep: the latecomers who have not started yet.
         deaf: the (process, kind of letter) pairs that are ignored.
-        lied_to: the processes that have had their one lie, if the enemy has no `repeats`.
+        lied_to: the processes that have had their one lie, if the enemy has no `repeats`. If it has no
+            `duplicates`, also `~number` for each envelope that it has sent.
     """
 
     locals: tuple[int, ...]

@@ -198,6 +198,7 @@ class World(Transitions[State]):
                 for at, number in enumerate(self.lies(state))
                 if self._is_target("lie", number, state.round)
                 and self.envelope(number).receiver not in state.lied_to
+                and ~number not in state.lied_to
             ]
         return moves
 
@@ -325,9 +326,7 @@ class World(Transitions[State]):
             delays=state.delays + self.is_delay(state, move),
             crashes=state.crashes + (move.crash is not None),
             lies=state.lies + (move.kind == "lie"),
-            lied_to=state.lied_to | {process}
-            if move.kind == "lie" and not self.enemy.repeats
-            else state.lied_to,
+            lied_to=self._lied_to(state, move) if move.kind == "lie" else state.lied_to,
             down=down,
             seen=state.seen | sealed,
             asleep=state.asleep[move.kind == "wake" :],
@@ -354,6 +353,11 @@ class World(Transitions[State]):
     def lies(self, state: State) -> tuple[int, ...]:
         """The envelopes that the traitors can send."""
         return self._lies(state.seen, state.down, min(state.round, self.setup.rounds))
+
+    def _lied_to(self, state: State, lie: Move) -> frozenset[int]:
+        number, enemy = self.lies(state)[lie.subject], self.enemy
+        used = [self.envelope(number).receiver] * (not enemy.repeats) + [~number] * (not enemy.duplicates)
+        return state.lied_to.union(used) if used else state.lied_to
 
     def _possible_lies(self, seen: frozenset[Letter], down: frozenset[int], round_: int) -> tuple[int, ...]:
         return tuple(self._letters((each, 0)) for each in possible_lies(self.machine, seen, down, round_))

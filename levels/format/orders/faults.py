@@ -12,6 +12,7 @@ from levels.format.orders.tables import FaultsTable, Words
 from levels.io.problems import join_words
 
 _NUMBERS = ("no", "one", "two", "three", "four", "five", "six", "seven", "eight")
+_LIES = {"any": "any number of lies", "one each": "one letter to each", "no duplicates": "each lie once"}
 _MAX_LISTED = 8
 """The most values of a lie that are listed one by one."""
 
@@ -100,7 +101,7 @@ def _traitors(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
     if isinstance(faults.lies, int):
         what = f"{_number(faults.lies)} letter{'s' * (faults.lies != 1)}"
     else:
-        what = "any number of lies" if faults.lies == "any" else "one letter to each"
+        what = _LIES[faults.lies]
     what += ", sealed or not" * (faults.unsealed and setup.sealed) + ", on time" * bool(faults.on_time)
     yield f"{who} may send {what}" + ", but no copies" * (not faults.copies)
 
@@ -115,7 +116,8 @@ def bounds_text(night: Night) -> str:
         )
         return f"in which {join_names(list(each))}"
     searched = next((each.searched.enemy for each in night.setups if each.searched), setup.enemy)
-    limits = [f"with up to {quantity(searched.lies, 'lie')}"] * any(e.enemy.lies == ANY for e in night.setups)
+    endless = any(each.enemy.lies == ANY and each.enemy.duplicates for each in night.setups)
+    limits = [f"with up to {quantity(searched.lies, 'lie')}"] * endless
     if setup.enemy.delays == ANY and _has_timer(night):
         times = "once" if searched.delays == 1 else f"{searched.delays} times"
         limits.append(f"in which any {night.words.timer} may run out early, {times} in all")

@@ -181,7 +181,8 @@ class Situations:
             refuse(path, f"there are over {MAX_SITUATIONS} choices of traitors and inputs: allow fewer")
         for chosen in combinations(suspects, count):
             traitors = tuple(name for name in setup.cast if name in chosen)
-            lies = {"any": ANY, "one each": len(setup.cast) - count}.get(str(faults.lies), faults.lies)
+            amounts = {"any": ANY, "no duplicates": ANY, "one each": len(setup.cast) - count}
+            lies = amounts.get(str(faults.lies), faults.lies)
             enemy = replace(setup.enemy, traitors=traitors, lies=int(lies) if traitors else 0)
             secret = self._read_only_by(traitors, setup)
             for values in product(*(own[:1] if name in secret else own for name, own in inputs.items())):
@@ -209,6 +210,7 @@ def _enemy(faults: FaultsTable, setup: Setup) -> Enemy:
         victims=faults.victims or tuple(setup.cast),
         restarts=faults.restarts,
         repeats=faults.lies != "one each",
+        duplicates=faults.lies != "no duplicates",
         asynchronous=faults.asynchronous,
         channels=faults.order != "sent",
         any_time=faults.asynchronous or faults.late == "any",
@@ -220,7 +222,7 @@ def _enemy(faults: FaultsTable, setup: Setup) -> Enemy:
 def _searched(whole: Setup, faults: FaultsTable) -> Narrow | None:
     """With early timeouts and any order, holding letters back adds nothing."""
     enemy, bounds = whole.enemy, DEFAULT_BOUNDS | faults.bounds
-    if enemy.lies == ANY:
+    if enemy.lies == ANY and enemy.duplicates:
         enemy = replace(enemy, lies=bounds["lies"])
     if enemy.delays == ANY:
         enemy = replace(enemy, delays=bounds["timeouts"], holds=0)

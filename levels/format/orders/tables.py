@@ -223,8 +223,9 @@ class FaultsTable(Table):
     restarts: bool = Field(True, description="Whether a crashed process restarts.")
     traitors: Annotated[int, Field(ge=0, le=4)] = Field(0, description="How many traitors there are.")
     suspects: Names = Field((), description="Who they can be. Every choice is tried. Default: all.")
-    lies: Amount | Literal["one each"] = Field(
-        "any", description="How many letters they may send: in all, or one to each process."
+    lies: Amount | Literal["one each", "no duplicates"] = Field(
+        "any",
+        description="How many letters they may send: in all, one to each process, or every different one once.",
     )
     copies: bool = Field(True, description="Whether they may pass on a seal that they have seen.")
     anonymous: bool = Field(
@@ -338,7 +339,7 @@ class NightTable(Table):
     )
     seals: bool | None = Field(None, description="Whether letters carry seals yet.")
     rounds: Budget | None = Field(None, description="The number of rounds; 0 for none.")
-    road: Annotated[int, Field(ge=1, le=32)] | None = Field(
+    road: Annotated[int, Field(ge=1, le=120)] | None = Field(
         None, description="How many letters the road holds; at first 8."
     )
     goals: Annotated[Ids, Field(min_length=1)] | None = Field(None, description="The goals that apply.")
