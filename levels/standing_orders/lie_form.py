@@ -77,6 +77,11 @@ class LieForm:
             letter = Letter(letter.kind, tuple(values))
         return letter if letter in self._seen else None
 
+    def _is_spent(self, lie: Trick) -> bool:
+        """Whether a lie that can be told only once is told later in the run. Choosing it only moves it."""
+        states = self._trace.states
+        return ~self._trace.world.lies(states[lie.at])[lie.move.subject] in states[-1].lied_to
+
     def _values_of(self, lie: Trick) -> dict[str, Any]:
         world = self._trace.world
         sender, receiver, letter = world.envelope(world.lies(self._trace.states[lie.at])[lie.move.subject])
@@ -84,7 +89,7 @@ class LieForm:
         return {_FROM: names[sender], _TO: names[receiver], _LETTER: letter.kind, **dict(fields)}
 
     def fill(self, wanted: Mapping[str, Any]) -> tuple[Trick, list[Part]]:
-        """A lie and its rows. Each part has the wanted value if that is possible, or else its first."""
+        """A lie and its rows. Each part has the wanted value if that is possible, or else its first new one."""
         left, parts, at = list(self.lies), list[Part](), 0
         copy = wanted.get(_RESEND) if wanted.get(_RESEND) in self._copies.values() else None
         if self._copies:
@@ -97,7 +102,9 @@ class LieForm:
         while at < len(keys := list(self.lies[left[0]])):
             key, at = keys[at], at + 1
             values = sorted({self.lies[each][key] for each in left}, key=self._rank)
-            value = wanted[key] if key in wanted and wanted[key] in values else values[0]
+            untold = {self.lies[each][key] for each in left if not self._is_spent(each)}
+            first = next((each for each in values if each in untold), values[0])
+            value = wanted[key] if key in wanted and wanted[key] in values else first
             left = [each for each in left if self.lies[each][key] == value]
             if key in self._open and (not copy or key in (_FROM, _TO)):
                 texts = tuple(self._text(key, each) for each in values)

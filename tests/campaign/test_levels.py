@@ -113,7 +113,6 @@ VERDICTS = {
     "three-tents": [("winnable", None)] * 3,
     "the-three-tents": [("winnable", None), ("winnable", 1), ("winnable", 1)],
     "crashed-or-slow": [("impossible", None), ("winnable", None)],
-    "two-traitors": [("winnable", 3), ("winnable", None), ("winnable", 2), ("winnable", None)],
     "the-fourth-general": [("impossible", None)],
     "who-lied": [("winnable", None)] * 3,
     "seal-and-wax": [("winnable", None)] * 3,
@@ -131,6 +130,7 @@ def test_the_oracle_agrees_and_the_reference_earns_every_star(id: str) -> None:
 
 
 QUICK_NIGHTS = {
+    "two-traitors": 1,
     "watchtowers": 2,
     "chain-of-seals": 2,
     "flight-computers": 1,

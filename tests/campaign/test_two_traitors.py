@@ -1,50 +1,74 @@
-"""Checks the texts of `two-traitors`."""
+"""`two-traitors` leads to OM(2), and its failures say what happened."""
 
-from itertools import combinations, product
+from dataclasses import replace
 
 import pytest
 
+from engine.standing_orders.machine import machine_of
+from engine.standing_orders.search import verdict
+from engine.standing_orders.setup import Block, Orders
+from engine.standing_orders.trace import play
+from engine.standing_orders.world import World
 from levels.format.campaign import shipped
-from levels.stage.playable import PlayableStage
-from tests.campaign.lines import ends
-from tests.campaign.test_machines_facts import holding, plan
+from levels.format.orders.stages import nights_of
+from levels.standing_orders.explain import diagnose
+from levels.standing_orders.lie_form import LieForm
+from levels.standing_orders.tricks import tricks
+from tests.soak import soak
+
+FRIEND, GOSSIP, BUDGET_CUT = nights_of(shipped().level("two-traitors"))
 
 
-def splits(traitors):
-    """For OM(1) among seven, without the engine: each way to split them, as loyal and false votes."""
-    loyal = [each for each in range(1, 7) if each not in traitors]
-    liars = 6 - len(loyal)
-    for orders in product((0, 1), repeat=len(loyal)) if 0 in traitors else [(0,) * 4, (1,) * 4]:
-        for notes in product(range(liars + 1), repeat=len(loyal)):
-            if len({sum(orders) + each > 3 for each in notes}) > 1:
-                yield orders, notes
+def test_one_round_of_notes_falls_to_four_lies_and_beats_either_traitor_alone():
+    assert FRIEND.verdict(FRIEND.solution).attack.tricks == 4
+    [setup] = FRIEND.setups
+    alone = [replace(setup, enemy=replace(setup.enemy, traitors=(each,))) for each in ("Caesar", "Nero")]
+    assert verdict(alone, FRIEND.solution).holds
 
 
-def test_a_split_needs_a_close_vote_from_caesar_and_a_two_faced_friend():
-    for traitors in combinations(range(7), 2):
-        found = list(splits(traitors))
-        assert bool(found) == (0 in traitors)
-        assert all(sum(orders) == 3 and len(set(notes)) == 2 for orders, notes in found)
+def test_the_lie_form_starts_at_a_lie_that_has_not_been_told():
+    trace = play(World(FRIEND.setups[0], FRIEND.solution))
+    for _ in range(3):
+        lies = [each for each in tricks(trace) if each.kind == "lie" and each.at == 0]
+        trace = LieForm(FRIEND, trace, lies).fill({})[0].applied_to(trace)
+    assert trace.tricks == 3
 
 
-def test_only_seven_generals_with_two_rounds_of_notes_are_safe_and_affordable():
-    letters = 6 + 6 * 5 + 6 * 5 * 4
-    assert holding(plan("two-traitors", 1)) == {("7", "2"): letters}
+@pytest.mark.parametrize("kind", ["ORDER", "NOTE", "GOSSIP"])
+def test_a_retreat_does_what_silence_does_so_the_traitors_need_not_write_it(kind):
+    block, letter = (
+        Block("lieutenant", kind),
+        {"round": 2, "sender": "Nero", "about": "Felix", "order": "retreat"},
+    )
+    for line in GOSSIP.offered(block) or GOSSIP.solution[block]:
+        machine = machine_of(GOSSIP.setups[0], Orders() | {block: (line,)})
+        me = machine.names.index("Decius")
+        [result] = machine.run_block(me, machine.begin(me), kind, letter)
+        assert result.variables == machine.begin(me)
+        assert all(each.payload.values[-1] == "retreat" for each in result.commands)
+
+
+@pytest.mark.parametrize(
+    ("night", "design", "cause"),
+    [
+        (GOSSIP, "one round of notes", "Nero wrote to some tents only"),
+        (GOSSIP, "one big urn", "4 false votes"),
+        (GOSSIP, "a flat majority", "All honest letters together made 10 votes"),
+        (GOSSIP, "gossip goes unread", "enjoyed it, and forgot it"),
+        (GOSSIP, "four slips are needed", "held 3 attacks"),
+        (GOSSIP, "the files vote too late", "decided first"),
+        soak(GOSSIP, "filed by sender", "Only Caesar lied"),
+        soak(GOSSIP, "gossip about oneself", "a rumour about himself"),
+        (BUDGET_CUT, "two slips are enough", "The traitors framed him"),
+    ],
+    ids=lambda value: value if isinstance(value, str) else value.title,
+)
+def test_a_failure_says_what_happened(night, design, cause):
+    assert cause in diagnose(night, night.verdict(night.wrong[design]).attack).cause
 
 
 @pytest.mark.soak
-def test_three_traitors_take_ten_generals_and_three_rounds_of_notes():
-    assert holding(plan("two-traitors", 3)) == {("10", "3"): 3_609}
-
-
-def test_every_win_against_six_generals_ties_an_honest_note():
-    stage = PlayableStage(shipped().level("two-traitors").stages[2])
-    wins = [end.run for end in ends(stage, most=2, silence=False) if end.won]
-    assert wins
-    for run in wins:
-        made = zip(run.choices, run.picks, strict=True)
-        lies = [choice.subject for choice, pick in made if stage.mine(choice) and pick != choice.honest]
-        # L4's report about an honest note is always false, so one more makes it two against two.
-        assert any(
-            run.now.decisions[lie.receiver] == "retreat" and {1, 2, 3} & set(lie.path) for lie in lies
-        ), lies
+@pytest.mark.parametrize("traitors", [("Caesar", "Decius"), ("Felix", "Lucius")])
+def test_the_solution_also_holds_against_traitors_who_are_not_suspects(traitors):
+    setups = [replace(each, enemy=replace(each.enemy, traitors=traitors)) for each in GOSSIP.setups[:2]]
+    assert verdict(setups, GOSSIP.solution).holds

@@ -15,7 +15,7 @@ REVIEWED = (
     "twin-worlds", "the-order", "who-lied", "ask-them-twice", "seven-tents", "three-all", "columns-of-truth",
     "count-the-notes", "twenty-five-notes", "another-round", "dominoes", "dead-mans-order", "one-may-fall",
     "seal-and-wax", "shared-seals", "the-long-road", "the-stolen-seal", "broken-wax", "late-letter", "by-hand",
-    "endless", "never-changing", "hold-the-line", "two-traitors",
+    "endless", "never-changing", "hold-the-line",
 )  # fmt: skip
 
 

@@ -32,7 +32,7 @@ def night(id, number):
 @pytest.mark.sample(every=3)
 @pytest.mark.parametrize("id", BUILT_IN)
 def test_every_solution_meets_its_goals_when_it_is_left_alone(id):
-    for each in nights_of(level(id)):
+    for each in (each for each in nights_of(level(id)) if not each.impossible):
         run(session := open_cluster(each, each.solution))
         assert board_of(session).status == "Nothing is left to happen. This one run has met every goal.", (
             each.number

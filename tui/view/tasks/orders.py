@@ -1,5 +1,6 @@
 """The view of the task "orders": its panels, and what the story says at each moment."""
 
+from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import lru_cache
@@ -207,7 +208,8 @@ def _order_lines(night: Night, orders: Orders) -> Iterator[Line]:
 def step_lines(run: Run) -> Iterator[Line]:
     found = run.explanation
     for step in range(len(run.reactions)):
-        sent = ", ".join(run.words(each.envelope) for each in run.sent_in(step))
+        letters = Counter(run.words(each.envelope) for each in run.sent_in(step))
+        sent = ", ".join(words + f" ({copies} letters)" * (copies > 1) for words, copies in letters.items())
         mark = ""
         if found and found.step == step:
             mark = " (decisive)" if found.line is None else f" (decisive: line {found.line + 1})"
