@@ -25,7 +25,7 @@ from tui.view.scenes.orders.diagram import rows_of
 from tui.view.scenes.orders.run import Run
 
 LEVELS = [
-    "march-at-dawn", "the-urn", "watchtowers", "chain-of-seals", "flight-computers",
+    "march-at-dawn", "the-urn", "two-traitors", "watchtowers", "chain-of-seals", "flight-computers",
     "open-sesame", "granary-key", "group-chat", "pay-once", "three-scribes",
 ]  # fmt: skip
 NIGHTS = {
@@ -34,8 +34,11 @@ NIGHTS = {
     for night in nights_of(shipped().level(id_))
 }
 PLAIN = [
-    name for name, night in NIGHTS.items() if not (night.attack_wins or night.setups[0].enemy.asynchronous)
+    name
+    for name, night in NIGHTS.items()
+    if night.setups[0].enemy.duplicates and not (night.attack_wins or night.setups[0].enemy.asynchronous)
 ]
+"""The enemy without duplicates is compared in `test_tallies`, on a smaller army."""
 MOST_STATES = 3_000
 """The plain search gives up after this many."""
 
