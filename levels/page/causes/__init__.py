@@ -27,7 +27,10 @@ def causes(story: Story, crash: Callable[[Scene], str]) -> list[Cause]:
     conflicts = list(islice(decisions.conflicts(story), 2))
     own_doing = chain(decisions.key_tests(story), decisions.changes_of_mind(story), faults.reversals(story))
     reversals = list(islice(own_doing, 1))
-    stale = list(islice(chain(faults.stale_letters(story), counts.stale_counts(story)), 1))
+    miscounts = list(islice(counts.stale_counts(story), 1))
+    stale = list(islice(chain(faults.stale_letters(story), miscounts), 1))
+    if miscounts and stale == miscounts and story.deeds(miscounts[0].step):
+        conflicts = []  # A value that only seemed to be chosen may rightly be replaced.
     facts = [*reversals, *crashes[:1], *stale]
     if not (reversals or stale or conflicts):
         facts += decisions.deeds(story)

@@ -10,12 +10,13 @@ from levels.page.story import Scene, Story
 
 
 def stale_counts(story: Story) -> Iterator[Cause]:
-    """A process acts as a variable grows, which still counts a letter from before its last timeout."""
+    """A process acts as a variable grows, which still counts a letter from an earlier attempt."""
     for step in reversed(story.steps):
         if not (step.letter and story.role(step.process).deeds and (step.sent or story.deeds(step))):
             continue
         for name, value in story.variables(step.process, step.after).items():
-            if _added(story, step, name) and (old := _carried_over(story, step, name)):
+            if _added(story, step, name) and (found := _carried_over(story, step, name)):
+                old, retry = found
                 assert old.letter is not None
                 who, sender = story.names[step.process], story.names[old.letter.envelope.sender]
                 act = (
@@ -26,30 +27,41 @@ def stale_counts(story: Story) -> Iterator[Cause]:
                 yield Cause(
                     step,
                     f"In step {step.number}, {who} {act} with {name} = {brief(value)}, which still counts"
-                    f" {sender}'s {story.words(old.letter)} of step {old.number},"
-                    f" from before {who}'s last timeout.",
+                    f" {sender}'s {story.words(old.letter)} of step {old.number}, from before {retry}.",
                 )
 
 
-def _carried_over(story: Story, step: Scene, name: str) -> Scene | None:
-    """The last step before a timeout in which a letter of this kind, but with another number, was counted."""
+def _carried_over(story: Story, step: Scene, name: str) -> tuple[Scene, str] | None:
+    """The last step that counted a letter of this kind but of another attempt, and what ended that attempt."""
     assert step.letter is not None
-    (kind, values), has_retried = step.letter.envelope.letter, False
+    (kind, values), since = step.letter.envelope.letter, list[Scene]()
     for earlier in reversed(story.earlier(step)):
-        has_retried |= earlier.event == TIMER and earlier.before != earlier.after
         before, after = (story.variables(step.process, each)[name] for each in (earlier.before, earlier.after))
         if before == after:
+            since.append(earlier)
             continue
         added = _added(story, earlier, name)
         if not (added and earlier.letter and earlier.letter.envelope.letter.kind == kind):
             return None
         pairs = zip(earlier.letter.envelope.letter.values, values, strict=True)
-        numbers = [old for old, new in pairs if old != new and type(old) is int]
+        numbers = {old: new for old, new in pairs if old != new and type(old) is int}
         # An entry that includes the number can be told from those of a later attempt.
         is_numbered = any(type(part) is int and part in numbers for part in added)
-        if has_retried and numbers and not is_numbered:
-            return earlier
+        if numbers and not is_numbered and (retry := _retry(story, earlier, since, numbers)):
+            return earlier, retry
     return None
+
+
+def _retry(story: Story, old: Scene, since: list[Scene], numbers: dict[int, Any]) -> str:
+    """What began a new attempt: a timeout, or a variable that went from the old number to the new one."""
+    who = story.names[old.process]
+    if any(each.event == TIMER and each.before != each.after for each in since):
+        return f"{who}'s last timeout"
+    now = story.variables(old.process, since[0].after) if since else {}
+    for name, was in story.variables(old.process, old.after).items():
+        if type(was) is int and was in numbers and name in now and now[name] == numbers[was]:
+            return f"{who} changed {name} from {was} to {brief(now[name])}"
+    return ""
 
 
 def _added(story: Story, step: Scene, name: str) -> list[Any]:

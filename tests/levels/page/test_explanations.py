@@ -96,6 +96,7 @@ CAUSES = {
     "road-wrong-lowest-report": r"reads REPORT \d \d (\w+) and REPORT \d \d (\w+), and sends WRITE \d \2",
     "road-wrong-write-is-no-promise": r"reads WRITE (\d) \w+ and overwrites held",
     "road-wrong-holds-not-reset": r"calls march\(\w+\) with holds = .* still counts S\d's HOLDS",
+    "road-wrong-holds-outlive-a-refusal": r"still counts S\d's OK .* changed rank from \d to \d\.$",
     "road-wrong-no-new-ballot": r"Anna gets PROMISE 1 0 None from S1, S2 and S3\. Steps \d+ to \d+ repeat",
 }
 
