@@ -22,6 +22,7 @@ from engine.standing_orders.trace import Trace
 from engine.standing_orders.typed.calm import board_run
 from levels.format.level import Hint as AuthoredHint
 from levels.format.level import Stage, StageTables
+from levels.format.orders.faults import bounds_text
 from levels.format.orders.night import Night, Par
 from levels.format.orders.stages import NightTask, stage_of
 from levels.format.orders.tables import NightHint
@@ -217,6 +218,8 @@ class StandingOrders(Task[OrdersState]):
         if not self._wins(now.orders):
             return Judgement(True, "your attack works" if night.attack_wins else "no orders can hold tonight")
         held = f"{night.words.enemy} tried {runs_text(night)}, and your orders held"
+        if night.faults and bounds_text(night):
+            held = f"your orders held in {runs_text(night)}, and in random runs with more"
         return Judgement(True, "there was nothing to attack: " * (now.news == "unbreakable") + held)
 
     def rejected(self, now: OrdersState) -> bool:
