@@ -1,12 +1,10 @@
 """The autopilot accepts only medians and agreed inputs, and its failures say what happened."""
 
-from dataclasses import replace
 from itertools import product
 
 import pytest
 
 from engine.standing_orders.machine import machine_of
-from engine.standing_orders.search import verdict
 from engine.standing_orders.setup import Block, Line
 from engine.standing_orders.trace import play
 from engine.standing_orders.world import World
@@ -16,11 +14,10 @@ from levels.standing_orders.explain import diagnose
 from levels.standing_orders.portraits import portraits
 from levels.standing_orders.tricks import tricks
 from levels.standing_orders.victory import victory_runs
-from tests.soak import soak
 from tui.view.scenes.orders.diagram import rows_of
 from tui.view.scenes.orders.run import Run
 
-ALTIMETERS, WIRE, COFFEE, UPDATE, BITS = nights_of(shipped().level("flight-computers"))
+ALTIMETERS, WIRE, COFFEE, UPDATE = nights_of(shipped().level("flight-computers"))
 
 
 def at_dawn(night, *texts):
@@ -58,7 +55,7 @@ def test_each_way_to_build_a_median_wins_and_lasts_until_the_end(lines):
     orders = WIRE.opening(at_dawn(ALTIMETERS, *lines))
     trace = attacked(WIRE, orders, "HEIGHT 0 to Ada", "HEIGHT 5000 to Bea", "HEIGHT 450 to Cy")
     assert [each["belief"] for each in computers(trace)] == [400, 600, 450]
-    patched = at_dawn(UPDATE, "trim: lowest", "settle: lowest", *lines, "guard: the average", "score")
+    patched = at_dawn(UPDATE, "off: Ada", "smug: Cy", "trim: lowest", "settle: lowest", *lines)
     assert UPDATE.verdict(patched).holds
 
 
@@ -76,12 +73,6 @@ def test_the_solution_flies_by_the_median_of_the_altimeters_and_of_the_tray():
         assert variables[names.index("belief")] == sorted((400, 600, sorted(reports)[1]))[1]
 
 
-@pytest.mark.parametrize("night", [UPDATE, BITS], ids=lambda night: night.title)
-def test_the_guard_works_if_all_three_altimeters_read_the_same(night):
-    setup = next(each for each in night.setups if not each.enemy.traitors)
-    assert verdict([replace(setup, constants={**setup.constants, "KNOWN": (530, 530)})], night.solution).holds
-
-
 @pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("night", "design", "cause"),
@@ -94,9 +85,9 @@ def test_the_guard_works_if_all_three_altimeters_read_the_same(night):
         (COFFEE, "the average", "held 0, 530, 530, and it took 353"),
         (COFFEE, "Cy votes twice", "one COPY after another"),
         (UPDATE, "reboot", "crashed again"),
-        (UPDATE, "fly by guarded readings", "600 into 601"),
-        soak(BITS, "a canary", "nobody else got the scores"),
-        soak(BITS, "two versions on three computers", "Bea was spared"),
+        (UPDATE, "change the supplier", "one was 0"),
+        (UPDATE, "a canary", "nobody else kept a full log"),
+        (UPDATE, "two versions on three computers", "Ada and Cy both ran the update"),
     ],
     ids=lambda value: value if isinstance(value, str) else value.title,
 )
@@ -104,17 +95,17 @@ def test_a_failure_says_what_happened(night, design, cause):
     assert cause in diagnose(night, night.verdict(night.wrong[design]).attack).cause
 
 
-def test_the_guard_overflows_only_if_each_reading_fits_and_their_sum_does_not():
+def test_the_update_overflows_only_if_each_reading_fits_and_their_sum_does_not():
     for feet, bug in ((31767, ""), (31768, "overflow"), (32767, "overflow"), (32768, "")):
-        trace = attacked(BITS, UPDATE.solution, f" {feet} to Ada")
+        trace = attacked(UPDATE, UPDATE.opening(COFFEE.solution), f" {feet} to Ada")
         assert [each["dead"] for each in computers(trace)] == [bug] * 3
 
 
-def test_the_last_win_shows_each_version_scoring_where_the_other_crashes():
-    runs = victory_runs(BITS, BITS.solution, None)
-    assert [[(each["dead"], each["scored"]) for each in computers(run)] for run in runs] == [
-        [("", True), ("zero", False), ("", False)],
+def test_the_last_win_shows_each_version_logging_where_the_other_crashes():
+    runs = victory_runs(UPDATE, UPDATE.solution, None)
+    assert [[(each["dead"], each["logged"]) for each in computers(run)] for run in runs] == [
         [("overflow", False), ("", True), ("", False)],
+        [("", True), ("zero", False), ("", False)],
     ]
 
 

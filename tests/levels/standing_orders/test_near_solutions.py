@@ -35,8 +35,7 @@ MORE = {
     "flight-computers-1": {"LIES": (-1, 0, 300, 399, 400, 401, 500, 599, 600, 601, 700, 50000, 50001, 99999)},
     "flight-computers-2": {"LIES": (0, 299, 399, 500, 601, 750, 5000)},
     "flight-computers-3": {"LIES": (0, 399, 530, 601, 5000)},
-    "flight-computers-4": {"LIES": (0, 399, 500, 601, 800)},
-    "flight-computers-5": {"LIES": (399, 500, 601, 800, 32000)},
+    "flight-computers-4": {"LIES": (0, 399, 500, 601, 32000)},
 }
 """Larger situations, by level or by night. The later nights in flight try fewer false heights, but new ones."""
 
