@@ -51,7 +51,7 @@ def design(night, **blocks):
         (PAXOS, "write again without asking", "Anna sent NORTH blind"),
         soak(PAXOS, "count an old promise", "answer to ASK 1 turned up, and counted it"),
         (DUEL, "retry at once", "Anna asked again as soon as she was refused."),
-        soak(DUEL, "wait for one round trip", "when her 20 minutes were up"),
+        soak(DUEL, "wait for exactly three letters", "when her timer ran out"),
     ],
 )
 def test_each_classic_mistake_is_explained(night, wrong, cause):
@@ -97,12 +97,32 @@ def test_the_acceptor_of_paxos_made_simple_wins():
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("minutes", [20, 30, soak(50), 180])
-def test_a_backoff_must_outlast_three_letters_and_leave_time_for_two_attempts(minutes):
-    orders = design(DUEL, REFUSED=f"afresh: its rank + 1, wait: {minutes}")
-    assert DUEL.verdict(orders).holds is (3 * 10 < minutes <= 180 - 2 * 4 * 10)
+@pytest.mark.parametrize("delay", ["set: 10", "set: 20", "set: 30", "double", "set: 20, double"])
+def test_no_fixed_setting_outlasts_three_letters_but_doubling_does(delay):
+    orders = design(DUEL, REFUSED=f"afresh: its rank + 1, {delay}, wait")
+    assert DUEL.verdict(orders).holds is ("double" in delay)
 
 
 @pytest.mark.soak
 def test_the_timers_of_the_night_before_do_not_spoil_a_backoff():
-    assert DUEL.verdict(design(DUEL, start="ask, wait: 20", timer="wait: 20, ask")).holds
+    assert DUEL.verdict(design(DUEL, start="ask, wait", timer="repeat, ask, wait")).holds
+
+
+def test_the_duel_begins_with_every_line_of_the_night_before():
+    own = design(
+        PAXOS, ASK="junior: below, note, report", WRITE="junior: below, older, write: over anything, answer"
+    )
+    assert DUEL.opening(own) == own
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize(
+    "blocks",
+    [
+        {"ASK": "junior: below, note, report", "WRITE": "junior: below, older, write: over anything, answer"},
+        {"ASK": "older, note, loyal, report"},
+        {"ASK": "report, note", "WRITE": "note, junior: below, write: over anything, answer"},
+    ],
+)
+def test_other_acceptors_can_win_the_duel_although_they_cannot_be_edited(blocks):
+    assert DUEL.verdict(design(DUEL, **blocks)).holds

@@ -130,6 +130,7 @@ class Night:
         typed: in a puzzle from a blank page, the protocol to break.
         failure_labels: what the player reads for each goal in `impossible`.
         claim: whether an `impossible` night ends with the player's claim, and not after each goal has failed.
+        keep: whether the closed blocks keep the player's lines, although they are `given`.
     """
 
     number: int
@@ -164,6 +165,7 @@ class Night:
     typed: Typed | None = None
     failure_labels: tuple[str, ...] = ()
     claim: bool = False
+    keep: bool = False
 
     @property
     def all_setups(self) -> tuple[Setup, ...]:
@@ -191,7 +193,8 @@ class Night:
         kept = {
             block: tuple(line for line in last_night[block] if line.card in self.hand) for block in self.open
         }
-        return last_night | kept | self.given
+        closed = [block for block in self.given if block not in self.open and last_night[block]] * self.keep
+        return last_night | kept | self.given | {block: last_night[block] for block in closed}
 
     def lesson_for(self, orders: Orders) -> str | None:
         """The first conditional lesson that fits winning orders; None if the general one applies."""

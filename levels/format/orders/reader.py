@@ -356,6 +356,7 @@ class _Reader:
                 hand=tuple(tonight),
                 new=frozenset(table.new if last else ()),
                 given=given,
+                keep=table.keep,
                 setups=setups,
                 earlier=last.setups if last else (),
                 consequences=consequences,

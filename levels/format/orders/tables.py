@@ -381,6 +381,11 @@ class NightTable(Table):
         default_factory=dict,
         description="Blocks that replace the player's. A line is `card` or `card: setting`.",
     )
+    keep: bool = Field(
+        False,
+        description="Whether closed blocks keep the player's lines, if any, instead of the `given` ones. "
+        "Any lines that won the night before must then allow a win.",
+    )
     solution: OrdersTable = Field(
         default_factory=dict, description="The blocks that differ from last night's solution."
     )
