@@ -14,6 +14,7 @@ from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain import explain
 from levels.standing_orders.tricks import tricks
+from levels.standing_orders.victory import victory_runs
 from levels.tasks.orders import OrdersState
 from tests.levels.standing_orders.examples import random_orders
 from tests.soak import soak, soak_except
@@ -237,3 +238,24 @@ def test_long_orders_show_every_heading_and_the_selected_block():
         assert len(drawing.lines) == SIZES[0][1]
         assert all(map(drawing.spots_of, own))
         assert all(heading in text_of(drawing) for heading in night.headings.values())
+
+
+@pytest.mark.parametrize(
+    ("level", "number", "evidence"),
+    [
+        ("granary-key", 4, ["[refuses]", "REFUSED ─"]),
+        ("granary-key", 5, ["[refuses]", "REFUSED ─"]),
+        ("three-scribes", 2, ["REPORT NORTH", "WRITE NORTH ───────"]),
+    ],
+)
+def test_a_win_shows_its_point_above_a_long_lesson(level, number, evidence):
+    night = nights_of(shipped().level(level))[number - 1]
+    run = Run(night, victory_runs(night, night.solution, None)[0])
+    lines = drawn(run, (80, 14), phase="won").lines[:14]
+    assert [each for each in evidence if not any(each in plain(line) for line in lines)] == []
+
+
+def test_a_long_result_with_many_processes_takes_the_whole_width():
+    run = failure("three-scribes", 3, "lowest rank")
+    assert max(lanes_of(run, drawn(run, SIZES[0]))) > 70
+    assert "When a REPORT arrives" in text_of(drawn(run, SIZES[0], run.places[run.explanation.step]))

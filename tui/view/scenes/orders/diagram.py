@@ -223,9 +223,11 @@ class _Events:
 
 
 def _label(run: Run, step: int) -> str:
-    """What a step achieves. Among more than two processes, only main deeds and refusals get a label."""
+    """What a step achieves. In a crowd, only main deeds, refusals and the decisive step get a label."""
     reaction, (before, after) = run.reactions[step], run.trace.states[step : step + 2]
-    if deeds := run.main_deeds(step) if run.crowded else run.deeds(step):
+    is_decisive = run.explanation is not None and run.explanation.step == step
+    main = run.card_deeds(step) if is_decisive else run.main_deeds(step)
+    if deeds := main if run.crowded else run.deeds(step):
         return deeds[-1]
     if not reaction or not reaction.envelope:
         return ""

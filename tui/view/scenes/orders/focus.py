@@ -27,6 +27,9 @@ def essential_steps(run: Run, lesson: str) -> frozenset[int]:
     if trace.world.setup.clock:  # The last of several ticks in a row shows how much time has passed.
         ticks = {step for step, move in enumerate(trace.moves) if move.kind == "bell"}
         steps -= {step for step in ticks if step + 1 in ticks & steps}
+        if len(ticks & steps) > MAX_PINNED:  # Then it is enough to know when each timer runs out.
+            timeouts = (step for step, move in enumerate(trace.moves) if move.kind == "timeout")
+            steps -= ticks - {max((each for each in ticks if each < at), default=0) for at in timeouts}
     if len(lost := {step for step in steps if trace.moves[step].kind == "capture"}) > MAX_PINNED:
         steps -= lost  # An enemy without limits loses whatever it does not need.
     if len(deeds := [step for step in range(len(trace.moves)) if run.main_deeds(step)]) <= MAX_PINNED:

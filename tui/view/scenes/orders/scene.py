@@ -33,6 +33,8 @@ _MIN_CHART_HEIGHT: Final = 8
 _MIN_LISTING_WIDTH: Final = 24
 _MAX_SQUEEZE: Final = 10
 """How many columns the chart of a win gives up, if the winning orders need them."""
+_CROWD: Final = 5
+"""With this many processes, the long chart of a result takes the place of the orders on a small screen."""
 _TALL: Final = 24
 """Above this height, the chart of the last run matters more than space between the blocks."""
 
@@ -216,10 +218,19 @@ class OrdersScene(Scene):
         split = min(split, room.width * 3 // 5) if self.night.typed else split
         squeezes = range(0, 1 + _MAX_SQUEEZE * self._shows_win(run, index), 2)
         crops = get_args(_Crop) if index >= len(run.frames) else ("nothing",)
+        if index >= len(run.frames) and room.height <= _TALL and self._needs_room(run, room):
+            crops, people = crops[1:], picture.picture_in(run, index).people
+            if len(people) >= _CROWD and all(each.process for each in people) and not self.source:
+                return self._draw_split(run, index, outcome, room, room.width, "notes")
         ways = product(crops, squeezes)
         drawings = (self._draw_split(run, index, outcome, room, split - by, crop) for crop, by in ways)
         first = next(drawings)
         return next((each for each in chain([first], drawings) if len(each.lines) <= room.height), first)
+
+    @staticmethod
+    def _needs_room(run: Run, room: RenderContext) -> bool:
+        """Whether a chart is too long even without the picture. In rounds, the picture has the outcome."""
+        return run.crowded and not run.trace.world.setup.rounds and len(rows_of(run)) > room.height
 
     def _shows_win(self, run: Run, index: int) -> bool:
         return self.now.phase == "won" and index >= len(run.frames)
@@ -250,7 +261,9 @@ class OrdersScene(Scene):
         chart = replace(chart, key="{up}" * bool(room.cursor and not self.source))
         drawn = chart.draw(replace(room, width=split, height=height - left, cursor=cursor))
         column = replace(room, width=room.width - split - 1, height=height - right)
-        listing = self.source(column) if self.source else self._running(run, index, column)
+        listing = Drawing([])
+        if column.width > 0:
+            listing = self.source(column) if self.source else self._running(run, index, column)
         sketch = Sketch(room, top + max(left + len(drawn.lines), right + len(listing.lines)))
         for y, caption in enumerate(captions):
             rule(sketch, y, caption, style)
