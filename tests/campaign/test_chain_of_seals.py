@@ -13,6 +13,8 @@ from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain import diagnose, steps_of
 from levels.standing_orders.victory import victory_runs
 from tests.levels.standing_orders.examples import against
+from tests.levels.stages import at_stage, win
+from tui.view.ending import ending
 
 FRIEND, THIRD_ROUND, VARUS = nights_of(shipped().level("chain-of-seals"))
 
@@ -70,3 +72,10 @@ def test_the_second_win_shows_the_old_trick_fail():
     steps = (step.fields for step in steps_of(run))
     letters = [(step["round"], step["seals"]) for step in steps if step["event"] == "ORDER"]
     assert letters == [(2, ("Caesar", "Titus")), (3, ("Caesar", "Titus", "Primus"))]
+
+
+@pytest.mark.soak
+def test_a_win_says_what_the_search_covers_beyond_its_bound():
+    session = at_stage("chain-of-seals", 3)
+    win(session)
+    assert "with up to 2 lies, and in random runs with more" in ending(session.step).headline

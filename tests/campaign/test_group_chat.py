@@ -54,7 +54,7 @@ def test_letters_that_cross_split_the_movers_with_nothing_left_on_the_road():
 
 @pytest.mark.parametrize("night", [HORSE, REPLY, PIANO, BUCKET], ids=lambda night: night.title)
 def test_a_win_shows_the_tray_filling_and_draining(night):
-    [run] = victory_runs(night, night.solution, None)
+    run, *_ = victory_runs(night, night.solution, None)
     waiting = [sum(len(each.fields["tray"]) for each in run.world.view(s)["readers"]) for s in run.states]
     assert max(waiting) > 0 == waiting[-1]
 
@@ -136,3 +136,9 @@ def test_the_diagnoses_of_random_orders_are_true(night, count):
 def test_letters_that_arrive_in_order_are_not_said_to_overtake():
     reader = [("wait", 1), ("hold", 0), ("read", 0), ("drain", 0)]
     assert "arrived before" not in cause_of(HORSE, reader_MSG=reader)
+
+
+def test_the_last_win_also_shows_a_loss_that_leaves_no_gap():
+    _, run = victory_runs(BUCKET, BUCKET.solution, None)
+    assert run.world.view(run.states[-1])["Bruno"].fields["log"] == ("Nice hat",)
+    assert [move.kind for move in run.moves].count("capture") == 1
