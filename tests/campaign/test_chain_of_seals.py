@@ -12,8 +12,8 @@ from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain import diagnose, steps_of
 from levels.standing_orders.victory import victory_runs
-from tests.levels.standing_orders.examples import against
 from tests.levels.stages import at_stage, win
+from tests.levels.standing_orders.examples import against
 from tui.view.ending import ending
 
 FRIEND, THIRD_ROUND, VARUS = nights_of(shipped().level("chain-of-seals"))
