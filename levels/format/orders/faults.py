@@ -36,7 +36,7 @@ def _letters(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
     if faults.asynchronous:
         yield "any letter may be lost, late or repeated"
     if faults.order == "sent" and not (setup.rounds or faults.late):
-        yield "all letters arrive in the order sent"
+        yield "no letter overtakes another"
     overtaken = faults.order == "any" and not setup.rounds
     if faults.max_delay:
         yield f"letters take up to {faults.max_delay} {words.time}" + ", in any order" * overtaken

@@ -40,7 +40,7 @@ def test_every_night_of_the_campaign_has_a_fault_model():
     ("faults", "rule"),
     [
         ("", "Every letter arrives on time."),
-        ('order = "sent"', "All letters arrive in the order sent."),
+        ('order = "sent"', "No letter overtakes another."),
         ('order = "any"', "Letters arrive in any order."),
         ('lost = 2, order = "any"', "Two letters may be lost. Letters arrive in any order."),
         ('lost = "any", late = "any", order = "any"', "Any letter may be lost, late or overtaken."),
