@@ -1,4 +1,4 @@
-"""Messages, Votes and Outcome are beside the scene on a large screen, and one key away on a small one."""
+"""Messages, Votes and Outcome are beside the scene on a large screen, or one key away if it needs the room."""
 
 import pytest
 
@@ -27,6 +27,8 @@ async def check(you: Player, level) -> tuple[str, list[str]]:
     assert len(you.panel.choices) < 2 or {"arrows", "↑↓←→", "↑↓"} & set(you.footer)
     assert not board_of(session).header.par or "best" in you.shown().splitlines()[0]
     await you.resize(120, 36)
+    if board_of(session).scene.ROOMY_WIDTH > 80:
+        await you.press("tab")
     scene, shown = you.board.stage.region, you.shown()
     assert scene.width == 80 or (scene.width, names) == (120, {})
     for id, name in names.items():
