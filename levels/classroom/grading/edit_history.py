@@ -1,7 +1,6 @@
 """Reduces an attempt at standing orders or a blank page to a few digests, to compare it with others."""
 
 from collections.abc import Iterator
-from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Final, Literal, NamedTuple
 
@@ -71,11 +70,8 @@ class EditHistory:
             stage.failed.add(version)
 
     def signatures(self) -> tuple[Signature, ...]:
-        # Only the report needs these, so no bug may cost a mark.
-        with suppress(Exception):
-            turns = sum(_is_wrong_turn(each, stage) for stage in self._stages.values() for each in stage.failed)
-            return Signature("history", self._digest, turns), *self._protocols()
-        return ()
+        turns = sum(_is_wrong_turn(each, stage) for stage in self._stages.values() for each in stage.failed)
+        return Signature("history", self._digest, turns), *self._protocols()
 
     def _protocols(self) -> Iterator[Signature]:
         if isinstance(now := self._now, PageState) and now.last:

@@ -2,7 +2,6 @@
 
 import json
 from collections.abc import Iterator
-from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Final
 
@@ -10,6 +9,7 @@ from engine.standing_orders.search import Verdict
 from engine.standing_orders.setup import Orders
 from engine.standing_orders.stored import to_data
 from engine.standing_orders.trace import Trace
+from levels.classroom.grading.analysis_errors import AnalysisErrors
 from levels.format.orders.night import Night
 from levels.page.mistakes import kind_of_mistake
 from levels.page.rulings import Ruling, without_comments
@@ -93,12 +93,11 @@ class Tries:
             if text and text != without_comments(task.initial().text):
                 seen.add(text, last)
 
-    def analyzed(self) -> Iterator[NightTries]:
+    def analyzed(self, errors: AnalysisErrors) -> Iterator[NightTries]:
         for number, seen in self._seen.items():
             failed = []
             for orders, result in seen.failed.items():
-                # Only the report needs this, so no bug and no lack of memory may cost a mark.
-                with suppress(Exception):
+                with errors.caught():
                     failed.append(_failed_try(seen.night, orders, result))
             yield NightTries(number, seen.night.title if seen.night else "", seen.won, tuple(failed))
 

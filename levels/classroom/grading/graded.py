@@ -36,6 +36,7 @@ class Attempt:
         wins, hinted: see `Score`. `wins` is None unless the level was marked by night.
         scores: if it is solved, the name and value of each score of its orders or protocols.
         signatures: digests of its edits and protocols, if requested.
+        analysis_error: the name of an exception that left `course` or `signatures` incomplete; "" if none.
     """
 
     level: str
@@ -64,6 +65,7 @@ class Attempt:
     hinted: frozenset[int] = frozenset()
     scores: tuple[tuple[str, int], ...] = ()
     signatures: tuple[Signature, ...] = ()
+    analysis_error: str = ""
 
 
 @dataclass(frozen=True, slots=True)

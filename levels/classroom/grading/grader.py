@@ -5,13 +5,14 @@ The result recorded in a file is only checked. What the moves actually do is wha
 
 import hashlib
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import AbstractContextManager, nullcontext, suppress
+from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final
 
 from engine.machine import CARD_RULES
 from levels.classroom.grading._downloads import parse_path
 from levels.classroom.grading._owners import Owners, owners_of, player_id
+from levels.classroom.grading.analysis_errors import AnalysisErrors
 from levels.classroom.grading.assigned_variants import ByTable, VariantLookup
 from levels.classroom.grading.attempt_analysis import AttemptAnalysis, analyze_attempt
 from levels.classroom.grading.attempt_result import with_lines_waived, with_result
@@ -175,10 +176,10 @@ class Grader:
         level, expected, played = found
         tries = Tries() if self.courses and (played.has_nights or played.is_page) else None
         edits = EditHistory() if self.compares and (played.has_nights or played.is_page) else None
+        errors = AnalysisErrors()
 
         def watch(position: Position) -> None:
-            # Only the report needs these, so no bug in them may cost a mark.
-            with suppress(Exception):
+            with errors.caught():
                 for each in (tries, edits):
                     if each is not None:
                         each.watch(position)
@@ -194,10 +195,11 @@ class Grader:
             replayed = with_lines_waived(replayed)
         attempt = with_result(attempt, replayed)
         if self.courses:
-            attempt = replace(attempt, course=self._analysis(replayed.match, play.moves, tries))
+            attempt = replace(attempt, course=self._analysis(replayed.match, play.moves, tries, errors))
         if edits:
-            with self.untimed():
+            with self.untimed(), errors.caught():
                 attempt = replace(attempt, signatures=edits.signatures())
+        attempt = replace(attempt, analysis_error=errors.first)
         owner = player_id(self.roster, header.student)
         attempt = replace(attempt, player=header.student if owner and self.given else student)
         if owner and student and same_id(owner) != same_id(student):
@@ -293,12 +295,15 @@ class Grader:
         student = None if self.roster is None else self.roster.find(named)
         return named if student is None or not student.name else student.label
 
-    def _analysis(self, play: Session, moves: Sequence[Move], tries: Tries | None) -> AttemptAnalysis:
+    def _analysis(
+        self, play: Session, moves: Sequence[Move], tries: Tries | None, errors: AnalysisErrors
+    ) -> AttemptAnalysis:
         assert isinstance(play, LevelSession)
         if tries is None:
             return analyze_attempt(play, moves)
         with self.untimed():
-            return AttemptAnalysis(tries.wins, nights=tuple(tries.analyzed()), digest=play.level.play_digest)
+            nights = tuple(tries.analyzed(errors))
+        return AttemptAnalysis(tries.wins, nights=nights, digest=play.level.play_digest)
 
 
 def _with_format_checked(attempt: Attempt, header: Header, played: Level, pack: Pack) -> Attempt:

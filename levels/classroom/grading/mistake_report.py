@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from html import escape
 from typing import Final, NamedTuple
 
+from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.misconceptions import Mistake, NightMistakes, most_common
 from levels.classroom.grading.publishing import _first_few
 from levels.io.sanitize import clean
@@ -65,6 +66,13 @@ def mistakes_summary(nights: Sequence[NightMistakes], report: str) -> Iterator[s
     yield from (f"{place_of(night)}\n  {_undecided(night)}" for night in nights if night.undecided)
     if common:
         yield f"To show the most common mistakes in a lecture: {present_command(report)}"
+
+
+def analysis_errors_note(files: Sequence[Graded]) -> str:
+    """Names the submissions that the report may describe only in part; "" if there are none."""
+    attempts = ((graded.file, each.analysis_error) for graded in files for each in graded.attempts)
+    names = _first_few(sorted({f"{file} ({error})" for file, error in attempts if error}))
+    return names and f"The report may be incomplete: its analysis failed on {names}. No mark is affected"
 
 
 def _undecided(night: NightMistakes) -> str:

@@ -3,6 +3,7 @@
 import shutil
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
+from html import escape
 from time import monotonic
 from typing import Any, Final, Literal, TextIO
 
@@ -29,7 +30,7 @@ from levels.classroom.grading.ledger import Enrollment, Ledger
 from levels.classroom.grading.marks import Marks
 from levels.classroom.grading.matches import match_section, matches_in
 from levels.classroom.grading.misconceptions import Misconceptions
-from levels.classroom.grading.mistake_report import mistakes_html, mistakes_summary
+from levels.classroom.grading.mistake_report import analysis_errors_note, mistakes_html, mistakes_summary
 from levels.classroom.grading.publishing import publishing_warnings
 from levels.classroom.grading.report import report
 from levels.classroom.grading.results import Result, results_of
@@ -179,9 +180,9 @@ def grade(
         notes[:0] = mistakes_summary(nights, html)
         overview = [*match_section(homework, matches_in(files), results), *spread_section(spreads)]
         overview += mistakes_html(nights, example_text, html)
-        if left_out := earlier_work_note(files):
+        for left_out in filter(None, (earlier_work_note(files), analysis_errors_note(files))):
             notes.append(left_out)
-            overview.append(f"<p>{left_out}.</p>")
+            overview.append(f"<p>{escape(left_out, quote=False)}.</p>")
         write_file(html, _report(homework, results, insights, given, draw, overview, meta_tag(nights)).encode())
     if output is None:
         out.write(text)

@@ -9,6 +9,7 @@ import pytest
 from levels.classroom.grading.grader import Grader
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.misconceptions import Misconceptions, typical_wrong_orders
+from levels.classroom.grading.mistake_report import analysis_errors_note
 from levels.classroom.grading.workers import grade_all
 from levels.format.orders.stages import nights_of
 from levels.page.rulings import rule, tidied, without_comments
@@ -48,7 +49,7 @@ def treaty_class():
 
 def test_protocols_are_grouped_by_mistake_and_not_by_their_names():
     (night,) = nights(treaty_class())
-    assert night.students == 3
+    assert (night.students, analysis_errors_note(treaty_class())) == (3, "")
     assert [(each.title, each.students, each.stuck) for each in night.mistakes] == [(COPY, 2, 1), (LATE, 1, 1)]
     assert nights(treaty_class()[::-1]) == [night]
 
@@ -93,11 +94,19 @@ def test_a_student_who_wins_the_night_got_past_the_mistake():
 
 
 @pytest.mark.parametrize(
-    "name", ["failed_tries.kind_of_mistake", "failed_tries.Tries.watch", "edit_history.EditHistory.watch"]
+    "name",
+    [
+        "failed_tries.kind_of_mistake",
+        "failed_tries.Tries.watch",
+        "edit_history.EditHistory.watch",
+        "edit_history.EditHistory.signatures",
+    ],
 )
-def test_a_bug_in_the_analysis_costs_no_mark(monkeypatch, name):
+def test_a_bug_in_the_analysis_is_reported_and_costs_no_mark(monkeypatch, name):
     monkeypatch.setattr(f"levels.classroom.grading.{name}", lambda *_: 1 / 0)
-    assert graded(typed("omar", RENAMED))[0].attempts[0].verdict == "unfinished"
+    files = graded(typed("omar", RENAMED))
+    assert files[0].attempts[0].verdict == "unfinished"
+    assert f"{files[0].file} (ZeroDivisionError)" in analysis_errors_note(files)
 
 
 @pytest.mark.soak
