@@ -189,6 +189,14 @@ class StandingOrders(Task[OrdersState]):
             return f"Tonight ends only after your orders have led to {join_names(self.night.failure_labels)}."
         return f"Too early to say. First let {self.night.words.enemy} beat two different, serious attempts."
 
+    def why_no_file(self) -> str:
+        """Why the orders cannot be saved as a file; "" if they can."""
+        return "The orders of a puzzle cannot be saved as a file." if self.night.par else ""
+
+    def why_not_live(self) -> str:
+        """Why the orders cannot run in the cluster; "" if they can."""
+        return "A typed protocol cannot run in the live cluster." if self.night.typed else ""
+
     def still_to_fail(self, now: OrdersState) -> list[str]:
         """In an impossible night, the goals that the player has not seen fail."""
         return [goal for goal in self.night.impossible if goal not in now.failed]

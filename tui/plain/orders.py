@@ -86,8 +86,8 @@ class OrdersCommands:
     def _save(self) -> None:
         level = self._position.level
         assert level is not None
-        if self._night.par:
-            raise Refused("The orders of a puzzle cannot be saved as a file.")
+        if why := self._task.why_no_file():
+            raise Refused(why)
         try:
             path = save(level, self._night, self._now.orders)
         except LevelErrors as error:
@@ -104,8 +104,8 @@ class OrdersCommands:
         from levels.war_room.orders_cluster import known_attack, open_cluster
         from tui.plain.cluster import PlainOrdersCluster
 
-        if self._night.typed:
-            raise Refused("A typed protocol cannot run in the live cluster.")
+        if why := self._task.why_not_live():
+            raise Refused(why)
         attack = known_attack(self._position)
         steps = [each.text for each in step_lines(Run(self._night, attack))] if attack else []
         with suppress(Ended):

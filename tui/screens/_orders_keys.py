@@ -106,7 +106,7 @@ class OrdersKeys(OrdersMode):
         """The unavailable commands, given those of an ordinary board."""
         useful = set(self._labels())
         useful |= {"dare"} if may_dare(self._screen.match.step.position) else set()
-        return (usual | _OWN | {"dare", *["go-live"] * bool(self._scene.night.typed)}) - useful
+        return (usual | _OWN | {"dare", *["go-live"] * bool(self._task.why_not_live())}) - useful
 
     # Commands.
 
@@ -118,12 +118,12 @@ class OrdersKeys(OrdersMode):
             return self._editing.prevents_leaving()
         if id == "code":
             self._show_code()
-        elif id == "save-orders" and self._scene.night.par:
-            screen.say("The orders of a puzzle cannot be saved as a file.", "gold")
+        elif id == "save-orders" and (why := self._task.why_no_file()):
+            screen.say(why, "gold")
         elif id == "save-orders":
             self._save()
-        elif id == "go-live" and self._scene.night.typed:
-            screen.say("A typed protocol cannot run in the live cluster.", "gold")
+        elif id == "go-live" and (why := self._task.why_not_live()):
+            screen.say(why, "gold")
         elif id == "go-live":
             self._go_live()
         elif id == "dare":
