@@ -41,7 +41,7 @@ if TYPE_CHECKING:
     from levels.war_room import Sandbox, Setting
     from tui.matches import Matches
     from tui.screens.war_room_form import FormState
-    from tui.view.hall.show import Show
+    from tui.view.hall.presentation import Presentation
 
 _STYLES = Path(__file__).with_name("styles")
 
@@ -291,7 +291,7 @@ class StrategikonApp(Preferences, OrderedInput):
 
             self.show_screen(PlayScreen(match))
 
-    def present(self, show: "Show") -> None:
+    def present(self, show: "Presentation") -> None:
         """Present a level to a class, resuming at the last page shown."""
         from tui.screens.present import PresentScreen
 

@@ -6,13 +6,13 @@ from levels.session.session import Session
 from levels.war_room.setting import Setting
 from tui.app import StrategikonApp
 from tui.screens.cluster import ClusterScreen
-from tui.view.hall.show import Show
+from tui.view.hall.presentation import Presentation
 
 
 class PresentingApp(StrategikonApp):
     OPENS_OWN_SCREEN = True
 
-    def __init__(self, show: Show, **kwargs: Any) -> None:
+    def __init__(self, show: Presentation, **kwargs: Any) -> None:
         super().__init__(**kwargs)
         self._show = show
 

@@ -11,7 +11,7 @@ from levels.format.campaign import shipped
 from levels.player_data.home import Home
 from tui.cli._consent import accepted_address
 from tui.cli.common import CommandError, no_terminal, open_home, prepare_terminal, run_app
-from tui.view.hall.show import Show
+from tui.view.hall.presentation import Presentation
 from tui.web.phones import demo
 from tui.web.phones.address import LOOPBACK, Address, AddressError
 from tui.web.phones.polling import Polling
@@ -49,7 +49,7 @@ def host_demo(port: int | None) -> int:
     return _checked(run_app(app), app.error)
 
 
-def present_to_phones(show: Show, home: Home, address: str | None, port: int | None) -> int:
+def present_to_phones(show: Presentation, home: Home, address: str | None, port: int | None) -> int:
     """Present a level in the room that `host` uses, so that phones stay joined."""
     room, file = _open_room(home)
     accepted = accepted_address(address, port)

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from levels.war_room import Setting
     from tui.app import StrategikonApp
     from tui.apps.challenge_watcher import FileWatcher
-    from tui.view.hall.show import Show
+    from tui.view.hall.presentation import Presentation
 
 
 def _require_stdin() -> None:
@@ -175,14 +175,14 @@ def _is_report(name: str) -> bool:
     return name.endswith(".html")
 
 
-def _show_of_report(file: str) -> "Show":
+def _show_of_report(file: str) -> "Presentation":
     from levels.classroom.grading.lecture_data import read_mistakes
     from tui.view.hall.mistakes import MistakeShow
 
     return MistakeShow(read_mistakes(file))
 
 
-def _show_of_level(name: str, home: "Home", pack: "Pack") -> "Show":
+def _show_of_level(name: str, home: "Home", pack: "Pack") -> "Presentation":
     from tui.view.hall.show import NothingToVoteOn, show_for
 
     if name.lower().endswith((".csv", ".jsonl")):

@@ -9,7 +9,7 @@ from tui.view.campaign.cards import numbered_cards
 if TYPE_CHECKING:
     from levels.format.campaign import Pack
     from tui.view.hall.pages import Page
-    from tui.view.hall.show import Show
+    from tui.view.hall.presentation import Presentation
 
 
 def pick_and_present(voice: Console, home: Home, pack: "Pack") -> None:
@@ -26,9 +26,10 @@ def pick_and_present(voice: Console, home: Home, pack: "Pack") -> None:
     present(voice, home, show)
 
 
-def present(voice: Console, home: Home, show: "Show") -> None:
+def present(voice: Console, home: Home, show: "Presentation") -> None:
     """Run a presentation from its current page. Raises `Ended` if the lecturer leaves; counts are saved."""
-    from tui.view.hall.show import MAX_COUNT, save_show
+    from tui.view.hall.presentation import MAX_COUNT
+    from tui.view.hall.show import save_show
 
     printed: object = None
     while True:

@@ -14,7 +14,8 @@ from tui.screens.animator import Animator
 from tui.screens.base import GameScreen
 from tui.screens.confirm import Confirm
 from tui.screens.worker import BACKGROUND, Worker
-from tui.view.hall.show import MAX_COUNT, Show, save_show
+from tui.view.hall.presentation import MAX_COUNT, Presentation
+from tui.view.hall.show import save_show
 from tui.view.panels.lines import Place
 from tui.view.panels.scene import Scene
 from tui.widgets.clickable_footer import KeyLine
@@ -44,7 +45,7 @@ class PresentScreen(GameScreen):
     PresentScreen.blank > Widget { display: none; }
     """
 
-    def __init__(self, show: Show) -> None:
+    def __init__(self, show: Presentation) -> None:
         super().__init__()
         self.show = show
         self._worker = Worker(self)

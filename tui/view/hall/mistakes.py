@@ -11,7 +11,6 @@ from engine.standing_orders.syntax import CodeError
 from engine.standing_orders.typed.forgery import situations
 from levels.classroom.grading.misconceptions import Mistake, NightMistakes
 from levels.classroom.grading.mistake_report import ExampleText, place_of, shares
-from levels.classroom.hall.phone_votes import PhoneVotes
 from levels.format.orders.stages import nights_of
 from levels.format.page.page import page_of
 from levels.page.explain import Narrator
@@ -20,7 +19,7 @@ from levels.page.story import Story
 from levels.tasks.orders import OrdersState
 from tui.view.hall._evidence import PROSE_WIDTH, evidence_pages
 from tui.view.hall.pages import Page
-from tui.view.hall.show import Show
+from tui.view.hall.presentation import Presentation
 from tui.view.page import run as page_run
 from tui.view.page.report import steps
 from tui.view.panels.body import RenderContext
@@ -96,19 +95,13 @@ def _pages(night: NightMistakes, mistake: Mistake) -> Iterator[Page]:
     yield Page("text", place_of(night), share, lines=(mistake.title, shares(night, mistake)))
 
 
-class MistakeShow(Show):
-    """A presentation with no votes, and nothing to compute or to save."""
-
+class MistakeShow(Presentation):
     def __init__(self, nights: Sequence[NightMistakes]) -> None:
-        self.level = replace(nights[0].level, id="your mistakes")
-        self._counts, self.phones = {}, PhoneVotes()
-        pages = (page for night in nights for each in night.mistakes for page in _pages(night, each))
-        self._pages = Page("title", big="Common mistakes"), *pages, Page("end", big="Questions?")
-        self.reset()
+        super().__init__(replace(nights[0].level, id="your mistakes"))
+        self._mistakes = [page for night in nights for each in night.mistakes for page in _pages(night, each)]
+        self.refresh_pages()
 
     def _build_pages(self) -> Iterator[Page]:
-        return iter(self._pages)
-
-    @property
-    def saved_state(self) -> str:
-        return ""
+        yield Page("title", big="Common mistakes")
+        yield from self._mistakes
+        yield Page("end", big="Questions?")

@@ -10,7 +10,6 @@ from typing import Final
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.classroom.hall.ballot import Ballot, Option, ballot_of
 from levels.classroom.hall.outcome import Outcome, outcome
-from levels.classroom.hall.phone_votes import PhoneVotes
 from levels.classroom.hall.predictions import answered_in, audience_predictions, stage_of
 from levels.format.level import Bet, Level, Prediction
 from levels.format.orders.stages import nights_of
@@ -34,11 +33,10 @@ from tui.view.hall._evidence import (
 from tui.view.hall._night import NightPages
 from tui.view.hall._solution import solution_pages
 from tui.view.hall.pages import Page, answers, paragraphs, tally
+from tui.view.hall.presentation import MAX_COUNT, Presentation
 
 BET: Final = "bet"
 """The ID of the vote on the level's bet. A vote on a stage has the stage's index as its ID."""
-
-MAX_COUNT: Final = 9_999
 
 _GUESS: Final = "What do you think?"
 _BRIEF: Final = 2
@@ -57,17 +55,15 @@ class _StageResults:
     """The pages that show `solution`."""
 
 
-class Show:
+class Show(Presentation):
     """A presentation of a level. Pass an earlier value of `saved_state` to resume it.
-
-    `place` is the index of the current page, and `field` that of the selected option during a vote.
 
     Raises:
         NothingToVoteOn: the level has no votes.
     """
 
     def __init__(self, level: Level, kept: str = "") -> None:
-        self.level = level
+        super().__init__(level)
         self._cache = LevelCache(level, 0)
         self._results = [_StageResults() for _ in level.stages]
         self._nights = dict(enumerate(self._night_pages()))
@@ -85,14 +81,7 @@ class Show:
         positions = [first_position(level, number) for number in boards]
         self._rules = [position.visible_snapshot.rules for position in positions]
         self._situations = [situation(each, bool(self._ballots[n])) for n, each in enumerate(positions)]
-        self._counts: dict[str, list[int | None]] = {}
-        self.phones = PhoneVotes()
-        self.place = self.field = 0
-        self._starts_number = True
-        """Whether the next digit begins a new number."""
-        self._resume_page = 0
         self._restore(kept)
-        self._pages: tuple[Page, ...] = ()
         self.refresh_pages()
 
     def _night_pages(self) -> Iterator[NightPages]:
@@ -126,32 +115,6 @@ class Show:
         return range(len(self.level.stages))
 
     # Pages.
-
-    @property
-    def page(self) -> Page:
-        return self._pages[self.place]
-
-    @property
-    def counts(self) -> tuple[int | None, ...]:
-        """The show-of-hands count for each option of the current vote; None where none was entered."""
-        return tuple(self._hand_counts(self.page.vote, self.page.ballot)) if self.page.ballot else ()
-
-    @property
-    def total(self) -> int:
-        return sum(count or 0 for count in self.counts)
-
-    def _hand_counts(self, vote: str, ballot: Ballot) -> list[int | None]:
-        return self._counts.setdefault(vote, [None] * len(ballot.options))
-
-    def combined_counts(self, vote: str, ballot: Ballot) -> list[int | None]:
-        """The show of hands plus the phone votes, for each option."""
-        hands = self._hand_counts(vote, ballot)
-        if not self.phones.total(vote):
-            return hands
-        return [(raised or 0) + sent for raised, sent in zip(hands, self.phones.counts[vote], strict=True)]
-
-    def is_past(self, vote: str) -> bool:
-        return any(page.vote == vote for page in self._pages[: self.place])
 
     def _build_pages(self) -> Iterator[Page]:
         """Yield the pages up to the first result that has not been computed."""
@@ -266,11 +229,6 @@ class Show:
             return True
         return results.solution is None and not any(each.reached for each in results.outcomes)
 
-    @property
-    def is_waiting(self) -> bool:
-        """Whether the next page, or the page to resume on, still has to be computed."""
-        return self._pages[-1].kind != "end" and (self._resume_page > 0 or self.place + 1 >= len(self._pages))
-
     def compute_pages(self, patience: SearchLimits = DEFAULT_LIMITS) -> None:
         """Compute the next pages' results. Slow; runs in any thread. Raises `Stopped` if cancelled."""
         number = next((number for number in self._stages if self.needs_results(number)), None)
@@ -290,84 +248,6 @@ class Show:
                 raise Stopped
             results.pages = tuple(solution_pages(self.level, number, solution, results.outcomes))
             results.solution = solution
-
-    def refresh_pages(self) -> None:
-        """Add the pages for new results, and return to the saved page once it exists."""
-        self._pages = tuple(self._build_pages())
-        if self._resume_page < len(self._pages) or self._pages[-1].kind == "end":
-            self.place = min(self._resume_page or self.place, len(self._pages) - 1)
-            self._resume_page = 0
-
-    # Keyboard actions.
-
-    def forward(self) -> bool:
-        """Go to the next option or page. Return False if there is none."""
-        self._starts_number = True
-        if self.page.ballot is not None and self.field + 1 < len(self.page.ballot.options):
-            self.field += 1
-            return True
-        self._pages = tuple(self._build_pages())
-        if self.place + 1 >= len(self._pages):
-            return False
-        self.place, self.field = self.place + 1, 0
-        return True
-
-    def back(self) -> bool:
-        """Go to the previous option or page. Return False if there is none."""
-        self._starts_number = True
-        if self.field:
-            self.field -= 1
-            return True
-        if not self.place:
-            return False
-        self.place -= 1
-        self.field = len(self.page.ballot.options) - 1 if self.page.ballot is not None else 0
-        return True
-
-    def choose(self, way: int) -> None:
-        """Select the previous (-1) or next (1) option, without wrapping around."""
-        if self.page.ballot is not None:
-            field = max(0, min(self.field + way, len(self.page.ballot.options) - 1))
-            # If the selection did not move, further digits extend the same number.
-            self._starts_number = self._starts_number or field != self.field
-            self.field = field
-
-    def jump(self, way: int) -> None:
-        """Go to the first page (-1) or the last computed page (1)."""
-        self.place, self.field, self._starts_number = (0 if way < 0 else len(self._pages) - 1), 0, True
-
-    def type(self, digit: str) -> bool:
-        """Enter a digit and return whether it was accepted. The first digit replaces the old count."""
-        if self.page.ballot is None:
-            return False
-        counts = self._hand_counts(self.page.vote, self.page.ballot)
-        number = int(f"{'' if self._starts_number else counts[self.field] or ''}{digit}")
-        if number > MAX_COUNT:
-            return False
-        counts[self.field], self._starts_number = number, False
-        return True
-
-    def count(self, number: int) -> None:
-        if self.page.ballot is not None:
-            self._hand_counts(self.page.vote, self.page.ballot)[self.field] = number
-
-    def erase(self) -> None:
-        if self.page.ballot is None:
-            return
-        counts = self._hand_counts(self.page.vote, self.page.ballot)
-        left = str(counts[self.field] or "")[:-1]
-        counts[self.field], self._starts_number = (int(left) if left else None), False
-
-    @property
-    def has_votes(self) -> bool:
-        return any(any(counts) for counts in (*self._counts.values(), *self.phones.counts.values()))
-
-    def reset(self) -> None:
-        self._counts.clear()
-        self.phones = PhoneVotes()
-        self.place = self.field = self._resume_page = 0
-        self._starts_number = True
-        self._pages = tuple(self._build_pages())
 
     # Saving and resuming.
 
@@ -403,7 +283,7 @@ def show_for(level: Level, home: Home) -> Show:
     return Show(level, str(home.settings.get(_setting_name(level, home)) or ""))
 
 
-def save_show(show: Show, home: Home) -> None:
+def save_show(show: Presentation, home: Home) -> None:
     name = _setting_name(show.level, home)
     if (home.settings.get(name) or "") != show.saved_state:
         home.save_settings({**home.settings, name: show.saved_state})

@@ -1,7 +1,7 @@
 """Collects a presentation's votes from the phones in a room."""
 
 from levels.classroom.room.room import Room
-from tui.view.hall.show import Show
+from tui.view.hall.presentation import Presentation
 
 
 class Polling:
@@ -10,7 +10,7 @@ class Polling:
     A vote opens with its page, and stays open while the lecturer looks back at earlier pages.
     """
 
-    def __init__(self, show: Show, room: Room) -> None:
+    def __init__(self, show: Presentation, room: Room) -> None:
         self.show, self.room = show, room
         if show.phones.poll != self._poll_id or room.phase != "poll":
             # The room no longer records who voted, so continuing that vote would count people twice.
