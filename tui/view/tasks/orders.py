@@ -113,7 +113,7 @@ def _spent(task: StandingOrders, now: OrdersState) -> str:
 
 def build_scene(snapshot: Snapshot, task: StandingOrders) -> OrdersScene:
     night, now = task.night, snapshot.run.now
-    run = _run(night, now)
+    run, twin, third, *_ = *_runs(night, now), None, None, None
     return OrdersScene(
         night,
         now,
@@ -122,7 +122,8 @@ def build_scene(snapshot: Snapshot, task: StandingOrders) -> OrdersScene:
         cause=_with_ending(_cause(run), task, now) if run and now.news == "refuted" else task.answer(now),
         story=_story(task, now, run),
         covers=("orders", "run", "code"),
-        twins=_runs(night, now)[1:],
+        twin=twin,
+        third=third,
     )
 
 

@@ -46,7 +46,7 @@ _Crop = Literal["nothing", "notes", "bystanders"]
 class OrdersScene(Scene):
     """`playhead` is the index of a frame during the film. Its fraction moves a letter along.
 
-    `twins` are further runs, whose ends are shown below that of the first.
+    `twin` and `third` are further runs, whose ends are shown below that of the first.
     """
 
     MIN_WIDTH: ClassVar[int] = 72
@@ -61,7 +61,8 @@ class OrdersScene(Scene):
     playhead: float | None = None
     source: Callable[[RenderContext], Drawing] | None = field(default=None, compare=False)
     """Draws the player's own code beside a run, in place of the cards."""
-    twins: tuple[Run, ...] = field(default=(), compare=False)
+    twin: Run | None = field(default=None, compare=False)
+    third: Run | None = field(default=None, compare=False)
 
     # The cursor.
 
@@ -157,8 +158,8 @@ class OrdersScene(Scene):
         cursor = room.cursor or self.start()
         if self.playhead is not None:
             cursor = int(self.playhead), WATCHING
-        if self.run and self.twins and cursor == self.run.places[-1]:
-            return draw_worlds((self.run, *self.twins), room)
+        if self.run and self.twin and cursor == self.run.places[-1]:
+            return draw_worlds((self.run, self.twin, *filter(None, [self.third])), room)
         if self.run and cursor and cursor[1] in (WATCHING, OUTCOME):
             return self._draw_run(self.run, cursor[0], cursor[1] == OUTCOME, room)
         return draw_code(self.night.typed, room) if self.night.typed else self._draw_orders(room)
