@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Mapping
 from itertools import chain, islice
 from typing import Any, Final
 
-from engine.standing_orders.syntax import MAX_SIZE
+from engine.standing_orders.parse.syntax import MAX_SIZE
 from engine.standing_orders.values import FrozenDict, brief, items_of
 
 Function = Callable[..., Any]

@@ -9,11 +9,11 @@ from engine.events import Command, Event, Receive, Restart, RestartTimer, Send, 
 from engine.machine import Machine, Timing
 from engine.model import Faults, Model
 from engine.properties import Property, PropertyKind, Verdict
-from engine.standing_orders.interpreter import fill
-from engine.standing_orders.machine import Variables
+from engine.standing_orders.parse.syntax import CodeError, Template
+from engine.standing_orders.run.interpreter import fill
+from engine.standing_orders.run.machine import Variables
 from engine.standing_orders.setup import DAWN, RESTART, START, TIMER, Goal, Letter, Orders, Setup
-from engine.standing_orders.syntax import CodeError, Template
-from engine.standing_orders.world import JAM, World
+from engine.standing_orders.world.transitions import JAM, World
 from engine.timing.asynchronous import Asynchronous
 
 BELL: Final = "bell"

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Final, Literal, NamedTuple
 
 from engine.cached import cached_property
-from engine.standing_orders.syntax import Code
+from engine.standing_orders.parse.syntax import Code
 
 START: Final = "start"
 TIMER: Final = "timer"

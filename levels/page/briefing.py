@@ -5,8 +5,8 @@ from itertools import pairwise
 from typing import Final, NamedTuple
 
 from engine.grammar import join_names, quantity, upper
-from engine.standing_orders.asynchronous.progress import MAX_TIMEOUTS
-from engine.standing_orders.typed.forgery import FORGERY_DETAILS
+from engine.standing_orders.search.asynchronous.progress import MAX_TIMEOUTS
+from engine.standing_orders.search.rounds.forgery import FORGERY_DETAILS
 from engine.standing_orders.values import brief
 from levels.format.page.page import Page, Weather
 

@@ -4,12 +4,12 @@ import re
 
 from engine.events import RestartTimer, Send
 from engine.grammar import full_stop, join_names, upper
-from engine.standing_orders.asynchronous.progress import MAX_TIMEOUTS
-from engine.standing_orders.interpreter import Record, fill
+from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.run.interpreter import Record, fill
+from engine.standing_orders.search.asynchronous.progress import MAX_TIMEOUTS
 from engine.standing_orders.setup import DAWN, RESTART, START, TIMER, Block
-from engine.standing_orders.syntax import CodeError
 from engine.standing_orders.values import brief
-from engine.standing_orders.world import JAM
+from engine.standing_orders.world.transitions import JAM
 from levels.format.page.page import Page
 from levels.page.causes import causes
 from levels.page.story import CALM, DEATH, ROUND, Scene, Sent, Story

@@ -4,12 +4,12 @@ from collections.abc import Iterator
 from functools import partial
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.standing_orders.state import Move
-from engine.standing_orders.trace import Trace
-from engine.standing_orders.typed.calm import calm_run
-from engine.standing_orders.typed.forgery import situations
-from engine.standing_orders.typed.rounds import verdict_in_rounds
-from engine.standing_orders.world import World
+from engine.standing_orders.search.calm_runs import calm_run
+from engine.standing_orders.search.rounds.forgery import situations
+from engine.standing_orders.search.rounds.typed_search import verdict_in_rounds
+from engine.standing_orders.world.state import Move
+from engine.standing_orders.world.trace import Trace
+from engine.standing_orders.world.transitions import World
 from levels.page.rulings import Ruling
 from levels.page.story import DEATH, Story
 from levels.stage.job_limits import run_search

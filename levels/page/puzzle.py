@@ -4,7 +4,7 @@ import hashlib
 import re
 from typing import Any, Final
 
-from engine.standing_orders.typed.calm import board_run
+from engine.standing_orders.search.calm_runs import board_run
 from levels.format.level import Level
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of

@@ -9,18 +9,18 @@ from itertools import chain
 from typing import Any, Final
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.standing_orders.interpreter import Record, evaluate
-from engine.standing_orders.search import Verdict
+from engine.standing_orders.parse.outline import MAX_CHARACTERS
+from engine.standing_orders.parse.program import Program, program_of
+from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.run.interpreter import Record, evaluate
+from engine.standing_orders.search.calm_runs import Cost, calm_run, cost_of
+from engine.standing_orders.search.rounds.forgery import situations
+from engine.standing_orders.search.verdict_data import from_data, to_data
+from engine.standing_orders.search.verdicts import Verdict
+from engine.standing_orders.search.weathers import judge, judge_roughly
 from engine.standing_orders.setup import Setup
-from engine.standing_orders.stored import from_data, to_data
-from engine.standing_orders.syntax import CodeError
-from engine.standing_orders.trace import Trace
-from engine.standing_orders.typed.calm import Cost, calm_run, cost_of
-from engine.standing_orders.typed.forgery import situations
-from engine.standing_orders.typed.judge import judge, judge_roughly
-from engine.standing_orders.typed.outline import MAX_CHARACTERS
-from engine.standing_orders.typed.program import Program, program_of
-from engine.standing_orders.world import World
+from engine.standing_orders.world.trace import Trace
+from engine.standing_orders.world.transitions import World
 from levels.format.page.page import Page, Weather
 from levels.format.page.tables import NameTable
 from levels.format.verdict_store import VerdictStore

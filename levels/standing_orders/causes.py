@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from typing import Final, NamedTuple
 
 from engine.grammar import join_names, upper
-from engine.standing_orders.asynchronous.steps import replaced
+from engine.standing_orders.search.asynchronous.steps import replaced
 from engine.standing_orders.setup import DAWN, RESTART, START, TIMER, Block
-from engine.standing_orders.state import Cut
-from engine.standing_orders.trace import Trace
+from engine.standing_orders.world.state import Cut
+from engine.standing_orders.world.trace import Trace
 from levels.format.orders.night import Night
 from levels.phrases import number_word
 from levels.standing_orders.journeys import Journey, journeys_of, reactions_of, statements_of

@@ -5,12 +5,12 @@ from dataclasses import dataclass
 from functools import cache, partial
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.standing_orders.search import STATE_FACTOR, Verdict
+from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search.calm_runs import board_run
+from engine.standing_orders.search.verdicts import STATE_FACTOR, Verdict
 from engine.standing_orders.setup import Orders
-from engine.standing_orders.syntax import CodeError
-from engine.standing_orders.trace import Trace
-from engine.standing_orders.typed.calm import board_run
-from engine.standing_orders.world import World
+from engine.standing_orders.world.trace import Trace
+from engine.standing_orders.world.transitions import World
 from levels.format.orders.night import Night
 from levels.format.orders.reader import problem_of
 from levels.io.problems import Problem

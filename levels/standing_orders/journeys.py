@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from engine.events import Send
-from engine.standing_orders.state import ON_ROAD, Envelope, Reaction
-from engine.standing_orders.trace import Trace
-from engine.standing_orders.typed.machine import TypedMachine
-from engine.standing_orders.typed.program import Program
+from engine.standing_orders.parse.program import Program
+from engine.standing_orders.run.typed_machine import TypedMachine
+from engine.standing_orders.world.state import ON_ROAD, Envelope, Reaction
+from engine.standing_orders.world.trace import Trace
 
 
 @dataclass

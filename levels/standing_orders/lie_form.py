@@ -5,8 +5,8 @@ from typing import Any, Final, NamedTuple
 
 from engine.grammar import upper
 from engine.standing_orders.setup import SEALS, Letter
-from engine.standing_orders.trace import Trace
 from engine.standing_orders.values import brief, text_of
+from engine.standing_orders.world.trace import Trace
 from levels.format.orders.night import Night
 from levels.standing_orders.tricks import Trick
 

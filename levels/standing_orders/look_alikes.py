@@ -4,9 +4,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from engine.standing_orders.setup import Setup
-from engine.standing_orders.state import Failure
-from engine.standing_orders.trace import Trace, play
-from engine.standing_orders.world import World
+from engine.standing_orders.world.state import Failure
+from engine.standing_orders.world.trace import Trace, play
+from engine.standing_orders.world.transitions import World
 from levels.format.orders.night import Night
 from levels.standing_orders.journeys import reactions_of
 from levels.standing_orders.tricks import possible_part, tricks

@@ -5,12 +5,12 @@ from functools import partial
 from typing import Final
 
 from engine.oracle.question import SearchLimits
+from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search.calm_runs import board_run
+from engine.standing_orders.search.simplest_attack import SimplestSearch
 from engine.standing_orders.setup import ANY
-from engine.standing_orders.simplest import SimplestSearch
-from engine.standing_orders.syntax import CodeError
-from engine.standing_orders.trace import Trace
-from engine.standing_orders.typed.calm import board_run
-from engine.standing_orders.world import World
+from engine.standing_orders.world.trace import Trace
+from engine.standing_orders.world.transitions import World
 from levels.format.orders.night import Par
 from levels.stage.job_limits import run_search
 from levels.standing_orders.tricks import trick_towards, tricks

@@ -3,8 +3,8 @@
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from engine.standing_orders.interpreter import Meter, evaluate, fill, items_of
-from engine.standing_orders.typed.program import Program, calls_in
+from engine.standing_orders.parse.program import Program, calls_in
+from engine.standing_orders.run.interpreter import Meter, evaluate, fill, items_of
 from engine.standing_orders.values import brief
 from levels.format.orders.night import Figure, Night
 

@@ -4,11 +4,11 @@ import hashlib
 from functools import lru_cache
 from typing import Any, Final
 
+from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search.calm_runs import board_run
 from engine.standing_orders.setup import Orders
-from engine.standing_orders.syntax import CodeError
-from engine.standing_orders.trace import IDLE
-from engine.standing_orders.typed.calm import board_run
-from engine.standing_orders.world import JAM, World
+from engine.standing_orders.world.trace import IDLE
+from engine.standing_orders.world.transitions import JAM, World
 from levels.format.level import Level
 from levels.format.orders.night import Night, Par
 from levels.format.orders.reader import INHERITED

@@ -7,13 +7,13 @@ from itertools import compress
 from typing import Final, NamedTuple
 
 from engine.grammar import join_names, upper
-from engine.standing_orders.plans import planned
+from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search.calm_runs import board_run
 from engine.standing_orders.setup import Block, Enemy
-from engine.standing_orders.state import ON_ROAD, Cut, Move, State
-from engine.standing_orders.syntax import CodeError
-from engine.standing_orders.trace import Trace, calm_move
-from engine.standing_orders.typed.calm import board_run
-from engine.standing_orders.world import World
+from engine.standing_orders.world.replay import planned
+from engine.standing_orders.world.state import ON_ROAD, Cut, Move, State
+from engine.standing_orders.world.trace import Trace, calm_move
+from engine.standing_orders.world.transitions import World
 from levels.format.orders.faults import bounds_text
 from levels.format.orders.night import Night
 from levels.format.orders.tables import Words

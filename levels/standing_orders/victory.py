@@ -6,10 +6,10 @@ from functools import partial
 from typing import Final
 
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.search import verdict
+from engine.standing_orders.search.verdicts import verdict
 from engine.standing_orders.setup import Goal, Orders, Setup
-from engine.standing_orders.trace import Trace, play
-from engine.standing_orders.world import World
+from engine.standing_orders.world.trace import Trace, play
+from engine.standing_orders.world.transitions import World
 from levels.format.orders.night import Night
 from levels.stage.job_limits import run_search
 from levels.standing_orders.look_alikes import look_alike

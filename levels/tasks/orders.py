@@ -15,11 +15,11 @@ from engine.journal import Entry
 from engine.oracle.question import MAX_STATES, Explanation, SearchLimits, stopped_after
 from engine.owner import Owner
 from engine.run import Run
-from engine.standing_orders.search import STATE_FACTOR
+from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search.calm_runs import board_run
+from engine.standing_orders.search.verdicts import STATE_FACTOR
 from engine.standing_orders.setup import Orders
-from engine.standing_orders.syntax import CodeError
-from engine.standing_orders.trace import Trace
-from engine.standing_orders.typed.calm import board_run
+from engine.standing_orders.world.trace import Trace
 from levels.format.level import Hint as AuthoredHint
 from levels.format.level import Stage, StageTables
 from levels.format.orders.faults import bounds_text

@@ -119,6 +119,13 @@ MOVED = {
     "engine.rounds": "engine.timing.synchronous",
     "engine.script": "engine.scripted_agents",
     "engine.seals": "engine.signatures.chain",
+    "engine.standing_orders.graph": "engine.standing_orders.search.graph",
+    "engine.standing_orders.interpreter": "engine.standing_orders.run.interpreter",
+    "engine.standing_orders.machine": "engine.standing_orders.run.machine",
+    "engine.standing_orders.reductions": "engine.standing_orders.search.reductions",
+    "engine.standing_orders.syntax": "engine.standing_orders.parse.syntax",
+    "engine.standing_orders.tidy": "engine.standing_orders.search.readable_order",
+    "engine.standing_orders.trace": "engine.standing_orders.world.trace",
     "engine.timing.common": "engine.model",
     "engine.timing.faulty_links": "engine.timing.synchronous",
     "levels._challenge": "levels.classroom.challenge",
@@ -407,8 +414,10 @@ SPLIT = {
     "engine.oracle.ben_or.valency": "strategikon.released.ben_or_schedules",
     "engine.oracle.signed.position": "engine.oracle.signed.final_orders",
     "engine.protocols.oral.eig_tree": "engine.orders",
-    "engine.standing_orders.search": "engine.standing_orders.simplest",
-    "engine.standing_orders.world": "engine.standing_orders.lies engine.standing_orders.state",
+    "engine.standing_orders.search": "engine.standing_orders.search.verdicts "
+    "engine.standing_orders.search.simplest_attack",
+    "engine.standing_orders.world": "engine.standing_orders.world.transitions "
+    "engine.standing_orders.world.lies engine.standing_orders.world.state",
     "levels.advice.solver": "levels.stage.solution",
     "levels.certification.certificate": "tui.view.certification",
     "levels.classroom.grading.grader": "levels.classroom.grading.attempt_result "

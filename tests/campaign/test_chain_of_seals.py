@@ -5,8 +5,8 @@ from itertools import product
 
 import pytest
 
-from engine.standing_orders.machine import machine_of
-from engine.standing_orders.search import verdict
+from engine.standing_orders.run.machine import machine_of
+from engine.standing_orders.search.verdicts import verdict
 from engine.standing_orders.setup import Enemy
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of

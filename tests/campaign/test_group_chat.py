@@ -7,7 +7,7 @@ from random import Random
 import pytest
 
 from engine.standing_orders.setup import Block, Line
-from engine.standing_orders.trace import play
+from engine.standing_orders.world.trace import play
 from levels.io.toml_source import source_of
 from levels.standing_orders.explain import diagnose, steps_of
 from levels.standing_orders.tricks import tricks

@@ -4,11 +4,11 @@ from dataclasses import replace
 
 import pytest
 
-from engine.standing_orders.machine import machine_of
-from engine.standing_orders.search import verdict
+from engine.standing_orders.run.machine import machine_of
+from engine.standing_orders.search.verdicts import verdict
 from engine.standing_orders.setup import Block, Orders
-from engine.standing_orders.trace import play
-from engine.standing_orders.world import World
+from engine.standing_orders.world.trace import play
+from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain import diagnose

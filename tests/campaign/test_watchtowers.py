@@ -5,7 +5,7 @@ from itertools import combinations, product
 
 import pytest
 
-from engine.standing_orders.search import verdict
+from engine.standing_orders.search.verdicts import verdict
 from engine.standing_orders.setup import Block, Line
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of

@@ -4,11 +4,11 @@ import re
 
 import pytest
 
-from engine.standing_orders.frame import MAX_WORK
 from engine.standing_orders.library import FUNCTIONS, NO_ORDER
-from engine.standing_orders.syntax import MAX_NUMBER, MAX_SIZE
-from engine.standing_orders.typed.outline import MAX_CHARACTERS
-from engine.standing_orders.typed.program import MAX_VARIABLES
+from engine.standing_orders.parse.outline import MAX_CHARACTERS
+from engine.standing_orders.parse.program import MAX_VARIABLES
+from engine.standing_orders.parse.syntax import MAX_NUMBER, MAX_SIZE
+from engine.standing_orders.run.call_frame import MAX_WORK
 from levels.page.rulings import rule
 from tests.docs.pages import blocks, text
 from tests.levels.page.language import in_the_game, parsed

@@ -5,14 +5,14 @@ from random import Random
 
 import pytest
 
-from engine.standing_orders.interpreter import Meter, evaluate, execute, fill
-from engine.standing_orders.syntax import (
+from engine.standing_orders.parse.syntax import (
     CodeError,
     Vocabulary,
     parse_expression,
     parse_statements,
     parse_template,
 )
+from engine.standing_orders.run.interpreter import Meter, evaluate, execute, fill
 from tests.soak import soak
 
 WORDS = Vocabulary({"me"}, variables={"n", "t", "s"}, letters={"PAY": ("number",)})

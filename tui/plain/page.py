@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Final
 
-from engine.standing_orders.trace import Trace
+from engine.standing_orders.world.trace import Trace
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
 from levels.page.briefing import sections

@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
 from engine.grammar import join_names
-from engine.standing_orders.syntax import CodeError
+from engine.standing_orders.parse.syntax import CodeError
 from levels.standing_orders.later_tricks import Sequel, sequel
 from levels.standing_orders.lie_form import LieForm
 from levels.standing_orders.tricks import (

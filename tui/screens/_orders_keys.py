@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Final
 from textual.content import Content
 
 from engine.grammar import upper
-from engine.standing_orders.trace import Trace
+from engine.standing_orders.world.trace import Trace
 from levels.io.errors import LevelErrors
 from levels.session.dares import dare, may_dare
 from levels.session.fooled import FriendMessage

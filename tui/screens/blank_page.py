@@ -8,7 +8,7 @@ from textual.app import ComposeResult, SuspendNotSupported
 from textual.containers import Horizontal, VerticalScroll
 from textual.widgets import Static
 
-from engine.standing_orders.trace import Trace
+from engine.standing_orders.world.trace import Trace
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
 from levels.page.briefing import sections

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from textual import events
 from textual.app import ComposeResult
 
-from engine.standing_orders.trace import Trace
+from engine.standing_orders.world.trace import Trace
 from levels.format.level import Level
 from levels.page.explain import Narrator
 from levels.page.finale import with_death, worse_moment

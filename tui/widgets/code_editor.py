@@ -8,7 +8,7 @@ from textual import events
 from textual.binding import Binding
 from textual.widgets import TextArea
 
-from engine.standing_orders.typed.outline import HEADING
+from engine.standing_orders.parse.outline import HEADING
 from levels.page.rulings import cleaned
 from tui.look.theme import ink_for
 from tui.view.page.highlight import highlighted

@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Final
 
-from engine.standing_orders.search import Verdict
+from engine.standing_orders.search.verdict_data import to_data
+from engine.standing_orders.search.verdicts import Verdict
 from engine.standing_orders.setup import Orders
-from engine.standing_orders.stored import to_data
-from engine.standing_orders.trace import Trace
+from engine.standing_orders.world.trace import Trace
 from levels.classroom.grading.analysis_errors import AnalysisErrors
 from levels.format.orders.night import Night
 from levels.page.mistakes import kind_of_mistake
@@ -32,7 +32,7 @@ class FailedTry:
         cause: the same for all tries with this mistake.
         title: the mistake in words. On cards, it may quote values from this run.
         orders: cards, or a typed protocol without its comments. Its lines keep their numbers.
-        attack: the failing run, as JSON for `engine.standing_orders.stored`; "" if the orders are undecided.
+        attack: the failing run, as JSON for `verdict_data.from_data`; "" if the orders are undecided.
         size: the lines of the orders and the steps of the run, together.
     """
 

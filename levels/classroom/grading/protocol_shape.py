@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 from hashlib import sha256
 from typing import Final, NamedTuple
 
-from engine.standing_orders.typed.outline import Outline, outline_of
-from engine.standing_orders.typed.program import events_of
+from engine.standing_orders.parse.outline import Outline, outline_of
+from engine.standing_orders.parse.program import events_of
 from levels.format.page.page import Page
 
 _ROUNDS: Final = 3

@@ -3,9 +3,9 @@
 from collections.abc import Iterator, Sequence
 
 from engine.grammar import join_names, quantity, upper
-from engine.standing_orders import beyond
-from engine.standing_orders.asynchronous import long_runs
-from engine.standing_orders.interpreter import evaluate, items_of, text_of
+from engine.standing_orders.run.interpreter import evaluate, items_of, text_of
+from engine.standing_orders.search import random_runs
+from engine.standing_orders.search.asynchronous import long_runs
 from engine.standing_orders.setup import ANY, SEALS, TIMER, Setup
 from levels.format.orders.night import Night
 from levels.format.orders.tables import FaultsTable, Words
@@ -152,7 +152,7 @@ def details_of(night: Night) -> Iterator[str]:
     if setup.prompt and _has_timer(night):
         yield f"If {words.enemy} does nothing, the orders must not wait for the {words.timer}."
     if bounds := bounds_text(night):
-        runs = long_runs.RUNS if faults.asynchronous else beyond.RUNS
+        runs = long_runs.RUNS if faults.asynchronous else random_runs.RUNS
         yield f"The search covers every run {bounds}, and {runs} longer random runs."
 
 

@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from typing import Final, NamedTuple
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.standing_orders.search import Verdict, verdict
+from engine.standing_orders.parse.program import Program
+from engine.standing_orders.parse.syntax import Code, Template
+from engine.standing_orders.search.verdicts import Verdict, verdict
+from engine.standing_orders.search.weathers import judge
 from engine.standing_orders.setup import Block, Goal, Line, Orders, Setup
-from engine.standing_orders.syntax import Code, Template
-from engine.standing_orders.typed.judge import judge
-from engine.standing_orders.typed.program import Program
 from levels.format.orders.tables import FaultsTable, Words
 from levels.format.page.page import Page
 

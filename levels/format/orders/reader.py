@@ -5,8 +5,7 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from typing import Any, Final
 
-from engine.standing_orders.setup import EVENTS, SEALS, Block, Enemy, Goal, Line, Orders, Role, Setup
-from engine.standing_orders.syntax import (
+from engine.standing_orders.parse.syntax import (
     Code,
     CodeError,
     Template,
@@ -15,8 +14,9 @@ from engine.standing_orders.syntax import (
     parse_statements,
     parse_template,
 )
-from engine.standing_orders.trace import IDLE
-from engine.standing_orders.world import JAM, World
+from engine.standing_orders.setup import EVENTS, SEALS, Block, Enemy, Goal, Line, Orders, Role, Setup
+from engine.standing_orders.world.trace import IDLE
+from engine.standing_orders.world.transitions import JAM, World
 from levels.format.orders.faults import rule_of
 from levels.format.orders.mistakes import known, parsed, refuse
 from levels.format.orders.night import (

@@ -6,9 +6,9 @@ from itertools import combinations, product
 from math import comb, prod
 from typing import Any, Final
 
-from engine.standing_orders.interpreter import evaluate
+from engine.standing_orders.parse.syntax import Code, Vocabulary, parse_expression
+from engine.standing_orders.run.interpreter import evaluate
 from engine.standing_orders.setup import ANY, Clock, Enemy, Narrow, Setup
-from engine.standing_orders.syntax import Code, Vocabulary, parse_expression
 from levels.format.orders.mistakes import known, parsed, refuse
 from levels.format.orders.tables import CaseTable, EnemyTable, FaultsTable, NightTable
 from levels.io.toml_positions import Path

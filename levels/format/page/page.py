@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING, Literal, get_args
 
 from pydantic import PrivateAttr
 
+from engine.standing_orders.parse.syntax import Code, Template
 from engine.standing_orders.setup import Setup
-from engine.standing_orders.syntax import Code, Template
 from levels.format.page.tables import Measure, NameTable, PageFile
 from levels.format.task_tables import TaskTables
 from levels.format.verdict_store import VerdictStore

@@ -1,8 +1,8 @@
 """Presents the `[[night]]` of a blank page's file as a night of standing orders, which the player attacks."""
 
-from engine.standing_orders.syntax import CodeError
-from engine.standing_orders.typed.forgery import situations
-from engine.standing_orders.typed.program import program_of
+from engine.standing_orders.parse.program import program_of
+from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search.rounds.forgery import situations
 from levels.format.orders.mistakes import known, refuse
 from levels.format.orders.night import Card, Night, Par, Typed
 from levels.format.page.page import Page

@@ -4,10 +4,10 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Final
 
+from engine.standing_orders.parse.syntax import Code, CodeError, Vocabulary, parse_expression, parse_template
+from engine.standing_orders.search.rounds.forgery import FORGERY_RULE
 from engine.standing_orders.setup import ANY, CRASHES, ERROR, Deed, Enemy, Goal, Orders, Role, Setup
-from engine.standing_orders.syntax import Code, CodeError, Vocabulary, parse_expression, parse_template
-from engine.standing_orders.typed.forgery import FORGERY_RULE
-from engine.standing_orders.world import World
+from engine.standing_orders.world.transitions import World
 from levels.format.level import Level, level_with
 from levels.format.orders.faults import rule_of
 from levels.format.orders.mistakes import known, parsed, refuse

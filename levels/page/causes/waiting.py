@@ -5,7 +5,7 @@ from itertools import chain, islice
 
 from engine.events import RestartTimer, Send
 from engine.grammar import join_names
-from engine.standing_orders.interpreter import Record
+from engine.standing_orders.run.interpreter import Record
 from levels.page.causes.faults import Cause
 from levels.page.story import CALM, Scene, Sent, Story
 

@@ -4,8 +4,8 @@ from dataclasses import dataclass
 from typing import Final
 
 from engine.oracle.question import MAX_STATES, SearchLimits
-from engine.standing_orders.search import Verdict
-from engine.standing_orders.syntax import CodeError
+from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search.verdicts import Verdict
 from levels.format.level import Level
 from levels.io.errors import LevelErrors
 from levels.io.file_errors import file_error

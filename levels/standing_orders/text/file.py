@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 
-from engine.standing_orders.spelling import straightened
+from engine.standing_orders.parse.spelling import straightened
 from levels.io.errors import LevelErrors, error_at_line
 from levels.io.file_errors import file_error, read_file
 from levels.io.files import as_utf8

@@ -7,8 +7,8 @@ import ast
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from engine.standing_orders.parse.syntax import Code
 from engine.standing_orders.setup import Line
-from engine.standing_orders.syntax import Code
 
 
 class Step(NamedTuple):

@@ -4,8 +4,8 @@ import re
 from textwrap import dedent, indent
 from typing import Any
 
-from engine.standing_orders.interpreter import evaluate, logged
-from engine.standing_orders.typed.program import Program, program_of
+from engine.standing_orders.parse.program import Program, program_of
+from engine.standing_orders.run.interpreter import evaluate, logged
 from engine.standing_orders.values import FrozenDict
 from levels.page.rulings import tidied
 from tests.levels.page.treaty import PAGE

@@ -6,11 +6,11 @@ from random import Random
 
 import pytest
 
-from engine.standing_orders.frame import MAX_WORK, Meter
-from engine.standing_orders.interpreter import logged
-from engine.standing_orders.syntax import MAX_SIZE, CodeError
-from engine.standing_orders.typed import sharing
-from engine.standing_orders.typed.machine import TypedMachine
+from engine.standing_orders.parse import aliasing
+from engine.standing_orders.parse.syntax import MAX_SIZE, CodeError
+from engine.standing_orders.run.call_frame import MAX_WORK, Meter
+from engine.standing_orders.run.interpreter import logged
+from engine.standing_orders.run.typed_machine import TypedMachine
 from engine.standing_orders.values import brief, size_of
 from levels.page.rulings import fingerprint, tidied
 from tests.levels.page.language import in_python, in_the_game, parsed, protocol
@@ -27,7 +27,7 @@ CHANGES_A_LATER_ITEM = {2393, 3903}
 @pytest.fixture(autouse=True)
 def _give_up_early(monkeypatch):
     """Random programs share far more values than protocols do."""
-    monkeypatch.setattr(sharing, "MAX_STEPS", 300_000)
+    monkeypatch.setattr(aliasing, "MAX_STEPS", 300_000)
 
 
 @pytest.mark.parametrize("seeds", [range(12), soak(range(12, 4_000))], ids=str)

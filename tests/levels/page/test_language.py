@@ -4,12 +4,12 @@ from pathlib import Path
 
 import pytest
 
-from engine.standing_orders.syntax import CodeError
-from engine.standing_orders.typed import sharing
-from engine.standing_orders.typed.calm import calm_run, cost_of
-from engine.standing_orders.typed.program import program_of
+from engine.standing_orders.parse import aliasing
+from engine.standing_orders.parse.program import program_of
+from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search.calm_runs import calm_run, cost_of
 from engine.standing_orders.values import brief
-from engine.standing_orders.world import World
+from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.page.rulings import fingerprint, rule, tidied
@@ -324,7 +324,7 @@ def test_a_value_stays_shared_from_one_event_to_the_next():
 
 
 def test_a_long_protocol_is_far_from_too_complex_to_check(monkeypatch):
-    monkeypatch.setattr(sharing, "MAX_STEPS", sharing.MAX_STEPS // 10)
+    monkeypatch.setattr(aliasing, "MAX_STEPS", aliasing.MAX_STEPS // 10)
     road, text = page_of(shipped().level("road")), Path(__file__).with_name("paxos_by_habit.txt").read_text()
     program = program_of(text, road.scored, road.public)
     assert cost_of(calm_run(World(program.within(road.scored), program.orders)))

@@ -3,7 +3,7 @@
 import pytest
 
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.syntax import MAX_SIZE
+from engine.standing_orders.parse.syntax import MAX_SIZE
 from levels.page.certify import summary
 from levels.page.rulings import rule, tidied
 from tests.levels.page.samples import NAMES, page_for, text_of

@@ -7,8 +7,8 @@ from functools import cache
 
 import pytest
 
+from engine.standing_orders.search.calm_runs import board_run
 from engine.standing_orders.setup import Orders
-from engine.standing_orders.typed.calm import board_run
 from levels.format.campaign import shipped
 from levels.format.friend_code import FriendCodeError, parse_friend_code
 from levels.format.load import loads

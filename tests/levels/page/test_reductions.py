@@ -9,21 +9,21 @@ from random import Random
 import pytest
 
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.asynchronous.bulk import BulkProgress, united
-from engine.standing_orders.asynchronous.exchanges import exchange
-from engine.standing_orders.asynchronous.progress import Progress
-from engine.standing_orders.asynchronous.relevance import local_graph
-from engine.standing_orders.asynchronous.runs import performed
-from engine.standing_orders.asynchronous.safety import ALL, Safety
-from engine.standing_orders.asynchronous.steps import ConflictError, Steps, replaced
-from engine.standing_orders.asynchronous.storm import Storm
-from engine.standing_orders.frame import Meter
-from engine.standing_orders.interpreter import logged
-from engine.standing_orders.syntax import CodeError
-from engine.standing_orders.typed import machine
-from engine.standing_orders.typed.handler_runs import run_handler
-from engine.standing_orders.typed.renaming import is_renaming
-from engine.standing_orders.world import World
+from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.run import typed_machine
+from engine.standing_orders.run.call_frame import Meter
+from engine.standing_orders.run.handler_cache import run_handler
+from engine.standing_orders.run.interpreter import logged
+from engine.standing_orders.search.asynchronous.bulk_progress import BulkProgress, united
+from engine.standing_orders.search.asynchronous.exchanges import exchange
+from engine.standing_orders.search.asynchronous.failing_runs import performed
+from engine.standing_orders.search.asynchronous.progress import Progress
+from engine.standing_orders.search.asynchronous.relevance import local_graph
+from engine.standing_orders.search.asynchronous.safety import ALL, Safety
+from engine.standing_orders.search.asynchronous.steps import ConflictError, Steps, replaced
+from engine.standing_orders.search.asynchronous.typed_search import Storm
+from engine.standing_orders.search.renamed_inputs import is_renaming
+from engine.standing_orders.world.transitions import World
 from levels.page.rulings import read
 from tests.levels.page.samples import page_for, text_of
 from tests.soak import soak, soak_except
@@ -175,7 +175,7 @@ def test_a_cached_run_of_a_handler_is_the_same_as_a_new_one(name, monkeypatch):
         hits.append(cached.names != names)
         return cached
 
-    monkeypatch.setattr(machine, "run_handler", compared)
+    monkeypatch.setattr(typed_machine, "run_handler", compared)
     assert list(cases(name, 1, 2_000))
     assert any(hits)
 

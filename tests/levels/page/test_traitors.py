@@ -8,7 +8,7 @@ from typing import NamedTuple
 import pytest
 
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.typed.forgery import FORGERY_DETAILS, FORGERY_RULE
+from engine.standing_orders.search.rounds.forgery import FORGERY_DETAILS, FORGERY_RULE
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.page.briefing import proof

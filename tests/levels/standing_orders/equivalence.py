@@ -7,7 +7,7 @@ from itertools import islice
 
 import pytest
 
-from engine.standing_orders.machine import OrdersMachine
+from engine.standing_orders.run.machine import OrdersMachine
 from engine.standing_orders.setup import DAWN, RESTART, TIMER, Block, Orders
 
 

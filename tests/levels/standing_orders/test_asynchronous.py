@@ -8,12 +8,12 @@ from random import Random
 import pytest
 
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.asynchronous.runs import performed
-from engine.standing_orders.asynchronous.safety import ALL, Safety
-from engine.standing_orders.asynchronous.search import AsynchronousSearch
-from engine.standing_orders.asynchronous.steps import Act, Steps
+from engine.standing_orders.search.asynchronous.card_search import AsynchronousSearch
+from engine.standing_orders.search.asynchronous.failing_runs import performed
+from engine.standing_orders.search.asynchronous.safety import ALL, Safety
+from engine.standing_orders.search.asynchronous.steps import Act, Steps
 from engine.standing_orders.setup import Block, Line
-from engine.standing_orders.world import JAM, World
+from engine.standing_orders.world.transitions import JAM, World
 from levels.format.load import load, loads
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.text.check import check

@@ -7,8 +7,8 @@ from random import Random
 import pytest
 
 from engine.standing_orders.setup import Block, Line
-from engine.standing_orders.trace import play
-from engine.standing_orders.world import World
+from engine.standing_orders.world.trace import play
+from engine.standing_orders.world.transitions import World
 from levels.standing_orders.causes import facts_of
 from levels.standing_orders.edits import edits
 from levels.standing_orders.explain import alters_run, explain

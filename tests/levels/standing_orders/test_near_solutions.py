@@ -9,11 +9,11 @@ from functools import partial
 import pytest
 
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.asynchronous.search import AsynchronousSearch
-from engine.standing_orders.beyond import random_attack
-from engine.standing_orders.search import verdict
-from engine.standing_orders.trace import play
-from engine.standing_orders.world import JAM, World
+from engine.standing_orders.search.asynchronous.card_search import AsynchronousSearch
+from engine.standing_orders.search.random_runs import random_attack
+from engine.standing_orders.search.verdicts import verdict
+from engine.standing_orders.world.trace import play
+from engine.standing_orders.world.transitions import JAM, World
 from levels.standing_orders.edits import edits
 from levels.standing_orders.tricks import possible_part
 from tests.levels.standing_orders.equivalence import Trial, promote, sliced
@@ -131,7 +131,7 @@ class Siege:
 @pytest.mark.timeout(7200)
 @pytest.mark.parametrize("name", soak_except(WRITTEN))
 def test_no_winner_within_two_edits_falls_to_a_larger_enemy(name, monkeypatch):
-    monkeypatch.setattr("engine.standing_orders.machine.MAX_TOTAL_WORK", 3 * 10**7)
+    monkeypatch.setattr("engine.standing_orders.run.machine.MAX_TOTAL_WORK", 3 * 10**7)
     night = NIGHTS[name]
     siege = Siege(name, night)
     siege.attack(night.solution)

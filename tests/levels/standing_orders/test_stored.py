@@ -10,9 +10,9 @@ from types import SimpleNamespace
 import pytest
 
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.search import Verdict
-from engine.standing_orders.stored import from_data, to_data
-from engine.standing_orders.syntax import CodeError
+from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search.verdict_data import from_data, to_data
+from engine.standing_orders.search.verdicts import Verdict
 from levels.classroom.export import best_attempt
 from levels.classroom.grading import workers
 from levels.classroom.grading.graded import Graded

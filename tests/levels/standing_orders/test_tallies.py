@@ -6,12 +6,12 @@ from random import Random
 import pytest
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.standing_orders.search import verdict
+from engine.standing_orders.parse.syntax import Vocabulary, parse_statements
+from engine.standing_orders.search.rounds.tallies import TallySearch, only_tallies
+from engine.standing_orders.search.simplest_attack import SimplestSearch
+from engine.standing_orders.search.verdicts import verdict
 from engine.standing_orders.setup import Block, Line
-from engine.standing_orders.simplest import SimplestSearch
-from engine.standing_orders.syntax import Vocabulary, parse_statements
-from engine.standing_orders.tallies import TallySearch, only_tallies
-from engine.standing_orders.world import JAM, World
+from engine.standing_orders.world.transitions import JAM, World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from tests.levels.standing_orders.examples import random_orders

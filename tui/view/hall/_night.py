@@ -7,7 +7,7 @@ from textwrap import wrap
 
 from engine.grammar import upper
 from engine.standing_orders.setup import Block, Orders
-from engine.standing_orders.trace import Trace
+from engine.standing_orders.world.trace import Trace
 from levels.classroom.hall.missing_line import missing_line
 from levels.format.orders.night import Night
 from levels.phrases import format_sentence

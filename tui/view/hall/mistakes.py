@@ -6,9 +6,9 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from textwrap import wrap
 
-from engine.standing_orders.stored import from_data
-from engine.standing_orders.syntax import CodeError
-from engine.standing_orders.typed.forgery import situations
+from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search.rounds.forgery import situations
+from engine.standing_orders.search.verdict_data import from_data
 from levels.classroom.grading.misconceptions import Mistake, NightMistakes
 from levels.classroom.grading.mistake_report import ExampleText, place_of, shares
 from levels.format.orders.stages import nights_of

@@ -8,8 +8,8 @@ from random import Random
 import pytest
 
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.trace import play
-from engine.standing_orders.world import World
+from engine.standing_orders.world.trace import play
+from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain import explain

@@ -5,9 +5,9 @@ from functools import cache
 import pytest
 
 from engine.standing_orders.setup import Enemy
-from engine.standing_orders.state import Cut, Move
-from engine.standing_orders.trace import play
-from engine.standing_orders.world import World
+from engine.standing_orders.world.state import Cut, Move
+from engine.standing_orders.world.trace import play
+from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.tricks import could_make, powers_used, tricks

@@ -8,11 +8,11 @@ from typing import Final, NamedTuple
 
 from engine.cached import cached_property
 from engine.grammar import join_names, upper
-from engine.standing_orders.interpreter import fill
+from engine.standing_orders.parse.syntax import CodeError, Template
+from engine.standing_orders.run.interpreter import fill
 from engine.standing_orders.setup import DAWN, RESTART, START, TIMER, Block
-from engine.standing_orders.state import Envelope, Reaction
-from engine.standing_orders.syntax import CodeError, Template
-from engine.standing_orders.trace import Trace
+from engine.standing_orders.world.state import Envelope, Reaction
+from engine.standing_orders.world.trace import Trace
 from levels.format.orders.night import Card, Night
 from levels.page.explain import Narrator
 from levels.page.story import Scene, Story

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from engine.standing_orders.state import Failure
+from engine.standing_orders.world.state import Failure
 from levels.format.orders.night import Night
 from levels.standing_orders.look_alikes import real_failure
 from tui.view.panels.body import RenderContext

@@ -1,0 +1,351 @@
+"""Checks the expressions of a typed protocol, and rewrites them into the few forms that the compiler knows.
+
+Every construct that is not listed here is refused. Helper functions and constants are copied into the code that
+uses them. A local variable gets a dot in its name, and that of a comprehension a prime, which sets both apart
+from the process's variables.
+"""
+
+import ast
+from abc import ABC, abstractmethod
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import reduce
+from typing import Any, Final, NoReturn, TypeVar
+
+from engine.standing_orders.library import CHANGES, FUNCTIONS, NO_ORDER, OPERATORS, QUERIES
+from engine.standing_orders.parse import advice
+from engine.standing_orders.parse.outline import Outline
+from engine.standing_orders.parse.syntax import (
+    MAX_DEPTH,
+    MAX_NUMBER,
+    MAX_SIZE,
+    PLAIN,
+    Invoke,
+    refuse,
+    refuse_unknown,
+)
+from engine.standing_orders.setup import Deed
+
+MAX_NODES: Final = 20_000
+"""The most nodes in one role's code, after its helper functions have been copied in."""
+
+_OPTIONS: Final = {
+    "enumerate": ("start",), "max": ("key", "default"), "min": ("key", "default"), "sorted": ("key", "reverse"),
+}  # fmt: skip
+
+N = TypeVar("N", bound=ast.AST)
+
+
+@dataclass(frozen=True)
+class Words:
+    """What one role's code may use.
+
+    Attributes:
+        names: those that it may read.
+        variables: those that it may also assign to.
+        letters: kind -> its fields.
+        commands: the calls without arguments, other than deeds.
+    """
+
+    role: str
+    names: Collection[str]
+    variables: Collection[str]
+    letters: Mapping[str, tuple[str, ...]]
+    deeds: Mapping[str, Deed]
+    commands: Collection[str]
+
+
+@dataclass(frozen=True)
+class Scope:
+    """The body of a handler or a helper, and the place in it.
+
+    Attributes:
+        given: what the event adds to the role's names.
+        calls: the helpers and constants that are being copied in, the innermost last.
+        locals: its local variables so far.
+        unread: those that nothing has read yet, each with the node that assigns to it.
+        bound: the variables of the comprehensions around the place.
+    """
+
+    given: Collection[str] = ()
+    calls: tuple[str, ...] = ()
+    locals: set[str] = field(default_factory=set)
+    unread: dict[str, ast.AST] = field(default_factory=dict)
+    bound: frozenset[str] = frozenset()
+    in_loop: bool = False
+    depth: int = 0
+
+    def key(self, name: str) -> str:
+        return f"{''.join(self.calls[-1:])}.{name}"
+
+
+class ExpressionChecker(ABC):
+    """Its methods raise `CodeError`."""
+
+    def __init__(self, outline: Outline, words: Words) -> None:
+        self._outline, self._words, self._nodes = outline, words, 0
+        self._names = {*words.names, *words.variables}
+        self._declare = f"declare it under “{words.role}, memory:”"
+
+    @abstractmethod
+    def _function(self, body: Sequence[ast.stmt], scope: Scope) -> list[ast.stmt]: ...
+
+    def _deeper(self, node: ast.AST, scope: Scope) -> Scope:
+        self._nodes += 1
+        if scope.depth > 2 * MAX_DEPTH or self._nodes > MAX_NODES:
+            refuse(node, "this is too long or too deeply nested: split it into simpler steps")
+        return replace(scope, depth=scope.depth + 1)
+
+    def _value(self, node: ast.AST, scope: Scope) -> ast.expr:
+        return at(node, self._expression(node, self._deeper(node, scope)))
+
+    def _plain_value(self, node: ast.expr, scope: Scope, unknown: Collection[str], message: str) -> ast.expr:
+        """A value that has no effects, and reads none of `unknown`."""
+        value = self._value(node, scope)
+        if any(has_effect(each) or getattr(each, "id", "") in unknown for each in ast.walk(value)):
+            refuse(node, message)
+        return value
+
+    def _expression(self, node: ast.AST, scope: Scope) -> ast.expr:
+        match node:
+            case ast.Constant(float()):
+                refuse(node, "there are only whole numbers: use // to divide")
+            case ast.Constant(value):
+                is_text = isinstance(value, str) and len(value) <= MAX_SIZE and value.isprintable()
+                if not (value is None or is_text or (isinstance(value, int) and value <= MAX_NUMBER)):
+                    refuse(node, f"use a whole number up to {MAX_NUMBER:,}, or a short text on one line")
+                return node
+            case ast.Name(name):
+                return self._name(node, name, scope)
+            case ast.Call(ast.Name(name)):
+                return self._call(node, name, scope)
+            case ast.Call(ast.Attribute(owner, name)):
+                return self._method(node, owner, name, scope)
+            case ast.GeneratorExp() | ast.ListComp() | ast.SetComp() | ast.DictComp():
+                return self._comprehension(node, scope)
+            case ast.JoinedStr(parts):
+                start: ast.expr = at(node, ast.Constant(""))
+                return self._value(
+                    reduce(lambda a, b: at(node, ast.BinOp(a, ast.Add(), b)), parts, start), scope
+                )
+            case ast.FormattedValue(value, -1, None):
+                return ast.Call(ast.Name("str"), [self._value(value, scope)], [])
+            case ast.Subscript(ast.Call(ast.Name("list" | "tuple"), [items], []), index):
+                items = ast.Call(ast.Name("list"), [_by_position(self._value(items, scope))], [])
+                return ast.Subscript(items, self._value(index, scope))
+            case ast.Tuple(parts) if any(isinstance(each, ast.Slice) for each in parts):
+                pass
+            case ast.Attribute(owner, name):
+                self._value(owner, scope)
+                if name in advice.METHODS:
+                    refuse(node, f"there is no .{name} here: {advice.METHODS[name]}")
+                if name in QUERIES | CHANGES:
+                    refuse(node, f"to call it, add brackets: .{name}()")
+                if getattr(owner, "id", "") in {*self._words.names, *scope.given}:
+                    refuse(node, "write a variable's name alone: another process's must come in a letter")
+            case ast.Dict(keys) if None in keys:
+                refuse(node, "** is not available here: join dictionaries with |")
+            case _ if isinstance(node, (*PLAIN, ast.Dict)):
+                kind: Any = type(node)
+                copy: ast.expr = kind(*(self._part(getattr(node, each), node, scope) for each in node._fields))
+                return copy
+        return refuse_construct(node, node)
+
+    def _part(self, part: object, parent: ast.AST, scope: Scope) -> object:
+        if isinstance(part, list):
+            return [self._part(each, parent, scope) for each in part]
+        if isinstance(part, ast.operator | ast.cmpop | ast.unaryop):
+            return checked_operator(part, parent)
+        return self._value(part, scope) if isinstance(part, ast.expr) else part
+
+    def _name(self, node: ast.AST, name: str, scope: Scope) -> ast.expr:
+        if name in scope.bound:
+            return ast.Name(f"{name}'")
+        if name in scope.locals:
+            scope.unread.pop(name, None)
+            return ast.Name(scope.key(name))
+        if name in self._names or name in scope.given:
+            return ast.Name(name)
+        if name in self._outline.constants:
+            message = f"a constant cannot depend on variables or helpers: write def {name.lower()}(): return …"
+            inner, value = self._inside(node, name, scope), self._outline.constants[name]
+            value = self._plain_value(value, inner, {*self._words.variables, *scope.given}, message)
+            return ast.NamedExpr(ast.Name(name), value)  # The name is for `aliasing`.
+        if name in self._words.letters:
+            return ast.Constant(name)
+        if name in self._words.deeds:
+            refuse(node, f"a deed cannot be read back: set a variable of your own when you call {name}()")
+        if name in self._outline.helpers:
+            refuse(node, f"to call it, add brackets: {name}()")
+        for each in self._outline.variables:
+            if each.name == name and each.role == self._words.role:
+                refuse(node, f"“{name}” has no value yet: the disk comes first, and then memory, line by line")
+        if line := min(self._assignments(name), default=0):
+            refuse(node, f"“{name}” is set in line {line}, but has no value here: {self._declare}")
+        remedy = f'if it is a word, write "{name[:60]}"; if it is a variable, {self._declare}'
+        return refuse_name(node, "name", name, (*self._names, *scope.given, *scope.locals), remedy, ())
+
+    def _assignments(self, name: str) -> Iterator[int]:
+        own = (each.body for block, each in self._outline.handlers.items() if block.role == self._words.role)
+        for body in (*own, self._outline.helpers.values()):
+            for node in (node for each in body for node in ast.walk(each) if isinstance(node, ast.Assign)):
+                yield from (node.lineno for each in node.targets if getattr(each, "id", "") == name)
+
+    def _inside(self, node: ast.AST, name: str, scope: Scope) -> Scope:
+        if name in scope.calls:
+            refuse(node, f"“{name}” uses itself, which is not possible here: write a loop")
+        return Scope(scope.given, (*scope.calls, name), depth=scope.depth)
+
+    def _call(self, call: ast.Call, name: str, scope: Scope) -> ast.expr:
+        if name in ("send", "print", *self._words.deeds, *self._words.commands):
+            refuse(call, f"{name}() has no result: call it on a line of its own")
+        if name in (*scope.bound, *scope.locals, *self._names) and name != "count":
+            refuse(call, f"“{name}” is a value, not a function: remove the brackets, or rename the variable")
+        if helper := self._outline.helpers.get(name):
+            return self._invoke(call, helper, scope)
+        if name in self._words.letters:
+            refuse(call, f"a letter is not a function: write send(TO, {name}, values…)")
+        if name not in FUNCTIONS:
+            known = (*self._outline.helpers, *self._words.deeds, *self._words.commands, "send")
+            refuse_name(
+                call,
+                "function",
+                name,
+                (*known, *FUNCTIONS.keys() - {NO_ORDER}),
+                "define it with def",
+                listed=known,
+            )
+        options = []
+        for each in call.keywords:
+            if each.arg not in _OPTIONS.get(name, ()):
+                refuse(call, f"give the arguments of {name} without names")
+            checked = self._key(each.value, scope) if each.arg == "key" else self._value(each.value, scope)
+            options.append(ast.keyword(each.arg, checked))
+        match name, call.args:
+            case "next", [ast.Call(ast.Name("iter"), [items], []), *default] if not default[1:]:
+                arguments = [_by_position(self._value(items, scope)), *self._values(default, scope)]
+            case "next", [first, *default] if default[1:] or not isinstance(first, ast.GeneratorExp):
+                refuse(call, "write next(iter(items)), or next(x for x in items if …)")
+            case "max" | "min", [_, _, *_]:  # Sets among the arguments must stay sets.
+                arguments = [ast.Tuple(self._values(call.args, scope))]
+            case _:
+                arguments = self._values(call.args, scope)
+        return ast.Call(ast.Name(name), arguments, options)
+
+    def _values(self, nodes: Iterable[ast.AST], scope: Scope) -> list[ast.expr]:
+        return [self._value(each, scope) for each in nodes]
+
+    def _key(self, node: ast.expr, scope: Scope) -> ast.expr:
+        name = "item "
+        result: ast.expr = at(node, ast.Call(node, [at(node, ast.Name(name))], []))
+        if isinstance(node, ast.Lambda):
+            if len(node.args.args) != 1:
+                refuse(node, "give this lambda one parameter, as in: lambda pair: pair[0]")
+            name, result = node.args.args[0].arg, node.body
+        body = self._value(result, replace(scope, bound=scope.bound | {name}))
+        return ast.Lambda(ast.arguments([], [ast.arg(f"{name}'")], None, [], [], None, []), body)
+
+    def _arguments(
+        self, call: ast.Call, form: str, names: Sequence[str], scope: Scope, defaults: Sequence[ast.expr] = ()
+    ) -> list[ast.expr]:
+        """The value for each of `names`. `form` shows the right call, and `defaults` are checked already."""
+        first = self._values(call.args, scope)
+        named = {str(each.arg): self._value(each.value, scope) for each in call.keywords}
+        given, rest = dict(zip(reversed(names), reversed(defaults), strict=False)) | named, names[len(first) :]
+        if len(first) > len(names) or not named.keys() <= set(rest) <= given.keys():
+            refuse(call, f"the arguments do not fit: write {form}")
+        return [*first, *map(given.__getitem__, rest)]
+
+    def _invoke(self, call: ast.Call, helper: ast.FunctionDef, scope: Scope) -> Invoke:
+        given, inner = helper.args, self._inside(call, helper.name, scope)
+        if given.vararg or given.kwarg or given.kwonlyargs or given.posonlyargs or helper.decorator_list:
+            refuse(helper, "give this function plain parameters, as in: def is_quorum(votes):")
+        if "self" in (names := [each.arg for each in given.args]):
+            refuse(helper, "remove “self”: a helper function can use the process's variables by their names")
+        message = "a default must be a plain value, such as None: compute the rest in the function"
+        for each in given.defaults:
+            if isinstance(each, ast.List | ast.Set | ast.Dict | ast.Call):
+                refuse(each, message)
+        defaults = [self._plain_value(each, inner, self._words.variables, message) for each in given.defaults]
+        arguments = self._arguments(call, f"{helper.name}({', '.join(names)})", names, scope, defaults)
+        inner.locals.update(names)
+        body = self._function(helper.body, inner)
+        return Invoke(list(map(inner.key, names)), arguments, body, sorted(map(inner.key, inner.locals)))
+
+    def _method(self, call: ast.Call, owner: ast.expr, name: str, scope: Scope) -> ast.expr:
+        if name in advice.METHODS:
+            refuse(call, f"there is no .{name} here: {advice.METHODS[name]}")
+        checked = self._value(owner, scope)
+        if name not in QUERIES | CHANGES:
+            refuse_unknown(call, "method", name, QUERIES | CHANGES)
+        if call.keywords:
+            remedy = "write items = sorted(items, …)" if name == "sort" else "leave out the names"
+            refuse(call, f".{name} takes no named arguments here: {remedy}")
+        if name in CHANGES:
+            self._check_changeable(owner, scope)
+        return ast.Call(ast.Attribute(checked, name), self._values(call.args, scope), [])
+
+    def _check_changeable(self, node: ast.expr, scope: Scope) -> None:
+        """Values are immutable, so a change must be made through a variable."""
+        match node:
+            case ast.Subscript(owner, index) if not isinstance(index, ast.Slice):
+                self._check_changeable(owner, scope)
+            case ast.Call(ast.Attribute(owner, "setdefault"), [_, _]):
+                self._check_changeable(owner, scope)
+            case ast.Name(name) if name not in scope.bound:
+                if name not in scope.locals and name not in self._words.variables:
+                    refuse(node, f"“{name}” cannot be changed: put a .copy() of it in a variable of your own")
+            case _:
+                remedy = "assign it to a variable first, or write votes.setdefault(key, set()).add(item)"
+                refuse(node, f"this would change a temporary value: {remedy}")
+
+    def _comprehension(
+        self, node: ast.GeneratorExp | ast.ListComp | ast.SetComp | ast.DictComp, scope: Scope
+    ) -> ast.expr:
+        loops = []
+        for loop in node.generators:
+            parts, items = list(ast.walk(loop.target)), self._value(loop.iter, scope)
+            if loop.is_async or not all(isinstance(each, ast.Name | ast.Tuple | ast.Store) for each in parts):
+                refuse(node, "put names after “for”, as in: for rank, value in reports")
+            names = {each.id for each in parts if isinstance(each, ast.Name)}
+            scope = replace(self._deeper(node, scope), bound=scope.bound | names)
+            loops.append(
+                ast.comprehension(self._value(loop.target, scope), items, self._values(loop.ifs, scope), 0)
+            )
+        if isinstance(node, ast.DictComp):
+            return ast.DictComp(self._value(node.key, scope), self._value(node.value, scope), loops)
+        return type(node)(self._value(node.elt, scope), loops)
+
+
+def at(place: ast.AST, node: N) -> N:
+    return ast.copy_location(node, place)
+
+
+def has_effect(node: ast.AST) -> bool:
+    """Whether a checked node is a call that may change something."""
+    return isinstance(node, Invoke) or getattr(getattr(node, "func", None), "attr", "") in CHANGES
+
+
+def _by_position(items: ast.expr) -> ast.expr:
+    """Items that are picked by their position must not be those of a dictionary."""
+    match items:
+        case ast.Call(ast.Attribute(owner, "items" | "keys" | "values" as view), arguments):
+            return ast.Call(ast.Attribute(_by_position(owner), view), arguments, [])
+    return ast.Call(ast.Name(NO_ORDER), [items], [])
+
+
+def checked_operator(operator: N, place: ast.AST) -> N:
+    return operator if isinstance(operator, (*PLAIN, *OPERATORS)) else refuse_construct(operator, place)
+
+
+def refuse_name(
+    node: ast.AST, what: str, name: str, known: Iterable[str], other: str, listed: Iterable[str] | None = None
+) -> NoReturn:
+    if name in advice.NAMES:
+        refuse(node, f"there is no “{name}” here: {advice.NAMES[name]}")
+    refuse_unknown(node, what, name, known, other, listed)
+
+
+def refuse_construct(construct: ast.AST, place: ast.AST) -> NoReturn:
+    remedies = (text for kinds, text in advice.CONSTRUCTS.items() if isinstance(construct, kinds))
+    refuse(place, next(remedies, advice.OTHER))

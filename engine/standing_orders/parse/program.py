@@ -1,0 +1,166 @@
+"""Turns the text of a protocol into orders, with one card for each handler."""
+
+import ast
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, replace
+from typing import Any, Final
+
+from engine.standing_orders.library import FUNCTIONS
+from engine.standing_orders.parse.aliasing import guard
+from engine.standing_orders.parse.expressions import Words
+from engine.standing_orders.parse.guards import guards_of
+from engine.standing_orders.parse.outline import STORES, Handler, Outline, outline_of
+from engine.standing_orders.parse.statements import Checker
+from engine.standing_orders.parse.syntax import Code, CodeError, refuse
+from engine.standing_orders.run.typed_machine import IN_PROTOCOL, TypedMachine
+from engine.standing_orders.setup import DAWN, RESTART, START, TIMER, Block, Line, Orders, Role, Setup
+from engine.standing_orders.values import brief
+
+MAX_VARIABLES: Final = 30
+"""The most variables of one role."""
+
+_TIMER_COMMANDS: Final = ("start_timer", "cancel_timer")
+
+
+@dataclass(frozen=True, eq=False)
+class Program:
+    """A protocol that has passed the checks.
+
+    Attributes:
+        roles: the level's, with the player's variables after their own.
+        variables: role -> the names of the player's variables.
+        headings: the line of each handler's heading. A missing `restart` has that of `start`, which it runs.
+        cards, letters: as in `Setup`.
+    """
+
+    text: str
+    roles: Mapping[str, Role]
+    variables: Mapping[str, tuple[str, ...]]
+    headings: Mapping[Block, int]
+    cards: Mapping[str, tuple[Code, ...]]
+    letters: Mapping[str, tuple[str, ...]]
+
+    @property
+    def orders(self) -> Orders:
+        return Orders() | {block: (Line(str(block)),) for block in self.headings}
+
+    def within(self, setup: Setup) -> Setup:
+        return replace(setup, roles=self.roles, cards=self.cards, letters=self.letters)
+
+
+def calls_in(role: Role, values: Mapping[str, Any], only_last: bool = False) -> list[str]:
+    """The deeds that these variables record, as calls."""
+    deeds = role.deeds
+    calls = ((name, each) for name in deeds for each in values.get(name, ())[-1 if only_last else 0 :])
+    return [
+        f"{name}({brief(each)})" if len(deeds[name].fields) == 1 else name + brief(each, is_key=True)
+        for name, each in calls
+    ]
+
+
+def events_of(setup: Setup) -> tuple[str, ...]:
+    """The events other than letters."""
+    return (START, DAWN) if setup.rounds else (START, TIMER, RESTART)
+
+
+def program_of(text: str, setup: Setup, public: Collection[str]) -> Program:
+    """`public` are the constants that the code may read. Raises `CodeError`."""
+    outline = outline_of(text, setup.roles, events_of(setup))
+    letters = _letters(outline, setup, public)
+    roles, variables, cards = dict(setup.roles), {}, dict[str, tuple[Code, ...]]()
+    for id_, role in setup.roles.items():
+        commands = ("stop", *_TIMER_COMMANDS * (not setup.rounds))
+        words = Words(id_, {*public, *role.knows, "me"}, (), letters, role.deeds, commands)
+        _check_definitions(outline, words)
+        roles[id_] = _with_variables(role, outline, words)
+        variables[id_] = tuple(name for name in roles[id_].variables if name not in role.variables)
+        cards |= _handlers(outline, replace(words, variables=variables[id_]), roles[id_], setup)
+    headings = {block: handler.line for block, handler in outline.handlers.items()}
+    for block in [each for each in headings if each.event == START]:
+        if (restart := Block(block.role, RESTART)) not in headings:
+            headings[restart], cards[str(restart)] = headings[block], cards[str(block)]
+    program = Program(text, roles, variables, headings, cards, letters)
+    machine = TypedMachine(program.within(setup), program.orders)
+    for process in range(machine.processes):
+        machine.begin(process)
+    return program
+
+
+def _letters(outline: Outline, setup: Setup, public: Collection[str]) -> dict[str, tuple[str, ...]]:
+    first: dict[str, Handler] = {}
+    for (_, kind), handler in outline.handlers.items():
+        if kind in events_of(setup):
+            continue
+        if kind in (
+            *public,
+            *outline.constants,
+            *(name for role in setup.roles.values() for name in role.knows),
+        ):
+            raise CodeError(f"“{kind}” already means something else: rename this letter", handler.line)
+        if len((other := first.setdefault(kind, handler)).fields) != len(handler.fields):
+            message = (
+                f"in line {other.line}, {kind} has another number of values: rename one of the two letters"
+            )
+            raise CodeError(message, handler.line)
+    return {kind: handler.fields for kind, handler in first.items()}
+
+
+def _check_definitions(outline: Outline, words: Words) -> None:
+    taken = {*words.names, *words.deeds, *words.commands, *words.letters, "send", "print"}
+    for name, node in (*outline.constants.items(), *outline.helpers.items()):
+        if name in taken:
+            refuse(node, f"“{name}” already exists: delete this definition, or rename it")
+
+
+def _with_variables(role: Role, outline: Outline, words: Words) -> Role:
+    """The disk comes first, so that the first values in memory can be read from it after a crash."""
+    own = (each for store in STORES for each in outline.variables if each[:2] == (words.role, store))
+    variables, kept = dict[str, Code](), set[str]()
+    reserved = {*role.variables, *words.names, *words.letters, *words.commands, "send", "sender", "round"}
+    for _, store, name, value in own:
+        if name in (*reserved, *outline.constants, *outline.helpers) or name in FUNCTIONS.keys() - {"count"}:
+            refuse(value, f"“{name}” already means something else: rename this variable")
+        if name in variables:
+            refuse(value, f"“{name}” is declared twice: keep it either in memory or on disk")
+        if len(variables) == MAX_VARIABLES:
+            refuse(value, f"a role may have {MAX_VARIABLES} variables: use fewer")
+        if store == "disk" and not role.has_disk:
+            refuse(value, f"in this level, the {words.role} has no disk: keep “{name}” in memory")
+        checked = Checker(outline, replace(words, variables=variables)).first_value(value)
+        variables[name] = code = _code([checked], value.lineno)
+        if store == "disk":
+            kept.add(name)
+            for each in sorted(code.reads & role.inputs):
+                remedy = f"start with None, and write {name} = {each} under “on start():”"
+                refuse(value, f"the disk is prepared before “{each}” is known: {remedy}")
+    return replace(role, variables={**role.variables, **variables}, kept=role.kept | kept)
+
+
+def _handlers(outline: Outline, words: Words, role: Role, setup: Setup) -> dict[str, tuple[Code, ...]]:
+    checker, bodies = Checker(outline, words), {}
+    for block, handler in outline.handlers.items():
+        if block.role != words.role:
+            continue
+        for name in sorted(set(handler.fields).intersection(words.variables)):
+            message = f"“{name}” is both a variable and a value of the letter: rename one of them"
+            raise CodeError(message, handler.line)
+        given = ["sender"] * (block.event in words.letters) + ["round"] * bool(setup.rounds)
+        bodies[block] = checker.handler(handler, given)
+    guard(
+        {name: role.variables[name].body[0] for name in words.variables},
+        list(bodies.values()),
+        outline.constants,
+    )
+    headings = outline.handlers
+    return {
+        str(each): (_code(body, headings[each].line, headings[each].fields),) for each, body in bodies.items()
+    }
+
+
+def _code(body: Iterable[ast.AST], line: int, fields: tuple[str, ...] = ()) -> Code:
+    body = tuple(body)
+    used = [each for node in body for each in ast.walk(node) if isinstance(each, ast.Name)]
+    names = frozenset(
+        name for each in used for name in (each.id, *(one.other for one in guards_of(each))) if name
+    )
+    return Code("", body, names, (IN_PROTOCOL, line, *fields))

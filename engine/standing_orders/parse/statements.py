@@ -1,0 +1,220 @@
+"""Checks the statements of a typed protocol, and rewrites them into the few forms that the compiler knows."""
+
+import ast
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
+from difflib import get_close_matches
+from typing import Any
+
+from engine.standing_orders.library import CHANGES
+from engine.standing_orders.parse.expressions import (
+    ExpressionChecker,
+    Scope,
+    at,
+    checked_operator,
+    has_effect,
+    refuse_construct,
+)
+from engine.standing_orders.parse.outline import Handler
+from engine.standing_orders.parse.syntax import Action, refuse
+
+
+class Checker(ExpressionChecker):
+    """Its methods raise `CodeError`."""
+
+    def handler(self, handler: Handler, given: Collection[str]) -> list[ast.stmt]:
+        return self._function(handler.body, Scope(given, locals=set(handler.fields)))
+
+    def first_value(self, node: ast.expr) -> ast.expr:
+        message = "give a plain first value here, and compute the rest under “on start():”"
+        return self._plain_value(node, Scope(), (), message)
+
+    def _function(self, body: Sequence[ast.stmt], scope: Scope) -> list[ast.stmt]:
+        checked = self._body(body, scope)
+        for name, node in scope.unread.items():
+            close = get_close_matches(name[:60], sorted(self._words.variables), 1, 0.75)
+            remedy = f"did you mean “{close[0]}”?" if close else f"use it, or {self._declare}"
+            refuse(node, f"“{name}” is set here but never read: {remedy}")
+        return checked
+
+    def _body(self, nodes: Iterable[ast.stmt], scope: Scope) -> list[ast.stmt]:
+        simple = (part for each in nodes for part in self._split(each))
+        return [at(each, self._statement(each, self._deeper(each, scope))) for each in simple]
+
+    def _split(self, node: ast.stmt) -> Iterator[ast.stmt]:
+        """The simpler statements that one stands for."""
+        match node:
+            case ast.Return(ast.Call(ast.Name(name)) as call) if name in self._commands:
+                yield from (at(node, ast.Expr(call)), at(node, ast.Return()))
+            case ast.Delete(targets):
+                for each in targets:
+                    if not isinstance(each, ast.Subscript) or isinstance(each.slice, ast.Slice):
+                        refuse(node, "del removes only one item, as in del votes[sender]: assign a new value")
+                    pop = at(node, ast.Attribute(each.value, "pop"))
+                    yield at(node, ast.Expr(at(node, ast.Call(pop, [each.slice], []))))
+            case ast.Expr(ast.IfExp(test, then, otherwise)):
+                yield at(node, ast.If(test, [at(node, ast.Expr(then))], [at(node, ast.Expr(otherwise))]))
+            case _:
+                yield node
+
+    @property
+    def _commands(self) -> tuple[str, ...]:
+        return "send", "print", *self._words.deeds, *self._words.commands
+
+    def _statement(self, node: ast.stmt, scope: Scope) -> ast.stmt:
+        match node:
+            case ast.If(test, body, orelse):
+                return ast.If(self._value(test, scope), self._body(body, scope), self._body(orelse, scope))
+            case ast.For(orelse=[_, *_]) | ast.While(orelse=[_, *_]):
+                refuse(node, "a loop cannot have an “else” here: align that with its “if”, or use a flag")
+            case ast.For(target, items, body):
+                for name in sorted(_names([target]).intersection(self._words.variables) - scope.locals):
+                    refuse(
+                        node, f"this loop would overwrite the variable “{name}”: use another name after “for”"
+                    )
+                items = self._value(items, scope)
+                return ast.For(self._target(target, scope), items, self._loop_body(body, body, scope), [])
+            case ast.While(test, body):
+                return ast.While(self._value(test, scope), self._loop_body(body, [node], scope), [])
+            case ast.Break() | ast.Continue():
+                return node if scope.in_loop else refuse(node, "this is not inside a loop: write return")
+            case ast.Return(value):
+                return ast.Return(value and self._value(value, scope))
+            case ast.Assert(test):
+                return ast.Assert(self._value(test, scope))
+            case ast.Assign(targets, value):
+                return self._assignment(targets, value, scope)
+            case ast.AnnAssign(target, _, ast.expr() as value):
+                return self._assignment([target], value, scope)
+            case ast.AugAssign(target, op, value):
+                self._value(target, scope)
+                place: Any = self._target(target, scope)
+                return ast.AugAssign(place, checked_operator(op, node), self._value(value, scope))
+            case ast.Expr(value):
+                return self._effect(value, scope)
+            case ast.Global(names) | ast.Nonlocal(names):
+                for name in (each for each in names if each not in (*self._names, *self._outline.constants)):
+                    refuse(node, f"“{name}” is not a variable of the process: {self._declare}")
+                return ast.Pass()
+            case ast.Pass():
+                return node
+        return refuse_construct(node, node)
+
+    def _loop_body(self, body: list[ast.stmt], repeated: Iterable[ast.AST], scope: Scope) -> list[ast.stmt]:
+        """The next turn may read what this one assigns."""
+        checked = self._body(body, replace(scope, in_loop=True))
+        _mark_read(repeated, scope)
+        return checked
+
+    def _assignment(self, targets: list[ast.expr], value: ast.expr, scope: Scope) -> ast.stmt:
+        if isinstance(value, ast.GeneratorExp):
+            refuse(value, "a generator cannot be stored: write a list, with [ and ]")
+        checked, first = self._value(value, scope), targets[0]
+        if isinstance(first, ast.Name) and first.id not in ("_", *scope.locals, *self._names):
+            scope.unread[first.id] = first
+        return ast.Assign([self._target(each, scope) for each in targets], checked)
+
+    def _target(self, node: ast.expr, scope: Scope) -> ast.expr:
+        match node:
+            case ast.Name(name) if name in scope.locals or name not in self._words.variables:
+                words = self._words
+                taken = (*self._names, *scope.given, *self._outline.constants, *words.deeds, *words.letters)
+                if name in taken and name not in scope.locals:
+                    refuse(node, f"“{name}” cannot be changed: use a variable of your own")
+                scope.locals.add(name)
+                return ast.Name(scope.key(name))
+            case ast.Name(name):
+                return ast.Name(name)
+            case ast.Tuple(parts) | ast.List(parts):
+                return ast.Tuple([self._target(each, self._deeper(each, scope)) for each in parts])
+        checked = self._value(node, scope)
+        if not isinstance(node, ast.Subscript) or isinstance(node.slice, ast.Slice):
+            refuse(node, "assign to a variable, or to an item such as votes[sender]")
+        self._check_changeable(node, scope)
+        return checked
+
+    def _effect(self, node: ast.expr, scope: Scope) -> ast.stmt:
+        """An expression that is a whole statement."""
+        words = self._words
+        match node:
+            case ast.Call(ast.Name("send")):
+                return self._send(node, scope)
+            case ast.Call(ast.Name(name)) if name in words.deeds:
+                fields = words.deeds[name].fields
+                return Action(name, self._arguments(node, f"{name}({', '.join(fields)})", fields, scope))
+            case ast.Call(ast.Name(name), arguments, keywords) if name in words.commands:
+                if arguments or keywords:
+                    why = ": a timer has no length or name" * (name != "stop")
+                    refuse(node, f"write {name}() with empty brackets{why}")
+                return ast.Expr(node)
+            case ast.Call(ast.Name("print"), arguments):
+                return self._print(node, arguments, scope)
+            case ast.Constant():
+                return ast.Pass()
+            case ast.Name(name) if name in self._commands:
+                refuse(node, f"to call it, add brackets: {name}()")
+        value = self._value(node, scope)
+        if not has_effect(value):
+            if any(map(has_effect, ast.walk(value))):
+                refuse(node, "this line only uses a call for its effect: write it with for or if")
+            remedy = (
+                "to assign, write = instead of =="
+                if isinstance(node, ast.Compare)
+                else "assign its value with ="
+            )
+            refuse(node, f"this line has no effect: {remedy}")
+        return ast.Expr(value)
+
+    def _print(self, call: ast.Call, arguments: Sequence[ast.expr], scope: Scope) -> ast.stmt:
+        """It prints nothing, since a run shows every variable. Only the calls in it matter."""
+        calls = [each.func for each in ast.walk(call) if isinstance(each, ast.Call)]
+        if _names(calls) & self._outline.helpers.keys() or CHANGES & {
+            getattr(each, "attr", "") for each in calls
+        }:
+            return ast.Expr(ast.Tuple(self._values(arguments, scope)))
+        _mark_read(arguments, scope)
+        return ast.Pass()
+
+    def _send(self, call: ast.Call, scope: Scope) -> Action:
+        letters, role = self._words.letters, self._words.role
+        if len(call.args) < 2 or _written_name(call.args[0]) in letters:
+            refuse(call, "name the receiver first, and then the letter, as in send(sender, HELLO, value)")
+        to, kind, *values = call.args
+        if _written_name(kind) in self._words.names and values and _written_name(values[0]) in letters:
+            refuse(call, "put several receivers in a list, as in send([Anna, Bruno], HELLO)")
+        letter = at(call, ast.Call(kind, values, call.keywords))
+        if isinstance(kind, ast.Call) and _written_name(kind.func).isupper() and not values + call.keywords:
+            letter, kind = kind, kind.func
+        name, known = _written_name(kind), (*scope.locals, *scope.given, *self._names, *self._outline.constants)
+        is_computed = not name or (isinstance(kind, ast.Name) and name in known)
+        if isinstance(kind, ast.Tuple | ast.List | ast.Dict) or not (is_computed or name.isupper()):
+            example = name.upper() if name.isidentifier() else "HELLO"
+            refuse(
+                call, f"a letter needs a name in CAPITALS before its values, as in send(TO, {example}, value)"
+            )
+        if is_computed:
+            arguments = self._values((kind, *values, *call.keywords), scope)
+        elif name not in letters:
+            heading = f"“{role}, on {name}({', '.join('abcdefgh'[: len(letter.args)])}):”"
+            close = get_close_matches(name[:60], sorted(letters), 1, 0.7)
+            remedy = f"write {close[0]}, or add a heading" if close else "add a heading for its receiver,"
+            refuse(call, f"nobody reads the letter {name}: {remedy} such as {heading}")
+        else:
+            form = f"send(TO, {', '.join((name, *letters[name]))}), to match its heading"
+            arguments = [ast.Constant(name), *self._arguments(letter, form, letters[name], scope)]
+        return Action("send", [self._value(to, scope), *arguments])
+
+
+def _written_name(node: ast.expr) -> str:
+    """A name, with or without quotes; "" for any other expression."""
+    return str(node.value) if isinstance(node, ast.Constant) else getattr(node, "id", "")
+
+
+def _names(nodes: Iterable[ast.AST], context: type = ast.expr_context) -> set[str]:
+    names = (each for node in nodes for each in ast.walk(node) if isinstance(each, ast.Name))
+    return {each.id for each in names if isinstance(each.ctx, context)}
+
+
+def _mark_read(nodes: Iterable[ast.AST], scope: Scope) -> None:
+    for name in _names(nodes, ast.Load):
+        scope.unread.pop(name, None)

@@ -1,0 +1,54 @@
+"""Changes a variable, or an item in one. Values are immutable, so that replaces each value around the item."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from engine.standing_orders.library import COLLECTIONS, call_method, with_item
+from engine.standing_orders.parse.guards import Guard
+from engine.standing_orders.run.call_frame import Frame
+
+Value = Callable[[Frame], Any]
+
+
+@dataclass(frozen=True, slots=True)
+class Place:
+    """Each of `steps` is an index, with its default if it is a call of `setdefault`."""
+
+    name: str
+    variable: Value
+    guards: Sequence[Guard]
+    steps: tuple[tuple[Value, Value | None], ...] = ()
+
+    def keys(self, frame: Frame) -> list[Any]:
+        keys: list[Any] = []
+        for index, default in self.steps:
+            key = index(frame)
+            if default:
+                arguments = [key, default(frame)]
+                self.write(
+                    frame, keys, frame.made(call_method(self.read(frame, keys), "setdefault", arguments)[0])
+                )
+            keys.append(key)
+        return keys
+
+    def read(self, frame: Frame, keys: Sequence[Any]) -> Any:
+        value = self.variable(frame)
+        for key in keys:
+            value = value[key]
+        return value
+
+    def write(self, frame: Frame, keys: Sequence[Any], value: Any) -> None:
+        for depth, other, message in self.guards:
+            if depth <= len(keys) and type(old := self.read(frame, keys[:depth])) in COLLECTIONS:
+                frame.scan(held := frame.names.get(other))
+                if not other or _occurrences(old, held) > (other == self.name):
+                    raise frame.error(message)
+        for depth in reversed(range(len(keys))):
+            value = frame.made(with_item(self.read(frame, keys[:depth]), keys[depth], value))
+        frame.names[self.name] = frame.assigned[self.name] = value
+
+
+def _occurrences(part: Any, whole: Any) -> int:
+    items = whole.values() if isinstance(whole, dict) else whole if isinstance(whole, tuple) else ()
+    return 1 if part == whole else sum(_occurrences(part, each) for each in items)

@@ -1,0 +1,144 @@
+"""One run of a piece of code: its names, what it has done, and the work that it may still do.
+
+Each statement and each part of an expression costs one operation. Making, sorting or sending a value also costs
+its size. Comparing or scanning one costs a fraction of that, because Python does it natively.
+"""
+
+import ast
+import re
+from collections.abc import Mapping
+from typing import Any, Final, NamedTuple
+
+from engine.standing_orders.library import OPERATORS, Misuse, frozen
+from engine.standing_orders.parse.syntax import MAX_NUMBER, MAX_SIZE, Code, CodeError
+from engine.standing_orders.values import FrozenDict, brief, items_of, set_depth, size_of
+
+MAX_WORK: Final = 20_000
+"""The most operations in one run of a piece of code."""
+MAX_SET_DEPTH: Final = 8
+"""How deeply sets may be nested. If their hashes collide, comparing them takes time exponential in this."""
+
+_SCANS_PER_OPERATION: Final = 8
+_TYPE_NAMES: Final = {
+    "frozenset": "set", "tuple": "list", "FrozenDict.__init__": "dict", "FrozenDict": "dict",
+    "'NoneType'": "None", "<lambda>()": "the function",
+}  # fmt: skip
+_REMEDIES: Final = {
+    "there is no key": "test with “in” first",
+    "'list' and 'set'|'set' and 'list'": "turn the list into a set, with set(…)",
+    r"for \+: '(set|dict)'": "join them with |",
+    "'set' and '(int|str|bool)'": "put the item in braces, as in {sender}",
+    "can only concatenate list": "add a list, as in [item]",
+    "'set' object is not subscriptable": "write sorted(…) before the index",
+    "'(int|bool)' object is not iterable": "give a list or a set, or range(n) to count",
+    "empty": "test first that it has an item",
+    "index out of range": "test its len(…) first",
+    "names cannot take": "give one name for each value",
+    "None": "test for None first, or start with another value",
+}
+
+
+class Meter:
+    """Counts operations, over all the runs of code that share it."""
+
+    def __init__(self, limit: int = MAX_WORK) -> None:
+        self.limit, self.used = limit, 0
+
+
+class Statement(NamedTuple):
+    """A statement that has run. It either assigns to variables, or gives one command, or does neither."""
+
+    line: int
+    assigned: Mapping[str, Any]
+    command: str = ""
+    arguments: tuple[Any, ...] = ()
+
+
+class Stop(Exception):
+    """Raised by `stop()`."""
+
+
+class Frame:
+    """As a context, it charges the meter, and turns Python's errors into a `CodeError`."""
+
+    __slots__ = ("_allowed", "_meter", "assigned", "bound", "code", "left", "line", "log", "names", "result")
+
+    def __init__(self, code: Code, names: Any, meter: Meter | None) -> None:
+        self.code, self.names, self._meter, self.line = code, names, meter or Meter(), 1
+        self._allowed = self.left = min(MAX_WORK, self._meter.limit - self._meter.used)
+        self.bound: dict[object, Any] = {}
+        """The variables of comprehensions and lambdas."""
+        self.assigned: dict[str, Any] = {}
+        """What the current statement has assigned so far."""
+        self.log: list[Statement] = []
+        self.result: Any = None
+        """The value of the last `return`."""
+
+    def __enter__(self) -> "Frame":
+        return self
+
+    def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> None:
+        self._meter.used += self._allowed - self.left
+        if isinstance(error, Misuse):
+            raise self.error(str(error)) from None
+        if isinstance(error, TypeError | ValueError | LookupError | ArithmeticError):
+            cause = _cause(error)
+            remedies = (text for pattern, text in _REMEDIES.items() if re.search(pattern, cause))
+            remedy = next(remedies, "check them first with if")
+            raise self.error(f"this fails for some values ({cause}): {remedy}") from None
+        if error is None:
+            self.charge(0)
+
+    def error(self, message: str) -> CodeError:
+        return CodeError(message, self.line, self.code.origin)
+
+    def note(self, command: str = "", arguments: tuple[Any, ...] = ()) -> None:
+        """Log the end of a statement. A command never shares an entry with an assignment."""
+        if self.assigned or not command:
+            self.log.append(Statement(self.line, self.assigned))
+            self.assigned = {}
+        if command:
+            self.log.append(Statement(self.line, {}, command, arguments))
+
+    def charge(self, operations: int) -> None:
+        self.left -= operations
+        if self.left < 0:
+            raise self.error("this takes too much work: use smaller values, or fewer loops")
+
+    def scan(self, *values: Any) -> None:
+        self.charge(size_of(values) // _SCANS_PER_OPERATION)
+
+    def items(self, value: Any) -> Any:
+        if type(value) is frozenset:
+            self.charge(size_of(value))
+        return items_of(value)
+
+    def made(self, value: Any) -> Any:
+        """Charge for a new value, and refuse it if it is too large."""
+        size, kind = size_of(value), type(value)
+        if kind is int and abs(value) > MAX_NUMBER:
+            raise self.error(f"a number grows beyond {MAX_NUMBER:,}: keep it smaller")
+        if (len(value) if kind is str else size) > MAX_SIZE:
+            raise self.error(f"a value grows beyond {MAX_SIZE} items: keep it smaller")
+        if size > MAX_SET_DEPTH and kind in (frozenset, FrozenDict) and set_depth(value) > MAX_SET_DEPTH:
+            raise self.error(f"sets are nested more than {MAX_SET_DEPTH} deep: join them with | instead")
+        self.charge(size)
+        return value
+
+    def combined(self, left: Any, operator: type[ast.AST], right: Any) -> Any:
+        # Repeating a string or formatting one could fill the memory before its size is checked.
+        if operator in (ast.Mult, ast.Mod) and not (isinstance(left, int) and isinstance(right, int)):
+            items, times = (right, left) if type(right) is tuple else (left, right)
+            if operator is ast.Mod or type(items) is not tuple or type(times) is not int:
+                raise self.error("* and % work only on numbers: join tuples and strings with +")
+            left, right = items, min(times, MAX_SIZE)
+        self.scan(left, right)
+        return self.made(frozen(OPERATORS[operator](left, right)))
+
+
+def _cause(error: Exception) -> str:
+    """Python's message, with the types that the player has written."""
+    text = f"there is no key {brief(error.args[0], True)}" if isinstance(error, KeyError) else str(error)
+    for name, written in _TYPE_NAMES.items():
+        text = text.replace(name, written)
+    return text

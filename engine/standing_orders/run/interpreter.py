@@ -1,0 +1,85 @@
+"""Runs checked code.
+
+Values are immutable and small, and a `Meter` limits the work, so the same code gives the same result
+everywhere, in bounded time and memory.
+"""
+
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
+from weakref import WeakKeyDictionary
+
+from engine.standing_orders.parse.syntax import Code, CodeError, Template
+from engine.standing_orders.run.call_frame import MAX_WORK, Frame, Meter, Statement, Stop
+from engine.standing_orders.run.compiler import body_of, value_of
+from engine.standing_orders.values import Record, items_of, size_of, text_of
+
+__all__ = [
+    "MAX_WORK", "Effects", "Meter", "Outgoing", "Record", "evaluate", "execute", "fill", "items_of", "logged",
+    "text_of",
+]  # fmt: skip
+
+_compiled = WeakKeyDictionary[Code, Callable[[Frame], Any]]()
+
+
+class Outgoing(NamedTuple):
+    """A call of `send`."""
+
+    receivers: tuple[Any, ...]
+    kind: str
+    fields: Mapping[str, Any]
+
+
+@dataclass
+class Effects:
+    """What statements did besides assigning. `timer` is True after a start, and False after a cancellation."""
+
+    sent: list[Outgoing] = field(default_factory=list)
+    timer: bool | None = None
+    stopped: bool = False
+
+
+def evaluate(code: Code, names: Mapping[str, Any], meter: Meter | None = None) -> Any:
+    """The value of an expression. Raises `CodeError`."""
+    with Frame(code, names, meter) as frame:
+        return (_compiled.get(code) or _compiled.setdefault(code, value_of(code.body[0])))(frame)
+
+
+def logged(code: Code, names: dict[str, Any], meter: Meter | None) -> tuple[list[Statement], CodeError | None]:
+    """Run statements, which assign to `names`. Returns those that ran, and any error that ended them."""
+    frame = Frame(code, names, meter)
+    try:
+        with suppress(Stop), frame:
+            (_compiled.get(code) or _compiled.setdefault(code, body_of(code.body)))(frame)
+    except CodeError as error:
+        return frame.log, error
+    return frame.log, None
+
+
+def execute(code: Code, names: dict[str, Any], meter: Meter | None = None) -> Effects:
+    """Run a card's statements, which assign to `names`. Raises `CodeError`."""
+    (log, error), effects = logged(code, names, meter), Effects()
+    if error:
+        raise error
+    for _, _, command, arguments in log:
+        if command == "send":
+            effects.sent.append(Outgoing(*arguments))
+        elif command == "stop":
+            effects.stopped = True
+        elif command:
+            effects.timer = command == "start_timer"
+    return effects
+
+
+def fill(template: Template, names: Mapping[str, Any], meter: Meter | None = None) -> str:
+    """A text with the values of its expressions. Raises `CodeError`."""
+    meter = meter or Meter()
+    return "".join(part if isinstance(part, str) else _printed(part, names, meter) for part in template)
+
+
+def _printed(code: Code, names: Mapping[str, Any], meter: Meter) -> str:
+    value = evaluate(code, names, meter)
+    with Frame(code, names, meter) as frame:
+        frame.charge(size_of(value))
+    return text_of(value)

@@ -1,0 +1,189 @@
+"""Shortens a failing list of acts, and turns it into a run of the `World`."""
+
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterator, Sequence
+from itertools import chain, combinations, product
+from typing import Final
+
+from engine.standing_orders.search.asynchronous.progress import Outcome, Progress
+from engine.standing_orders.search.asynchronous.steps import DEATH, Act, Event, Locals, Steps, replaced
+from engine.standing_orders.setup import TIMER
+from engine.standing_orders.world.state import Move, State
+from engine.standing_orders.world.trace import Trace, play
+from engine.standing_orders.world.transitions import World
+
+MAX_WORK: Final = 300_000
+"""The most acts to perform while shrinking a run."""
+MAX_RENUMBERED: Final = 20_000
+"""The most acts to renumber. They lead to new states, so the code must run for each."""
+
+
+def performed(steps: Steps, acts: Sequence[Act]) -> tuple[list[Act], Locals]:
+    """Those of the acts that are possible in turn, up to the first violation, and the state after them."""
+    locals, road, done = steps.initial, 0, []
+    for act in acts:
+        process, event, crash = act
+        if steps.violation(locals):
+            break
+        if steps.urgent(locals) in (None, process) and event in steps.events(locals[process], road):
+            if crash is not None:  # Without the acts before it, its block may stop sooner.
+                cause = process, steps.locals[locals[process]].variables, event, 0
+                act = act._replace(crash=min(crash, steps.world.line_count(cause)))
+            step = steps.step(locals[process], event, act.crash)
+            locals, road = replaced(locals, process, step.after), road | step.bits
+            done.append(act)
+    return done, locals
+
+
+def shrunk(
+    steps: Steps, acts: Sequence[Act], fails: Callable[[Locals], object], limit: int = 0
+) -> tuple[list[Act], Locals]:
+    """A failing run in which each act and crash is needed (delta debugging), unless that takes long."""
+    acts, locals = performed(steps, acts)
+    size, work = max(1, len(acts) // 2), 0
+    while size:
+        before = len(acts)
+        for start in reversed(range(0, len(acts), size)):
+            if (work := work + len(acts)) > (limit or MAX_WORK):
+                return acts, locals
+            fewer, end = performed(steps, acts[:start] + acts[start + size :])
+            if len(fewer) < len(acts) and fails(end):
+                acts, locals = fewer, end
+        for at in [at for at, act in enumerate(acts) if act.crash is not None and size == 1][::-1]:
+            calmer, end = performed(steps, [*acts[:at], acts[at]._replace(crash=None), *acts[at + 1 :]])
+            if len(calmer) > at and fails(end):
+                acts, locals = calmer, end
+        size = size // 2 or int(len(acts) < before)
+    return acts, locals
+
+
+def with_fewer_timeouts(steps: Steps, acts: list[Act], fails: Callable[[Locals], object]) -> list[Act]:
+    """Leaving out a timeout renumbers the later ballots. Each letter is replaced by the one in its place."""
+    work = 0
+    while True:
+        for left_out in _timeouts_to_leave_out(acts):
+            if (work := work + len(acts)) > MAX_RENUMBERED:
+                return acts
+            fewer, end = performed(steps, _renumbered(steps, acts, left_out))
+            if fails(end):
+                acts = fewer
+                break
+        else:
+            return acts
+
+
+def _timeouts_to_leave_out(acts: Sequence[Act]) -> Iterator[list[int]]:
+    """Many before few. Rivals may have to lose equally many, so that their ballots stay in the same order."""
+    timeouts = defaultdict[int, list[int]](list)
+    for at, act in enumerate(acts):
+        timeouts[act.process] += [at] * (act.event == TIMER)
+    size = max(map(len, timeouts.values()), default=0)
+    while size:
+        chunks = [[own[at : at + size] for at in range(0, len(own), size)] for own in timeouts.values()]
+        yield from chain(*chunks)
+        yield from (one + other for pair in combinations(chunks, 2) for one, other in product(*pair))
+        size //= 2
+
+
+def _renumbered(steps: Steps, acts: Sequence[Act], left_out: Collection[int]) -> list[Act]:
+    old, new, renamed, kept = list(steps.initial), list(steps.initial), dict[Event, Event](), []
+    for at, (process, event, crash) in enumerate(acts):
+        _, old[process], before, _ = steps.step(old[process], event, crash)
+        if at not in left_out:
+            act, new[process], after, _ = steps.step(new[process], renamed.get(event, event), crash)
+            pairs = zip(before, after, strict=False)
+            renamed.update((a, b) for a, b in pairs if steps.receivers[a] == steps.receivers[b])
+            kept.append(act)
+    return kept
+
+
+def unsafe_run(steps: Steps, acts: Sequence[Act]) -> Trace:
+    """The run for acts that break a "never" goal."""
+    return play(steps.world, Replay(steps.world).moves_for(shrunk(steps, acts, steps.violation)[0]))
+
+
+def unfinished_run(steps: Steps, progress: Progress, acts: Sequence[Act]) -> Trace:
+    """The run for acts after which a calm run fails."""
+
+    def fails(locals: Locals) -> bool:
+        found = steps.urgent(locals) is None and progress.failure(locals)
+        return bool(found and found[1] is Outcome.FAILS)
+
+    acts, locals = shrunk(steps, acts, fails)
+    found, replay, calm = progress.failure(locals), Replay(world := steps.world), list[Act]()
+    assert found is not None
+    progress.outcome(locals, found[0], calm)
+    replay.moves_for(acts)
+    replay.lose_the_rest()
+    if not found[0] and (trace := play(world, replay.moves)).failure:
+        return trace
+    if (trace := play(world, replay.moves_for(calm))).failure:
+        return trace
+    # The timers have come round in another order, which escapes. The enemy can keep to its own for ever.
+    undone = next(filter(None, map(world.unmet, reversed(replay.states))))
+    return Trace(world, tuple(replay.moves), tuple(replay.states), "loop", undone)
+
+
+class Replay:
+    """Makes the moves for acts. Only each process's own order matters, so few letters need a delay."""
+
+    def __init__(self, world: World) -> None:
+        self._world, self.moves, self.states = world, list[Move](), [world.initial()]
+        self._left: list[Act] = []
+
+    @property
+    def _now(self) -> State:
+        return self.states[-1]
+
+    def _make(self, move: Move) -> None:
+        self.moves.append(move)
+        self.states.append(self._world.after(self._now, move))
+
+    def moves_for(self, acts: Sequence[Act]) -> list[Move]:
+        self._left = list(acts)
+        while self._left:
+            due = list({act.process: act for act in reversed(self._left)}.values())
+            if self._now.agenda:
+                self._perform(next(act for act in due if act[:2] == self._now.agenda[0]), Move("event"))
+            elif self._now.road:
+                self._use_road(due)
+            elif (act := self._left[0]).event == TIMER:
+                self._perform(act, Move("timeout", act.process))
+            else:
+                self._perform(act, Move("release", self._now.held.index(act.event)))
+        return self.moves
+
+    def _perform(self, act: Act, move: Move) -> None:
+        self._left.remove(act)
+        self._make(move._replace(crash=act.crash))
+
+    def _use_road(self, due: Sequence[Act]) -> None:
+        """Capture the first letter if no act needs it. Else deliver the first that is due, or hold one back."""
+        road, wanted = self._now.road, {act.event: act for act in due}
+        at = next((at for at, letter in enumerate(road) if letter in wanted), 0)
+        if self._shortage(road[0]) < 0:
+            self._make(Move("capture"))
+        elif self._shortage(road[at]) > 0:
+            self._make(Move("copy", at))
+        elif road[at] in wanted:
+            self._perform(wanted[road[at]], Move("deliver", at))
+        else:
+            self._make(Move("hold"))
+
+    def _shortage(self, letter: int) -> int:
+        """How many more copies of a letter the remaining acts need than there are."""
+        return sum(act.event == letter for act in self._left) - (*self._now.road, *self._now.held).count(letter)
+
+    def continue_calmly(self, acts: Sequence[Act]) -> None:
+        """After `lose_the_rest`, make the moves for the acts of a calm run, up to any violation."""
+        for process, event, crash in acts:
+            if self._world.violation(self._now):
+                return
+            if isinstance(event, int):
+                self._make(Move("deliver", 0, crash))
+            else:
+                self._make(Move("kill" if event == DEATH else "timeout", process, crash))
+
+    def lose_the_rest(self) -> None:
+        while self._now.road:
+            self._make(Move("capture"))

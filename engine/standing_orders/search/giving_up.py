@@ -1,0 +1,24 @@
+"""Tells when a search cannot end, and why."""
+
+from collections import defaultdict
+
+from engine.standing_orders.world.transitions import World
+
+
+def is_exhausted(world: World) -> bool:
+    """Whether the interpreter is near its limit on work, where it would blame whichever line runs next."""
+    return world.machine.meter.used > 0.9 * world.machine.meter.limit
+
+
+def largest_variable(world: World) -> str:
+    """Names the variable that has had the most values; "" if none has changed."""
+    values = defaultdict[tuple[int, str], set[object]](set)
+    for process, number in world.met:
+        names = world.setup.roles[world.machine.role_ids[process]].variables
+        for name, value in zip(names, world.values_of(number), strict=True):
+            values[process, name].add(value)
+    if not values:
+        return ""
+    process, name = max(sorted(values), key=lambda each: len(values[each]))
+    count = len(values[process, name])
+    return f"{world.machine.names[process]}'s “{name}” took {count:,} different values" * (count > 1)

@@ -1,0 +1,124 @@
+"""Finds the letters that a traitor can send against a typed protocol, as `FORGERY_DETAILS` describes them.
+
+At its limits it finds too few. That never grants a win, because `typed_search` checks `is_complete`.
+"""
+
+import ast
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
+from itertools import chain, count, islice, product
+from typing import Any, Final, NamedTuple
+
+from engine.events import Send
+from engine.standing_orders.parse.program import Program
+from engine.standing_orders.run.machine import Variables
+from engine.standing_orders.run.typed_machine import TypedMachine
+from engine.standing_orders.setup import DAWN, START, Block, Letter, Orders, Setup
+from engine.standing_orders.values import items_of
+
+FORGERY_RULE: Final = "Each is a letter with values from the code, None, or a nonsense word."
+FORGERY_DETAILS: Final = (
+    "A lie can be a letter of any kind. For each value in it, the enemy tries whatever your code could send "
+    "there, None, and a nonsense word. Where you send a name, a truth value or a round's number, it tries the "
+    "others too, and it tries them all in a letter that nobody sends. It also tries the quoted words in the "
+    "code of each role that reads letters, and the numbers that this code compares with anything but a count "
+    "or the round. It varies the items of a list, set or dictionary in the same way. It tries no other "
+    "values."
+)
+MAX_LETTERS: Final = 400
+MAX_STATES: Final = 12
+"""The most different letters, and the most states of each process in which they are tried."""
+
+_TRUSTED: Final = frozenset(("round", "len", "count", "sum"))
+"""A comparison that uses one of these is about a number that no traitor writes."""
+
+
+def situations(program: Program, setups: tuple[Setup, ...]) -> list[Setup]:
+    """The setups of a weather, with a program and the lies that it can be told."""
+    found = list(map(program.within, setups))
+    forged = possible_letters(found, program.orders) if any(each.enemy.traitors for each in found) else ()
+    return [replace(each, forged=forged) for each in found]
+
+
+def possible_letters(setups: Sequence[Setup], orders: Orders) -> tuple[Letter, ...]:
+    """Those without odd values come first. Raises `CodeError`."""
+    machines = [TypedMachine(setup, orders) for setup in setups]
+    # A process knows its inputs only through its first variables.
+    starts = {(p, each.begin(p)): each for each in machines for p in range(each.processes)}
+    setup, sent, letters = setups[0], set[Letter](), dict[Letter, None]()
+    families = tuple(setup.cast), (False, True), range(setup.rounds + 1)
+    for mixer in (_Mixer(), _Mixer(_odd_values(setup), families)):
+        known = -1
+        while known < (known := len(letters)) < MAX_LETTERS:
+            sent.update(*(_sent(machine, p, first, letters) for (p, first), machine in starts.items()))
+            for kind, fields in setup.letters.items():
+                rows = mixer.rows([each.values for each in sent if each.kind == kind], len(fields))
+                letters |= dict.fromkeys(Letter(kind, row) for row in rows)
+    return tuple(letters)[:MAX_LETTERS]
+
+
+def is_complete(forged: Collection[Letter], sent: Iterable[Letter]) -> bool:
+    """Whether the traitor has had every lie, if these are all the letters that loyal processes have sent."""
+    return len(forged) < MAX_LETTERS and set(sent) <= set(forged)
+
+
+def _odd_values(setup: Setup) -> tuple[Any, ...]:
+    """A word that the code does not know, None, and each literal that a reader of letters looks for."""
+    readers = [
+        id_ for id_ in setup.roles if any(str(Block(id_, kind)) in setup.cards for kind in setup.letters)
+    ]
+    blocks = (Block(id_, event) for id_ in readers for event in (START, DAWN, *setup.letters))
+    codes = [code for block in blocks for code in setup.cards.get(str(block), ())]
+    for role in (setup.roles[id_] for id_ in readers):
+        codes += (code for name, code in role.variables.items() if name not in role.knows)
+    nodes = [node for code in codes for node in code.nodes]
+    literals = {each.value for each in nodes if isinstance(each, ast.Constant)}
+    nonsense = next(word for n in count() if (word := f"banana{n or ''}") not in literals)
+    wanted: set[object] = {each for each in literals if isinstance(each, str) and each not in setup.letters}
+    for parts in (list(ast.walk(each)) for each in nodes if isinstance(each, ast.Compare)):
+        if _TRUSTED.isdisjoint(getattr(each, "id", getattr(each, "attr", "")) for each in parts):
+            wanted.update(each.value for each in parts if isinstance(each, ast.Constant))
+    return nonsense, *items_of(frozenset({None, *wanted}))
+
+
+class _Mixer(NamedTuple):
+    """`odd` values are tried everywhere. `families` are tried where a member, or nothing, is sent."""
+
+    odd: Sequence[Any] = ()
+    families: Sequence[Sequence[Any]] = ()
+
+    def rows(self, rows: Sequence[tuple[Any, ...]], length: int) -> Iterator[tuple[Any, ...]]:
+        """Each combination of values for the columns of these rows."""
+        columns = (items_of(frozenset(row[at] for row in rows)) for at in range(length))
+        return islice(product(*(dict.fromkeys(self._values(each)) for each in columns)), MAX_LETTERS)
+
+    def _values(self, sent: Sequence[Any]) -> Iterator[Any]:
+        yield from (*sent, *self.odd)
+        for family in self.families:
+            if not sent or any(type(each) is type(family[0]) and each in family for each in sent):
+                yield from family
+        shapes: dict[tuple[type, int], list[tuple[Any, ...]]] = {}
+        for each in (each for each in sent if isinstance(each, tuple | frozenset | dict)):
+            items = tuple(chain(*each.items())) if isinstance(each, dict) else items_of(each)
+            shapes.setdefault((type(each), len(items)), []).append(items)
+        for (kind, length), rows in shapes.items():
+            for row in self.rows(rows, length):
+                yield kind(zip(row[::2], row[1::2], strict=True) if issubclass(kind, dict) else row)
+
+
+def _sent(machine: TypedMachine, process: int, first: Variables, letters: Iterable[Letter]) -> Iterator[Letter]:
+    """What a process sends if it is given these letters, by anybody, while an answer can still arrive."""
+    role = machine.role_ids[process]
+    arrivals = [
+        (letter.kind, {**machine.fields_of(sender, letter), "round": round_})
+        for round_, sender, letter in product(range(1, machine.rounds), range(machine.processes), letters)
+        if machine.orders[Block(role, letter.kind)]
+    ]
+    results = list(machine.run_block(process, first, START, {"round": 1}))
+    states = [results[-1].variables if results else first]
+    for state in states:
+        for kind, given in arrivals:
+            results += (lines := machine.run_block(process, state, kind, given))
+            if lines and len(states) < MAX_STATES and lines[-1].variables not in states:
+                states.append(lines[-1].variables)
+    return (each.payload for line in results for each in line.commands if isinstance(each, Send))

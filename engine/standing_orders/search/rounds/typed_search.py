@@ -1,0 +1,194 @@
+"""Searches every run of a typed protocol in rounds, with any number of lies.
+
+What a process sends in a round arrives in the next, so each process is explored alone, and only the results are
+combined. Goals are read only at dawn.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import cache
+from itertools import chain, islice, product, takewhile
+from typing import Final, NamedTuple
+
+from engine.oracle.question import SearchLimits
+from engine.standing_orders.search.asynchronous.card_search import LimitError
+from engine.standing_orders.search.giving_up import is_exhausted, largest_variable
+from engine.standing_orders.search.rounds.forgery import is_complete
+from engine.standing_orders.search.verdicts import Verdict, gc_paused
+from engine.standing_orders.setup import DAWN, START, Letter, Orders, Setup
+from engine.standing_orders.world.replay import carried_out
+from engine.standing_orders.world.state import Kind, Move, State
+from engine.standing_orders.world.trace import Trace, play
+from engine.standing_orders.world.transitions import World
+
+BUDGETS: Final = (0, 1, 2, 4, 8, 16, 32)
+"""How many lies each process is told in each round. The search goes on until a further lie changes nothing."""
+
+_BELL: Final = Move("bell")
+_LIE: Final = 10_000
+_LIES_PER_STATE: Final = 16
+"""Trying so many lies counts as one state in the limits."""
+
+Letters = tuple[int, ...]
+"""Numbers of envelopes, sorted."""
+
+
+class _Way(NamedTuple):
+    """The plan for one process. Each lie adds to the `cost`, and an odd or late one adds a little more."""
+
+    cost: int = 0
+    plan: tuple[Move, ...] = ()
+
+
+_Ways = tuple[tuple[int, _Way], ...]
+"""States of a process, each with a way to it. The cheapest come first."""
+_Reached = tuple[tuple[int, Letters], _Way]
+_Layer = dict[tuple[int, Letters], _Way]
+"""States within a round, each with the letters sent so far."""
+
+
+@gc_paused()
+def verdict_in_rounds(setups: Sequence[Setup], orders: Orders, limits: SearchLimits) -> Verdict:
+    """Undecided if the lies lead to ever more states, or to letters that are not among the `forged` ones.
+
+    A process that relays every lie can send any number of letters. So the first search does not count equal
+    letters, and lets each arrive any number of times. That can only prove; an attack needs the exact search.
+    """
+    worlds, states, grew = [World(setup, orders) for setup in setups], 0, ""
+
+    def spend(count: int) -> None:
+        nonlocal states
+        for _ in range(count):
+            if limits.should_stop((states := states + 1) - earlier):
+                raise LimitError
+
+    for exact in (False, True):
+        searches, earlier = [_Search(world, exact, spend) for world in worlds], states
+        try:
+            failure = _failure(searches, simplest=exact)
+        except LimitError:
+            grew = largest_variable(max(worlds, key=lambda each: len(each.met)))
+            continue
+        if failure and exact:
+            attack = _replayed(*failure)
+            return Verdict(False, states, attack) if attack.failure else Verdict(None, states)
+        if not failure:
+            sent = (letter for each in searches if each.world.traitors for letter in each.letters)
+            if is_complete(setups[0].forged, sent):
+                return Verdict(True, states)
+            return Verdict(None, states, grew="a traitor has too many different letters to choose from")
+    return Verdict(None, states, grew=grew)
+
+
+def _failure(searches: "Sequence[_Search]", simplest: bool) -> tuple[World, Sequence[_Way]] | None:
+    """Raises `LimitError`."""
+    for budget in BUDGETS:
+        failures = ((each.world, ways) for each in searches for ways in each.failures(budget))
+        wanted = islice(failures, None if simplest else 1)
+        if failure := min(wanted, key=lambda each: sum(way.cost for way in each[1]), default=None):
+            return failure
+        if not (searches := [each for each in searches if each.is_cut]):
+            return None
+    raise LimitError
+
+
+def _replayed(world: World, ways: Sequence[_Way]) -> Trace:
+    plan, own = [Move("event")] * len(world.initial().agenda), [iter(way.plan) for way in ways]
+    for _ in range(world.setup.rounds):
+        plan += (*(move for moves in own for move in takewhile(_BELL.__ne__, moves)), _BELL)
+    return play(world, carried_out(world, plan))
+
+
+class _Search:
+    """One choice of traitors and inputs.
+
+    Attributes:
+        letters: all that loyal processes have sent to each other.
+        is_cut: whether the budget has kept the last search from a state.
+    """
+
+    def __init__(self, world: World, exact: bool, spend: Callable[[int], None]) -> None:
+        self.world, self._exact, self._spend = world, exact, spend
+        self.letters, self.is_cut = set[Letter](), False
+        self._step = cache(self._step_of)
+        start = world.initial()
+        self._loyal = [p for p in range(len(start.locals)) if p not in (*world.traitors, *start.down)]
+        while start.agenda:
+            process, event = start.agenda[0]
+            self._step(process, start.locals[process], event, start.round)
+            start = world.after(start, Move("event"))
+        self._start, self._lies = start, {p: self._for(p, world.lies(start)) for p in self._loyal}
+
+    def _step_of(self, process: int, local: int, event: int | str, round_: int) -> tuple[int, Letters]:
+        """Answers to the letters of the last round never arrive."""
+        world, cause = self.world, (process, local, event, round_)
+        if is_exhausted(world):
+            raise LimitError
+        after, sent, _, _ = world.effects(cause, None)
+        if event != START and round_ == world.setup.rounds:
+            return after, ()
+        self.letters.update(world.envelope(each).letter for each in sent)
+        return after, sent
+
+    def _sorted(self, letters: Letters) -> Letters:
+        return tuple(sorted(letters if self._exact else set(letters)))
+
+    def _for(self, process: int, letters: Letters) -> Letters:
+        return tuple(each for each in letters if self.world.envelope(each).receiver == process)
+
+    def failures(self, budget: int) -> Iterator[Sequence[_Way]]:
+        """For each end that breaks a goal, the way of each loyal process."""
+        world, start, ends_of, self.is_cut = self.world, self._start, cache(self._ends_of), False
+        self._budget, self._reached = budget, cache(self._reached_by)
+
+        def onward(ways: Sequence[_Ways], road: Letters, round_: int) -> Iterator[Sequence[_Way]]:
+            """Once it is fixed what each process sends, each can be in any of its states."""
+            if len(road) > world.setup.road:
+                raise LimitError
+            if round_ <= world.setup.rounds:
+                own = zip(self._loyal, ways, strict=True)
+                groups = (ends_of(p, starts, self._for(p, road), round_).items() for p, starts in own)
+                for choice in product(*groups):
+                    self._spend(1)
+                    sent = self._sorted(tuple(chain.from_iterable(letters for letters, _ in choice)))
+                    yield from onward([ends for _, ends in choice], sent, round_ + 1)
+                return
+            for ends in product(*ways):
+                after = {p: local for p, (local, _) in zip(self._loyal, ends, strict=True)}
+                end = State(tuple(after.get(p, own) for p, own in enumerate(start.locals)), down=start.down)
+                if world.violation(end) or world.unmet(end):
+                    yield [way for _, way in ends]
+
+        return onward([((start.locals[p], _Way()),) for p in self._loyal], self._sorted(start.road), 1)
+
+    def _ends_of(self, process: int, starts: _Ways, inbox: Letters, round_: int) -> dict[Letters, _Ways]:
+        """How a process can end a round, by the letters that it has sent. The last round ends with dawn."""
+        reached = (each for layer in self._reached(process, starts, inbox, round_) for each in layer.items())
+        ends: dict[Letters, dict[int, _Way]] = {}
+        for (after, sent), (cost, plan) in sorted(reached, key=lambda each: each[1].cost):
+            if round_ == self.world.setup.rounds:
+                after = self.world.visible_part(process, self._step(process, after, DAWN, round_)[0])
+            ends.setdefault(sent, {}).setdefault(after, _Way(cost, (*plan, _BELL)))
+        return {sent: tuple(ways.items()) for sent, ways in ends.items()}
+
+    def _reached_by(self, process: int, starts: _Ways, read: Letters, round_: int) -> list[_Layer]:
+        """Where these letters lead, in any order and mixed with lies. Each layer takes one lie more."""
+        lies, seen = self._lies[process] + read * (not self._exact), set[tuple[int, Letters]]()
+
+        def following(layer: _Layer, kind: Kind, letter: int, price: int) -> Iterator[_Reached]:
+            for (here, sent), (cost, plan) in layer.items():
+                after, more = self._step(process, here, letter, round_)
+                if (key := (after, self._sorted(sent + more) if more else sent)) not in seen:
+                    yield key, _Way(cost + price, (*plan, Move(kind, letter)))
+
+        fewer = {letter: read[:at] + read[at + 1 :] for at, letter in enumerate(read)}
+        before = {letter: self._reached(process, starts, rest, round_) for letter, rest in fewer.items()}
+        found: Iterable[_Reached] = () if read else (((local, ()), way) for local, way in starts)
+        layers: list[_Layer] = []
+        for told in range(self._budget + 1):
+            delivered = (following(own[told], "deliver", letter, 0) for letter, own in before.items())
+            layers.append(layer := dict(sorted(chain(found, *delivered), key=lambda each: -each[1].cost)))
+            seen.update(layer)
+            self._spend(len(layer) * (1 + len(lies) // _LIES_PER_STATE))
+            found = chain(*[following(layer, "lie", lie, _LIE + at + round_) for at, lie in enumerate(lies)])
+        self.is_cut = self.is_cut or any(found)
+        return layers

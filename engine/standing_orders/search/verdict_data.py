@@ -1,0 +1,70 @@
+"""Converts a verdict to plain data and back, so that it can be saved or sent to another process."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any, get_args
+
+from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search.verdicts import Verdict
+from engine.standing_orders.setup import Narrow, Orders, Setup
+from engine.standing_orders.world.state import Failure, Move
+from engine.standing_orders.world.trace import IDLE, Ending, Trace
+from engine.standing_orders.world.transitions import World
+
+
+def to_data(verdict: Verdict, setups: Sequence[Setup]) -> dict[str, Any]:
+    """A verdict on these setups, as data that JSON can hold."""
+    data: dict[str, Any] = {"holds": verdict.holds, "states": verdict.states, "grew": verdict.grew}
+    if error := verdict.error:
+        data["error"] = [str(error), error.line, error.origin]
+    if attack := verdict.attack:
+        whole = attack.world.whole or attack.world
+        data["attack"] = {
+            "world": _worlds(setups).index((whole.setup, whole.focus)),
+            "narrow": attack.world is not whole,
+            "moves": [move.label for move in attack.moves],
+            "ending": attack.ending,
+            "failure": attack.failure and _name(attack.failure),
+        }
+    return data
+
+
+def from_data(data: Any, setups: Sequence[Setup], orders: Orders) -> Verdict | None:
+    """The verdict, with its attack replayed. None if the data is damaged, or the attack does not work."""
+    try:
+        holds, states, grew = data["holds"], int(data["states"]), str(data["grew"])
+        if holds is False:
+            return Verdict(False, states, _replayed(data["attack"], setups, orders), grew=grew)
+        if holds is None and "error" in data:
+            message, line, origin = data["error"]
+            return Verdict(None, states, error=CodeError(message, int(line), tuple(origin)), grew=grew)
+        return Verdict(holds, states, grew=grew) if holds is True or holds is None else None
+    except (LookupError, TypeError, ValueError, OverflowError, CodeError):
+        return None
+
+
+def _worlds(setups: Sequence[Setup]) -> list[tuple[Setup, Narrow | None]]:
+    """The setup and the focus of each world that a verdict may search."""
+    both = (each for setup in setups for each in (setup, setup.keeping_ignored))
+    return [(setup, focus) for setup in both for focus in (setup.searched, *setup.narrow)]
+
+
+def _name(failure: Failure) -> str:
+    """A process is named without its variables: those that no goal reads depend on the order of the search."""
+    return repr((failure.goal, getattr(failure.item, "name", failure.item)))
+
+
+def _replayed(attack: Mapping[str, Any], setups: Sequence[Setup], orders: Orders) -> Trace:
+    """`trace.play` would not do: it continues after the last move, so it would extend a loop or leave it."""
+    setup, focus = _worlds(setups)[attack["world"]]
+    whole = World(setup, orders, focus)
+    world = whole.narrow if attack["narrow"] else whole
+    states, moves = [world.initial()], list[Move]()
+    for label in attack["moves"]:
+        moves.append({move.label: move for move in world.moves(states[-1])}[label])
+        states.append(world.after(states[-1], moves[-1]))
+    unmet = list(filter(None, map(world.unmet, states)))
+    failures = (world.violation(states[-1]), *unmet, *(Failure(IDLE, each.item) for each in unmet))
+    failure = {_name(each): each for each in failures if each}[attack["failure"]]
+    if attack["ending"] not in get_args(Ending):
+        raise ValueError("unknown ending")
+    return Trace(world, tuple(moves), tuple(states), attack["ending"], failure)

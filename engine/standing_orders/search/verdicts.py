@@ -1,0 +1,101 @@
+"""Decides whether standing orders hold in every run."""
+
+import gc
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from itertools import chain
+from typing import Final
+
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search.asynchronous.card_search import AsynchronousSearch
+from engine.standing_orders.search.random_runs import random_attack
+from engine.standing_orders.search.rounds.tallies import TallySearch, only_tallies
+from engine.standing_orders.search.simplest_attack import SimplestSearch
+from engine.standing_orders.setup import Orders, Setup
+from engine.standing_orders.world.replay import lifted
+from engine.standing_orders.world.trace import Trace
+from engine.standing_orders.world.transitions import World
+
+STATE_FACTOR: Final = 5
+"""These states are smaller and quicker than those of the other searches, so a limit allows more of them."""
+
+
+@dataclass(frozen=True)
+class Verdict:
+    """`holds` is None if the search was stopped, reached its limit, or met an `error` in the level's code.
+
+    `grew` says what kept a search from ending, if that is known.
+    """
+
+    holds: bool | None
+    states: int
+    attack: Trace | None = None
+    error: CodeError | None = None
+    grew: str = ""
+
+
+@contextmanager
+def gc_paused() -> Iterator[None]:
+    """A search makes many tuples and no garbage. Collections would take about half of its time."""
+    enabled = gc.isenabled()
+    gc.disable()
+    try:
+        yield
+    finally:
+        if enabled:
+            gc.enable()
+
+
+@gc_paused()
+def verdict(setups: Sequence[Setup], orders: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> Verdict:
+    """Whether orders hold in all these setups. The attack is the first that is found, in this order:
+
+    1. Each narrow enemy looks for a simple run.
+    2. Each whole enemy tries every run, or every one within its bounds.
+    3. Those with bounds try long random runs beyond them.
+    """
+    searches = _Searches(orders, replace(limits, states=limits.states * STATE_FACTOR))
+    attacks = chain(
+        (searches.attack(World(setup, orders, narrow)) for setup in setups for narrow in setup.narrow),
+        map(searches.any_attack, setups),
+        (
+            random_attack(World(setup, orders), limits)
+            for setup in setups
+            if setup.searched and not searches.stopped
+        ),
+    )
+    try:
+        attack = next(filter(None, attacks), None)
+    except CodeError as error:
+        return Verdict(None, searches.states, error=error)
+    if attack:
+        return Verdict(False, searches.states, attack)
+    return Verdict(None if searches.stopped or limits.stopped else True, searches.states, grew=searches.grew)
+
+
+class _Searches:
+    """Adds up the searches for one verdict. They share its limits."""
+
+    def __init__(self, orders: Orders, limits: SearchLimits) -> None:
+        self._orders, self._limits = orders, limits
+        self.states, self.stopped, self.grew = 0, False, ""
+
+    def attack(self, world: World) -> Trace | None:
+        """An attack by the narrow part of a world's enemy, if it has one."""
+        kind = AsynchronousSearch if world.narrow.enemy.asynchronous else SimplestSearch
+        search = (TallySearch if only_tallies(world.narrow) else kind)(world.narrow, self._limits, self.states)
+        try:
+            found = search.run()
+        finally:
+            self.states += search.visited
+        self.stopped, self.grew = self.stopped or search.stopped, self.grew or search.grew
+        return lifted(found, world) if found and world.focus else found
+
+    def any_attack(self, setup: Setup) -> Trace | None:
+        """Ignored letters leave the road. If a process could read them later after all, search again."""
+        found = self.attack(world := World(setup, self._orders, setup.searched))
+        if not found and setup.whole and world.narrow.stopped_ignoring:
+            return self.any_attack(setup.keeping_ignored)
+        return found
