@@ -13,7 +13,8 @@ from engine.standing_orders.parse.syntax import CodeError, Template
 from engine.standing_orders.run.interpreter import fill
 from engine.standing_orders.run.machine import Variables
 from engine.standing_orders.setup import DAWN, RESTART, START, TIMER, Goal, Letter, Orders, Setup
-from engine.standing_orders.world.transitions import JAM, World
+from engine.standing_orders.world.goals import JAM
+from engine.standing_orders.world.transitions import World
 from engine.timing.asynchronous import Asynchronous
 
 BELL: Final = "bell"

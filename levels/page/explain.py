@@ -9,7 +9,7 @@ from engine.standing_orders.run.interpreter import Record, fill
 from engine.standing_orders.search.asynchronous.progress import MAX_TIMEOUTS
 from engine.standing_orders.setup import DAWN, RESTART, START, TIMER, Block
 from engine.standing_orders.values import brief
-from engine.standing_orders.world.transitions import JAM
+from engine.standing_orders.world.goals import JAM
 from levels.format.page.page import Page
 from levels.page.causes import causes
 from levels.page.story import CALM, DEATH, ROUND, Scene, Sent, Story

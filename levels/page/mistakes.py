@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from engine.standing_orders.setup import TIMER
-from engine.standing_orders.world.transitions import JAM
+from engine.standing_orders.world.goals import JAM
 from levels.page.causes import decisions, faults, waiting
 from levels.page.story import DEATH, Story
 

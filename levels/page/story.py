@@ -14,9 +14,9 @@ from engine.standing_orders.parse.program import Program, calls_in
 from engine.standing_orders.run.machine import Variables
 from engine.standing_orders.run.typed_machine import Effect, TypedMachine
 from engine.standing_orders.setup import ERROR, START, Block, Role
+from engine.standing_orders.world.goals import JAM
 from engine.standing_orders.world.state import Envelope, Reaction
 from engine.standing_orders.world.trace import Trace
-from engine.standing_orders.world.transitions import JAM
 
 DEATH: Final = "death"
 ROUND: Final = "round"

@@ -13,8 +13,9 @@ from engine.standing_orders.parse.syntax import Code, CodeError
 from engine.standing_orders.run.interpreter import Meter, Record, evaluate, fill
 from engine.standing_orders.run.machine import machine_of
 from engine.standing_orders.setup import ERROR, Block, Line
+from engine.standing_orders.world.goals import JAM
 from engine.standing_orders.world.trace import IDLE, Trace, play
-from engine.standing_orders.world.transitions import JAM, World
+from engine.standing_orders.world.transitions import World
 from levels.format.orders.night import NEAR_MISS, Diagnosis, Night
 from levels.standing_orders.causes import facts_of
 from levels.standing_orders.journeys import journeys_of, reactions_of

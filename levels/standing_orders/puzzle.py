@@ -7,8 +7,9 @@ from typing import Any, Final
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.search.calm_runs import board_run
 from engine.standing_orders.setup import Orders
+from engine.standing_orders.world.goals import JAM
 from engine.standing_orders.world.trace import IDLE
-from engine.standing_orders.world.transitions import JAM, World
+from engine.standing_orders.world.transitions import World
 from levels.format.level import Level
 from levels.format.orders.night import Night, Par
 from levels.format.orders.reader import INHERITED

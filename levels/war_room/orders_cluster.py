@@ -6,8 +6,8 @@ from engine.cluster.clock import Clock, without_limits
 from engine.owner import Owner
 from engine.standing_orders.live import LiveOrders
 from engine.standing_orders.setup import Orders
+from engine.standing_orders.world.goals import JAM
 from engine.standing_orders.world.trace import Trace
-from engine.standing_orders.world.transitions import JAM
 from levels.format.orders.night import Night
 from levels.session.position import Position
 from levels.session.session import Session

@@ -417,6 +417,7 @@ SPLIT = {
     "engine.standing_orders.search": "engine.standing_orders.search.verdicts "
     "engine.standing_orders.search.simplest_attack",
     "engine.standing_orders.world": "engine.standing_orders.world.transitions "
+    "engine.standing_orders.world.goals engine.standing_orders.world.reactions "
     "engine.standing_orders.world.lies engine.standing_orders.world.state",
     "levels.advice.solver": "levels.stage.solution",
     "levels.certification.certificate": "tui.view.certification",

@@ -5,10 +5,11 @@ from random import Random
 from typing import Final
 
 from engine.oracle.question import SearchLimits
+from engine.standing_orders.world.goals import JAM
 from engine.standing_orders.world.replay import carried_out, planned
 from engine.standing_orders.world.state import ON_ROAD, Move
 from engine.standing_orders.world.trace import Trace, play
-from engine.standing_orders.world.transitions import JAM, World
+from engine.standing_orders.world.transitions import World
 
 RUNS: Final = 16
 TRICKS: Final = 12

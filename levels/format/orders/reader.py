@@ -15,8 +15,9 @@ from engine.standing_orders.parse.syntax import (
     parse_template,
 )
 from engine.standing_orders.setup import EVENTS, SEALS, Block, Enemy, Goal, Line, Orders, Role, Setup
+from engine.standing_orders.world.goals import JAM
 from engine.standing_orders.world.trace import IDLE
-from engine.standing_orders.world.transitions import JAM, World
+from engine.standing_orders.world.transitions import World
 from levels.format.orders.faults import rule_of
 from levels.format.orders.mistakes import known, parsed, refuse
 from levels.format.orders.night import (

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from itertools import chain, islice
 from typing import Final
 
-from engine.standing_orders.world.transitions import JAM
+from engine.standing_orders.world.goals import JAM
 from levels.page.causes import counts, decisions, faults, waiting
 from levels.page.causes.faults import Cause
 from levels.page.story import Scene, Story

@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 from engine.standing_orders.parse.syntax import Code
 from engine.standing_orders.setup import DAWN, RESTART, START, TIMER, Block, Setup
+from engine.standing_orders.world.goals import JAM
 from engine.standing_orders.world.trace import IDLE
-from engine.standing_orders.world.transitions import JAM
 from levels.format.orders.night import NEAR_MISS, Diagnosis, Night
 from levels.io.problems import Problem
 from levels.standing_orders.lint.names import literals

@@ -13,7 +13,8 @@ from engine.standing_orders.search.asynchronous.failing_runs import performed
 from engine.standing_orders.search.asynchronous.safety import ALL, Safety
 from engine.standing_orders.search.asynchronous.steps import Act, Steps
 from engine.standing_orders.setup import Block, Line
-from engine.standing_orders.world.transitions import JAM, World
+from engine.standing_orders.world.goals import JAM
+from engine.standing_orders.world.transitions import World
 from levels.format.load import load, loads
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.text.check import check

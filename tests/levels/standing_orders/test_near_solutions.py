@@ -12,8 +12,9 @@ from engine.oracle.question import SearchLimits
 from engine.standing_orders.search.asynchronous.card_search import AsynchronousSearch
 from engine.standing_orders.search.random_runs import random_attack
 from engine.standing_orders.search.verdicts import verdict
+from engine.standing_orders.world.goals import JAM
 from engine.standing_orders.world.trace import play
-from engine.standing_orders.world.transitions import JAM, World
+from engine.standing_orders.world.transitions import World
 from levels.standing_orders.edits import edits
 from levels.standing_orders.tricks import possible_part
 from tests.levels.standing_orders.equivalence import Trial, promote, sliced

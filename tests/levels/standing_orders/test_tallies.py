@@ -11,7 +11,8 @@ from engine.standing_orders.search.rounds.tallies import TallySearch, only_talli
 from engine.standing_orders.search.simplest_attack import SimplestSearch
 from engine.standing_orders.search.verdicts import verdict
 from engine.standing_orders.setup import Block, Line
-from engine.standing_orders.world.transitions import JAM, World
+from engine.standing_orders.world.goals import JAM
+from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from tests.levels.standing_orders.examples import random_orders

@@ -12,8 +12,9 @@ from engine.standing_orders.search import graph
 from engine.standing_orders.search.random_runs import random_attack
 from engine.standing_orders.search.verdicts import verdict
 from engine.standing_orders.setup import Enemy
+from engine.standing_orders.world.goals import JAM
 from engine.standing_orders.world.trace import IDLE
-from engine.standing_orders.world.transitions import JAM, World
+from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain import explain

@@ -15,8 +15,9 @@ from engine.standing_orders.search.asynchronous.safety import ALL, Reduction, Sa
 from engine.standing_orders.search.asynchronous.steps import Locals, Steps
 from engine.standing_orders.search.giving_up import is_exhausted, largest_variable
 from engine.standing_orders.search.simplest_attack import SimplestSearch
+from engine.standing_orders.world.goals import JAM
 from engine.standing_orders.world.trace import Trace, play
-from engine.standing_orders.world.transitions import JAM, World
+from engine.standing_orders.world.transitions import World
 
 NARROW_STATES: Final = 4_000
 """How long a narrow enemy looks for a simple run. It never grants a win."""

@@ -1,0 +1,90 @@
+"""Checks the states of a world against its goals."""
+
+from collections.abc import Collection
+from functools import cache
+from typing import Any, Final
+
+from engine.standing_orders.run.machine import Variables
+from engine.standing_orders.setup import (
+    ERROR,
+    Orders,
+    Setup,
+)
+from engine.standing_orders.world.reactions import Reactions
+from engine.standing_orders.world.state import (
+    Failure,
+    State,
+)
+
+JAM: Final = "jam"
+"""The failure in which more letters are sent than fit on the road."""
+
+
+class Goals(Reactions):
+    """The part of `World` that finds failures. States that look the same to the goals are checked once."""
+
+    def __init__(self, setup: Setup, orders: Orders, whole: Reactions | None) -> None:
+        super().__init__(setup, orders, whole)
+        self.judged: dict[tuple[str, tuple[int, ...], frozenset[int], int, int], Failure | None] = {}
+        """The results of `failure_of` so far."""
+        self.visible_part, self.visible_places = cache(self._visible_part), cache(self._visible_places)
+        self._all_visible = cache(self._visible_parts)
+        codes = [code for goal in setup.goals for code in (goal.fails, goal.each) if code]
+        self._read_by_goals = frozenset([ERROR]).union(*(code.attributes for code in codes))
+        self._like: dict[tuple[int, Variables], int] = {}
+
+    def violation(self, state: State) -> Failure | None:
+        """What has gone wrong for good."""
+        failure = self._judged("never", state)
+        return failure or (Failure(JAM) if len(state.road) + len(state.later) > self.setup.road else None)
+
+    def unmet(self, state: State) -> Failure | None:
+        """What would be wrong if the run ended here."""
+        return self._judged("at-the-end", state)
+
+    def _judged(self, when: str, state: State) -> Failure | None:
+        time = state.round if self._timeline else 0
+        if (key := (when, self.as_goals_see(state), state.down, state.crashes, time)) not in self.judged:
+            self.judged[key] = self.failure_of(*key)
+        return self.judged[key]
+
+    def failure_of(
+        self, when: str, locals: tuple[int, ...], down: frozenset[int], crashes: int, time: int
+    ) -> Failure | None:
+        for process, local in enumerate(locals):
+            if self.machine.has_failed(process, self.values_of(local)):
+                return Failure(ERROR, self.machine.names[process])
+        view = self.view(State(locals, down=down, crashes=crashes, round=time))
+        goals = (goal for goal in self.setup.goals if goal.when == when)
+        return next((Failure(g.id, item) for g in goals for item in self.machine.failing_items(g, view)), None)
+
+    def view(self, state: State) -> dict[str, Any]:
+        """The names that a goal can read."""
+        names = self.machine.view(self.variables(state), tuple(state.down), state.crashes)
+        return names | {"now": state.round} if self._timeline else names
+
+    def as_goals_see(self, state: State) -> tuple[int, ...]:
+        return self._all_visible(state.locals)
+
+    def _visible_parts(self, locals: tuple[int, ...]) -> tuple[int, ...]:
+        return tuple(map(self.visible_part, range(len(locals)), locals))
+
+    def forgetting(self, state: State, processes: Collection[int]) -> State:
+        """A state in which only what the goals can see is left of these processes."""
+        locals = tuple(
+            self.visible_part(at, own) if at in processes else own for at, own in enumerate(state.locals)
+        )
+        deaf = frozenset(each for each in state.deaf if each[0] not in processes)
+        return state._replace(locals=locals, deaf=deaf)
+
+    def _visible_part(self, process: int, local: int) -> int:
+        """The first variables of this process that look the same to the goals, so that few are ever judged."""
+        values = self._variables.values[local]
+        return self._like.setdefault(
+            (process, tuple([values[at] for at in self.visible_places(process)])), local
+        )
+
+    def _visible_places(self, process: int) -> tuple[int, ...]:
+        """The places of the variables that the goals read."""
+        names = self.setup.roles[self.machine.role_ids[process]].variables
+        return tuple(at for at, name in enumerate(names) if name in self._read_by_goals)

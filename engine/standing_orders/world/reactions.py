@@ -1,0 +1,101 @@
+"""What the processes of a world do when something happens to them. Variables and letters get numbers here."""
+
+from functools import cache, lru_cache
+from typing import Final
+
+from engine.events import RestartTimer, Send
+from engine.standing_orders.run.machine import Variables, machine_of
+from engine.standing_orders.run.typed_machine import CACHED_RUNS, TypedMachine
+from engine.standing_orders.setup import (
+    SEALS,
+    Letter,
+    Orders,
+    Setup,
+)
+from engine.standing_orders.world.clock import Letters, Timeline
+from engine.standing_orders.world.state import (
+    Envelope,
+    Numbering,
+    Reaction,
+    State,
+)
+
+_NO_LETTERS: Final = frozenset[Letter]()
+
+Cause = tuple[int, int, str | int, int]
+"""What decides a reaction: the process, the number of its variables, the event, and the round or time."""
+
+
+class Reactions:
+    """The first part of `World`. A reaction depends only on the process's own state, so few are computed."""
+
+    def __init__(self, setup: Setup, orders: Orders, whole: "Reactions | None") -> None:
+        """The numbers are shared with `whole`."""
+        self.setup, self.orders, self.enemy = setup, orders, setup.enemy
+        self.machine = machine = (TypedMachine if setup.typed else machine_of)(setup, orders)
+        self._variables: Numbering[Variables] = whole._variables if whole else Numbering()
+        self._letters: Letters = whole._letters if whole else Numbering()
+        self._timeline = setup.clock and Timeline(setup.clock, machine, self._letters)
+        self.met: set[tuple[int, int]] = set()
+        """Each process with each of the variables that it has had so far."""
+        self.stopped_ignoring = False
+        """Whether a process has begun to read a kind of letter again. It may have missed some then."""
+        self.traitors = tuple(map(machine.names.index, self.enemy.traitors))
+        cached = lru_cache(CACHED_RUNS if setup.typed else None)
+        self._react, self.effects = cached(self._reaction), cached(self._effects_of)
+        self._deaf = cache(self._deaf_to)
+
+    def variables(self, state: State) -> list[Variables]:
+        return [self._variables.values[number] for number in state.locals]
+
+    def values_of(self, local: int) -> Variables:
+        return self._variables.values[local]
+
+    def number_of(self, values: Variables) -> int:
+        return self._variables(values)
+
+    def envelope(self, number: int) -> Envelope:
+        return self._letters.values[number][0]
+
+    def line_count(self, cause: Cause) -> int:
+        return len(self._react(*cause).lines)
+
+    def _reaction(self, process: int, local: int, event: str | int, round_: int) -> Reaction:
+        """`event` is a name, or the number of an envelope."""
+        given, envelope = {"round": min(round_, self.setup.rounds)}, None
+        if isinstance(event, int):
+            envelope = self.envelope(event)
+            event, given = (
+                envelope.letter.kind,
+                given | self.machine.fields_of(envelope.sender, envelope.letter),
+            )
+        lines = self.machine.run_block(process, self._variables.values[local], event, given)
+        return Reaction(process, event, envelope, lines)
+
+    def _effects_of(
+        self, cause: Cause, crash: int | None
+    ) -> tuple[int, tuple[int, ...], bool | None, frozenset[Letter]]:
+        """The new variables, the letters to loyal processes, the timer, and the sealed letters to traitors."""
+        process, local, _, time = cause
+        reaction, timer = self._react(*cause), None
+        lines = reaction.lines if crash is None else reaction.until(crash).lines
+        due = time + self.setup.clock.max_delay if self.setup.clock else 0
+        variables = lines[-1].variables if lines else self._variables.values[local]
+        sent, seen = [], set()
+        for command in (command for line in lines for command in line.commands):
+            if not isinstance(command, Send):
+                timer = isinstance(command, RestartTimer)
+            elif command.receiver not in self.traitors:
+                sent.append(self._letters((Envelope(process, command.receiver, command.payload), due)))
+            elif self.setup.sealed and SEALS in self.setup.letters[command.payload.kind]:
+                seen.add(command.payload)
+        if crash is not None:
+            variables, timer = self.machine.after_crash(process, variables), False
+        self.met.add((process, after := self._variables(variables)))
+        if not self.setup.typed:
+            self.stopped_ignoring |= not self._deaf(process, local) <= self._deaf(process, after)
+        return after, tuple(sent), timer, frozenset(seen) if seen else _NO_LETTERS
+
+    def _deaf_to(self, process: int, local: int) -> frozenset[tuple[int, str]]:
+        kinds = () if self.setup.keeps_ignored else self.machine.ignored(process, self.values_of(local))
+        return frozenset((process, kind) for kind in kinds)
