@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.page.page import Page
 from levels.io.problems import Problem
-from levels.page.explain import Narrator
+from levels.page.explain.narrator import Narrator
+from levels.page.explain.story import Story
 from levels.page.finale import blocking_runs, finale_run
 from levels.page.rulings import Ruling, rule, tidied
-from levels.page.story import Story
 
 
 def summary(ruling: Ruling) -> str:

@@ -10,8 +10,8 @@ from engine.standing_orders.search.rounds.typed_search import verdict_in_rounds
 from engine.standing_orders.world.state import Move
 from engine.standing_orders.world.trace import Trace
 from engine.standing_orders.world.transitions import World
+from levels.page.explain.story import DEATH, Story
 from levels.page.rulings import Ruling
-from levels.page.story import DEATH, Story
 from levels.stage.job_limits import run_search
 
 

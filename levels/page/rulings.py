@@ -25,7 +25,7 @@ from levels.format.page.page import Page, Weather
 from levels.format.page.tables import NameTable
 from levels.format.verdict_store import VerdictStore
 from levels.io.sanitize import clean
-from levels.page.story import Story
+from levels.page.explain.story import Story
 from levels.stage.job_limits import run_search
 from levels.stage.turns import Stopped
 from levels.standing_orders.text.file import read_text, text_of

@@ -17,7 +17,7 @@ from levels.io.problems import Problem
 from levels.io.toml_positions import Path
 from levels.stage.turns import Stopped
 from levels.standing_orders.edits import Edit, edits
-from levels.standing_orders.explain import diagnose, explain
+from levels.standing_orders.explain.diagnosis import diagnose, explain
 from levels.standing_orders.lint.dead_parts import dead_parts
 from levels.standing_orders.lint.names import Doubt, unknown_names
 from levels.standing_orders.par import par_of

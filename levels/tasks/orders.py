@@ -35,7 +35,7 @@ from levels.stage.solution import Pick, Solution
 from levels.stage.task import TIERS, Hint, Judgement, PendingJudgement, Task, Tier
 from levels.stage.turns import Turns
 from levels.standing_orders.edits import Edit, edit_towards, edits, next_edit
-from levels.standing_orders.explain import explain
+from levels.standing_orders.explain.diagnosis import explain
 from levels.standing_orders.tricks import Trick, runs_text, trick_towards, tricks
 from levels.standing_orders.verdicts import Verdicts, verdicts_of
 

@@ -11,7 +11,7 @@ from engine.standing_orders.world.trace import Trace
 from levels.format.orders.night import Night
 from levels.session.position import Position
 from levels.session.session import Session
-from levels.standing_orders.explain import explain
+from levels.standing_orders.explain.diagnosis import explain
 from levels.war_room.cluster import ClusterGame, Prepared
 from levels.war_room.session import TITLE
 

@@ -10,8 +10,8 @@ from engine.standing_orders.search.verdicts import verdict
 from engine.standing_orders.setup import Enemy
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain import diagnose, steps_of
-from levels.standing_orders.victory import victory_runs
+from levels.standing_orders.explain.diagnosis import diagnose, steps_of
+from levels.standing_orders.explain.victory import victory_runs
 from tests.levels.stages import at_stage, win
 from tests.levels.standing_orders.examples import against
 from tui.view.ending import ending

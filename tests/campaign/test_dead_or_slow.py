@@ -7,8 +7,8 @@ from engine.standing_orders.setup import Block, Line
 from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
+from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.tricks import kept_held, tricks
-from levels.standing_orders.victory import victory_runs
 
 LUNCH, RIDERS, MUSHROOMS, CONTRACT = nights_of(shipped().level("dead-or-slow"))
 

@@ -10,10 +10,10 @@ from engine.standing_orders.world.trace import play
 from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain import diagnose
+from levels.standing_orders.explain.diagnosis import diagnose
+from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.portraits import portraits
 from levels.standing_orders.tricks import tricks
-from levels.standing_orders.victory import victory_runs
 from tui.view.scenes.orders.diagram import rows_of
 from tui.view.scenes.orders.run import Run
 

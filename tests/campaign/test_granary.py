@@ -12,7 +12,7 @@ from engine.standing_orders.setup import Block, Enemy, Line
 from engine.standing_orders.world.trace import play
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain import explain
+from levels.standing_orders.explain.diagnosis import explain
 from levels.standing_orders.tricks import next_delay, tricks
 from tests.levels.standing_orders.examples import against, random_orders
 from tests.soak import soak

@@ -12,9 +12,9 @@ from engine.standing_orders.setup import Block, Line
 from engine.standing_orders.world.trace import play
 from engine.standing_orders.world.transitions import World
 from levels.io.toml_source import source_of
-from levels.standing_orders.explain import diagnose, steps_of
+from levels.standing_orders.explain.diagnosis import diagnose, steps_of
+from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.tricks import tricks
-from levels.standing_orders.victory import victory_runs
 from tests.levels.standing_orders.examples import nights_in, random_orders
 from tests.soak import soak
 

@@ -9,7 +9,7 @@ from engine.standing_orders.world.state import Move
 from engine.standing_orders.world.trace import play
 from engine.standing_orders.world.transitions import World
 from levels.io.toml_source import source_of
-from levels.standing_orders.explain import diagnose
+from levels.standing_orders.explain.diagnosis import diagnose
 from levels.standing_orders.tricks import longer_hold, tricks
 from tests.levels.standing_orders.examples import nights_in
 from tests.tui.stories.player import player

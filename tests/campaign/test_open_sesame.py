@@ -9,9 +9,9 @@ from engine.standing_orders.search.verdicts import verdict
 from engine.standing_orders.setup import Block, Line
 from engine.standing_orders.world.trace import play
 from levels.io.toml_source import source_of
-from levels.standing_orders.explain import diagnose
+from levels.standing_orders.explain.diagnosis import diagnose
+from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.tricks import tricks
-from levels.standing_orders.victory import victory_runs
 from tests.levels.standing_orders.examples import nights_in
 
 FILE = files("levels") / "campaign/07-eight-fallacies/open-sesame.toml"

@@ -7,7 +7,7 @@ import pytest
 from engine.standing_orders.setup import Block, Line, Orders
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain import explain
+from levels.standing_orders.explain.diagnosis import explain
 from levels.standing_orders.text.check import check
 from levels.standing_orders.text.file import read_text
 

@@ -7,7 +7,7 @@ from engine.standing_orders.world.trace import play
 from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain import steps_of
+from levels.standing_orders.explain.diagnosis import steps_of
 from levels.standing_orders.tricks import Trick, tricks
 from levels.tasks.orders import OrdersState, StandingOrders
 

@@ -10,7 +10,7 @@ from engine.standing_orders.world.trace import play
 from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain import diagnose, steps_of
+from levels.standing_orders.explain.diagnosis import diagnose, steps_of
 from levels.standing_orders.tricks import Trick
 from tests.levels.standing_orders.examples import random_orders
 from tests.soak import soak

@@ -11,7 +11,7 @@ from engine.standing_orders.world.trace import play
 from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain import diagnose
+from levels.standing_orders.explain.diagnosis import diagnose
 from levels.standing_orders.lie_form import LieForm
 from levels.standing_orders.tricks import tricks
 from tests.soak import soak

@@ -12,10 +12,10 @@ from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.night import Night
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain import diagnose
-from levels.standing_orders.look_alikes import real_failure
+from levels.standing_orders.explain.diagnosis import diagnose
+from levels.standing_orders.explain.look_alikes import real_failure
+from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.tricks import tricks
-from levels.standing_orders.victory import victory_runs
 from levels.tasks.orders import CLAIM, StandingOrders
 from tests.levels.standing_orders.examples import against, random_orders
 from tests.soak import soak

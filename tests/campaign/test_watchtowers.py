@@ -9,8 +9,8 @@ from engine.standing_orders.search.verdicts import verdict
 from engine.standing_orders.setup import Block, Line
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain import diagnose, explain, steps_of
-from levels.standing_orders.victory import victory_runs
+from levels.standing_orders.explain.diagnosis import diagnose, explain, steps_of
+from levels.standing_orders.explain.victory import victory_runs
 from tests.campaign.lazy_player import lazy_wins
 from tests.soak import soak
 

@@ -7,11 +7,11 @@ from engine.standing_orders.world.trace import Trace
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
 from levels.page.briefing import sections
-from levels.page.explain import Narrator as RunNarrator
+from levels.page.explain.narrator import Narrator as RunNarrator
+from levels.page.explain.story import Story
 from levels.page.finale import finale_run, with_death
 from levels.page.hints import NO_HINT, hints_to_take
 from levels.page.rulings import Ruling
-from levels.page.story import Story
 from levels.player_data.home import Home
 from levels.session import moves
 from levels.session.dares import dare_with, may_dare_with

@@ -7,10 +7,10 @@ from textual.app import ComposeResult
 
 from engine.standing_orders.world.trace import Trace
 from levels.format.level import Level
-from levels.page.explain import Narrator
+from levels.page.explain.narrator import Narrator
+from levels.page.explain.story import DEATH, Scene, Story
 from levels.page.finale import with_death, worse_moment
 from levels.page.rulings import Ruling
-from levels.page.story import DEATH, Scene, Story
 from levels.session.dares import dare_with, may_dare_with
 from levels.session.move_rules import Refused
 from tui.input.keymap import bindings

@@ -11,11 +11,11 @@ from engine.standing_orders.setup import Orders
 from engine.standing_orders.world.trace import Trace
 from levels.classroom.grading.analysis_errors import AnalysisErrors
 from levels.format.orders.night import Night
-from levels.page.mistakes import kind_of_mistake
+from levels.page.explain.mistakes import kind_of_mistake
+from levels.page.explain.story import Story
 from levels.page.rulings import Ruling, without_comments
-from levels.page.story import Story
 from levels.session.position import Position
-from levels.standing_orders.explain import explain
+from levels.standing_orders.explain.diagnosis import explain
 from levels.tasks.orders import OrdersState, StandingOrders
 from levels.tasks.page import BlankPage, PageState
 

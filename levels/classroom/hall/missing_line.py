@@ -13,7 +13,7 @@ from engine.standing_orders.setup import Block, Orders
 from levels.classroom.hall.ballot import Ballot, Option
 from levels.format.orders.night import Night
 from levels.standing_orders.edits import Edit
-from levels.standing_orders.explain import explain
+from levels.standing_orders.explain.diagnosis import explain
 from levels.standing_orders.verdicts import verdicts_of
 
 MAX_DECOYS: Final = 3

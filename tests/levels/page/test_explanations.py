@@ -5,10 +5,10 @@ import re
 import pytest
 
 from engine.events import Send
+from levels.page.explain.story import Story
 from levels.page.finale import finale_run, with_death, worse_moment
 from levels.page.hints import hints_to_take
 from levels.page.rulings import rule, tidied
-from levels.page.story import Story
 from tests.levels.page import treaty
 from tests.levels.page.samples import NAMES, page_for, text_of
 from tests.soak import soak_except

@@ -18,7 +18,7 @@ from levels.io.errors import LevelErrors
 from levels.page.protocol_code import code_of_text, puzzle_text
 from levels.session.fooled import open_sent
 from levels.standing_orders.certify import problems_of
-from levels.standing_orders.explain import explain
+from levels.standing_orders.explain.diagnosis import explain
 from levels.standing_orders.puzzle import NoPuzzleError
 from levels.standing_orders.tricks import tricks
 

@@ -13,10 +13,10 @@ from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.page.briefing import proof
 from levels.page.certify import summary
-from levels.page.explain import Narrator
+from levels.page.explain.narrator import Narrator
+from levels.page.explain.story import Story
 from levels.page.finale import finale_run
 from levels.page.rulings import rule
-from levels.page.story import Story
 
 PAGE = page_of(shipped().level("council"))
 ORAL, SILENT = PAGE.solutions

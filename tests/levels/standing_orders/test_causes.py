@@ -9,9 +9,9 @@ import pytest
 from engine.standing_orders.setup import Block, Line
 from engine.standing_orders.world.trace import play
 from engine.standing_orders.world.transitions import World
-from levels.standing_orders.causes import facts_of
 from levels.standing_orders.edits import edits
-from levels.standing_orders.explain import alters_run, explain
+from levels.standing_orders.explain.causes import facts_of
+from levels.standing_orders.explain.diagnosis import alters_run, explain
 from levels.standing_orders.tricks import possible_part
 from tests.levels.standing_orders.examples import random_orders
 from tests.levels.standing_orders.test_whole_enemy import LEVELS, NIGHTS

@@ -18,7 +18,7 @@ from engine.standing_orders.setup import Orders
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.io.errors import LevelErrors
-from levels.standing_orders.explain import explain
+from levels.standing_orders.explain.diagnosis import explain
 from levels.standing_orders.text.check import check
 from levels.standing_orders.text.file import text_of
 from tests.levels.standing_orders.examples import supper

@@ -17,9 +17,9 @@ from levels.format.orders.night import Night
 from levels.io.errors import LevelErrors
 from levels.session import moves
 from levels.session.level_session import LevelSession
-from levels.standing_orders.explain import explain
+from levels.standing_orders.explain.diagnosis import explain
+from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.tricks import trick_towards, tricks
-from levels.standing_orders.victory import victory_runs
 from levels.tasks.orders import OrdersState
 from tests.levels.stages import at_stage, win
 from tests.levels.standing_orders.examples import TEXTS, nights, random_orders, source

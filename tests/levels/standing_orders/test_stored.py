@@ -29,7 +29,7 @@ from levels.session import moves
 from levels.session.move_rules import Refused
 from levels.session.opening import open_match, replay, resume, with_verdicts
 from levels.stage.turns import Stopped
-from levels.standing_orders.explain import explain
+from levels.standing_orders.explain.diagnosis import explain
 from levels.standing_orders.tricks import tricks
 from levels.standing_orders.verdicts import verdicts_of
 from tests.levels.classroom.hall.test_show import WITH_NIGHTS

@@ -5,7 +5,7 @@ from random import Random
 import pytest
 
 from levels.standing_orders.edits import edits, next_edit
-from levels.standing_orders.explain import explain
+from levels.standing_orders.explain.diagnosis import explain
 from tests.levels.standing_orders.examples import nights, random_orders
 from tests.soak import soak
 

@@ -17,7 +17,7 @@ from engine.standing_orders.world.trace import IDLE
 from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain import explain
+from levels.standing_orders.explain.diagnosis import explain
 from tests.levels.standing_orders.examples import random_orders
 from tests.levels.standing_orders.reference import Reference, TooLargeError
 from tests.soak import soak, soak_except

@@ -2,7 +2,7 @@
 
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.victory import victory_runs
+from levels.standing_orders.explain.victory import victory_runs
 from tests.tui.stories.player import player
 from tui.view.scenes.orders.picture import first_picture
 from tui.view.scenes.orders.run import Run

@@ -11,10 +11,10 @@ from engine.standing_orders.world.trace import Trace
 from levels.classroom.hall.missing_line import missing_line
 from levels.format.orders.night import Night
 from levels.phrases import format_sentence
-from levels.standing_orders.explain import explain
+from levels.standing_orders.explain.diagnosis import explain
+from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.tricks import runs_text
 from levels.standing_orders.verdicts import verdicts_of
-from levels.standing_orders.victory import victory_runs
 from levels.tasks.orders import OrdersState
 from tui.view.hall._evidence import HEIGHT, PROSE_WIDTH, evidence_pages, with_evidence
 from tui.view.hall.pages import Page, for_audience, paragraphs, tally

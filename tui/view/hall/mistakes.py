@@ -13,9 +13,9 @@ from levels.classroom.grading.misconceptions import Mistake, NightMistakes
 from levels.classroom.grading.mistake_report import ExampleText, place_of, shares
 from levels.format.orders.stages import nights_of
 from levels.format.page.page import page_of
-from levels.page.explain import Narrator
+from levels.page.explain.narrator import Narrator
+from levels.page.explain.story import Story
 from levels.page.rulings import read
-from levels.page.story import Story
 from levels.tasks.orders import OrdersState
 from tui.view.hall._evidence import PROSE_WIDTH, evidence_pages
 from tui.view.hall.pages import Page

@@ -1,1 +1,1 @@
-"""Draws and describes a blank page: its code, its runs and its results."""
+"""Step 5 for a typed protocol: draws and describes its code, its runs and its results."""

@@ -5,8 +5,8 @@ from itertools import accumulate, cycle, groupby
 from typing import Final, NamedTuple
 
 from engine.standing_orders.setup import RESTART
-from levels.page.explain import Narrator
-from levels.page.story import CALM, DEATH, Scene, Sent
+from levels.page.explain.narrator import Narrator
+from levels.page.explain.story import CALM, DEATH, Scene, Sent
 from tui.view.panels.canvas import Canvas
 from tui.view.panels.cells import cell_len
 from tui.view.panels.glyphs import Glyphs

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from levels.page.briefing import proof
-from levels.page.explain import Narrator
+from levels.page.explain.narrator import Narrator
 from levels.page.rulings import Ruling
 from tui.view.page.results import amounts, headline, narrator_of, score_note, tried
 

@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from engine.grammar import full_stop, quantity, upper
 from levels.format.page.page import Page
 from levels.page.briefing import Section, bounds
-from levels.page.explain import Narrator
+from levels.page.explain.narrator import Narrator
+from levels.page.explain.story import Story
 from levels.page.rulings import Ruling, tidied
-from levels.page.story import Story
 from levels.session.position import Position
 from levels.tasks.page import PageState
 from tui.view.panels.glyphs import Glyphs

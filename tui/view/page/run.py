@@ -7,8 +7,8 @@ from typing import Final, NamedTuple
 
 from engine.standing_orders.setup import ERROR, Block
 from engine.standing_orders.values import brief
-from levels.page.explain import Narrator
-from levels.page.story import DEATH, Scene
+from levels.page.explain.narrator import Narrator
+from levels.page.explain.story import DEATH, Scene
 from tui.view.page.chart import Chart
 from tui.view.page.highlight import highlighted
 from tui.view.panels.canvas import Canvas

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from levels.page.explain import Narrator
+from levels.page.explain.narrator import Narrator
 from levels.page.rulings import Ruling
 from tui.view.board import Board, Header, Panel
 from tui.view.challenge_slides import poster

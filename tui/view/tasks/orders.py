@@ -14,10 +14,10 @@ from levels.format.orders.night import MAX_LINES, Night
 from levels.key_text import KeyText, template
 from levels.phrases import amount, count, format_sentence
 from levels.stage.snapshot import Snapshot
-from levels.standing_orders.explain import explain
+from levels.standing_orders.explain.diagnosis import explain
+from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.journeys import Journey
 from levels.standing_orders.tricks import could_make, enemy_texts, is_within, powers_used
-from levels.standing_orders.victory import victory_runs
 from levels.tasks.orders import OrdersState, StandingOrders
 from tui.view.board import Board, Panel
 from tui.view.boards import goal

@@ -9,7 +9,7 @@ import pytest
 from engine.standing_orders.setup import Line, Orders
 from levels.classroom.room.room import Room
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain import explain
+from levels.standing_orders.explain.diagnosis import explain
 from tests.levels.classroom.hall.test_evidence import drawn, words
 from tests.levels.classroom.hall.test_show import PACK, WITH_NIGHTS, shown
 from tests.levels.classroom.hall.test_truth import KEYS, slides_of, text

@@ -12,9 +12,9 @@ from engine.standing_orders.world.trace import play
 from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain import explain
+from levels.standing_orders.explain.diagnosis import explain
+from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.tricks import tricks
-from levels.standing_orders.victory import victory_runs
 from levels.tasks.orders import OrdersState
 from tests.levels.standing_orders.examples import random_orders
 from tests.soak import soak, soak_except

@@ -1,1 +1,1 @@
-"""The scene of standing orders: the picture, the orders, and a run to step through."""
+"""Step 5 for cards: draws the picture, the orders, and a run to step through."""

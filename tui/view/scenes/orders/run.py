@@ -14,9 +14,9 @@ from engine.standing_orders.setup import DAWN, RESTART, START, TIMER, Block
 from engine.standing_orders.world.state import Envelope, Reaction
 from engine.standing_orders.world.trace import Trace
 from levels.format.orders.night import Card, Night
-from levels.page.explain import Narrator
-from levels.page.story import Scene, Story
-from levels.standing_orders.explain import Explanation, explain
+from levels.page.explain.narrator import Narrator
+from levels.page.explain.story import Scene, Story
+from levels.standing_orders.explain.diagnosis import Explanation, explain
 from levels.standing_orders.journeys import Journey, journeys_of, reactions_of
 from tui.view.panels.lines import Place
 

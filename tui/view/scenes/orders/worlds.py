@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from engine.standing_orders.world.state import Failure
 from levels.format.orders.night import Night
-from levels.standing_orders.look_alikes import real_failure
+from levels.standing_orders.explain.look_alikes import real_failure
 from tui.view.panels.body import RenderContext
 from tui.view.panels.drawing import Drawing
 from tui.view.panels.lines import wrap

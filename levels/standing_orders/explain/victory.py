@@ -12,7 +12,7 @@ from engine.standing_orders.world.trace import Trace, play
 from engine.standing_orders.world.transitions import World
 from levels.format.orders.night import Night
 from levels.stage.job_limits import run_search
-from levels.standing_orders.look_alikes import look_alike
+from levels.standing_orders.explain.look_alikes import look_alike
 from levels.standing_orders.tricks import possible_part, powers_used
 
 _QUICK: Final = SearchLimits(states=200)

@@ -11,8 +11,8 @@ from engine.standing_orders.setup import DAWN, RESTART, START, TIMER, Block
 from engine.standing_orders.values import brief
 from engine.standing_orders.world.goals import JAM
 from levels.format.page.page import Page
-from levels.page.causes import causes
-from levels.page.story import CALM, DEATH, ROUND, Scene, Sent, Story
+from levels.page.explain.causes import causes
+from levels.page.explain.story import CALM, DEATH, ROUND, Scene, Sent, Story
 
 _MAX_FORGOTTEN = 3
 

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 from engine.standing_orders.setup import TIMER
 from engine.standing_orders.world.goals import JAM
-from levels.page.causes import decisions, faults, waiting
-from levels.page.story import DEATH, Story
+from levels.page.explain.causes import decisions, faults, waiting
+from levels.page.explain.story import DEATH, Story
 
 
 def kind_of_mistake(story: Story) -> str:

@@ -17,7 +17,7 @@ from engine.standing_orders.world.goals import JAM
 from engine.standing_orders.world.trace import IDLE, Trace, play
 from engine.standing_orders.world.transitions import World
 from levels.format.orders.night import NEAR_MISS, Diagnosis, Night
-from levels.standing_orders.causes import facts_of
+from levels.standing_orders.explain.causes import facts_of
 from levels.standing_orders.journeys import journeys_of, reactions_of
 from levels.standing_orders.tricks import possible_part
 

@@ -5,9 +5,9 @@ from itertools import chain, islice
 from typing import Final
 
 from engine.standing_orders.world.goals import JAM
-from levels.page.causes import counts, decisions, faults, waiting
-from levels.page.causes.faults import Cause
-from levels.page.story import Scene, Story
+from levels.page.explain.causes import counts, decisions, faults, waiting
+from levels.page.explain.causes.faults import Cause
+from levels.page.explain.story import Scene, Story
 
 MAX_CAUSES: Final = 3
 

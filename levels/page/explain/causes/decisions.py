@@ -8,8 +8,8 @@ from typing import Any
 from engine.grammar import join_names
 from engine.standing_orders.setup import RESTART, TIMER
 from engine.standing_orders.values import brief, items_of
-from levels.page.causes.faults import Cause
-from levels.page.story import Scene, Sent, Story
+from levels.page.explain.causes.faults import Cause
+from levels.page.explain.story import Scene, Sent, Story
 
 
 def deeds(story: Story) -> Iterator[Cause]:

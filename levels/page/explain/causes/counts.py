@@ -5,8 +5,8 @@ from typing import Any
 
 from engine.standing_orders.setup import TIMER
 from engine.standing_orders.values import brief
-from levels.page.causes.faults import Cause
-from levels.page.story import Scene, Story
+from levels.page.explain.causes.faults import Cause
+from levels.page.explain.story import Scene, Story
 
 
 def stale_counts(story: Story) -> Iterator[Cause]:

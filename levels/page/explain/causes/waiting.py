@@ -6,8 +6,8 @@ from itertools import chain, islice
 from engine.events import RestartTimer, Send
 from engine.grammar import join_names
 from engine.standing_orders.run.interpreter import Record
-from levels.page.causes.faults import Cause
-from levels.page.story import CALM, Scene, Sent, Story
+from levels.page.explain.causes.faults import Cause
+from levels.page.explain.story import CALM, Scene, Sent, Story
 
 
 def stalls(story: Story) -> Iterator[Cause]:

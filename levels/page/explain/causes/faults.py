@@ -7,7 +7,7 @@ from typing import NamedTuple
 from engine.grammar import join_names
 from engine.standing_orders.setup import RESTART, TIMER
 from engine.standing_orders.values import brief
-from levels.page.story import DEATH, Scene, Sent, Story
+from levels.page.explain.story import DEATH, Scene, Sent, Story
 
 
 class Cause(NamedTuple):
