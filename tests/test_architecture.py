@@ -5,6 +5,7 @@ import re
 import subprocess
 import sys
 from collections import defaultdict
+from fnmatch import fnmatchcase
 from graphlib import TopologicalSorter
 from pathlib import Path
 
@@ -29,10 +30,50 @@ def is_private(name):
     return name.startswith("_") and not name.startswith("__")
 
 
-def test_there_is_no_import_cycle_even_inside_functions():
-    graph = grimp.build_graph(*LAYERS, exclude_type_checking_imports=True, cache_dir=None)
-    imports = {module: graph.find_modules_directly_imported_by(module) for module in graph.modules}
-    assert len(list(TopologicalSorter(imports).static_order())) == len(graph.modules)
+BACK_REFERENCES = (
+    # A class delegates to helpers in other modules, and passes itself.
+    ("engine._slots", "engine.model"),
+    ("engine.hooks.*", "engine.machine"),
+    ("engine.protocols.middleware.pubsub.properties", "*.pubsub.machine"),
+    ("engine.protocols.pbft.live", "*.pbft.machine"),
+    ("levels.classroom.room.view", "*.room.room"),
+    ("levels.format.*", "levels.format.level"),
+    ("levels.session.*", "levels.session.position"),
+    ("levels.tasks._day_*", "levels.tasks.day"),
+    ("levels.tasks._plan_*", "levels.tasks.plan"),
+    ("tui.keyboard", "tui.preferences"),
+    ("tui.screens._*", "tui.screens.board_screen"),
+    ("tui.screens._*", "tui.screens.play"),
+    ("tui.view.panels.row_widths", "*.panels.rows"),
+    ("tui.view.panels.wires", "*.panels.timeline"),
+    ("tui.widgets._board_space", "tui.widgets.board"),
+    # The app opens screens, which know their app.
+    ("tui._startup", "tui.app"),
+    ("tui.screens.*", "tui.app"),
+    # The methods of an interface take the objects that call them.
+    ("engine.machine", "engine.*"),
+    ("levels.session.position", "levels.session.*"),
+    ("tui.view.protocols.base", "tui.view.*"),
+)
+"""The only imports that may close a cycle, as (importer, imported). They must be under `TYPE_CHECKING`."""
+
+
+def imports(*, for_types):
+    graph = grimp.build_graph(*LAYERS, exclude_type_checking_imports=not for_types, cache_dir=None)
+    return {(each, other) for each in graph.modules for other in graph.find_modules_directly_imported_by(each)}
+
+
+def test_there_is_no_import_cycle_even_inside_functions_or_for_types():
+    edges, order = imports(for_types=False), TopologicalSorter()
+    for_types = imports(for_types=True) - edges
+    listed = {
+        patterns: {edge for edge in for_types if all(map(fnmatchcase, edge, patterns))}
+        for patterns in BACK_REFERENCES
+    }
+    assert [patterns for patterns, found in listed.items() if not found] == []
+    for edge in edges | for_types.difference(*listed.values()):
+        order.add(*edge)
+    order.prepare()
 
 
 def test_private_modules_and_names_are_imported_only_inside_their_package(sources):

@@ -4,8 +4,9 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from engine.run import Run
+from levels.stage.entry import Entry
 from levels.stage.solution import Solution
-from levels.stage.tree import Entry, Tree
+from levels.stage.tree import Tree
 
 
 def last_winnable(

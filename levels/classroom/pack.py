@@ -32,7 +32,7 @@ from levels.io.file_errors import file_error
 from levels.io.problems import Problem
 from levels.io.text_file import TextFile
 from levels.io.toml_source import Source, source_of
-from levels.player_data.students import STUDENT
+from levels.player_data.transcript import STUDENT
 from levels.session.homework import deal_of
 from levels.session.stars import NightWin
 

@@ -22,7 +22,7 @@ from levels.classroom.sheet import Row, read_sheets
 from levels.io.errors import LevelError, LevelErrors
 from levels.io.file_errors import file_error
 from levels.io.sanitize import clean, without_joiners
-from levels.player_data.students import STUDENT
+from levels.player_data.transcript import STUDENT
 
 _ID_COLUMNS: Final[Mapping[Kind, Sequence[str]]] = {
     "table": ("id", "login", "number", "email", "sid", "name"),

@@ -1,31 +1,19 @@
 """Keeps saved games and files that were made under earlier rules (`engine.machine.RULES`) working."""
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
-
 from engine.protocol_spec import VERSION
-
-if TYPE_CHECKING:
-    from levels.format.cast import Cast
-    from levels.format.scenario import Scenario
-    from levels.format.stage_tables import Goal, Reference
+from levels.format.cast import Cast
+from levels.format.scenario import Scenario
+from levels.format.stage_tables import Goal, Reference
 
 
-def current_parameters(parameters: Mapping[str, Any], rules: int) -> dict[str, Any]:
-    """Translate parameters from an earlier version of the rules (`engine.machine.RULES`)."""
-    if rules < 3 and parameters.get("mutant") == "promise-below-promise":
-        return {**parameters, "mutant": "lower-promise"}
-    return dict(parameters)
-
-
-def leaves_rules_open(scenario: "Scenario") -> bool:
+def leaves_rules_open(scenario: Scenario) -> bool:
     """Whether versions 3 and 4 play a scenario differently, and its file does not say which it is for."""
     return scenario.table.parameter(VERSION.name) is not None and VERSION.name not in scenario.given
 
 
 def as_written(
-    scenario: "Scenario", cast: "Cast", goal: "Goal | None" = None, reference: "Reference | None" = None
-) -> "Scenario":
+    scenario: Scenario, cast: Cast, goal: Goal | None = None, reference: Reference | None = None
+) -> Scenario:
     """The scenario under version 3 if its file names no rules and depends on which timers are running.
 
     Version 4 cancels and restarts timers. That changes which timer a scripted `timeout` means, what a seeded

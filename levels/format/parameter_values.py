@@ -185,3 +185,10 @@ def _row(path: Path, parameter: Parameter, row: Any) -> Iterator[Problem]:
             yield from (problem.below(path) for problem in parameter_problems(column, row[name]))
         elif column.required:
             yield Problem((*path, name), f"“{name}” is missing", key=True, missing=name)
+
+
+def current_parameters(parameters: Mapping[str, Any], rules: int) -> dict[str, Any]:
+    """Translate parameters from an earlier version of the rules (`engine.machine.RULES`)."""
+    if rules < 3 and parameters.get("mutant") == "promise-below-promise":
+        return {**parameters, "mutant": "lower-promise"}
+    return dict(parameters)

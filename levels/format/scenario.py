@@ -18,10 +18,10 @@ from engine.network_faults import PERFECT, NetworkFaults
 from engine.orders import ATTACK
 from engine.protocol_spec import VERSION, InvalidParameters, Parameter, Protocol, TooLarge
 from engine.protocols import PROTOCOLS
-from levels.format.earlier_rules import current_parameters
 from levels.format.field_types import Order, Process, Table
 from levels.format.network import network_key_problems, network_problems, parse_network
 from levels.format.parameter_values import (
+    current_parameters,
     engine_value,
     not_one_of,
     parameter_problems,

@@ -6,14 +6,10 @@ which were not separated by student: if those name exactly one student, that is 
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any
 
 from levels.io.sanitize import clean, without_joiners
-
-if TYPE_CHECKING:
-    from levels.player_data.transcript import Header
-
-STUDENT: Final = 64
+from levels.player_data.transcript import STUDENT, Header
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,7 +61,7 @@ def count_by_student(ids: Iterable[str]) -> dict[str, int]:
     return dict(sorted(found.values()))
 
 
-def infer_students(headers: "Iterable[Header]") -> Students:
+def infer_students(headers: Iterable[Header]) -> Students:
     """Infer the player from the first release's saved games, if they name exactly one student."""
     names = count_by_student({header.student for header in headers if not header.play and header.student})
     if len(names) != 1:

@@ -16,7 +16,6 @@ from typing import Any, Final, NoReturn
 
 from levels.io.files import Unreadable, as_utf8, read_bytes
 from levels.io.sanitize import clean, is_clean
-from levels.player_data.students import STUDENT
 
 FORMAT: Final = 1
 
@@ -28,6 +27,8 @@ MAX_MOVES: Final = 50_000
 MAX_TEXT: Final = 20_001
 """The most characters that a move can write: one more than a protocol may have."""
 
+STUDENT: Final = 64
+"""The most characters in a student's ID."""
 MAX_DEAL: Final = 10**9
 
 SANDBOX: Final = "war-room"

@@ -13,10 +13,10 @@ from levels.advice.losing_move import last_winnable
 from levels.format.level import Level
 from levels.session.level_cache import LevelCache
 from levels.session.position import Position
+from levels.stage.entry import Entry
 from levels.stage.preview import is_answered
 from levels.stage.solution import Solution, amount
 from levels.stage.task import TIERS, Hint, Task, Tier
-from levels.stage.tree import Entry
 from levels.stage.turns import Stopped
 
 if TYPE_CHECKING:

@@ -18,11 +18,12 @@ from levels.session.drafts import missing_draft_message
 from levels.session.move_rules import Status
 from levels.session.stars import Score, Star, stars
 from levels.stage import letters
+from levels.stage.entry import Entry
 from levels.stage.playable import PlayableStage
 from levels.stage.preview import picks_of
 from levels.stage.snapshot import MoveKind, Part, Snapshot
 from levels.stage.task import Answered, Repaired, Task, Tier
-from levels.stage.tree import Entry, TimelineStep, Tree
+from levels.stage.tree import TimelineStep, Tree
 from levels.stage.turns import Turns
 
 if TYPE_CHECKING:

@@ -13,10 +13,11 @@ from levels.session.drafts import answer, suspicion, title_of
 from levels.session.move_rules import NO_UNDO, UNSEEN, Refused
 from levels.session.position import Position, Step
 from levels.stage import letters
+from levels.stage.entry import Entry
 from levels.stage.preview import is_armed
 from levels.stage.snapshot import NOTES, SUSPICIONS, MoveKind
 from levels.stage.task import Task
-from levels.stage.tree import Entry, Tree
+from levels.stage.tree import Tree
 from levels.stage.turns import Stopped
 
 

@@ -11,8 +11,8 @@ from itertools import chain, pairwise
 from levels.session import moves, run_moves
 from levels.session.move_rules import NOTHING_TO_UNDO, UNSEEN, Refused
 from levels.session.position import Position
+from levels.stage.entry import Entry
 from levels.stage.task import Task
-from levels.stage.tree import Entry
 
 
 def undo_move(position: Position) -> moves.Move:

@@ -6,7 +6,7 @@ from typing import Any
 from engine.configuration import Choice
 from engine.model import Model
 from engine.run import Run
-from levels.stage.tree import Entry
+from levels.stage.entry import Entry
 from levels.stage.turns import Turns
 
 

@@ -4,10 +4,8 @@ from bisect import bisect_left
 from collections.abc import Callable
 from dataclasses import dataclass
 from operator import attrgetter
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from levels.stage.tree import Entry
+from levels.stage.entry import Entry
 
 _NODE, _BRANCH = attrgetter("node"), attrgetter("branch")
 
@@ -23,8 +21,8 @@ class TimelineStep:
 
 
 def diverging(
-    one: "Entry", other: "Entry", previous: Callable[["Entry"], "Entry | None"] = attrgetter("parent")
-) -> tuple[list["Entry"], list["Entry"]]:
+    one: Entry, other: Entry, previous: Callable[[Entry], Entry | None] = attrgetter("parent")
+) -> tuple[list[Entry], list[Entry]]:
     """The paths from two entries back to where they meet, without that entry."""
     ends: list[Entry | None] = [one, other]
     paths: tuple[list[Entry], list[Entry]] = [], []
@@ -45,7 +43,7 @@ class StepCache:
         self._last: tuple[Entry, Entry, int, tuple[TimelineStep, ...]] | None = None
         """Replaced as a whole, since several threads ask for steps."""
 
-    def steps(self, newest: "Entry", tip: "Entry", here: "Entry") -> tuple[TimelineStep, ...]:
+    def steps(self, newest: Entry, tip: Entry, here: Entry) -> tuple[TimelineStep, ...]:
         """The steps up to `newest`. Branch 0 ends at `tip`, and `here` is the current step."""
         first, steps = 0, []
         if last := self._last:
@@ -68,7 +66,7 @@ def _mark(steps: list[TimelineStep], at: int, current: bool) -> None:
     steps[at] = TimelineStep(step.node, step.title, current, step.branch)
 
 
-def _extend(steps: list[TimelineStep], first: int, newest: "Entry", tip: "Entry") -> None:
+def _extend(steps: list[TimelineStep], first: int, newest: Entry, tip: Entry) -> None:
     """Add the steps from entry number `first` on. Branches are numbered in the order of their first steps."""
     mine, branches = set(_since(first, tip, attrgetter("parent"))), None
     for entry in reversed(_since(first, newest, attrgetter("older"))):
@@ -80,7 +78,7 @@ def _extend(steps: list[TimelineStep], first: int, newest: "Entry", tip: "Entry"
         steps.append(TimelineStep(entry.number, entry.title, False, branch))
 
 
-def _since(first: int, entry: "Entry | None", previous: Callable[["Entry"], "Entry | None"]) -> list["Entry"]:
+def _since(first: int, entry: Entry | None, previous: Callable[[Entry], Entry | None]) -> list[Entry]:
     """The dispatched entries on the way back from `entry`, down to number `first`."""
     found = []
     while entry is not None and entry.number >= first:

@@ -4,8 +4,8 @@ from typing import TYPE_CHECKING, Any, Final
 
 from engine.oracle.plans.adversary import Enemy
 from engine.protocols import PROTOCOLS
-from levels.format.earlier_rules import current_parameters
 from levels.format.network import KNOBS, keys_of
+from levels.format.parameter_values import current_parameters
 from levels.format.plan_tables import Knob
 from levels.tasks.judges import Setting
 

@@ -19,9 +19,10 @@ from levels.session import moves
 from levels.session.move_rules import Refused, Status, history_refusal
 from levels.session.position import Position, Step
 from levels.session.run_moves import advance, visit
+from levels.stage.entry import Entry
 from levels.stage.snapshot import MoveKind, Part, Snapshot
 from levels.stage.timeline import diverging
-from levels.stage.tree import Entry, Tree
+from levels.stage.tree import Tree
 from levels.stage.turns import Turns
 from levels.war_room._game import WarRoomGame
 from levels.war_room.promises import property_statuses

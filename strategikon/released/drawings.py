@@ -1,9 +1,10 @@
 """The former drawing functions, as wrappers over the panels' own methods."""
 
 from tui.view.panels.body import RenderContext, drawn
+from tui.view.panels.camps import Camp
 from tui.view.panels.chronicle import Chronicle
 from tui.view.panels.drawing import Drawing
-from tui.view.panels.field import Camp, Field
+from tui.view.panels.field import Field
 from tui.view.panels.glyphs import Glyphs
 from tui.view.panels.goal import Goal
 from tui.view.panels.grid import Grid

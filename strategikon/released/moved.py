@@ -426,6 +426,7 @@ SPLIT = {
     "levels.classroom.grading.graded",
     "levels.classroom.grading.platform_runs": "levels.classroom.grading._platform_script",
     "levels.format.campaign": "levels.format.load levels.format.level_folder",
+    "levels.format.earlier_rules": "levels.format.parameter_values",
     "levels.format.level": "levels.format.cast levels.format.level_schema levels.format.script_lines "
     "levels.format.stage_tables",
     "levels.format.load": "levels.format.level_folder",

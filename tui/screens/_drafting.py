@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from levels.key_text import template
 from levels.session import moves
 from levels.session.run_moves import displaced_draft
-from levels.stage.tree import Entry
+from levels.stage.entry import Entry
 from tui.input.keymap import LETTERS
 from tui.screens._numbers import allowed, append_digit, numbers
 from tui.view.board import KeyAction

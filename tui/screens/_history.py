@@ -9,9 +9,9 @@ from levels.session import moves
 from levels.session.move_rules import Refused
 from levels.session.position import Position, Step
 from levels.session.undo import redo_move, undo_move
+from levels.stage.entry import Entry
 from levels.stage.snapshot import MoveKind
 from levels.stage.timeline import diverging
-from levels.stage.tree import Entry
 from tui.view.board_queries import step_from
 from tui.widgets.board import Bookmark
 

@@ -8,7 +8,8 @@ from levels.io.errors import error_object
 from levels.io.sanitize import clean
 from levels.phrases import count
 from levels.player_data.home import Home
-from levels.player_data.students import STUDENT, Students, clean_id, same_student
+from levels.player_data.students import Students, clean_id, same_student
+from levels.player_data.transcript import STUDENT
 from tui.cli.commands.output import print_json
 
 

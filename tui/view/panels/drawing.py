@@ -5,15 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from tui.view.panels.lines import InkLine, Place, Tone
-
-
-@dataclass(frozen=True, slots=True)
-class Line:
-    """A line of text in one tone. Orders in it get their own colours."""
-
-    text: str
-    tone: Tone = "plain"
+from tui.view.panels.lines import InkLine, Place
+from tui.view.panels.lines import Line as Line
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,9 +2,10 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import ClassVar, Literal
+from typing import ClassVar
 
 from tui.view.panels.body import Body, RenderContext
+from tui.view.panels.camps import Camp, Road
 from tui.view.panels.canvas import Canvas
 from tui.view.panels.drawing import Drawing, Line
 from tui.view.panels.glyphs import Glyphs
@@ -17,37 +18,6 @@ MAX_ROADS = 12
 """The maximum number of roads to draw. Beyond that, only the player's roads are shown."""
 
 MIN_HEIGHT = 11
-
-
-@dataclass(frozen=True, slots=True)
-class Camp:
-    """A general's camp. `mine` marks the player's, and `order` ("" if unknown) is final if `decided`."""
-
-    name: str
-    kind: Literal["loyal", "traitor", "unknown", "crashed"]
-    mine: bool = False
-    order: str = ""
-    decided: bool = False
-
-    def sign(self, glyphs: Glyphs) -> tuple[str, str]:
-        """The symbol for `kind`, and its tone."""
-        return {
-            "loyal": (glyphs.bullet if self.decided else glyphs.hollow, "loyal"),
-            "traitor": (glyphs.dagger, "lie"),
-            "unknown": ("?", "muted"),
-            "crashed": (glyphs.cross, "muted"),
-        }[self.kind]
-
-
-@dataclass(frozen=True, slots=True)
-class Road:
-    """A message between two camp indices. `order` is ATTACK, RETREAT, "notes" (several) or "" (hidden)."""
-
-    sender: int
-    receiver: int
-    order: str = ""
-    state: Literal["draft", "gate", "sent", "captured", "silent"] = "sent"
-    lie: bool = False
 
 
 @dataclass(frozen=True, slots=True)

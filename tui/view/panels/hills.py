@@ -3,16 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
+from tui.view.panels.camps import Camp, Road
 from tui.view.panels.canvas import Canvas
 from tui.view.panels.cells import cell_len
 from tui.view.panels.glyphs import Glyphs, spell
 from tui.view.panels.lines import fit, tone_of
 from tui.view.panels.messages import OPEN
-
-if TYPE_CHECKING:
-    from tui.view.panels.field import Camp, Road
 
 
 def draw_hills(canvas: Canvas, camps: Sequence[Camp], roads: Sequence[Road], glyphs: Glyphs) -> None:

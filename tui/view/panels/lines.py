@@ -8,15 +8,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from functools import lru_cache
 from itertools import pairwise
-from typing import TYPE_CHECKING, Final, Literal
+from typing import Final, Literal
 
 from tui.view.panels.cells import cell_len, set_cell_size
 from tui.view.panels.glyphs import Glyphs, spell
-
-if TYPE_CHECKING:
-    from tui.view.panels.drawing import Line
 
 Tone = Literal["plain", "muted", "gold", "attack", "retreat", "lie", "loyal", "network"]
 
@@ -30,6 +28,14 @@ _WORDS: Final = re.compile(r"\b(ATTACKS?|RETREATS?)\b")
 _LETTER: Final = re.compile(r"(?<![\w'\-])([AR])(?=$|[\s.,;:!†%)\]/])(?! +[a-z])")
 _NAMED_LETTER: Final = re.compile(r"(?<=: )(?<!Rule: )([AR])(?=\s)|(?<=[LGC\d] )([AR])(?=$|[\s.,;:!†%)\]])")
 _ARTICLE: Final = re.compile(r"A (?!(?:to|from|for|and|or|is)\b)(?:[a-z“\"]|[A-Z][a-z]|\d+-|RETREAT)")
+
+
+@dataclass(frozen=True, slots=True)
+class Line:
+    """A line of text in one tone. Orders in it get their own colours."""
+
+    text: str
+    tone: Tone = "plain"
 
 
 def width_of(line: Iterable[Span]) -> int:

@@ -5,9 +5,10 @@ from dataclasses import dataclass
 from typing import ClassVar
 
 from tui.view.panels.body import Body, RenderContext
+from tui.view.panels.camps import Camp, Road
 from tui.view.panels.canvas import Canvas
 from tui.view.panels.drawing import Drawing
-from tui.view.panels.field import MIN_HEIGHT, Camp, Road
+from tui.view.panels.field import MIN_HEIGHT
 from tui.view.panels.glyphs import Glyphs
 from tui.view.panels.ring import draw_ring
 

@@ -10,8 +10,9 @@ from levels.stage.tree import TimelineStep
 from tests.tui.boards import BOARDS, NEXT_STAGE, after
 from tests.tui.view.boards.reading import panel
 from tui.view.panels.body import RenderContext, Row, drawn
+from tui.view.panels.camps import Camp, Road
 from tui.view.panels.chronicle import Chronicle, Event
-from tui.view.panels.field import Camp, Field, Road
+from tui.view.panels.field import Field
 from tui.view.panels.glyphs import ASCII, UNICODE
 from tui.view.panels.goal import Goal
 from tui.view.panels.grid import Cell, Grid, GridRow

@@ -6,8 +6,9 @@ from levels.phrases import shown
 from tui.view.board import Panel
 from tui.view.boards.history.messengers import on_the_road, wires
 from tui.view.boards.visibility import Visibility
+from tui.view.panels.camps import Camp, Road
 from tui.view.panels.drawing import Line
-from tui.view.panels.field import Camp, Field, Road
+from tui.view.panels.field import Field
 
 HELP = (
     "The city and the camps around it, with each general's decision. † is a traitor or a lie, and ? is a "
