@@ -71,10 +71,6 @@ def sent_no_retreat(end):
     return not any("retreat" in move.lower() for move in end.moves)
 
 
-def same_orders(end):
-    return len({end.run.now.states[p].orders for p in survivors(end)}) == 1
-
-
 def crashed_between_two_letters(end):
     return end.run.now.crashed == (2,) and sum(e.process == 2 for e in events(end, "sent")) == 1
 

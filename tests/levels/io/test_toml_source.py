@@ -10,8 +10,6 @@ from levels.io.errors import LevelError, LevelErrors
 from levels.io.problems import Problem
 from levels.io.toml_source import BYTES, read_source, source_of
 
-LONG = "so " * 20 + "on"
-
 
 def refusal(raw: bytes) -> str:
     """The only error of a file, whether nothing of it can be read or all but that."""
