@@ -10,7 +10,7 @@ from engine.configuration import Configuration
 from engine.model import Faults
 from engine.oracle.ben_or.phase_graph import Graph
 from engine.oracle.ben_or.phase_votes import Rules
-from engine.oracle.ben_or.valency import valences
+from engine.oracle.possible_decisions import valences
 from engine.orders import ATTACK, RETREAT
 from engine.protocols.asynchronous.ben_or import ben_or
 from engine.run import Run

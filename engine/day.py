@@ -18,8 +18,8 @@ from typing import Any, Final, Literal
 from engine.actions import Crash, Delivery, Expiry, Recovery
 from engine.agents import Cast, agent_for
 from engine.configuration import Choice, Configuration
-from engine.events import Message, Receive, Timeout
-from engine.model import Model
+from engine.events import Message, Timeout
+from engine.model import Model, changes_nothing
 from engine.run import Run
 
 Kind = Literal["delay", "capture", "crash"]
@@ -99,13 +99,6 @@ class FaultSchedule:
     lines: tuple[Line, ...]
     coins: int
     deeds: tuple[TimeoutAction, ...] = ()
-
-
-def changes_nothing(model: Model, now: Configuration, message: Message) -> bool:
-    """Whether a message would neither change its receiver's state nor make it act."""
-    state = now.states[message.receiver]
-    after, commands = model.machine.step(message.receiver, state, Receive(message))
-    return after == state and not commands
 
 
 class _MessageNumbers:

@@ -11,12 +11,12 @@ from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, ClassVar, Final, Literal
 
 from engine.events import Command, Event
-from engine.hooks import byzantine, cluster, display, timers
+from engine.hooks import byzantine, cluster, display, oracle, timers
 from engine.orders import ORDERS
 
 if TYPE_CHECKING:
     from engine.configuration import Configuration
-    from engine.model import Model
+    from engine.model import Faults, Model
     from engine.properties import Property
 
 Measure = Literal["lies", "captures", "letters", "crashes", "steps", "gold", "worlds", "mishaps", "none"]
@@ -133,6 +133,10 @@ class Machine(ABC):
         """Extra JSON fields for the report of a finished run."""
         return {}
 
+    def fault_free_count(self, faults: "Faults") -> int | None:
+        """How many of the deciding rounds, signatures or votes no fault can affect; None if unknown."""
+        return None
+
     # The optional methods, documented in `engine.hooks`. Mixins would deepen every protocol's class hierarchy.
 
     needs_timer = timers.needs_timer
@@ -157,6 +161,10 @@ class Machine(ABC):
     recode = byzantine.recode
     replayable_messages = byzantine.replayable_messages
     courier = byzantine.courier
+
+    tolerated_traitors = oracle.tolerated_traitors
+    explaining_inboxes = oracle.explaining_inboxes
+    duty_is_certain = oracle.duty_is_certain
 
     facts = display.facts
     ballots = display.ballots

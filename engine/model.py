@@ -15,6 +15,7 @@ from engine.events import (
     Command,
     Decide,
     Message,
+    Receive,
     RestartTimer,
     Send,
     SetTimer,
@@ -481,3 +482,10 @@ def chosen_payloads(configuration: Configuration) -> list[tuple[Slot, Any]]:
 
 def commands_of(commands: tuple[Command, ...], kind: type[Any]) -> list[Any]:
     return [command for command in commands if isinstance(command, kind)]
+
+
+def changes_nothing(model: Model, now: Configuration, message: Message) -> bool:
+    """Whether a message would neither change its receiver's state nor make it act."""
+    state = now.states[message.receiver]
+    after, commands = model.machine.step(message.receiver, state, Receive(message))
+    return after == state and not commands

@@ -1,6 +1,7 @@
 """Claims that a goal is impossible: the question that the player must answer, and the right number."""
 
 from engine.oracle.oral.sure_votes import sure_votes
+from engine.oracle.sure import guaranteed_count
 from engine.scripted_agents import Script
 from levels.format.stage_tables import Claim
 from levels.phrases import format_sentence, join_names
@@ -48,8 +49,6 @@ def answer(playing: PlayableStage, claim: Claim) -> int:
     if isinstance(playing.model, Task):
         return playing.model.claim_answer(claim.asks)
     if claim.asks == "sure":
-        from engine.oracle.sure import guaranteed_count  # Loads five protocols, which few levels need.
-
         return guaranteed_count(playing.protocol)
     assert claim.inside is not None
     seats = argued_seats(playing)

@@ -8,6 +8,7 @@ from typing import Any, Final
 from engine.model import Model
 from engine.oracle.ask import ask
 from engine.oracle.question import DEFAULT_LIMITS, MAX_STATES, Answer, Explanation, Question, SearchLimits
+from engine.oracle.solvers import solvers
 from engine.orders import ATTACK
 from engine.run import Run
 from levels.stage.playable import PlayableStage
@@ -39,10 +40,14 @@ def with_probability(asked: Question, answer: Answer, patience: SearchLimits) ->
     """The answer, with the probability of success if the result depends on chance and that can be computed."""
     if answer.because.rule != "chance":
         return answer
-    from engine.oracle.probability import best_play  # Loads the randomised protocols.
+    found = (best_play(asked, patience) for best_play in solvers(asked.model.machine, "best_play"))
+    return replace(answer, because=next(filter(None, found), answer.because))
 
-    because = best_play(asked, patience)
-    return answer if because is None else replace(answer, because=because)
+
+def secret_bound(asked: Question) -> Explanation | None:
+    """What can be said about a goal without giving away a secret random choice, if anything."""
+    found = (bound(asked) for bound in solvers(asked.model.machine, "secret_key_bound"))
+    return next(filter(None, found), None)
 
 
 def has_known_attack(asked: Question) -> bool:
@@ -54,9 +59,7 @@ def _solve_run(playing: PlayableStage, start: Run[Any], limits: SearchLimits) ->
     goal = playing.stage.goal
     asked = question(playing, start)
     if hidden_answers(playing, start):
-        from engine.oracle.probability import secret_key_bound
-
-        return Solution("unknown", goal.measure, None, secret_key_bound(asked) or SECRET_CHOICE, 0)
+        return Solution("unknown", goal.measure, None, secret_bound(asked) or SECRET_CHOICE, 0)
     answer = ask(asked, limits)
     if answer.verdict == "unknown" and goal.within is None:
         answer = with_probability(asked, answer, limits)

@@ -15,6 +15,7 @@ from levels.certification.random_plays import PLAYS, OutOfLimits, RandomPlayout
 from levels.certification.reference_play import NoReference, follow
 from levels.format.level import Level, Stage
 from levels.io.problems import join_words
+from levels.session.carry import Planner, carry_over
 from levels.session.level_cache import LevelCache
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
@@ -277,16 +278,10 @@ def _carry(session: LevelSession, limits: Limits) -> Iterator[Finding]:
 
 
 def _carry_problems(session: LevelSession, number: int, limits: SearchLimits) -> Iterator[str]:
-    from levels.session.carry import carry_over
-    from levels.tasks.plan import Plan
-
     plan, goal = session.playing_of(number - 1).model, session.level.stages[number].goal
-    assert isinstance(plan, Plan)
-    for _, picks in plan.settings:
-        if not plan.outcome(picks, limits).holds:
-            continue
-        chosen = zip(plan.knobs, plan.setting(picks).labels, strict=True)
-        start = f"a player can submit {join_words([f'{knob.title} = {label}' for knob, label in chosen])}"
+    assert isinstance(plan, Planner)
+    for picks, chosen in plan.winning_plans(limits):
+        start = f"a player can submit {chosen}"
         try:
             level = carry_over(session.level, number, plan, picks)
         except Refused as reason:

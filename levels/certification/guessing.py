@@ -10,7 +10,7 @@ from levels.session.level_game import LevelGame
 from levels.session.play import play
 from levels.session.position import Position
 from levels.session.stars import Score
-from levels.tasks.plan import Plan
+from levels.stage.task import Task
 
 MAX_TURNS: Final = 200
 MAX_DRAWS: Final = 20
@@ -33,7 +33,8 @@ def first_try_won(position: Position) -> bool | None:
     """The result of the first try of a stage, after a dispatch; None while that try goes on."""
     if position.status != "playing":
         return position.status != "lost"
-    return False if position.score.wrong_checks or isinstance(position.turns.model, Plan) else None
+    task = position.turns.model
+    return False if position.score.wrong_checks or (isinstance(task, Task) and task.is_revised) else None
 
 
 def random_win_rate(game: LevelGame, number: int, games: int, limits: SearchLimits) -> float:

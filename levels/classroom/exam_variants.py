@@ -9,19 +9,19 @@ from typing import Any
 from levels.exam.paper import generators
 from levels.format.exam_file import MAX_EXAM_NUMBER
 from levels.format.level import Level
-from levels.tasks.exam import ExamTask
 
 
 def exam_variants(level: Level) -> Iterator[dict[str, Any]]:
     """Yield the level's data with other seeds, endlessly."""
     task = level.stages[0].task
-    assert isinstance(task, ExamTask)
-    kinds = generators(task.seed)
+    assert task is not None
+    written = task.model_dump()["seed"]
+    kinds = generators(written)
     for number in count():
         digest = hashlib.sha256(f"{level.id} {number}".encode()).digest()
         seed = int.from_bytes(digest[:8]) % (MAX_EXAM_NUMBER + 1)
-        if seed != task.seed and generators(seed) == kinds:
-            yield _with_seed(level.data, task.seed, seed)
+        if seed != written and generators(seed) == kinds:
+            yield _with_seed(level.data, written, seed)
 
 
 def _with_seed(value: Any, old: int, new: int) -> Any:

@@ -8,8 +8,9 @@ from pydantic import ValidationError
 from engine.machine import Timing
 from engine.protocols import PROTOCOLS
 from levels.format.cast import capture_problems, cast_problems, says_problems
+from levels.format.parameter_values import not_one_of
 from levels.format.scenario import Scenario
-from levels.format.stage_tables import READ_BY_ALL, RUN_ROLES, Claim, Goal, Player, Reference
+from levels.format.stage_tables import READ_BY_ALL, RUN_ROLES, Claim, Goal, Player, Reference, all_roles
 from levels.format.task_tables import TaskForm, task_form, task_forms
 from levels.format.validation_messages import problems_of
 from levels.io.problems import Problem, join_words, process_list_problems, process_number_problems
@@ -27,11 +28,21 @@ _CLAIMS = ("sure-votes", "sure")
 
 def stage_problems(stage: "StageTables", broken: Set[str] = frozenset()) -> Iterator[Problem]:
     """Cross-check a stage's tables, skipping the `broken` ones. Paths are relative to the stage."""
+    if "player" not in broken and _has_unknown_role(stage, broken):
+        yield not_one_of(("player", "role"), all_roles(), stage.player.role, "“role”")
+        broken = {*broken, "player"}
     for name, check, reads in _CHECKS:
         if broken.isdisjoint((name, *reads)):
             # A task reports full paths, because its problems may be in other tables.
             path = () if check is _task else (name,)
             yield from (problem.below(path) for problem in check(stage))
+
+
+def _has_unknown_role(stage: "StageTables", broken: Set[str]) -> bool:
+    form = None if "task" in broken else _form(stage)
+    usual = (*RUN_ROLES, *(form.roles if form else ()))
+    # A correct stage must not import the other tasks.
+    return stage.player.role not in usual and stage.player.role not in all_roles()
 
 
 def _cast(stage: "StageTables") -> Iterator[Problem]:

@@ -2,11 +2,10 @@
 
 from typing import Annotated, Any, Final, Literal
 
-from pydantic import AfterValidator, Discriminator, Field, GetJsonSchemaHandler, Tag, model_validator
+from pydantic import Discriminator, Field, GetJsonSchemaHandler, Tag, model_validator
 from pydantic_core import CoreSchema
 
 from levels.format.field_types import Label, Order, Path, Process, Prose, Sentence, Table
-from levels.format.parameter_values import not_one_of
 from levels.format.script_lines import Crash, Says, Serial, Step
 from levels.format.task_tables import task_forms
 from levels.io.problems import Problem, report
@@ -15,19 +14,16 @@ RUN_ROLES: Final = ("traitor", "city", "scheduler", "general")
 """The player's roles in a run of a protocol. Every other role belongs to a `[task]`."""
 
 
-def _role(name: str) -> str:
-    if name not in RUN_ROLES:
-        # Checked last, since `task_forms` imports every task.
-        roles = (*RUN_ROLES, *dict.fromkeys(role for task in task_forms().values() for role in task.roles))
-        if name not in roles:
-            report([not_one_of((), tuple(dict.fromkeys(roles)), name, "“role”")])
-    return name
+def all_roles() -> tuple[str, ...]:
+    """The roles of runs and of all tasks. This imports every task."""
+    return tuple(dict.fromkeys((*RUN_ROLES, *(role for task in task_forms().values() for role in task.roles))))
 
 
 class _Roles:
+    """The JSON Schema of a role. `stage_checks` checks whether the role fits the stage."""
+
     def __get_pydantic_json_schema__(self, schema: CoreSchema, handler: GetJsonSchemaHandler) -> dict[str, Any]:
-        roles = (*RUN_ROLES, *(role for task in task_forms().values() for role in task.roles))
-        return {"type": "string", "enum": list(dict.fromkeys(roles))}
+        return {"type": "string", "enum": list(all_roles())}
 
 
 class _Properties:
@@ -45,7 +41,7 @@ class _Properties:
         }
 
 
-RoleName = Annotated[str, AfterValidator(_role), _Roles()]
+RoleName = Annotated[str, _Roles()]
 PropertyName = Annotated[str, _Properties()]
 MeasureName = Literal["lies", "captures", "letters", "crashes", "steps", "gold", "worlds", "mishaps", "none"]
 

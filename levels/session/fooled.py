@@ -29,7 +29,6 @@ from levels.player_data.sent_letters import Truth
 from levels.session.level_session import LevelSession
 from levels.session.session import Session
 from levels.session.today import result_of
-from levels.tasks.inbox import Inbox
 
 LETTERS_FILE: Final = "letters-for-a-friend"
 ANSWER_FILE: Final = "answer-for-a-friend"
@@ -79,7 +78,7 @@ def friend_message_kind(match: Session) -> Kind | None:
     """The kind of message that a won game can send to a friend, or None."""
     if not isinstance(match, LevelSession) or match.status != "won":
         return None
-    if isinstance(match.playing.model, Inbox):
+    if match.tables.task is not None and match.tables.task.kind == "inbox":
         return "answer"
     if today_day(match.level.id) is not None:
         return "result"
@@ -110,6 +109,8 @@ def friend_message(match: Session, home: Home | None) -> FriendMessage | None:
         assert result is not None
         return FriendMessage(kind, result.line, "")
     if kind == "answer":
+        from levels.tasks.inbox import Inbox
+
         model = match.playing.model
         assert isinstance(model, Inbox)
         reply = model.reply(match.run.now)
@@ -181,6 +182,8 @@ def describe_reply(reply: Reply, home: Home) -> tuple[str, ...]:
     Raises:
         FriendCodeError: no run produces these letters.
     """
+    from levels.tasks.inbox import Inbox
+
     task = Inbox(reply.letters)
     if task.explained is None:
         raise FriendCodeError("this is an answer to letters that no game could have sent")

@@ -12,6 +12,7 @@ from levels.advice.solver import solve
 from levels.advice.solver_cache import SolverCache
 from levels.format.level import Level
 from levels.format.stage_tables import Claim
+from levels.session.played_claim import with_cases
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution
 
@@ -75,8 +76,6 @@ class LevelCache:
 
     def after_claim(self, stage: int) -> "LevelCache":
         """The cache of the level in which the cases of a played claim replace this stage."""
-        from levels.session.played_claim import with_cases
-
         if stage not in self._claims:
             self._claims[stage] = LevelCache(with_cases(self.level, stage), self._seed)
         return self._claims[stage]

@@ -15,6 +15,7 @@ from levels.format.task_tables import task_form
 from levels.key_text import KeyText
 from levels.session import _predictions, moves, par, practice, run_moves
 from levels.session._level_oracle import LevelOracle, verdict_text
+from levels.session.carry import Planner, carry_over
 from levels.session.debrief import Debrief
 from levels.session.game import REQUIRED, Game
 from levels.session.level_cache import LevelCache
@@ -253,10 +254,7 @@ class LevelGame(Game):
             return LevelGame(replace(self.level, stages=tuple(stages)), self.seed)
         if not written.carry or position.argued:
             return self
-        from levels.session.carry import carry_over
-        from levels.tasks.plan import Plan
-
-        assert isinstance(task, Plan)
+        assert isinstance(task, Planner)
         level = carry_over(self.level, following, task, position.run.now.handed[-1])
         return self if level is self.level else LevelGame(level, self.seed)
 

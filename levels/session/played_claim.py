@@ -4,7 +4,8 @@ from dataclasses import replace
 
 from levels.format.level import Level
 from levels.format.stage_tables import Goal, Player, Reference, StageText
-from levels.tasks.cases import PLAYER, ClaimTask
+from levels.format.task_tables import task_form
+from levels.stage.task import ClaimTask
 
 
 def with_cases(level: Level, number: int) -> Level:
@@ -15,7 +16,7 @@ def with_cases(level: Level, number: int) -> Level:
     rules, won = claim.text.rules if claim.text else None, stage.text.won if stage.text else None
     tables: dict[str, object] = {
         "task": ClaimTask.model_construct(kind="cases", stage=stage),
-        "player": Player(role=PLAYER),
+        "player": Player(role=task_form("cases").roles[0]),
         "goal": Goal(make="cases", do=claim.question, done=stage.goal.done),
         "text": StageText(rules=rules, won=won),
         "reference": Reference(),

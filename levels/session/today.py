@@ -12,7 +12,7 @@ from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from levels.session.opening import replay
 from levels.session.session import Session
-from levels.tasks.today import Today
+from levels.stage.task import Task
 
 
 def today() -> date:
@@ -72,8 +72,8 @@ def result_of(level: Level, home: Home, match: Session | None = None) -> Result 
 
 def _marks(session: LevelSession) -> tuple[bool, ...]:
     model = session.playing.model
-    if isinstance(model, Today):
-        return model.marks(session.run.now)
+    if isinstance(model, Task) and (parts := model.right_parts(session.run.now)):
+        return parts
     return tuple(star.earned for star in session.stars)
 
 

@@ -5,9 +5,8 @@ from typing import Any
 
 from engine.actions import Delivery
 from engine.configuration import Choice, Configuration, Slot
-from engine.day import changes_nothing
 from engine.machine import Machine
-from engine.model import Model, Transitions
+from engine.model import Model, Transitions, changes_nothing
 
 
 def slots(model: Model, now: Configuration, batch: Sequence[Choice]) -> tuple[Slot | None, ...]:

@@ -12,7 +12,7 @@ from levels.stage.tree import TimelineStep
 
 if TYPE_CHECKING:
     from engine.cluster.moment import Moment
-    from engine.oracle.ben_or.valency import Valences
+    from engine.oracle.possible_decisions import Valences
 
 
 MoveKind = Literal[

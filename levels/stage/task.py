@@ -131,6 +131,12 @@ class Standing:
     records: int
 
 
+class ClaimTask(TaskTables):
+    """The task that follows the claim of `stage`. No file can contain it."""
+
+    stage: Stage
+
+
 class Rejection(str):
     """The reply to a wrong answer. `reason` is that reply without the verdict, for a screen that shows both."""
 
@@ -167,6 +173,8 @@ class Task(Transitions[C]):
         shows_drafts: False if choosing an option also dispatches it, so that no board shows a draft.
         default_rule: the rule to show if the level has none.
         is_series: whether it is a series of cases, which the player may leave early; see `passed`.
+        is_revised: whether each dispatch is a whole try, which may be slow to judge, and which the player
+            goes on editing if it fails.
     """
 
     tables: ClassVar[type[TaskTables]]
@@ -187,6 +195,7 @@ class Task(Transitions[C]):
     shows_drafts: ClassVar[bool] = True
     default_rule: str = ""
     is_series: ClassVar[bool] = False
+    is_revised: ClassVar[bool] = False
 
     # In a level file.
 
@@ -255,6 +264,10 @@ class Task(Transitions[C]):
 
     def answered(self, now: C) -> tuple[Answered, ...]:
         """The submitted answers of an exam; () for all other tasks."""
+        return ()
+
+    def right_parts(self, now: C) -> tuple[bool, ...]:
+        """Whether each part of the answer is right, for a result to share; () shares the stars instead."""
         return ()
 
     def repaired(self, now: C) -> Repaired | None:

@@ -27,7 +27,7 @@ from levels.io.problems import Problem
 from levels.phrases import count
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Solution
-from levels.stage.task import AudienceResult, Hint, Judgement, Task, Tier
+from levels.stage.task import AudienceResult, ClaimTask, Hint, Judgement, Task, Tier
 from levels.stage.turns import Turns
 from levels.tasks.arguments import Argument, Case, Marks, argument_class, arguments
 
@@ -45,12 +45,6 @@ class CasesTask(TaskTables):
     kind: Literal["cases"]
     play: Label = Field(description="The argument that generates the cases.")
     cases: CaseCount = None
-
-
-class ClaimTask(TaskTables):
-    """The task that follows the claim of `stage`. No file can contain it."""
-
-    stage: Stage
 
 
 @dataclass(frozen=True, slots=True)

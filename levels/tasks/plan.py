@@ -22,7 +22,9 @@ from engine.protocols import PROTOCOLS
 from engine.run import Run
 from levels.format.build_model import build
 from levels.format.level import Stage, StageTables
+from levels.format.network import keys_of
 from levels.format.plan_tables import TICK, Knob, PlanTask
+from levels.format.scenario import Scenario
 from levels.format.stage_tables import Reference
 from levels.io.problems import Problem, join_words
 from levels.phrases import amount
@@ -61,6 +63,7 @@ class Plan(Task[PlanState]):
     claims = ("fault", "apart")
     seat_keys = ("enemy", "worlds", "knob")
     repairs = True
+    is_revised = True
     act = "submit"
     step = "a plan"
 
@@ -116,6 +119,30 @@ class Plan(Task[PlanState]):
 
     def _current_picks(self, now: PlanState) -> tuple[int, ...]:
         return now.handed[-1] if now.handed else self.start
+
+    # For a next stage with `carry`.
+
+    def carried_keys(self, picks: tuple[int, ...], scenario: Scenario) -> dict[str, Any] | None:
+        setting = self.setting(picks)
+        knobs = {knob.sets for knob in self.knobs}
+        knobs.update(
+            key for knob in self.knobs for each in knob.choices or (knob,) for key in (*each.set, *each.add)
+        )
+        own, network = {"protocol": scenario.protocol, **scenario.given}, keys_of(scenario.network)
+        # A key that the plan leaves at its default must also lose the value that the stage gives it.
+        keys, roads = (
+            {k: v for k, v in old.items() if k not in knobs} | {k: v for k, v in new.items() if k in knobs}
+            for old, new in ((own, setting.scenario), (network, setting.network))
+        )
+        if (keys, roads) == (own, network):
+            return None
+        return keys | ({"network": roads} if roads else {})
+
+    def winning_plans(self, limits: SearchLimits) -> Iterator[tuple[tuple[int, ...], str]]:
+        for _, picks in self.settings:
+            if self.outcome(picks, limits).holds:
+                chosen = zip(self.knobs, self.setting(picks).labels, strict=True)
+                yield picks, join_words([f"{knob.title} = {label}" for knob, label in chosen])
 
     # Judging a plan.
 

@@ -67,6 +67,9 @@ class Today(Exam):
             for ask, pick in zip(self.questions[0].asks, picked, strict=True)
         )
 
+    def right_parts(self, now: ExamState) -> tuple[bool, ...]:
+        return self.marks(now)
+
     def sentence(self) -> str:
         return "answer the question of the day"
 

@@ -7,13 +7,12 @@ from engine.machine import Measure, Timing
 from engine.model import Model
 from engine.oracle.agent import attack_measure
 from engine.oracle.ask import ask
-from engine.oracle.ben_or.valency import Valences, valences
-from engine.oracle.probability import secret_key_bound
+from engine.oracle.possible_decisions import Valences, valences
 from engine.oracle.question import Answer, Question, SearchLimits
 from engine.owner import Owner
 from engine.protocols import PROTOCOLS
 from engine.run import Run
-from levels.advice.solver import SECRET_CHOICE, has_known_attack, with_probability
+from levels.advice.solver import SECRET_CHOICE, has_known_attack, secret_bound, with_probability
 from levels.stage.preview import hidden_answers
 from levels.stage.solution import amount
 from levels.stage.turns import Turns
@@ -58,7 +57,7 @@ def _lines(turns: Turns, run: Run[Any], limits: SearchLimits) -> tuple[str, ...]
     model = turns.protocol
     enemies = _enemies(turns, model)
     if hidden_answers(turns, run):
-        bound = secret_key_bound(Question(run, "agreement", False, enemies, turns.cast))
+        bound = secret_bound(Question(run, "agreement", False, enemies, turns.cast))
         return (
             f"unknown: {_clause(SECRET_CHOICE.text)}" if bound is None else f"agreement: {_clause(bound.text)}",
         )

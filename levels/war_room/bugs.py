@@ -6,8 +6,6 @@ from typing import Any, Final, NamedTuple
 from engine.cluster.simulation import Simulation
 from engine.model import Model
 from engine.oracle.question import SearchLimits
-from engine.protocols.paxos.machine import Paxos
-from engine.protocols.pbft.machine import Pbft
 from levels.format.poke_text import poke_text
 from levels.war_room.cluster import ClusterGame
 from levels.war_room.setting import Setting
@@ -69,9 +67,10 @@ def planted_bug(model: Model) -> str:
 
 def bug_as_cause(model: Model) -> str:
     """What the planted bug does, as a clause; "" if there is none, or if the cluster is unsafe without it."""
-    machine, bug = model.machine, planted_bug(model)
-    small_quorums = isinstance(machine, Paxos) and min(machine.quorums) < machine.majority
-    outnumbered = isinstance(machine, Pbft) and len(model.faults.traitors) > machine.faults
+    machine: Any = model.machine
+    bug = planted_bug(model)
+    small_quorums = machine.id == "paxos" and min(machine.quorums) < machine.majority
+    outnumbered = machine.id == "pbft" and len(model.faults.traitors) > machine.faults
     sentence = BUGS[machine.id][bug] if bug and not (small_quorums or outnumbered) else ""
     return sentence[:1].lower() + sentence[1:]
 

@@ -16,12 +16,13 @@ from levels.format.level import Level
 from levels.format.load import loads
 from levels.format.new_id import id_and_title
 from levels.format.placeholders import IDEA, THEOREM, WON
+from levels.format.stage_tables import Claim
+from levels.format.task_tables import task_form
 from levels.io.errors import LevelErrors
 from levels.io.toml_text import toml_value
 from levels.phrases import format_sentence
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution
-from levels.tasks.arguments.votes import Votes
 from levels.war_room.setting import InvalidSetting, Setting
 
 Verb = Literal["break", "keep"]
@@ -213,7 +214,8 @@ def _goal_lines(
         raise NotALevel(f"This cannot be won: {solution.because.text}")
     goal_lines = _goal(goal, measure, "impossible", None)
     reference = ["", "[reference]", 'claim = "impossible"']
-    if not Votes.mismatch(playing.stage):
+    argued = playing.stage.model_copy(update={"claim": Claim(play="votes")})
+    if not any(task_form("cases").table_problems(argued)):
         return [*goal_lines, "", "[claim]", 'play = "votes"', *reference]
     # There are no cases for this army, so the claim asks for a number.
     loyal = [p for p in range(1, scenario.processes) if p not in scenario.traitors]

@@ -38,6 +38,7 @@ MOVED = {
     "engine.oracle.plans.bribes": "strategikon.released.bribes",
     "engine.oracle.plans.courts": "engine.oracle.plans.phase_king",
     "engine.oracle.plans.enemies": "engine.oracle.plans.adversary",
+    "engine.oracle.plans.growth": "engine.oracle.message_counts",
     "engine.oracle.plans.risks": "engine.oracle.plans.risk",
     "engine.oracle.quorums": "engine.oracle.theorems.paxos_search",
     "engine.oracle.sealing.holdings": "engine.oracle.signed.final_orders",
@@ -412,9 +413,10 @@ MOVED = {
 
 SPLIT = {
     "engine.machine": "engine.events",
-    "engine.oracle.ben_or.valency": "strategikon.released.ben_or_schedules",
+    "engine.oracle.ben_or.valency": "engine.oracle.possible_decisions strategikon.released.ben_or_schedules",
     "engine.oracle.signed.position": "engine.oracle.signed.final_orders",
     "engine.protocols.oral.eig_tree": "engine.orders",
+    "engine.protocols.synchronous.phase_king": "engine.oracle.message_counts",
     "engine.standing_orders.search": "engine.standing_orders.search.verdicts "
     "engine.standing_orders.search.simplest_attack",
     "engine.standing_orders.world": "engine.standing_orders.world.transitions "

@@ -13,7 +13,7 @@ from engine.model import Faults
 from engine.oracle.ben_or.phase_graph import Graph
 from engine.oracle.ben_or.phase_votes import Rules
 from engine.oracle.ben_or.position import InTransit, apply_events
-from engine.oracle.ben_or.valency import valences
+from engine.oracle.possible_decisions import valences
 from engine.oracle.question import SearchLimits, Unanswerable
 from engine.orders import ATTACK, ORDERS, RETREAT
 from engine.protocols.asynchronous.ben_or import BenOr, Coin, ben_or

@@ -33,7 +33,7 @@ from levels.session import moves
 from levels.session.level_session import LevelSession
 from levels.session.moves import SkipPrediction
 from levels.session.session import Session
-from levels.tasks.cases import Cases
+from levels.stage.task import Task
 from levels.war_room import Sandbox, example, open_war_room, ready_made
 from levels.war_room.cluster import moment_of
 from tui.app import StrategikonApp
@@ -331,7 +331,7 @@ def three_against_three() -> LevelSession:
         match.bet(1)
     match.claim()
     cases = match.playing.model
-    assert isinstance(cases, Cases)
+    assert isinstance(cases, Task)
     while match.status == "playing":
         for place, label in cases.reference_answers(Reference(), 0, match.run).items():
             match.set(place, label)

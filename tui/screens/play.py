@@ -15,7 +15,7 @@ from levels.session.session import Session
 from levels.stage.playable import PlayableStage
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import amount
-from levels.tasks.plan import Plan
+from levels.stage.task import Task
 from tui.input.keymap import BY_ID, LETTERS, Scope, bindings, shown
 from tui.screens._board_keys import enter_picks
 from tui.screens._drafting import DraftEditor
@@ -218,9 +218,14 @@ class PlayScreen(BoardScreen):
         if self.match.status == "arguing":
             self._withdraw("The search was stopped, so your claim was withdrawn. Play on.")
 
+    @property
+    def _is_revised(self) -> bool:
+        task = self.match.run.model
+        return isinstance(task, Task) and task.is_revised
+
     def _wait_for(self, kind: MoveKind | None) -> Wait:
         wait = self._orders.wait if self._orders and kind == "dispatch" else super()._wait_for(kind)
-        if wait is QUICK and isinstance(self.match.run.model, Plan):
+        if wait is QUICK and self._is_revised:
             return Wait(EVALUATING_STATUS, "input")
         return wait
 
@@ -228,7 +233,7 @@ class PlayScreen(BoardScreen):
         """The player keeps editing a failed plan, so it does not count as a new round."""
         if self._orders:
             return self._orders.turn
-        if self.board.scene and isinstance(self.match.run.model, Plan):
+        if self.board.scene and self._is_revised:
             return self.match.stage, self.match.status
         return super()._batch()
 

@@ -1,12 +1,7 @@
-"""Valency: the decisions that are reachable now and after each option of the next choice (FLP 1985).
-
-A configuration is *bivalent* if both decisions can still be reached from it, by some schedule, crashes and
-coins. For Ben-Or with crashes `phase_graph` answers this exactly, without a search. Other asynchronous
-protocols are searched exhaustively, up to the search limits.
-"""
+"""The decisions that are still possible in Ben-Or with crashes, which `phase_graph` gives exactly."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any, Final
 
 from engine.actions import Crash, Delivery
@@ -15,46 +10,17 @@ from engine.model import Model
 from engine.oracle.ben_or.phase_graph import BOTH, Valence, graph
 from engine.oracle.ben_or.phase_votes import Rules
 from engine.oracle.ben_or.position import Board, Event, InTransit, rules_of
-from engine.oracle.explore import MAX_WEIGHT
-from engine.oracle.question import DEFAULT_LIMITS, SearchLimits, Unanswerable
+from engine.oracle.possible_decisions import Valences
+from engine.oracle.question import Unanswerable
 from engine.orders import ORDERS
 from engine.protocols.asynchronous.ben_or import MAX_ROUNDS, BenOr
 
 _NOTHING: Final[Valence] = frozenset()
 
 
-@dataclass(frozen=True, slots=True)
-class Valences:
-    """The decisions that a surviving process can still reach.
-
-    Attributes:
-        now: the decisions that have been made or can still be made; None if unknown.
-        each: the same after each option of the pending choice, in order; () if nothing is pending.
-        states: the number of new configurations visited, for information only.
-        until: the scenario's round limit, if it has one; later decisions are not counted.
-    """
-
-    now: frozenset[Any] | None
-    each: tuple[frozenset[Any] | None, ...]
-    states: int = 0
-    until: int | None = None
-
-    @property
-    def bivalent(self) -> bool:
-        """Whether it is certain that more than one decision is still possible."""
-        return self.now is not None and len(self.now) > 1
-
-
-def valences(model: Model, configuration: Configuration, patience: SearchLimits = DEFAULT_LIMITS) -> Valences:
-    """The decisions reachable from a configuration, and after each option of its pending choice.
-
-    Every part is exact, or None if the search was stopped first. With a fair coin, a decision counts as
-    possible if it is made for some outcome of the coins.
-    """
-    try:
-        rules = rules_of(model)
-    except Unanswerable:
-        return _searched(model, configuration, patience)
+def known_valences(model: Model, configuration: Configuration) -> Valences:
+    """The valences, without a search. Raises `Unanswerable` unless this is Ben-Or with crashes only."""
+    rules = rules_of(model)
     assert isinstance(model.machine, BenOr)
     last = model.machine.last
     found = _from_graph(rules, model, configuration)
@@ -62,15 +28,12 @@ def valences(model: Model, configuration: Configuration, patience: SearchLimits 
 
 
 def needs_no_search(model: Model) -> bool:
-    """Whether `valences` answers for this model without a search."""
+    """Whether `known_valences` answers for this model."""
     try:
         rules_of(model)
     except Unanswerable:
         return False
     return True
-
-
-# Ben-Or.
 
 
 def valence_of(rules: Rules, board: Board) -> Valence | None:
@@ -134,67 +97,3 @@ def _from_graph(rules: Rules, model: Model, configuration: Configuration) -> Val
             found[kind] = _after(rules, board, letter)
         per_option.append(found[kind])
     return Valences(now, tuple(per_option), 1 + len(found))
-
-
-# Any other protocol.
-
-
-def _searched(model: Model, configuration: Configuration, limits: SearchLimits) -> Valences:
-    """Explore all reachable configurations, then propagate the decisions backwards."""
-    choice = model.choice(configuration)
-    starts = [configuration]
-    if choice is not None:
-        starts += [model.apply(configuration, option) for option in range(len(choice.options))]
-    numbers: dict[Any, int] = {}
-    predecessors: list[list[int]] = []
-    decided: list[frozenset[Any]] = []
-
-    def number(now: Configuration) -> int:
-        essence = model.search_key(now)
-        known = numbers.get(essence)
-        if known is None:
-            known = numbers[essence] = len(predecessors)
-            predecessors.append([])
-            decided.append(frozenset(value for value in now.decisions if value is not None))
-        return known
-
-    roots = [number(now) for now in starts]
-    stack = list(zip(roots, starts, strict=True))[::-1]
-    visited: set[int] = set()
-    weight = 0
-    while stack and not limits.should_stop(len(visited)) and weight <= MAX_WEIGHT:
-        current, now = stack.pop()
-        if current in visited:
-            continue
-        visited.add(current)
-        pending = model.choice(now)
-        for option in range(len(pending.options) if pending is not None else 0):
-            after = model.apply(now, option)
-            successor = number(after)
-            predecessors[successor].append(current)
-            if successor not in visited:
-                weight += 1 + len(after.states) + len(after.wire)
-                stack.append((successor, after))
-    reach = _propagate_back(predecessors, decided)
-    # An unexplored configuration could lead anywhere, which matters only if some decision has not been found.
-    unknown, none = frozenset({None}), frozenset[None]()
-    unsure = _propagate_back(
-        predecessors, [none if current in visited else unknown for current in range(len(predecessors))]
-    )
-    full = frozenset(model.machine.verdicts)
-    each = tuple(reach[current] if not unsure[current] or reach[current] == full else None for current in roots)
-    return Valences(each[0], each[1:], len(visited))
-
-
-def _propagate_back(predecessors: list[list[int]], own: list[frozenset[Any]]) -> list[frozenset[Any]]:
-    """The decisions reachable from each configuration, as a least fixpoint."""
-    reach = list(own)
-    changed = [current for current, values in enumerate(own) if values]
-    while changed:
-        current = changed.pop()
-        for earlier in predecessors[current]:
-            more = reach[earlier] | reach[current]
-            if more != reach[earlier]:
-                reach[earlier] = more
-                changed.append(earlier)
-    return reach

@@ -28,7 +28,6 @@ from engine.orders import Order
 from engine.protocols.oral.eig_tree import Path
 from engine.protocols.oral.interactive_consistency import InteractiveConsistency
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.protocols.signed.signed_messages import SignedMessages
 from engine.run import Run
 
 Heard = Mapping[Path, Order | None]
@@ -77,11 +76,10 @@ class Contradiction:
 
 def tolerated_traitors(model: Model) -> int:
     """The number of traitors a protocol tolerates: m for OM(m) and SM(m), else f; 0 if nobody can lie."""
-    machine: Any = model.machine
+    machine = model.machine
     if "lies" not in machine.measures:
         return 0
-    made = machine.rounds - 1 if isinstance(machine, SignedMessages) else 0
-    return min(int(getattr(machine, "depth", getattr(machine, "faults", made))), int(machine.processes) - 1)
+    return min(machine.tolerated_traitors(), machine.processes - 1)
 
 
 def max_traitors(run: Run[Configuration]) -> int:

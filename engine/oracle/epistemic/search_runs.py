@@ -21,9 +21,7 @@ from engine.network_faults import PERFECT
 from engine.oracle.epistemic.knowledge import _until, completed_rounds
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimitExceeded, SearchLimits, Unanswerable
 from engine.orders import ORDERS
-from engine.protocols.signed.traitor_moves import CollusionMachine
 from engine.run import Run, View
-from engine.scripted_agents import Sealed
 
 
 def view_until(run: Run[Any], general: int, rounds: int) -> View:
@@ -73,26 +71,9 @@ class IndistinguishableRuns:
         self.rounds = completed_rounds(run)
         self.target = view_until(run, general, self.rounds)
         self.inboxes = {e.round: e.inbox for e in self.target if isinstance(e, RoundEnd)}
-        self.machine = self._with_seen_seals()
+        self.machine = model.machine.explaining_inboxes(general, self.inboxes, self.traitors)
         self.factored = model.faults.roads == PERFECT and model.faults.crashes == 0
         self.states = states
-
-    def _with_seen_seals(self) -> Any:
-        """The protocol; for signed messages, with traitors scripted to use the signatures the general saw."""
-        machine = self.model.machine
-        if not isinstance(machine, CollusionMachine):
-            return machine
-        chains: dict[tuple[int, int, tuple[int, ...]], set[str]] = {}
-        for round_, inbox in self.inboxes.items():
-            for m in inbox:
-                chains.setdefault((m.sender, round_, m.payload.signers), set()).add(m.payload.order)
-        return machine.with_script(
-            tuple(
-                Sealed(sender, round_, self.general, tuple(sorted(orders)), signers)
-                for (sender, round_, signers), orders in sorted(chains.items())
-                if sender in (*self.traitors, *machine.stolen)
-            )
-        )
 
     def matching_runs(self) -> Iterator[tuple[int, Run[Configuration]]]:
         """Yield these runs with their costs (lies, captures, crashes), cheapest first, up to the same round.

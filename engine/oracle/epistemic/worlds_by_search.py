@@ -7,7 +7,6 @@ from engine.configuration import Configuration
 from engine.oracle.epistemic.search_runs import IndistinguishableRuns
 from engine.oracle.epistemic.worlds import World, WorldQuery, WorldSearchResult, by_size, world_of_run
 from engine.oracle.question import SearchLimitExceeded
-from engine.protocols.signed.signed_messages import SignedMessages
 from engine.run import Run
 
 
@@ -76,20 +75,8 @@ class _Worlds:
     def _duty_is_certain(self) -> bool:
         """Whether a theorem shows that the general's duty is the same in all worlds with these traitors."""
         search = self.search
-        machine = search.model.machine
         reliable = search.factored and search.model.faults.captures == 0
-        if not (isinstance(machine, SignedMessages) and machine.is_standard and search.rounds and reliable):
-            return False
-        if 0 not in search.traitors and search.general in (0, *machine.neighbours[0]):
-            # A loyal commander sent the general the order directly, or the general is the commander.
-            return True
-        # All loyal generals obey the same order, whatever is sent (LSP, Theorem 2).
-        complete = (
-            all(len(neighbours) == machine.processes - 1 for neighbours in machine.neighbours) and machine.fresh
-        )
-        equal = len(set(machine.defaults)) == len(set(machine.choices)) == 1
-        over = search.rounds == machine.rounds
-        return complete and equal and over and len(search.traitors) < machine.rounds
+        return reliable and search.model.machine.duty_is_certain(search.general, search.traitors, search.rounds)
 
     def is_excluded(self, world: World) -> bool:
         """Whether a world is the real one and should be excluded."""

@@ -14,6 +14,7 @@ from typing import Any, Final, NamedTuple
 from engine.machine import Machine, Timing
 from engine.model import Faults, Model
 from engine.network_faults import PERFECT, NetworkFaults
+from engine.oracle.message_counts import message_count
 from engine.orders import ATTACK
 from engine.protocol_spec import InvalidParameters, Parameter
 from engine.protocols import PROTOCOLS
@@ -21,7 +22,7 @@ from engine.protocols.middleware.naming import Naming
 from engine.protocols.oral.eig_tree import values_sent
 from engine.protocols.oral.oral_messages import OralMessages
 from engine.protocols.signed.signed_messages import SignedMessages
-from engine.protocols.synchronous.phase_king import PhaseKing, message_count
+from engine.protocols.synchronous.phase_king import PhaseKing
 from engine.run import Run
 from engine.timing.asynchronous import Asynchronous
 from engine.timing.synchronous import Rounds

@@ -12,7 +12,7 @@ from engine.events import Command, Decide, Event, Receive, Send, Start
 from engine.fast_replace import replace
 from engine.grammar import quantity, with_verb
 from engine.machine import Machine, Timing
-from engine.model import Model
+from engine.model import Faults, Model
 from engine.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.properties import Property, Verdict, agreement, describe_decisions
 from engine.protocol_spec import (
@@ -171,6 +171,10 @@ class ReliableBroadcast(Machine):
             ("ready for", state.readied or "nothing"),
             ("readies", counts[1]),
         )
+
+    def fault_free_count(self, faults: Faults) -> int:
+        """The loyal members of a quorum."""
+        return max(0, self.readies - faults.max_traitors)
 
     def properties(self) -> tuple[Property, ...]:
         everybody = range(self.processes)

@@ -24,7 +24,7 @@ from engine.events import Command, Decide, Event, Receive, Send, SetTimer, Start
 from engine.fast_replace import replace
 from engine.grammar import join_names
 from engine.machine import Machine, Timing
-from engine.model import Model
+from engine.model import Faults, Model
 from engine.properties import Property
 from engine.protocol_spec import (
     CRASHES,
@@ -325,6 +325,10 @@ class Pbft(Machine):
             ("prepared", requests_text(prepared)),
             ("committed", requests_text(dict(state.committed))),
         )
+
+    def fault_free_count(self, faults: Faults) -> int:
+        """The loyal members of a quorum."""
+        return max(0, self.quorum - self.faults)
 
     def properties(self) -> tuple[Property, ...]:
         return pbft_properties(self.requests, self.faults)

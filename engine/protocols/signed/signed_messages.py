@@ -1,9 +1,10 @@
 """SM(m): agreement by signed messages (Lamport, Shostak, Pease 1982, sections 4 and 6)."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
 from engine.events import Command, Decide, Event, RoundEnd, Send, Start
+from engine.model import Faults
 from engine.orders import RETREAT, Order
 from engine.properties import Property, agreement, consistency, split, validity
 from engine.protocol_spec import (
@@ -121,6 +122,26 @@ class SignedMessages(CollusionMachine):
         if self.choices[process] == "retreat":
             return RETREAT
         return distinct[0] if self.choices[process] == "least" else distinct[len(distinct) // 2]
+
+    def fault_free_count(self, faults: Faults) -> int:
+        """The loyal signatures on a last-round message (Dolev, Strong 1983)."""
+        # A stolen key is as good as a traitor's own.
+        stolen = set(self.stolen).difference(faults.traitors)
+        return max(0, self.rounds - faults.max_traitors - len(stolen))
+
+    def tolerated_traitors(self) -> int:
+        return self.rounds - 1
+
+    def duty_is_certain(self, general: int, traitors: Collection[int], rounds: int) -> bool:
+        if not (self.is_standard and rounds):
+            return False
+        if 0 not in traitors and general in (0, *self.neighbours[0]):
+            # A loyal commander sent the general the order directly, or the general is the commander.
+            return True
+        # All loyal generals obey the same order, whatever is sent (LSP, Theorem 2).
+        complete = all(len(near) == self.processes - 1 for near in self.neighbours) and self.fresh
+        equal = len(set(self.defaults)) == len(set(self.choices)) == 1
+        return complete and equal and rounds == self.rounds and len(traitors) < self.rounds
 
     def properties(self) -> tuple[Property, ...]:
         lieutenants = range(1, self.processes)

@@ -1,16 +1,17 @@
 """What traitors can do with signed messages: send them, try to forge them, or follow a script."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from copy import copy
 from functools import lru_cache
 from operator import is_
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from engine.events import Payload
+from engine.events import Message, Payload
 from engine.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.protocols.graph import Neighbours, path_between
 from engine.protocols.signed.common import Letters, SignedState, SigningMachine, count_seals
 from engine.protocols.signed.shared_keys import Pool
+from engine.scripted_agents import Sealed
 from engine.signatures.chain import (
     TODAY,
     Chain,
@@ -20,9 +21,6 @@ from engine.signatures.chain import (
     signed_chain,
     truncated,
 )
-
-if TYPE_CHECKING:
-    from engine.scripted_agents import Sealed
 
 
 class CollusionMachine(SigningMachine):
@@ -127,6 +125,22 @@ class CollusionMachine(SigningMachine):
         clone = copy(self)
         clone._lines = {(line.general, line.round, line.to): line for line in lines if line.chain}
         return clone
+
+    def explaining_inboxes(
+        self, general: int, inboxes: Mapping[int, Sequence[Message]], traitors: Collection[int]
+    ) -> "CollusionMachine":
+        """The traitors are scripted to use the signatures that the general saw."""
+        chains: dict[tuple[int, int, tuple[int, ...]], set[str]] = {}
+        for round_, inbox in inboxes.items():
+            for m in inbox:
+                chains.setdefault((m.sender, round_, m.payload.signers), set()).add(m.payload.order)
+        return self.with_script(
+            tuple(
+                Sealed(sender, round_, general, tuple(sorted(orders)), signers)
+                for (sender, round_, signers), orders in sorted(chains.items())
+                if sender in (*traitors, *self.stolen)
+            )
+        )
 
     @property
     def has_scripted_signers(self) -> bool:

@@ -14,7 +14,7 @@ from engine.events import Command, Decide, Event, Message, RoundEnd, Send, Start
 from engine.fast_replace import replace
 from engine.grammar import join_names, quantity
 from engine.machine import Machine, Timing
-from engine.model import Model
+from engine.model import Faults, Model
 from engine.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.orders import choice as obeyed
 from engine.properties import Property, Verdict, agreement, termination
@@ -161,6 +161,10 @@ class FloodSet(Machine):
         return {"decided_in": {str(p): state.decided or None for p, state in enumerate(configuration.states)}}
 
     # Properties.
+
+    def fault_free_count(self, faults: Faults) -> int:
+        """The rounds in which nobody crashes (Lynch 1996, section 6.2)."""
+        return max(0, self.rounds - faults.crashes)
 
     def properties(self) -> tuple[Property, ...]:
         everybody = range(self.processes)

@@ -19,6 +19,7 @@ from typing import Any, Final
 from engine.events import Command, Decide, Event, RoundEnd, Send, Start
 from engine.fast_replace import replace
 from engine.machine import Machine, Timing
+from engine.model import Faults
 from engine.orders import ATTACK, ORDERS, RETREAT, Order, received
 from engine.properties import Property, agreement
 from engine.protocol_spec import (
@@ -221,15 +222,14 @@ class PhaseKing(Machine):
     def round_subtitle(self, round_: int) -> str:
         return _SUBTITLES[self.kind(round_)]
 
+    def fault_free_count(self, faults: Faults) -> int:
+        """The loyal votes."""
+        return self.processes - faults.max_traitors
+
     def properties(self) -> tuple[Property, ...]:
         everybody = range(self.processes)
         both = "all loyal processes agree", "two loyal processes decide differently"
         return agreement(everybody, *both), unanimity(everybody)
-
-
-def message_count(generals: int, faults: int, variant: int = 3) -> int:
-    """Count a run's messages: in each of f+1 phases, n(n-1) per all-to-all round and n-1 from the king."""
-    return (faults + 1) * ((variant - 1) * generals * (generals - 1) + generals - 1)
 
 
 PHASE_KING = Protocol(

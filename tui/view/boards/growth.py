@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 
-from engine.oracle.plans.growth import KING_VARIANT, min_generals, total_messages
+from engine.oracle.message_counts import KING_VARIANT, min_generals, total_messages
 from tui.view.board import Panel
 from tui.view.panels.growth import Bar, Chart, Growth
 

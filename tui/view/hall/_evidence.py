@@ -13,19 +13,16 @@ from levels.session.play import start
 from levels.session.position import Position
 from levels.stage.playable import PlayableStage
 from levels.stage.snapshot import Snapshot
-from levels.tasks.cases import Cases
-from levels.tasks.day import FaultInjectionTask
-from levels.tasks.plan import Plan
 from tui.view.board import Panel
 from tui.view.boards.as_text import body_lines
 from tui.view.boards.visibility import run_visibility
 from tui.view.game_board import board_of
 from tui.view.hall.pages import Page, for_audience
+from tui.view.hall.tasks import hall_view
 from tui.view.panels.body import Body
 from tui.view.panels.drawing import Line
 from tui.view.panels.grid import Cell, Grid
 from tui.view.panels.rows import Rows
-from tui.view.tasks.judges import known_facts
 
 # The space for a page in the smallest terminal, 60x20.
 _WIDTH: Final = 60
@@ -70,24 +67,16 @@ def _facts(position: Position, voted: bool) -> list[str]:
     panels = {panel.id: panel for panel in board_of(position).panels}
     main = main_panel(position)
     inbox = _inbox_lines(panels["inbox"]) if "inbox" in panels else []
-    if isinstance(model, Cases | FaultInjectionTask):
-        # The solution shows each case, or the day as it went.
-        return []
-    if isinstance(model, Plan):
-        roads = [f"Roads: {line}" for line in body_lines(panels["roads"].body)] if "roads" in panels else []
-        if voted:
-            return [*roads, *known_facts(model.judge_)]
-        table = _without_controls(main, "The choices, before any change:")
-        listed = " ".join(" ".join(table).split())
-        return [*roads, *(fact for fact in known_facts(model.judge_) if fact not in listed), *table]
+    if own := hall_view(model).situation_facts:
+        return own(position, model, voted)
     if role == "general":
-        return inbox or (_delivered(snapshot) if isinstance(model, Model) else _without_controls(main))
+        return inbox or (_delivered(snapshot) if isinstance(model, Model) else without_controls(main))
     if role == "city" and voted:
         honest = playing.continue_run(position.run)
         return [format_sentence(choice.subject.text) for choice in honest.choices if playing.mine(choice)]
     if role == "traitor" and main.id in ("dispatches", "seat"):
         return _traitor_facts(position, panels)
-    return [*inbox, *_without_controls(main)]
+    return [*inbox, *without_controls(main)]
 
 
 def _traitor_facts(position: Position, panels: dict[str, Panel]) -> list[str]:
@@ -106,7 +95,7 @@ def main_panel(position: Position) -> Panel:
     return next(panel for panel in board_of(position).panels if panel.slot == "main")
 
 
-def _without_controls(panel: Panel, caption: str = "") -> list[str]:
+def without_controls(panel: Panel, caption: str = "") -> list[str]:
     """A panel's text without its buttons, check boxes and advice on keys. `caption` goes above its table."""
     body = panel.body
     if isinstance(body, Rows | Grid):
@@ -137,20 +126,11 @@ def panel_evidence(body: Body) -> tuple[str, ...]:
 
 
 def board_facts(position: Position) -> tuple[str, ...]:
-    """The facts in the main panel. Those of a case are followed by its story, which asks the question."""
+    """The facts in the main panel."""
     task, body = position.turns.model, main_panel(position).body
-    if isinstance(task, Cases) and isinstance(body, Rows):
-        lines = [*(line.text for line in body.above), task.case(position.run.now).story]
-        return _wrapped(list(map(for_audience, lines)))
-    if isinstance(task, FaultInjectionTask) and isinstance(body, Rows):
-        return _wrapped([_event(*row.cells) for row in body.rows])
-    return _wrapped(_without_controls(main_panel(position)))
-
-
-def _event(number: str, sender: str, receiver: str, text: str, fate: str) -> str:
-    """A letter or an action of a day. As columns, these would be too wide."""
-    who = f"{sender} to {receiver}" if receiver else sender
-    return f"{number:>2} {who}: {text}" + ("" if fate in ("", "arrives", "guarded") else f" - {fate.upper()}")
+    if (own := hall_view(task).panel_facts) and isinstance(body, Rows):
+        return _wrapped(own(position, task, body))
+    return _wrapped(without_controls(main_panel(position)))
 
 
 def with_evidence(vote: Page, lines: tuple[str, ...]) -> Iterator[Page]:

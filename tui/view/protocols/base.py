@@ -1,6 +1,7 @@
 """What a view may ask about a protocol, with answers that fit any.
 
-Views of every kind import this module, so it imports none of them.
+Views of every kind import this module, so it imports none of them. Days are optional code, so their types are
+only named here.
 """
 
 from collections.abc import Mapping, Sequence
@@ -11,8 +12,6 @@ from engine.orders import ORDERS
 from engine.run import Run
 
 if TYPE_CHECKING:
-    from engine.day import FaultSchedule
-    from levels.tasks.day import FaultInjectionTask
     from tui.view.boards.moves.gate import LetterBundle
     from tui.view.boards.visibility import Visibility
     from tui.view.cluster.details import Details
@@ -20,8 +19,6 @@ if TYPE_CHECKING:
     from tui.view.scenes.hills.letters import LetterGroup
     from tui.view.scenes.ring.accounts.base import Account
     from tui.view.scenes.schedule.chart import Chart
-    from tui.view.scenes.schedule.narrators.base import Narrator
-    from tui.view.scenes.schedule.trace import Step
 
 NOTHING = frozenset(("", "-", "none", "nobody"))
 """The values of a fact that is not worth showing."""
@@ -75,8 +72,8 @@ class Presenter:
 
     # Sequence charts.
 
-    def narrator(self, couriers: bool) -> "type[Narrator] | None":
-        """Describes a day. With `couriers`, identical messages travel together."""
+    def narrator(self, couriers: bool) -> type[Any] | None:
+        """The `Narrator` of a day. With `couriers`, identical messages travel together."""
         return None
 
     def notes(self, state: Any) -> Notes:
@@ -90,8 +87,8 @@ class Presenter:
     def message_texts(self, payloads: Sequence[Any]) -> Sequence[str]:
         return list(self.machine.message_texts(payloads))
 
-    def work(self, step: "Step") -> str:
-        """What a process does in a step, if its messages do not show it."""
+    def work(self, step: Any) -> str:
+        """What a process does in a `Step` of a day, if its messages do not show it."""
         return ""
 
     def clock(self, sight: "Visibility") -> str:
@@ -106,10 +103,8 @@ class Presenter:
         """A chart to show instead of the ring."""
         return None
 
-    def day_scene(
-        self, task: "FaultInjectionTask", day: "FaultSchedule", chart: "Chart", revealed: bool
-    ) -> "Scene | None":
-        """A scene to show instead of a day's chart."""
+    def day_scene(self, task: Any, day: Any, chart: "Chart", revealed: bool) -> "Scene | None":
+        """A scene to show instead of a day's chart, given the `FaultInjectionTask` and its `FaultSchedule`."""
         return None
 
     def histories(self, run: Run[Any]) -> tuple[tuple[tuple[str, ...], ...], str]:

@@ -42,10 +42,10 @@ def task_view(task: object) -> TaskView:
     return TaskView(**view_functions(views_of(task), TaskView))
 
 
-def views_of(owner: object) -> Iterator[object]:
-    """The views of an object's class and of its base classes, the most specific first."""
+def views_of(owner: object, package: str = __name__) -> Iterator[object]:
+    """The views of an object's class and of its base classes in a package, the most specific first."""
     for cls in type(owner).__mro__:
-        yield from filter(None, (EXTERNAL_VIEWS.get(cls), _view_module(cls.__module__)))
+        yield from filter(None, (EXTERNAL_VIEWS.get(cls), _view_module(package, cls.__module__)))
 
 
 def view_functions(views: Iterator[object], interface: Any) -> dict[str, Any]:
@@ -56,6 +56,6 @@ def view_functions(views: Iterator[object], interface: Any) -> dict[str, Any]:
 
 
 @cache
-def _view_module(rules: str) -> ModuleType | None:
-    name = __name__ + rules.removeprefix(PACKAGE)
+def _view_module(package: str, rules: str) -> ModuleType | None:
+    name = package + rules.removeprefix(PACKAGE)
     return import_module(name) if rules.startswith(f"{PACKAGE}.") and find_spec(name) else None

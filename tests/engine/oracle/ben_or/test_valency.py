@@ -16,7 +16,7 @@ from engine.model import Faults
 from engine.oracle.ben_or.phase_graph import Graph
 from engine.oracle.ben_or.phase_votes import Rules
 from engine.oracle.ben_or.position import Event, InTransit, apply_events
-from engine.oracle.ben_or.valency import Valences, valences
+from engine.oracle.possible_decisions import Valences, valences
 from engine.oracle.question import SearchLimits
 from engine.orders import ATTACK, RETREAT
 from engine.play_out import play

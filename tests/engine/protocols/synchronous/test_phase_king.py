@@ -21,13 +21,14 @@ from engine.agents import Seeded, Silent
 from engine.events import Message, RoundEnd, Start
 from engine.model import Faults
 from engine.oracle.explore import explore
+from engine.oracle.message_counts import message_count
 from engine.orders import ATTACK, RETREAT
 from engine.play_out import play
 from engine.properties import find_property
 from engine.protocol_spec import InvalidParameters
 from engine.protocols import machine
 from engine.protocols.oral.eig_tree import values_sent
-from engine.protocols.synchronous.phase_king import PhaseKing, Voice, message_count
+from engine.protocols.synchronous.phase_king import PhaseKing, Voice
 from engine.run import Run
 from engine.timing.synchronous import Rounds
 from tests.engine.protocols.everything import tally

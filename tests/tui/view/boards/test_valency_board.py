@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from engine.model import Model
-from engine.oracle.ben_or.valency import Valences, valences
+from engine.oracle.possible_decisions import Valences, valences
 from engine.oracle.question import SearchLimits
 from levels.format.load import loads
 from levels.session.level_session import LevelSession

@@ -5,7 +5,7 @@ from typing import Any, Final
 
 from engine.configuration import Configuration
 from engine.model import Model
-from engine.oracle.ben_or.valency import Valences, needs_no_search, valences
+from engine.oracle.possible_decisions import Valences, needs_no_search, valences
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.option_text import option_text
 from levels.phrases import count, initial, join_names, shown

@@ -1,15 +1,19 @@
 """Closed-form message counts for three protocols, so that their growth can be plotted without runs.
 
-Messages are counted as `plan.bill` counts its `values`: in a fault-free run with the order ATTACK.
+Messages are counted as the `values` in the bill of a plan: in a fault-free run with the order ATTACK.
 """
 
 from typing import Final
 
 from engine.protocols.oral.eig_tree import values_sent
-from engine.protocols.synchronous.phase_king import message_count
 
 KING_VARIANT: Final = 2
 """The Phase King variant with two rounds per phase. It needs n > 4f."""
+
+
+def message_count(generals: int, faults: int, variant: int = 3) -> int:
+    """Phase King's messages: in each of f+1 phases, n(n-1) per all-to-all round and n-1 from the king."""
+    return (faults + 1) * ((variant - 1) * generals * (generals - 1) + generals - 1)
 
 
 def total_messages(protocol: str, generals: int, traitors: int, variant: int = KING_VARIANT) -> int:

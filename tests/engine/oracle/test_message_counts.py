@@ -2,9 +2,9 @@
 
 import pytest
 
+from engine.oracle.message_counts import KING_VARIANT, min_generals, total_messages
 from engine.oracle.plans.adversary import Enemy
 from engine.oracle.plans.assessment import assess
-from engine.oracle.plans.growth import KING_VARIANT, min_generals, total_messages
 from engine.oracle.plans.plan import Plan, bill, count_traffic
 
 PLANS = {
