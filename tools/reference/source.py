@@ -3,6 +3,7 @@
 import ast
 from pathlib import Path
 
+from tools.core import is_optional, modules
 from tools.reference.markdown import grid
 
 ROOT = Path(__file__).parents[2]
@@ -14,8 +15,17 @@ def summary(file: Path) -> str:
     return " ".join([first, *(paragraph for paragraph in rest if paragraph.startswith("Needs "))])
 
 
+def side(folder: Path) -> str:
+    """The note on a package that has optional modules."""
+    found = modules(ROOT / folder)
+    inside = [name for name, file in found.items() if file != ROOT / folder / "__init__.py"] or found
+    sides = set(map(is_optional, inside))
+    return " (mixed)" if len(sides) > 1 else " (optional)" if True in sides else ""
+
+
 def packages(layer: str) -> str:
     files = sorted((ROOT / layer).rglob("__init__.py"), key=lambda file: file.parent.parts)
     folders = ((file.parent.relative_to(ROOT), file) for file in files)
-    rows = ((f"`{folder.as_posix()}/`", summary(file)) for folder, file in folders if len(folder.parts) <= 3)
+    shown = ((folder, file) for folder, file in folders if len(folder.parts) <= 3)
+    rows = ((f"`{folder.as_posix()}/`{side(folder)}", summary(file)) for folder, file in shown)
     return grid(("package", "job"), rows)
