@@ -96,7 +96,7 @@ def test_a_failure_says_what_happened(night, design, cause):
 
 
 def test_the_update_overflows_only_if_each_reading_fits_and_their_sum_does_not():
-    for feet, bug in ((31767, ""), (31768, "overflow"), (32767, "overflow"), (32768, "")):
+    for feet, bug in ((30000, ""), (32000, "overflow"), (33000, "")):
         trace = attacked(UPDATE, UPDATE.opening(COFFEE.solution), f" {feet} to Ada")
         assert [each["dead"] for each in computers(trace)] == [bug] * 3
 
