@@ -15,7 +15,8 @@ from engine.standing_orders.search.reductions import clients, crashes_can_wait, 
 from engine.standing_orders.world.state import ON_ROAD, Envelope, Move, Numbering, State
 from engine.standing_orders.world.transitions import World
 
-_BITS: Final = 20
+_BITS: Final = 30
+"""The width of a field. Memory runs out long before a search has numbered so many values."""
 _MASK: Final = (1 << _BITS) - 1
 _COUNT_BITS: Final = 7
 _COUNT_MASK: Final = (1 << _COUNT_BITS) - 1

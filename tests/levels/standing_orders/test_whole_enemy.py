@@ -189,3 +189,11 @@ def test_random_runs_alone_refute_wrong_designs(name):
     for attack in attacks:
         assert attack.failure.goal != JAM
         assert_is_a_failing_run(night, attack)
+
+
+def test_a_node_keeps_its_state_after_millions_of_others():
+    night = NIGHTS["chain-of-seals-3"]
+    world = World(night.setups[0], night.solution)
+    states = graph.Graph(world)
+    states._controls.values.extend([None] * 2**22)
+    assert states.state(states.node(world.initial(), ()), ()) == world.initial()
