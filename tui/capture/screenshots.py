@@ -51,8 +51,8 @@ SIZE = (120, 36)
 HALL_SIZE = (80, 24)
 """The size of the lecture hall screenshot, which uses large type."""
 
-HALL_KEYS = (*["enter"] * 13, *"61", "enter", *"19")
-"""The keys that reach the last vote of Three tents and enter its counts."""
+HALL_KEYS = (*["enter"] * 3, *"61", "enter", *"19")
+"""The keys that reach the first vote of Three tents and enter its counts."""
 
 MAX_SETTLE_CHECKS = 40
 
@@ -380,7 +380,7 @@ _OPENING = (
     ("down down =" + " down" * 6 + " enter", 2.0),
     ("enter", 5.0),
 )
-"""The README's animation: the keys to press, and how many seconds to show the screen that they lead to."""
+"""The animation in docs/playing.md: the keys to press, and how many seconds to show the resulting screen."""
 
 
 async def _record_opening() -> str:
@@ -404,6 +404,42 @@ async def _record_opening() -> str:
     return animated_svg(frames)
 
 
+_FORGETFUL_TREATY = """\
+city, memory:
+    yes = set()
+
+city, on start():
+    if not willing:
+        refuse()
+    start_timer()
+
+city, on timer():
+    send(OTHERS, VOTE, willing)
+    start_timer()
+
+city, on VOTE(agrees):
+    if agrees:
+        yes.add(sender)
+    else:
+        refuse()
+    if willing and len(yes) == 2:
+        sign()
+"""
+"""The protocol in the README's picture. It survives lost letters, but not a crash."""
+
+
+async def _draw_blank_page() -> str:
+    """The run that breaks a protocol typed into `treaty`."""
+    match = LevelSession(campaign.shipped().level("treaty"))
+    match.commit(match.play(moves.Write(_FORGETFUL_TREATY)))
+    async with studio((100, 28)) as app:
+        app.app.show_board(match)
+        for key in ("enter", "f2"):
+            await app.settled()
+            await app.pilot.press(key)
+        return await app.picture()
+
+
 async def _draw_documentation(folder: Path) -> None:
     async def save(name: str, app: Studio) -> None:
         svg = await app.picture()
@@ -423,11 +459,12 @@ async def _draw_documentation(folder: Path) -> None:
         app.app.show_board(split_brain())
         await save("cluster", app)
     async with studio(HALL_SIZE) as app:
-        app.app.present(Show(pack.level("three-tents")))
+        app.app.present(Show(pack.level("the-three-tents")))
         for key in HALL_KEYS:
             await app.pilot.press(key)
             await app.settled()
         await save("hall", app)
+    (folder / "blank-page.svg").write_text(await _draw_blank_page(), encoding="utf-8", newline="\n")
     (folder / "opening.svg").write_text(await _record_opening(), encoding="utf-8", newline="\n")
 
 
