@@ -26,7 +26,7 @@ from tui.view.campaign.cards import cards, main_path
 pytestmark = pytest.mark.usefixtures("few_random_plays")
 
 FOLLOWED = [
-    soak(page) if page.name in ("levels.md", "protocols.md") else page
+    soak(page) if page.name in ("levels.md", "page-levels.md", "protocols.md") else page
     for page in GUIDES
     if page.name not in ("classroom.md", "students.md")
 ]
