@@ -38,6 +38,10 @@ _RunKey = tuple[int, tuple[int, ...]]
 class Position:
     """The immutable state of a game. Reading it never runs the oracle; only `play` adds its answers.
 
+    Successive positions share tree entries and caches, and a cancelled search caches no answer. `game`,
+    `claimant` and `viewing` select the rules. The longer queries are in `move_rules`, `_results` and
+    `_snapshot`.
+
     Attributes:
         tree: the undo history of this stage, with the runs and drafts.
         chapter: the chapter name for the header of the board.

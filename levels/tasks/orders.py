@@ -208,6 +208,7 @@ class StandingOrders(Task[OrdersState]):
     def pending_judgement(
         self, now: OrdersState, drafts: Mapping[int, str], sent: bool
     ) -> PendingJudgement | None:
+        """The search, which `play` runs first so that it can be cancelled. `advance` finds it in the cache."""
         return partial(self.verdicts, now.orders) if sent and drafts.get(0, RUN) == RUN else None
 
     # The goal.

@@ -82,9 +82,8 @@ class Editing(OrdersMode):
         return {"act": "run", **keys, **(last_run or {"up": "select"})}
 
     def act(self) -> None:
-        if self._task.is_exhausted(self._scene.now):
-            self._make(None)
-        elif self._line is None:
+        """Enter runs the orders, which is the action None. From a run, it first returns to them."""
+        if self._line is None and not self._task.is_exhausted(self._scene.now):
             self._switch_view()
         else:
             self._make(None)

@@ -1,4 +1,8 @@
-"""Standing orders as an ordinary `Machine`."""
+"""Runs the blocks of standing orders.
+
+`World` calls `run_block`, which has a result for each line, because a crash can follow any of them. `step` runs
+a whole block, as in any other `Machine`.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache, partial

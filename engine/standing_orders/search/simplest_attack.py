@@ -47,6 +47,7 @@ class SimplestSearch:
         self.visited, self.stopped, self.grew = 0, False, ""
 
     def run(self) -> Trace | None:
+        """The simplest failing run. None means that the orders hold, unless `stopped` is set."""
         world, routes, limits, layer = self._world, self._routes, self._limits, 0
         if (calm := play(world)).failure:
             return calm

@@ -58,7 +58,7 @@ class Explanation:
 
 
 def explain(night: Night, trace: Trace) -> Explanation:
-    """Like `diagnose`, but a mistake in the level's code becomes part of the text."""
+    """What went wrong in a run, and why. Unlike `diagnose`, it puts a mistake in the level into the text."""
     try:
         return diagnose(night, trace)
     except CodeError as error:

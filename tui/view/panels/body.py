@@ -96,6 +96,9 @@ class Body(ABC):
     def draw(self, room: RenderContext) -> Drawing:
         """The lines for a screen, as spans of text with the name of a style, such as "gold bold".
 
+        A style is a tone (plain, muted, gold, attack, retreat, lie, loyal, network or line), optionally with
+        bold or under. `tui.view.panels.lines` wraps, truncates and colours text.
+
         Each of the `choices` also has a `Spot` in the drawing, for the mouse and for scrolling.
         """
 
