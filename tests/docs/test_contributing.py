@@ -1,0 +1,27 @@
+"""The tour and the recipes of CONTRIBUTING.md name code that exists."""
+
+import re
+from functools import reduce
+from importlib import import_module
+
+import pytest
+
+from tests.docs.pages import text
+
+PAGE = text("CONTRIBUTING.md")
+TOUR = re.findall(r"^\| `(\S+)\.py` \| (.+?) \|", PAGE, re.MULTILINE)
+NAMED = [
+    *((file, name) for file, names in TOUR for name in re.findall(r"`(.+?)`", names)),
+    *((file, name) for name, file in re.findall(r"`([\w.]+)`\s\(`(\S+)\.py`\)", PAGE)),
+]
+
+
+def test_the_tour_has_ten_files():
+    assert len(dict(TOUR)) == 10
+
+
+@pytest.mark.parametrize(("file", "name"), NAMED)
+def test_each_name_is_defined_in_its_file(file, name):
+    module = import_module(file.replace("/", "."))
+    found = reduce(getattr, name.split("."), module)
+    assert not callable(found) or found.__module__ == module.__name__
