@@ -39,6 +39,11 @@ MORE = {
     "flight-computers-4": {"LIES": (0, 399, 500, 601, 32000)},
 }
 """Larger situations, by level or by night. The later nights in flight try fewer false heights, but new ones."""
+TOO_LARGE = ("chain-of-seals",)
+"""Orders that seal worthless letters and pass them on can be right, but a third lie then takes over 5 GB.
+
+In these levels, orders survive if a search of ten times the solution's size and the random runs find no attack.
+"""
 
 
 def more(name):
@@ -65,9 +70,9 @@ def situations(night):
     return [each for each in night.setups if each.enemy.traitors in first.values() or "Radar" in each.cast]
 
 
-def survives(setups, limits, orders):
-    """Without `limits`, there are only random runs."""
-    if limits and not verdict(setups, orders, limits).holds:
+def survives(setups, limits, passing, orders):
+    """`passing` has the verdicts that count. Without `limits`, there are only random runs."""
+    if limits and verdict(setups, orders, limits).holds not in passing:
         return False
     worlds = [World(each, orders) for each in setups]
     if setups[0].enemy.asynchronous:
@@ -92,6 +97,7 @@ class Siege:
         self._night, self._setups = night, [larger(name, each) for each in situations(night)]
         self._attacks, self._undecided, self.fallen, self.survivors = [], [], [], []
         self._quick = self._thorough = None
+        self._passing = (True, None) if name.startswith(TOO_LARGE) else (True,)
         # Otherwise the night's own search tries every run of its fault model, and there is no larger enemy.
         if self._setups[0].searched or self._setups[0].bounds or more(name):
             usual = verdict(self._setups, night.solution, LIMITS).states
@@ -124,7 +130,8 @@ class Siege:
             self._undecided.append(trial)
 
     def _withstands(self, orders, limits):
-        if (trial := Trial(self._night.open, orders, partial(survives, self._setups, limits))).result:
+        test = partial(survives, self._setups, limits, self._passing)
+        if (trial := Trial(self._night.open, orders, test)).result:
             self.survivors.insert(0, trial)
         return trial.result
 
