@@ -9,7 +9,7 @@ from engine.standing_orders.world.trace import Trace
 from levels.format.level import Level
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import DEATH, Scene, Story
-from levels.page.finale import with_death, worse_moment
+from levels.page.finale import blocking_runs, with_death, worse_moment
 from levels.page.rulings import Ruling
 from levels.session.dares import dare_with, may_dare_with
 from levels.session.move_rules import Refused
@@ -178,6 +178,11 @@ class FinaleScreen(RunScreen):
         self._finale, self._first = ruling.page.file.finale, trace
         super().__init__(ruling, trace, "Finale", "" if trace.failure else self._finale.story)
         self._chosen = 0
+        stories = () if trace.failure else blocking_runs(ruling, trace)
+        self._victims = {each.process for story in stories for each in story.steps if each.event == DEATH}
+        """The processes that can block the others. The cursor starts at one of them."""
+        if not self._may_stop:
+            self._step = max(at for at, e in enumerate(self.narrator.story.steps) if e.process in self._victims)
 
     def _header(self, width: int, height: int) -> list[InkLine]:
         """Without the weathers: their ticks are not about this run."""
@@ -191,12 +196,22 @@ class FinaleScreen(RunScreen):
     def _is_untouched(self) -> bool:
         return self.narrator.story.trace is self._first
 
+    @property
+    def _may_stop(self) -> bool:
+        return not self._victims or self.scene.process in self._victims
+
+    @property
+    def _is_early(self) -> bool:
+        """Whether somebody has yet to start after the selected step. Nobody can be stopped until then."""
+        return self._is_untouched and any(e.agenda for e in self._first.states[self.scene.at + 1 :][:1])
+
     def inactive_commands(self) -> set[str]:
         return super().inactive_commands() if self._first.failure else {"dare-protocol"}
 
     def footer_keys(self) -> list[tuple[str, str]]:
         key, who = self.game.keyring.key, self.narrator.story.names[self.scene.process]
-        stop = f"stop {who} after this step" if self._is_untouched else "try another moment"
+        when = "once all have started" if self._is_early else "after this step"
+        stop = f"stop {who} {when}" * self._may_stop if self._is_untouched else "try another moment"
         labels = {key("stop-process"): stop, key("edit-here"): "why" if self._has_failed else ""}
         return [
             (each, labels.get(each, text)) for each, text in super().footer_keys() if labels.get(each, text)
@@ -206,8 +221,14 @@ class FinaleScreen(RunScreen):
         if self._first.failure:
             self.announce("In this finale, the enemy makes the moves.")
             return
+        names = self.narrator.story.names
+        if self._is_untouched and not self._may_stop:
+            victims = " or ".join(names[each] for each in sorted(self._victims))
+            self.announce(f"Stopping {names[self.scene.process]} blocks nobody. Select a step of {victims}.")
+            return
         if self._is_untouched:
-            who, self._chosen = self.narrator.story.names[self.scene.process], self._step
+            who, self._chosen = names[self.scene.process], self._step
+            early = f"Everybody starts before {who} can be stopped. " * self._is_early
             self._load(with_death(self._first, self.scene.at, self.scene.process))
             story = self.narrator.story
             if self._has_failed:
@@ -216,6 +237,7 @@ class FinaleScreen(RunScreen):
             else:
                 self._note = f"The others finish without {who}. Try somebody else, or an earlier moment."
                 self._step = next(at for at, each in enumerate(story.steps) if each.event == DEATH)
+            self._note = early + self._note
         else:
             self._load(self._first)
             self._note, self._step = self._finale.story, self._chosen
