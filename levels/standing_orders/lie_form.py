@@ -66,15 +66,15 @@ class LieForm:
         return world.envelope(world.lies(self._trace.states[lie.at])[lie.move.subject]).letter
 
     def _original(self, lie: Trick) -> Letter | None:
-        """The letter that a lie repeats. A traitor who is not anonymous has to add his seal.
+        """The letter that a lie repeats. The traitor adds his seal, as he does in the enemy's runs.
 
         With rounds, that is no repeat, since the number of seals matters there.
         """
         setup, letter = self._trace.world.setup, self._letter(lie)
-        if not (setup.anonymous or setup.rounds):
-            fields = zip(setup.letters[letter.kind], letter.values, strict=True)
-            values = (each[:-1] if key == SEALS and isinstance(each, tuple) else each for key, each in fields)
-            letter = Letter(letter.kind, tuple(values))
+        if not setup.rounds:
+            values = dict(zip(setup.letters[letter.kind], letter.values, strict=True))
+            if isinstance(chain := values.get(SEALS), tuple) and chain and chain[-1] in setup.enemy.traitors:
+                letter = Letter(letter.kind, tuple((values | {SEALS: chain[:-1]}).values()))
         return letter if letter in self._seen else None
 
     def _is_spent(self, lie: Trick) -> bool:
@@ -99,6 +99,7 @@ class LieForm:
             parts.append(Part(_RESEND, (None, *letters), names, [None, *letters].index(copy)))
         if copy:
             left = [lie for lie, letter in self._copies.items() if letter == copy]
+            left = [lie for lie in left if self._letter(lie) != copy] or left
         while at < len(keys := list(self.lies[left[0]])):
             key, at = keys[at], at + 1
             values = sorted({self.lies[each][key] for each in left}, key=self._rank)

@@ -178,7 +178,7 @@ def test_standing_orders_are_written_and_run_by_touch_alone(browser, url):
     tab.photograph("failure")
     assert_usable(tab)
     tab.tap("edit the orders", "Night 1")
-    tab.tap("insert", "(end of the block)")
+    tab.tap("insert", "Choose a card")
     tab.tap_text("Turn the hourglass", "2 Turn the hourglass")
     tab.tap_text("move up", "1 Turn the hourglass")
     tab.tap_text("move down", "2 Turn the hourglass")

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from engine.grammar import join_names
 from engine.standing_orders.parse.syntax import CodeError
+from levels.standing_orders.journeys import Journey
 from levels.standing_orders.later_tricks import Sequel, sequel
 from levels.standing_orders.lie_form import LieForm
 from levels.standing_orders.tricks import (
@@ -19,9 +20,13 @@ from levels.standing_orders.tricks import (
 )
 from levels.tasks.orders import Action
 from tui.screens._orders_mode import OrdersMode
+from tui.screens.card_menu import CrashMenu, Gap
 from tui.screens.lie_dialog import LieDialog
 from tui.screens.menu import Menu
+from tui.view.panels.lines import wrap
+from tui.view.scenes.orders.attack_words import crash_text, landing_text, letter_text
 from tui.view.scenes.orders.run import OUTCOME
+from tui.widgets.status import StatusLine
 
 if TYPE_CHECKING:
     from tui.screens.play import PlayScreen
@@ -29,6 +34,7 @@ if TYPE_CHECKING:
 TRICKS: Final = {"remove": "capture", "delay": "delay", "interrupt": "crash"}
 """Command id -> the kind of trick that it makes."""
 REORDER: Final = "Let another letter arrive first…"
+_STATUS_ROWS: Final = 2
 _FEW_REORDERINGS: Final = 3
 """More than these get a menu of their own."""
 
@@ -42,6 +48,10 @@ class Attacking(OrdersMode):
         self._notice = ""
         """What to say once they are all made."""
         self._took_back = False
+        self._delayed: Journey | None = None
+        """The letter that `delay` has just acted on."""
+        self._detour = ""
+        """Why a key acts in another step than the one that was selected."""
 
     @property
     def _step(self) -> int | None:
@@ -58,7 +68,7 @@ class Attacking(OrdersMode):
     @property
     def _title(self) -> str:
         step = "" if self._step is None else f" in step {self._step + 1}"
-        return f"Your move in round {self._round}" if self._round else f"Your move{step}"
+        return self._detour + (f"Your move in round {self._round}" if self._round else f"Your move{step}")
 
     @property
     def _take_back(self) -> Trick | None:
@@ -88,6 +98,13 @@ class Attacking(OrdersMode):
         arrival = letter.ended if letter and letter.held == step else None
         delays = [e for e in self._actions if isinstance(e, Trick) and (e.at, e.kind) == (arrival, "delay")]
         return longer_hold(run.trace, step) or next_delay(delays, run.trace)[:1]
+
+    @property
+    def _delay_target(self) -> Journey | None:
+        """The letter on which `delay` would act in the selected step."""
+        run, step = self._scene.run, self._held_step or self._step
+        possible = self._longer_hold or self._held_step is not None or self._tricks("delay")
+        return run.journey_ending(step) if run and step is not None and possible else None
 
     @property
     def _releases(self) -> list[Trick]:
@@ -135,9 +152,11 @@ class Attacking(OrdersMode):
         return {**arrows, **keys, "act": act, **self._hand_over_label}
 
     def act(self) -> None:
+        self._detour, self._delayed = "", None
         self._attack("")
 
     def run(self, id: str) -> None:
+        self._detour, self._delayed = "", None
         if id == "remove" and (trick := self._take_back):
             self._play(trick)
         else:
@@ -148,6 +167,7 @@ class Attacking(OrdersMode):
         night, trace = self._scene.night, self._scene.now.trace
         tricks = self._releases if kind == "release" else self._tricks(kind)
         assert trace is not None
+        self._delayed = self._delay_target if kind == "delay" else None
         if kind == "delay" and (longer := self._longer_hold):
             self._make(*longer)
         elif kind == "delay" and self._held_step is not None:
@@ -161,6 +181,8 @@ class Attacking(OrdersMode):
             lead = f"Round {self._round}: " if self._round else f"Before step {lies[0].at + 1}: "
             dialog = LieDialog(LieForm(night, trace, lies, resend=True), self._last_lie, lead, others)
             self._screen.app.push_screen(dialog, lambda lie: self._play(lie) if lie else None)
+        elif kind == "crash" and not night.typed and all(each.move.crash is not None for each in tricks):
+            self._offer_crashes(tricks)
         else:
             self._offer(tricks, kind)
 
@@ -172,6 +194,9 @@ class Attacking(OrdersMode):
         if steps:
             start = len(run.trace.moves) if here is None else here
             step = min(steps, key=lambda each: (abs(each - start), -each))
+            if kind and here is not None:
+                nothing = {"crash": f"Nobody can {run.night.words.crash}", "capture": "Nothing can be captured"}
+                self._detour = f"{nothing.get(kind, 'Nothing can be delayed')} in step {here + 1}. "
             self._select(run.places[step])
             self._attack(kind)
         elif kind:
@@ -190,6 +215,25 @@ class Attacking(OrdersMode):
             lost = join_names([f"“{each.text(night, trace)}”" for each in after.lost])
             self._notice = lost and f"No longer possible, so taken back: {lost}."
         self._make(action, *after.moves)
+
+    def _offer_crashes(self, tricks: list[Trick]) -> None:
+        """A menu of the moments in the selected step, which it shows in the block."""
+        run, step = self._scene.run, tricks[0].at
+        assert run is not None
+        night, trace = run.night, run.trace
+        block, reaction = run.block(step), trace.world.reaction(trace.states[step], tricks[0].move)
+        assert block is not None
+        assert reaction is not None
+        texts = [crash_text(run, block, each) for each in tricks]
+        places = [(int(each.move.crash or 0), f"{night.words.crashes} here") for each in tricks]
+        if waiting := crash_before(trace, step, self._actions):
+            tricks = [waiting, *tricks]
+            texts.insert(0, f"While waiting, right after step {waiting.at + 1}")
+            places.insert(0, (0, f"{night.words.crashes} before this"))
+        title = f"{self._detour}Step {step + 1}: when does {run.name(reaction.process)} {night.words.crash}?"
+        gap = Gap(night.headings[block], [night.text(each) for each in trace.world.orders[block]], 0, False)
+        menu = CrashMenu(title, gap, texts, places)
+        self._screen.app.push_screen(menu, lambda at: None if at is None else self._play(tricks[at]))
 
     def _offer(self, tricks: Sequence[Trick], kind: str) -> None:
         """A menu of tricks that are not lies."""
@@ -232,7 +276,37 @@ class Attacking(OrdersMode):
             onward = is_delay or action.kind == "lie" or (action.kind == "capture" and scene.run.crowded)
             step = min(action.at + onward, len(scene.run.trace.moves) - 1)
             self._select((scene.run.places[step][0], OUTCOME))
-            if notice:
+            detour = self._detour * (action.kind != "crash")  # The menu of crashes has said it.
+            if news := f"{detour}{self._delay_news()}".strip():
+                self._say_first(news, notice)
+            elif notice:
                 self._screen.say(notice)
         else:
             super()._follow(action)
+
+    def _delay_news(self) -> str:
+        """Where the delayed letter now lands, and what another press would do."""
+        run, old, target = self._scene.run, self._delayed, self._delay_target
+        if run is None or old is None:
+            return ""
+        letter = run.journeys[old.number - 1]
+        key = self._screen.game.keyring.key("delay")
+        if target is None:
+            again = f"That is as late as {key} can make it." * (letter.ended == self._step)
+        elif target is not letter:
+            again = f"Another {key} delays {letter_text(run, target)}."
+        elif self._longer_hold:
+            again = f"Another {key} holds it longer."
+        elif self._held_step is not None:
+            again = "It cannot wait any longer."
+        elif self._tricks("delay")[0].move.kind == "hold":
+            again = f"Another {key} holds it back."
+        else:
+            again = f"Another {key} delays it by one more step."
+        return f"{landing_text(run, letter)} {again}"
+
+    def _say_first(self, news: str, notice: str) -> None:
+        """The level's own comment on the run stays, if the status has room for both."""
+        both = f"{news} {notice or self._screen.query_one(StatusLine).text}"
+        fits = len(wrap(both, self._screen.size.width - 2)) <= _STATUS_ROWS
+        self._screen.say(both if fits or notice else news)

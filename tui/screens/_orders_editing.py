@@ -132,7 +132,9 @@ class Editing(OrdersMode):
         texts = [card_text(night.cards[own[0].card]) for own in cards]
         usable = {line.card for each in night.open for line in night.offered(each)}
         hand = dict.fromkeys(card_text(night.cards[id]) for id in night.hand if id in usable)
-        others = [text for text in hand if text not in texts]  # Two roles may have cards that read alike.
+        title = "Choose a card"
+        if others := [text for text in hand if text not in texts]:  # Two roles may have cards that read alike.
+            title += f" ({len(others)} more for other blocks)"
 
         def ask(menu: CardMenu, then: Callable[[int], None], back: Callable[[], None]) -> None:
             self._screen.app.push_screen(menu, lambda n: back() if n is None else then(n))
@@ -147,12 +149,11 @@ class Editing(OrdersMode):
             if len(own := cards[card]) == 1:
                 add(own[0])
             else:
-                ask(
-                    CardMenu(gap, [night.text(each) for each in own], below), lambda n: add(own[n]), choose_card
-                )
+                menu = CardMenu("Choose its setting", gap, [night.text(each) for each in own], below)
+                ask(menu, lambda n: add(own[n]), choose_card)
 
         def choose_card() -> None:
-            ask(CardMenu(gap, texts, below, others), choose_setting, close)
+            ask(CardMenu(title, gap, texts, below), choose_setting, close)
 
         choose_card()
 

@@ -1,33 +1,34 @@
-"""The menu of cards for a new line of standing orders. It shows where the line will go."""
+"""Menus that show a block of orders beside their options: for a new line, and for the moment of a crash."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from itertools import zip_longest
+from typing import ClassVar, Final
 
 from textual import events
 from textual.app import ComposeResult
-from textual.containers import VerticalScroll
-from textual.geometry import Size
-from textual.widgets import Static
+from textual.geometry import Offset
 
 from levels.format.orders.night import Card
 from tui.look.rich_text import keys_line
 from tui.screens.menu import Menu
 from tui.screens.window import titled_box
 from tui.view.panels.glyphs import spell
-from tui.view.panels.lines import InkLine, fit, wrap
-from tui.widgets.choice_list import Choices
+from tui.view.panels.lines import InkLine, fill, restyle, wrap
+from tui.widgets.cursor import cell_of
 from tui.widgets.drawn import Drawn
 
-_MARGINS = 12
-"""The columns of the frame, the cursor, the hanging indent and the scrollbar."""
-_FRAME = 7
-"""The rows of the frame, the gap and the keys."""
-_OTHERS = "Tonight's other cards, which do not fit this block:"
+_SHORTCUTS: Final = "123456789abcdefgimnoprtuvxyz"
+"""Without the letters that move the cursor, move a line or close the menu."""
+_NEXT_PAGE: Final = "tab"
+"""Like the other keys of a dialog, it cannot be remapped."""
+_FRAME: Final = 2
+"""The rows of the frame, and its columns on each side."""
 
 
 @dataclass
 class Gap:
-    """The place for a new line: before index `at` of a block's `lines`. A replacement is not `movable`."""
+    """A place in a block: before index `at` of its `lines`. A replacement is not `movable`."""
 
     heading: str
     lines: Sequence[str]
@@ -40,79 +41,198 @@ def card_text(card: Card) -> str:
     return card.text.replace("[…]", f"[{' | '.join(card.settings)}]")
 
 
-class CardMenu(Menu):
-    """Left and right move the `gap`. The last `uncovered` rows of the screen stay in view.
+class BlockMenu(Menu):
+    """The block is on the left, with the selected option in its `gap`. Each option has a key of its own.
 
-    The `others` are the rest of tonight's cards. They are listed below the options, and cannot be chosen.
+    The last `uncovered` rows of the screen stay in view. Options that do not fit go on further pages.
     """
 
-    BINDINGS = [("left", "shift(-1)", "earlier"), ("right", "shift(1)", "later")]
+    BINDINGS = [(f"{_NEXT_PAGE},pagedown", "turn(1)", "more"), ("shift+tab,pageup", "turn(-1)", "back")]
+    GAP_IS_LINE: ClassVar[bool] = True
 
-    def __init__(self, gap: Gap, options: Sequence[str], uncovered: int, others: Sequence[str] = ()) -> None:
-        super().__init__(f"{gap.heading}:", options, "add" if gap.movable else "replace")
-        self.gap, self._uncovered, self._others = gap, uncovered, others
-        if gap.movable and gap.lines:
-            self.KEYS = (self.KEYS[0], ("↑↓", "choose"), ("←→", "earlier or later"), self.KEYS[-1])
+    def __init__(self, title: str, gap: Gap, options: Sequence[str], verb: str, uncovered: int) -> None:
+        super().__init__(title, options, verb)
+        self.gap, self.cursor, self._uncovered = gap, 0, uncovered
+        self._shortcuts = _SHORTCUTS[: len(options)]
+        keys = " ".join(
+            f"{e[0]}-{e[-1]}" if e[1:] else e for e in (self._shortcuts[:9], self._shortcuts[9:]) if e
+        )
+        self.KEYS = (("enter", verb), ("↑↓", "choose"), self.KEYS[-1])
+        self._direct = keys, verb
+
+    def _in_gap(self, option: int, width: int) -> list[InkLine]:
+        raise NotImplementedError
 
     def compose(self) -> ComposeResult:
         glyphs = self.game.glyphs
         with titled_box(spell(self._title, glyphs)) as box:
-            box.styles.max_height = self.game.size.height - self._uncovered
-            yield Drawn(self._draw_gap, "place")
-            with VerticalScroll(can_focus=False):
-                yield Choices(self._wrapped(self.game.size.width), ascii=self.game.ascii)
-                if self._others:
-                    yield Static(self._other_cards(self.game.size), id="others", markup=False)
-            yield Static(keys_line(*((spell(key, glyphs), text) for key, text in self.KEYS)), classes="keys")
+            box.border_subtitle = keys_line(
+                self._direct, *((spell(e, glyphs), text) for e, text in self.KEYS[1:])
+            )
+            box.styles.margin = 0, 0, self._uncovered, 0
+            yield Drawn(self._draw, "options")
 
-    def _wrapped(self, width: int) -> tuple[str, ...]:
-        return tuple(
-            "\n  ".join(wrap(spell(each, self.game.glyphs), width - _MARGINS)) for each in self.options
-        )
+    def on_mount(self) -> None:
+        self.on_resize()
 
-    def _other_cards(self, size: Size) -> str:
-        """One card in each row if the menu has room for that, or else as many as fit."""
-        glyphs, width = self.game.glyphs, size.width - _MARGINS
-        cards = [spell(each, glyphs) for each in self._others]
-        free = (
-            size.height - self._uncovered - _FRAME - sum(e.count("\n") + 1 for e in self._wrapped(size.width))
-        )
-        rows = [_OTHERS]
-        for card in cards:
-            joined = f"{rows[-1]}  {glyphs.dot}  {card}"
-            if len(cards) >= free and rows[1:] and len(joined) <= width:
-                rows[-1] = joined
-            else:
-                rows.append("\n    ".join(wrap(card, width)))
-        return "\n  ".join(rows)
+    def on_resize(self) -> None:
+        """The height suits every option, so that the frame stays put."""
+        left, right = self._widths
+        gaps = (len(self._in_gap(each, left)) for each in range(len(self.options)))
+        block = sum(map(len, self._block(left))) + max(gaps) - len(self._in_gap(self.cursor, left))
+        options = sum(len(self._option(each, right)) for each in range(len(self.options)))
+        self.query_one(Drawn).styles.height = min(self._most_rows, max(block, options))
 
-    def on_resize(self, event: events.Resize) -> None:
-        self.query_one(".dialog").styles.max_height = event.size.height - self._uncovered
-        choices = self.query_one(Choices)
-        choices.options = self._wrapped(event.size.width)
-        choices.draw()
-        for others in self.query("#others").results(Static):
-            others.update(self._other_cards(event.size))
+    @property
+    def _most_rows(self) -> int:
+        return max(4, self.game.size.height - self._uncovered - _FRAME)
 
-    def _draw_gap(self, width: int, height: int) -> list[InkLine]:
-        """The selected card between the lines that will be above and below it."""
-        glyphs, lines, at = self.game.glyphs, self.gap.lines, self.gap.at
-        digits = len(str(len(lines) + 1)) + 1
-        above = f"   {at:<{digits}}{lines[at - 1]}" if at else "     (top of the block)"
-        new = f" + {at + 1:<{digits}}{self.options[self.query_one(Choices).cursor]}"
-        below = f"   {at + 2:<{digits}}{lines[at]}" if at < len(lines) else "     (end of the block)"
-        rows = (above, "muted"), (new, "gold"), (below, "muted"), (glyphs.rule * width, "line")
-        return [((fit(spell(text, glyphs), width, glyphs), style),) for text, style in rows]
+    @property
+    def _widths(self) -> tuple[int, int]:
+        """The options get the width that they need, from a half to five eighths of the whole."""
+        width = self.game.size.width - 2 * _FRAME - 2
+        right = max(width // 2, min(width * 5 // 8, max(map(len, self.options)) + 4))
+        return width - right, right
+
+    def _hanging(self, head: InkLine, text: str, style: str, width: int) -> list[InkLine]:
+        indent = sum(len(each) for each, _ in head)
+        first, *rest = wrap(spell(text, self.game.glyphs), width - indent) or [""]
+        return [(*head, (first, style)), *(((" " * indent + each, style),) for each in rest)]
+
+    def _block(self, width: int) -> list[list[InkLine]]:
+        """The rows of the heading, of each line and of the gap."""
+        gap, parts = self.gap, [self._hanging((), f"{self.gap.heading}:", "network bold", width)]
+        for at, text in enumerate(gap.lines):
+            number = at + 1 + (self.GAP_IS_LINE and at >= gap.at)
+            parts.append(self._hanging(((f"{number:>3} ", "muted"),), text, "plain", width))
+        parts.insert(gap.at + 1, self._in_gap(self.cursor, width))
+        return parts
+
+    def _excerpt(self, width: int, height: int) -> list[InkLine]:
+        """Of a block that is too long, the lines furthest from the gap give way."""
+        (heading, *parts), at = self._block(width), self.gap.at
+        shown = range(len(parts))
+        while True:
+            above, below = (
+                [((f"    ({n} more)", "muted"),)] * bool(n) for n in (shown.start, len(parts) - shown.stop)
+            )
+            rows = [*heading, *above, *(row for each in shown for row in parts[each]), *below]
+            if len(rows) <= height or len(shown) == 1:
+                return rows
+            shown = shown[1:] if at - shown[0] > shown[-1] - at else shown[:-1]
+
+    def _option(self, at: int, width: int) -> list[InkLine]:
+        on, key = at == self.cursor, self._shortcuts[at : at + 1] or " "
+        head = ((f"{self.game.glyphs.cursor if on else ' '} {key} ", "gold bold"),)
+        rows = self._hanging(head, self.options[at], "gold bold" if on else "plain", width)
+        return [restyle(fill(each, width), "chosen") for each in rows] if on else rows
+
+    def _pages(self) -> list[list[tuple[int, InkLine]]]:
+        """The rows of each page, with the index of their option. The last row is kept for “3 more”."""
+        width = self._widths[1]
+        options = [[(at, row) for row in self._option(at, width)] for at in range(len(self.options))]
+        height = self._most_rows - (sum(map(len, options)) > self._most_rows)
+        pages = options[:1]
+        for rows in options[1:]:
+            if len(pages[-1]) + len(rows) > height:
+                pages.append([])
+            pages[-1] += rows
+        return pages
+
+    def _page(self) -> list[tuple[int, InkLine]]:
+        return next(page for page in self._pages() if page[-1][0] >= self.cursor)
+
+    def _draw(self, width: int, height: int) -> list[InkLine]:
+        left, page = self._widths[0], self._page()
+        rows = [row for _, row in page]
+        if hidden := len(self.options) - len({at for at, _ in page}):
+            rows.append(((f"    {hidden} more: press {_NEXT_PAGE}", "network bold"),))
+        block, bar = self._excerpt(left, height), (f" {self.game.glyphs.wall}", "line")
+        block += [()] * (height - len(block))
+        return [(*fill(own, left), bar, *row) for own, row in zip_longest(block, rows, fillvalue=())]
+
+    @property
+    def cursor_screen_offset(self) -> Offset:
+        y = [at for at, _ in self._page()].index(self.cursor)
+        return cell_of(self.query_one(Drawn), self._widths[0] + 2, y)
+
+    def _select(self, option: int) -> None:
+        self.cursor = option
+        self.query_one(Drawn).refresh()
 
     def action_move(self, step: int) -> None:
-        super().action_move(step)
-        if self._others:
-            # The cursor never reaches the other cards, so the list scrolls ahead of it.
-            above = self.query_one(Choices).cursor_region.y - 1
-            self.query_one(VerticalScroll).scroll_to(y=max(0, above), animate=False)
-        self.query_one(Drawn).refresh()
+        """A single step wraps around at either end."""
+        last = len(self.options) - 1
+        self._select((self.cursor + step) % (last + 1) if abs(step) == 1 else last * (step > 0))
+
+    def action_turn(self, way: int) -> None:
+        pages = self._pages()
+        self._select(pages[(pages.index(self._page()) + way) % len(pages)][0][0])
+
+    def action_choose(self) -> None:
+        self.dismiss(self.cursor)
+
+    def on_key(self, event: events.Key) -> None:
+        if event.key in list(self._shortcuts):
+            event.stop()
+            self.dismiss(self._shortcuts.index(event.key))
+
+    def on_click(self, event: events.Click) -> None:
+        offset, page = event.get_content_offset(self.query_one(Drawn)), self._page()
+        if offset is not None and offset.x > self._widths[0]:
+            if offset.y < len(page):
+                self.dismiss(page[offset.y][0])
+            elif offset.y == len(page):
+                self.action_turn(1)
+
+
+class CardMenu(BlockMenu):
+    """The keys that move a line also move the gap, and so do left and right."""
+
+    BINDINGS = [("left", "shift(-1)", "move up"), ("right", "shift(1)", "move down")]
+
+    def __init__(self, title: str, gap: Gap, options: Sequence[str], uncovered: int) -> None:
+        super().__init__(title, gap, options, "add" if gap.movable else "replace", uncovered)
+        self._shifts: dict[str, int] = {}
+        if gap.movable and gap.lines:
+            up, down = map(self.game.keyring.key, ("line-up", "line-down"))
+            self._shifts = {key: by for key, by in ((up, -1), (down, 1)) if key not in self._shortcuts}
+            keys = ((key, "move up" if by < 0 else "move down") for key, by in self._shifts.items())
+            self.KEYS = (*self.KEYS[:-1], *keys, self.KEYS[-1])
+
+    def _in_gap(self, option: int, width: int) -> list[InkLine]:
+        head = ((f"+{self.gap.at + 1:>2} ", "gold bold"),)
+        rows = self._hanging(head, self.options[option], "gold", width)
+        if len(self._shifts) > 1:
+            rows += self._hanging(
+                (("    ", "plain"),), "({} or {} moves it)".format(*self._shifts), "muted", width
+            )
+        return rows
+
+    def on_key(self, event: events.Key) -> None:
+        if event.character in self._shifts:
+            event.stop()
+            self.action_shift(self._shifts[event.character])
 
     def action_shift(self, step: int) -> None:
         if self.gap.movable:
             self.gap.at = max(0, min(self.gap.at + step, len(self.gap.lines)))
             self.query_one(Drawn).refresh()
+
+
+class CrashMenu(BlockMenu):
+    """Each option has its place in the block: the number of lines that are above it, and a label."""
+
+    GAP_IS_LINE = False
+
+    def __init__(self, title: str, gap: Gap, options: Sequence[str], places: Sequence[tuple[int, str]]) -> None:
+        super().__init__(title, gap, options, "do it", uncovered=1)
+        self._places, gap.at = places, places[0][0]
+
+    def _in_gap(self, option: int, width: int) -> list[InkLine]:
+        head = ((f"  {self.game.glyphs.cross} ", "lie bold"),)
+        return self._hanging(head, self._places[option][1], "lie bold", width)
+
+    def _select(self, option: int) -> None:
+        self.gap.at = self._places[option][0]
+        super()._select(option)

@@ -37,6 +37,7 @@ def test_a_seen_letter_can_be_resent_and_a_missing_seal_is_explained():
     assert form.missing_seals(lie).startswith("Caesar's seal is unavailable")
     lie, parts = form.fill({"text": "swordfish", resend.key: resend.values[1]})
     assert (len(parts), form.missing_seals(lie)) == (1, "")
+    assert "(CS)" in form.text(lie), "as in the enemy's own replay"
     assert lie.applied_to(trace).failure
 
 
@@ -104,6 +105,8 @@ async def test_a_key_that_does_nothing_here_acts_in_the_nearest_step(tmp_path):
         assert "z" not in you.footer
         await you.press("z")
         assert you.match.run.now.trace.states[-1].holds == 1
+        assert you.sentence.startswith("Nothing can be delayed in step 1. ")
+        assert " now arrives " in you.sentence
 
 
 async def test_the_attack_can_be_left_to_the_enemy_and_a_opens_the_cards_from_its_run(tmp_path):

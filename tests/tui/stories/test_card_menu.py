@@ -1,14 +1,41 @@
-"""The menu of cards, as the player sees it."""
+"""The menus of cards and of crashes, as the player sees them."""
 
+import pytest
+
+from engine.standing_orders.setup import Block
 from tests.tui.stories.player import player
+from tui.screens.card_menu import CardMenu, Gap
 
 
-async def test_a_card_on_offer_is_not_also_listed_as_unfit(tmp_path):
-    """Both generals have a card that reads “Decide to march”."""
-    async with player(tmp_path) as you:
-        await you.play("march-at-dawn")
-        await you.press("a")
-        menu = you.app.screen
-        assert "Decide to march" in menu.options
-        assert menu._others
-        assert set(menu._others).isdisjoint(menu.options)
+async def test_one_key_adds_a_card_and_w_puts_it_above_the_selected_line(tmp_path):
+    async with player(tmp_path, start="paymaster") as you:
+        await you.press("a w")
+        shown = you.shown()
+        assert shown.index("+ 1 Send PAY") < shown.rindex("2 Send PAY")
+        assert "Answer DONE" not in you.screen.options
+        await you.press("2")
+        night, orders = you.screen.board.scene.night, you.match.run.now.orders
+        assert night.text(orders[Block("client", "start")][0]) == "Turn the hourglass"
+
+        chosen = []
+        gap = Gap("A long block", [f"Line {n}" for n in range(1, 16)], 15, True)
+        you.app.push_screen(CardMenu("Cards", gap, [f"Card {n}" for n in range(1, 21)], 6), chosen.append)
+        await you.settled()
+        assert all(map(you.says, ("5 more: press tab", "A long block", "Line 15", "+16 Card 1")))
+        await you.press("tab")
+        assert you.says("g Card 16")
+        await you.press("g")
+        assert chosen == [15]
+
+
+@pytest.mark.soak
+async def test_the_menu_of_crashes_shows_the_moment_in_the_block(tmp_path):
+    async with player(tmp_path, start="paymaster") as you:
+        for _ in range(3):
+            you.skip_stage()
+        await you.press("enter up*9 k")
+        assert you.says("Nobody can faint in step 1. Step 2: when does the clerk faint?")
+        assert you.screen.options[-1] == "After “Answer DONE”"
+        await you.press("end")
+        rows = you.shown().partition("when does")[2].splitlines()
+        assert "Answer DONE" in rows[["faints here" in row for row in rows].index(True) - 1]

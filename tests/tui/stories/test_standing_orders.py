@@ -114,7 +114,7 @@ async def test_a_line_is_replaced_with_the_failure_in_view_and_moves_to_other_bl
     start, timer = Block("client", "start"), Block("client", "timer")
     async with player(tmp_path, start="paymaster") as you:
         await you.press("enter enter =")
-        assert you.screen.query_one(".dialog").region.bottom < 18  # The failure is in the last six lines.
+        assert you.screen.query_one(".dialog").region.bottom <= 18  # The failure is in the last six lines.
         await you.press("down enter")
         (line,) = cards(you, start)
         assert "Turn the hourglass" in you.shown()
@@ -130,7 +130,7 @@ async def test_orders_are_written_with_the_mouse(tmp_path):
         night = you.screen.board.scene.night
         for _ in range(2):
             await you.click("scene", at=place_of(night, CLERK, 2), place=-1)
-        await you.pilot.click("Choices", offset=(5, 2))
+        await you.pilot.click("#options", offset=(50, 2))
         await you.settled()
         assert cards(you) == ["pay", "done", "flag"]
         await you.click("scene", node=0)
@@ -162,7 +162,7 @@ async def test_the_attacker_can_crash_a_process_while_a_letter_is_on_its_way(tmp
     async with player(tmp_path) as you:
         await reach(you, 4)
         await you.press("enter down x down down k")
-        assert "Make the clerk faint while waiting" in you.shown()
+        assert "While waiting, right after step" in you.shown()
         await you.press("enter")
         assert you.sentence.startswith("Your attack works!")
 

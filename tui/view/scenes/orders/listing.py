@@ -17,6 +17,7 @@ from tui.view.panels.lines import InkLine, Place, fill, plain, restyle, wrap
 WRITING: Final = 0
 """The column of a cursor that is in the orders."""
 ADD: Final = "+ add a line"
+FIXED: Final = "Fixed orders"
 
 
 def place_of(night: Night, block: Block, line: int) -> Place:
@@ -56,8 +57,13 @@ class Listing:
 
     def draw(self, blocks: Sequence[Block], room: RenderContext, spaced: bool = False) -> Drawing:
         lines, spots = list[InkLine](), list[Spot]()
-        for block in blocks:
+        fixed = [each for each in blocks if self._is_closed(each)]
+        for block in (*(each for each in blocks if each not in fixed), *fixed):
             lines += [()] * (spaced and bool(lines))
+            if block in fixed[:1] and not self.night.attack_wins:
+                lines.append(
+                    ((f"{room.glyphs.rule * 2} {FIXED} ".ljust(room.width, room.glyphs.rule), "muted"),)
+                )
             for place, drawn in self._rows(block, room):
                 if place and self.editable and block in self.night.open:
                     spots += (Spot(place, len(lines) + y, 0, room.width) for y in range(len(drawn)))
@@ -68,6 +74,9 @@ class Listing:
                         ]
                 lines += drawn
         return Drawing(lines, spots)
+
+    def _is_closed(self, block: Block) -> bool:
+        return self.editable and block not in self.night.open
 
     def collapsed(self, blocks: Sequence[Block], room: RenderContext) -> Drawing:
         """Every heading, with the lines of as many blocks as fit around the cursor, or else the blamed one."""
@@ -101,10 +110,9 @@ class Listing:
             head = (" ", "plain"), (mark, style), (f"{number:<{digits}}", "muted")
             return [(*head, (first, style)), *(((" " * gutter + each, style),) for each in rest)]
 
-        closed = self.editable and block not in night.open
-        resting = closed or (self.progress is not None and progress is None)
+        resting = self._is_closed(block) or (self.progress is not None and progress is None)
         tone = "lie" if self.blamed == (block, None) else "muted" if resting else "network"
-        heading = night.headings[block] + (" (fixed)" if closed and not night.attack_wins else "")
+        heading = night.headings[block]
         title: list[InkLine] = [((e, f"{tone} bold"),) for e in wrap(spell(f"{heading}:", glyphs), room.width)]
         if block in self.shut:
             note = f" ({count(len(lines), 'line') if lines else 'no orders'})"

@@ -185,8 +185,10 @@ class OrdersScene(Scene):
             if top + 1 + height + below <= room.height:
                 break
         else:
-            short = replace(column, height=room.height - 1)
-            columns = [listing.collapsed(half, short) for half in self._halves(everything)]
+            # The fixed blocks have given way. If they had a column to themselves, the player's take it over.
+            width = column.width if self._halves(blocks)[1] else room.width - 2
+            short = replace(room, width=width, height=room.height - 1)
+            columns = [listing.collapsed(half, short) for half in self._halves(blocks)]
             height = max(len(each.lines) for each in columns)
         sketch = Sketch(room, max(room.height, top + 1 + height))
         if top:
@@ -196,6 +198,10 @@ class OrdersScene(Scene):
             _tools(sketch, top)
         for x, drawing in zip((1, room.width // 2 + 1), columns, strict=True):
             paste(sketch, drawing, x, top + 1)
+        if (hidden := len(set(everything) - set(blocks))) and top + 1 + height < room.height:
+            text = f"({count(hidden, 'fixed block')} not shown: press {{code}} to see all orders)"
+            sketch.stamp(1, top + 1 + height, text, "muted")
+            height += 1
         if self.run and (spare := room.height - (y := top + 1 + height) - 1) >= _MIN_CHART_HEIGHT:
             lanes = picture.picture_in(self.run, len(self.run.frames)).lanes(room.width)
             overview = replace(self._chart(self.run), lanes=lanes, key="{last-run}" * bool(room.cursor))
@@ -274,7 +280,7 @@ class OrdersScene(Scene):
         return sketch.drawing()
 
     def _running(self, run: Run, index: int, room: RenderContext) -> Drawing:
-        """The block of a frame, or the decisive one, with as many of the other blocks as fit.
+        """The block of a frame, or the decisive one, with as many others as fit, the player's own first.
 
         Winning orders scroll rather than lose a line.
         """
@@ -289,11 +295,14 @@ class OrdersScene(Scene):
         if shown not in self.night.headings:
             return Drawing([])
         listing, everything = Listing(self.night, orders, False, progress, blamed), list(self.night.headings)
-        own = [each for each in everything if each.role == shown.role]
-        drawings = [listing.draw(blocks, room) for blocks in (everything, own, [shown])]
-        fitting = (each for each in drawings if len(each.lines) <= room.height)
-        is_win = self._shows_win(run, index)
-        return next(fitting, None) or (drawings[-1] if is_win else listing.excerpt(shown, room))
+        heights = {block: len(listing.draw([block], room).lines) for block in everything}
+        if heights[shown] > room.height and not self._shows_win(run, index):
+            return listing.excerpt(shown, room)
+        kept, spare = {shown}, room.height - heights[shown]
+        for block in sorted(everything, key=lambda e: (e not in self.night.open, e.role != shown.role)):
+            if block not in kept and heights[block] <= spare:
+                kept, spare = kept | {block}, spare - heights[block]
+        return listing.draw([each for each in everything if each in kept], room)
 
     def _chart(self, run: Run, overview: bool = True) -> RunChart:
         """An `overview` keeps the important rows in view, rather than those around the cursor."""
