@@ -84,6 +84,7 @@ def test_the_solution_flies_by_the_median_of_the_altimeters_and_of_the_tray():
         (WIRE, "ignore Radar", "Baro was stuck"),
         (COFFEE, "the average", "held 0, 530, 530, and it took 353"),
         (COFFEE, "Cy votes twice", "one COPY after another"),
+        (UPDATE, "the update", "all of 400, 600, 32000, crossed out or not"),
         (UPDATE, "reboot", "crashed again"),
         (UPDATE, "change the supplier", "one was 0"),
         (UPDATE, "a canary", "nobody else kept a full log"),
@@ -99,6 +100,13 @@ def test_the_update_overflows_only_if_each_reading_fits_and_their_sum_does_not()
     for feet, bug in ((30000, ""), (32000, "overflow"), (33000, "")):
         trace = attacked(UPDATE, UPDATE.opening(COFFEE.solution), f" {feet} to Ada")
         assert [each["dead"] for each in computers(trace)] == [bug] * 3
+
+
+def test_the_hand_stays_small_and_the_last_night_keeps_the_players_exchange():
+    assert max(len(night.hand) for night in (ALTIMETERS, WIRE, COFFEE, UPDATE)) <= 10
+    heights = Block("computer", "HEIGHT")
+    orders = COFFEE.solution | {heights: (Line("once", 0), Line("deadline", 0), *COFFEE.solution[heights][2:])}
+    assert UPDATE.opening(orders) == orders
 
 
 def test_the_last_win_shows_each_version_logging_where_the_other_crashes():
