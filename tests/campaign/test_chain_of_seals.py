@@ -7,23 +7,35 @@ import pytest
 
 from engine.standing_orders.run.machine import machine_of
 from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import Enemy
+from engine.standing_orders.setup import Block, Line
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import diagnose, steps_of
 from levels.standing_orders.explain.victory import victory_runs
 from tests.levels.stages import at_stage, win
-from tests.levels.standing_orders.examples import against
 from tui.view.ending import ending
 
-FRIEND, THIRD_ROUND, VARUS = nights_of(shipped().level("chain-of-seals"))
+WAX, FRIEND, THIRD_ROUND, VARUS = nights_of(shipped().level("chain-of-seals"))
 
 
-@pytest.mark.parametrize(("traitor", "wish"), [("Caesar", "attack"), ("Titus", "attack"), ("Titus", "retreat")])
-def test_the_first_orders_beat_a_lone_traitor(traitor, wish):
-    [setup] = FRIEND.setups
-    alone = against(setup, Enemy(traitors=(traitor,), lies=2), constants={**setup.constants, "WISH": wish})
-    assert verdict([alone], FRIEND.solution).holds
+@pytest.mark.parametrize("cards", ["sealed tardy drop forward", "tell forward tardy signed sealed drop"])
+def test_orders_that_beat_a_lone_traitor_carry_over_and_fall_to_his_friend(cards):
+    orders = WAX.solution | {Block("lieutenant", "ORDER"): tuple(Line(card, 0) for card in cards.split())}
+    assert WAX.verdict(orders).holds
+    assert FRIEND.opening(orders) == orders
+    assert FRIEND.verdict(orders).attack.failure.goal == "split"
+
+
+def test_a_lone_traitor_may_leave_his_seal_off():
+    assert all(setup.unsealed for setup in WAX.setups)
+    assert "sealed or not" in WAX.rule
+
+
+def test_the_player_attacks_the_obvious_general_rule_as_caesar():
+    attack = VARUS.verdict(VARUS.opening(THIRD_ROUND.solution)).attack
+    assert set(attack.world.enemy.traitors) == {"Caesar", "Titus", "Varus"}
+    assert "stamped the letter again" in diagnose(VARUS, attack).cause
+    assert "double" not in THIRD_ROUND.hand
 
 
 def reaction(machine, variables, round_, order, seals):
@@ -52,6 +64,9 @@ def test_the_general_rule_also_holds_with_fewer_traitors_and_rounds():
 @pytest.mark.parametrize(
     ("night", "design", "cause"),
     [
+        (WAX, "the sender's seal is enough", "Sextus made that up"),
+        (WAX, "a copy in my own hand", "took it for a forgery"),
+        (WAX, "the urn's deadline", "had gone to bed early"),
         (THIRD_ROUND, "just one more round", "up his sleeve until round 3"),
         (THIRD_ROUND, "ignore the last round", "had gone to bed early"),
         (THIRD_ROUND, "check only the last round", "in round 2, sealed only by Caesar"),
@@ -76,6 +91,6 @@ def test_the_second_win_shows_the_old_trick_fail():
 
 @pytest.mark.soak
 def test_a_win_says_what_the_search_covers_beyond_its_bound():
-    session = at_stage("chain-of-seals", 3)
+    session = at_stage("chain-of-seals", 4)
     win(session)
     assert "with up to 2 lies, and in random runs with more" in ending(session.step).headline

@@ -132,7 +132,7 @@ def test_the_oracle_agrees_and_the_reference_earns_every_star(id: str) -> None:
 QUICK_NIGHTS = {
     "two-traitors": 1,
     "watchtowers": 2,
-    "chain-of-seals": 2,
+    "chain-of-seals": 3,
     "flight-computers": 1,
     "granary-key": 3,
     "three-scribes": 3,

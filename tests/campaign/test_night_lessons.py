@@ -10,7 +10,7 @@ from levels.format.orders.stages import nights_of
 from tests.soak import soak
 
 LEVELS = (
-    "march-at-dawn", "the-urn", "night-watch", "half-the-army", "autopilot", "open-sesame", "granary",
+    "march-at-dawn", "night-watch", "half-the-army", "autopilot", "open-sesame", "granary",
     "group-chat", "paymaster", "scribes", "granary-key", "pay-once",
 )  # fmt: skip
 GENERAL = None
@@ -27,15 +27,8 @@ RIGHT_FIRST = {
     "captain.NEWS": "believe: if it says sheep, tell: right",
 }
 DEPUTY = {"captain.start": "tell: left", "captain.NEWS": "deputy, leader, tell: right, tell: left"}
-OLD_CHECKS = {
-    "lieutenant.ORDER": "late: 2, sealed, twice, drop, forward",
-    "lieutenant.NOTE": "sealed, twice, drop",
-}
 
 WINNERS = [
-    ("the-urn", 4, {}, GENERAL),
-    ("the-urn", 4, {"lieutenant.dawn": "unanimous"}, "SM(1)"),
-    ("the-urn", 4, OLD_CHECKS, "old checks"),
     ("night-watch", 1, {}, GENERAL),
     ("night-watch", 1, {"captain.NEWS": "leader"}, "Following a leader"),
     ("night-watch", 1, {"captain.NEWS": "majority"}, "majority vote"),

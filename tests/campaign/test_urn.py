@@ -21,8 +21,8 @@ from tests.levels.standing_orders.examples import against, random_orders
 from tests.soak import soak
 from tui.view.scenes.orders.picture import first_picture
 
-FOUR, CHEAT, THREE, WAX = nights_of(shipped().level("the-urn"))
-WINNABLE = (FOUR, CHEAT, WAX)
+FOUR, CHEAT, THREE = nights_of(shipped().level("the-urn"))
+WINNABLE = (FOUR, CHEAT)
 
 
 def title(value):
@@ -41,28 +41,16 @@ def changed(night, **blocks):
     }
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("night", "blocks"),
     [
-        (FOUR, {"ORDER": "tell drop"}),
+        (FOUR, {"ORDER": "late:1 tell drop"}),
         (CHEAT, {"ORDER": "twice late:1 tell drop", "NOTE": "late:0 twice drop"}),
-        (WAX, {"dawn": "majority:1"}),
-        (WAX, {"dawn": "unanimous", "NOTE": "signed sealed drop"}),
-        (WAX, {"ORDER": "late:1 signed twice drop tell forward", "NOTE": "sealed twice drop"}),
     ],
     ids=title,
 )
 def test_other_correct_orders_are_accepted(night, blocks):
     assert night.verdict(changed(night, **blocks)).holds
-
-
-@pytest.mark.parametrize("lines", ["late:1 drop forward", "late:1 twice drop forward"])
-def test_an_unsealed_order_splits_lieutenants_who_check_only_notes(lines):
-    attack = WAX.verdict(changed(WAX, ORDER=lines)).attack
-    assert attack.failure.goal == "split"
-    assert "Caesar “forgot” his seal" in diagnose(WAX, attack).cause
-    assert "sealed or not" in WAX.rule
 
 
 def stronger(night):
@@ -74,7 +62,7 @@ def stronger(night):
 @pytest.mark.soak
 @pytest.mark.parametrize(
     ("night", "count"),
-    [(FOUR, 10), (WAX, 10), *(soak(each, 60) for each in WINNABLE)],
+    [(FOUR, 10), *(soak(each, 60) for each in WINNABLE)],
     ids=title,
 )
 def test_random_orders_get_a_diagnosis_or_survive_a_stronger_enemy(night, count):
@@ -124,7 +112,7 @@ def test_the_three_worlds_show_where_the_players_own_orders_fail(change, failure
 
 
 def test_the_urn_never_takes_a_line_from_the_player():
-    assert all(night.opening(CHEAT.solution) == CHEAT.solution for night in (THREE, WAX))
+    assert THREE.opening(CHEAT.solution) == CHEAT.solution
 
 
 def test_the_impossible_night_ends_only_with_a_claim_after_two_defeats_and_gives_the_orders_back():

@@ -192,7 +192,7 @@ def test_random_runs_alone_refute_wrong_designs(name):
 
 
 def test_a_node_keeps_its_state_after_millions_of_others():
-    night = NIGHTS["chain-of-seals-3"]
+    night = NIGHTS["chain-of-seals-4"]
     world = World(night.setups[0], night.solution)
     states = graph.Graph(world)
     states._controls.values.extend([None] * 2**22)

@@ -90,7 +90,8 @@ async def test_the_cluster_tells_of_a_known_attack_and_one_key_replays_it(tmp_pa
 
 async def test_an_attack_that_has_won_a_night_is_known(tmp_path):
     async with player(tmp_path, start="chain-of-seals") as you:
-        await you.press("enter down enter right down down right enter g")
+        you.skip_stage()
+        await you.press("enter down enter right down down down right enter g")
         assert you.says("known to fail")
         await you.press("b")
         assert you.says("Step 1:")

@@ -25,6 +25,7 @@ async def click(you, text):
 
 async def test_a_lie_is_written_below_the_chart_and_the_next_one_starts_from_it(tmp_path):
     async with player(tmp_path, start="chain-of-seals") as you:
+        you.skip_stage()
         await you.press("enter enter right down down right down right")
         assert you.screen.query_one(".dialog").region.y >= 17  # The chart ends above.
         assert "Titus sends ORDER retreat (CT) to Primus" in you.shown()
