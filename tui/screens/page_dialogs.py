@@ -15,7 +15,7 @@ from levels.page.rulings import Ruling
 from levels.session.session import Session
 from tui.look.rich_text import keys_line, styled_line
 from tui.screens.window import Reading, titled_box
-from tui.view.page.results import score_note, score_table, section_lines, tried
+from tui.view.page.results import score_note, score_table, section_lines, tried, victory
 from tui.view.panels.glyphs import Glyphs
 from tui.view.panels.lines import InkLine, wrap
 
@@ -105,7 +105,7 @@ class Victory(Reading[Next]):
         self.add_class("-sheet")
 
     def compose(self) -> ComposeResult:
-        with titled_box("Your protocol holds in every weather"):
+        with titled_box(victory(self._ruling)):
             with VerticalScroll(can_focus=False):
                 yield Static(content_of(self._lines(self.game.glyphs)))
             yield Static(keys_line(*self.KEYS), classes="keys")

@@ -212,6 +212,9 @@ class _Trial:
         with (storm := self._storm(weather, 0)).fresh_limits():
             if (acts := storm.late_attack()) is not None:
                 return _Attack(weather, 0, acts)
+        with storm.fresh_limits():
+            if setups[0].bounds and (acts := storm.duel_attack()) is not None:
+                return _Attack(weather, 0, acts)
         return self._random(weather, LONG_RUNS, seed=1_000) or result
 
     def _quick(self, weather: int) -> _Attack | None:

@@ -8,12 +8,12 @@ from engine.events import Send
 from levels.page.explain.story import Story
 from levels.page.finale import finale_run, with_death, worse_moment
 from levels.page.hints import hints_to_take
-from levels.page.rulings import rule, tidied
+from levels.page.rulings import Ruling, rule, tidied
 from tests.levels.page import treaty
 from tests.levels.page.samples import NAMES, page_for, text_of
 from tests.soak import soak_except
 from tui.view.page import run
-from tui.view.page.results import narrator_of
+from tui.view.page.results import narrator_of, victory
 from tui.view.panels.glyphs import ASCII, UNICODE
 from tui.view.panels.lines import plain, width_of
 
@@ -97,8 +97,14 @@ CAUSES = {
     "road-wrong-write-is-no-promise": r"reads WRITE (\d) \w+ and overwrites held",
     "road-wrong-holds-not-reset": r"calls march\(\w+\) with holds = .* still counts S\d's HOLDS",
     "road-wrong-holds-outlive-a-refusal": r"still counts S\d's OK .* changed rank from \d to \d\.$",
+    "road-wrong-old-report-after-refusal": r"which answers the ASK \d of step \d+, although rank is now",
     "road-wrong-no-new-ballot": r"Anna gets PROMISE 1 0 None from S1, S2 and S3\. Steps \d+ to \d+ repeat",
 }
+
+
+def test_only_a_search_without_bounds_says_that_a_protocol_holds():
+    assert "holds" in victory(Ruling(treaty.PAGE, ""))
+    assert "every run that was tried" in victory(Ruling(page_for("road-right-paxos"), ""))
 
 
 def sample_narrator(name):

@@ -37,11 +37,18 @@ def headline(ruling: Ruling) -> tuple[str, Tone]:
     if mistake := ruling.mistake:
         return f"Line {mistake.line}: {full_stop(str(mistake))}", "lie"
     if verdict.holds:
-        return "Your protocol holds in every weather.", "loyal"
+        return f"{victory(ruling)}.", "loyal"
     if verdict.attack and (narrator := narrator_of(ruling)):
         return f"{title}: {narrator.consequence}", "lie"
     grew = f" {upper(verdict.grew)}." if verdict.grew else ""
     return f"{title}: undecided, as there are too many runs to try.{grew} Try storing less state.", "gold"
+
+
+def victory(ruling: Ruling) -> str:
+    """A search with bounds has not tried every run."""
+    if any(map(bounds, ruling.page.weathers)):
+        return "Your protocol survived every run that was tried"
+    return "Your protocol holds in every weather"
 
 
 def tried(ruling: Ruling) -> str:

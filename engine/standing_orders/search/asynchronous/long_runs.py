@@ -13,6 +13,8 @@ PHASE: Final = 25
 """The number of runs, the most steps in each, and the steps between changes of strategy."""
 OUTAGE: Final = 200
 """In one run of three, a process hears nothing for this many timeouts."""
+DUEL: Final = 500
+"""The steps of a duel."""
 
 
 def long_runs(steps: Steps, runs: int = RUNS, seed: int = 0) -> Iterator[tuple[list[Act], Locals]]:
@@ -34,12 +36,21 @@ def long_runs(steps: Steps, runs: int = RUNS, seed: int = 0) -> Iterator[tuple[l
             yield run.acts, run.locals
 
 
+def duels(steps: Steps) -> Iterator[tuple[list[Act], Locals]]:
+    """For each kind of letter, a run that loses only those. Rivals who never finish reach high ballots."""
+    for kind in steps.world.setup.letters:
+        run = _Run(steps)
+        for _ in range(DUEL):
+            run.take_turn(kind)
+        yield run.acts, run.locals
+
+
 class _Run:
     """It takes no more steps after a violation, and never stops before a start or a restart."""
 
     def __init__(self, steps: Steps) -> None:
         self._steps, self.locals, self.acts = steps, steps.initial, list[Act]()
-        self._fresh, self._old = list[int](), list[int]()
+        self._fresh, self._old, self._timed_out = list[int](), list[int](), -1
         self._catch_up()
 
     def _take(self, act: Act) -> None:
@@ -64,6 +75,17 @@ class _Run:
             if process in self._waiting():
                 self._take(Act(process, TIMER))
         self._fresh.clear()
+
+    def take_turn(self, muted: str) -> None:
+        """Deliver the oldest letter that is not `muted`. Without one, the next timer runs out."""
+        steps = self._steps
+        self._fresh = [each for each in self._fresh if steps.world.envelope(each).letter.kind != muted]
+        if self._fresh:
+            letter = self._fresh.pop(0)
+            self._take(Act(steps.receivers[letter], letter))
+        elif waiting := self._waiting():
+            self._timed_out = next((each for each in waiting if each > self._timed_out), waiting[0])
+            self._take(Act(self._timed_out, TIMER))
 
     def take_a_step(self, rng: Random, muted: list[str], haste: float, may_crash: bool) -> None:
         steps, world = self._steps, self._steps.world

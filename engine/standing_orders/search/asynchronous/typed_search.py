@@ -17,7 +17,7 @@ from engine.standing_orders.search.asynchronous.failing_runs import (
     shrunk,
     with_fewer_timeouts,
 )
-from engine.standing_orders.search.asynchronous.long_runs import PHASE, long_runs
+from engine.standing_orders.search.asynchronous.long_runs import PHASE, duels, long_runs
 from engine.standing_orders.search.asynchronous.progress import (
     MAX_LETTERS,
     SHOWN_TIMEOUTS,
@@ -138,6 +138,14 @@ class Storm(AsynchronousSearch):
                 if steps.violation(locals):
                     return acts
         return acts if Progress(steps, self._spend, RECOVERY).failure(locals) else None
+
+    def duel_attack(self) -> list[Act] | None:
+        """It finds a protocol that stops competing at a high ballot. A slow recovery is no failure here."""
+        for acts, locals in duels(self._free):
+            self._spend(len(acts))
+            if self.fails(locals, (Outcome.FAILS,)):
+                return acts
+        return None
 
     def late_attack(self) -> list[Act] | None:
         """Safety alone, with bounds of one, after each bounded process has lost its first few attempts.

@@ -44,20 +44,39 @@ def stale_letters(story: Story) -> Iterator[Cause]:
             continue
         who, words, own = story.names[step.process], story.words(step.letter), story.earlier(step)
         equal = [each for each in own if each.letter and each.letter.envelope == step.letter.envelope]
-        request = step.letter.scene.letter
-        if equal and not any(each.crashed for each in own[own.index(equal[-1]) :]):
+        if attempt := _earlier_attempt(story, step):
+            yield Cause(step, f"In step {step.number}, {who} acts on {words}, which answers {attempt}.")
+        elif equal and not any(each.crashed for each in own[own.index(equal[-1]) :]):
             sender = story.names[step.letter.envelope.sender]
             twice = f"{sender}'s {words} twice, in steps {equal[-1].number} and {step.number}"
             yield Cause(step, f"{who} reads {twice}, and acts on the duplicate.")
-        elif request and request.scene in own and story.role(step.process).deeds:
-            since = own[own.index(request.scene) :]
-            is_retry = any(each.event == TIMER and each.before != each.after for each in since[1:])
-            if (has_crashed := any(each.crashed for each in since)) or is_retry:
-                asked = f"the {story.words(request)} of step {since[0].number}"
-                before = f"before {who}'s last {'restart' if has_crashed else 'timeout'}"
-                yield Cause(
-                    step, f"In step {step.number}, {who} acts on {words}, which answers {asked}, from {before}."
-                )
+
+
+def _earlier_attempt(story: Story, step: Scene) -> str:
+    """The request that a step's letter answers, if its sender has started afresh since; otherwise ""."""
+    who, own = story.names[step.process], story.earlier(step)
+    request = step.letter and step.letter.scene and step.letter.scene.letter
+    if not (request and request.scene and request.scene in own and story.role(step.process).deeds):
+        return ""
+    since = own[own.index(request.scene) :]
+    asked = f"the {story.words(request)} of step {since[0].number}"
+    if any(each.crashed for each in since):
+        return f"{asked}, from before {who}'s last restart"
+    if any(each.event == TIMER and each.before != each.after for each in since[1:]):
+        return f"{asked}, from before {who}'s last timeout"
+    now = story.variables(step.process, step.before)
+    numbers = [each for each in request.envelope.letter.values if type(each) is int]
+    for name, was in story.variables(step.process, since[0].after).items():
+        has_changed = type(was) is int and was in numbers and now.get(name, was) != was
+        if has_changed and any(_resends(each, request, now[name]) for each in since[1:]):
+            return f"{asked}, although {name} is now {brief(now[name])}"
+    return ""
+
+
+def _resends(step: Scene, request: Sent, number: object) -> bool:
+    """Whether a step sends the same kind of request with another number."""
+    letters = (each.envelope.letter for each in step.sent)
+    return any(each.kind == request.envelope.letter.kind and number in each.values for each in letters)
 
 
 def reversals(story: Story) -> Iterator[Cause]:
