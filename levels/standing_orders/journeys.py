@@ -61,7 +61,7 @@ def statements_of(program: Program, trace: Trace, step: int) -> list[str]:
 def journeys_of(trace: Trace, reactions: Sequence[Reaction | None]) -> tuple[Journey, ...]:
     """A letter is late if it is held, or if a timer runs out while it is on the road.
 
-    With a clock, letters and timers overlap in any run, so only the receiver's timer counts.
+    With a clock, letters and timers overlap in any run, and every letter arrives within the promised time.
     """
     journeys = list[Journey]()
     for step, (move, reaction) in enumerate(zip(trace.moves, reactions, strict=True)):
@@ -81,9 +81,9 @@ def journeys_of(trace: Trace, reactions: Sequence[Reaction | None]) -> tuple[Jou
             journeys.append(Journey(len(journeys) + 1, reaction.envelope, step, step))
         for waiting in road[: move.subject * (move.kind == "deliver")]:
             waiting.overtaken = True
-        if move.kind == "timeout" and reaction:
+        if move.kind == "timeout" and reaction and not trace.world.setup.clock:
             for waiting in road:
-                waiting.late |= not trace.world.setup.clock or waiting.envelope.receiver == reaction.process
+                waiting.late = True
         for command in (each for line in (reaction.lines if reaction else ()) for each in line.commands):
             if reaction and isinstance(command, Send):
                 envelope = Envelope(reaction.process, command.receiver, command.payload)

@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 from engine.grammar import join_names, upper
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.search.calm_runs import board_run
-from engine.standing_orders.setup import Block, Enemy
+from engine.standing_orders.setup import Block, Enemy, Orders
 from engine.standing_orders.world.replay import planned
 from engine.standing_orders.world.state import ON_ROAD, Cut, Move, State
 from engine.standing_orders.world.trace import Trace, calm_move
@@ -369,10 +369,10 @@ def enemy_texts(night: Night) -> list[str]:
     return list(dict.fromkeys(powers_text(each, night.words) for each in enemies if each not in covered))
 
 
-def runs_text(night: Night) -> str:
+def runs_text(night: Night, orders: Orders | None = None) -> str:
     """What the search of a night covers, as in "every run with 1 lie, or with 1 crash"."""
     if night.faults:
-        return f"every run {bounds_text(night) or 'under this rule'}"
+        return f"every run {bounds_text(night, orders) or 'under this rule'}"
     limited = any(setup.targets or not setup.enemy.repeats for setup in night.setups)
     return f"every run {'that the rule allows ' * limited}with {', or with '.join(enemy_texts(night))}"
 

@@ -226,9 +226,9 @@ class StandingOrders(Task[OrdersState]):
             return Judgement(True, "you are right: no orders can hold tonight")
         if not self._wins(now.orders):
             return Judgement(True, "your attack works" if night.attack_wins else "no orders can hold tonight")
-        held = f"{night.words.enemy} tried {runs_text(night)}, and your orders held"
-        if night.faults and bounds_text(night):
-            held = f"your orders held in {runs_text(night)}, and in random runs with more"
+        held = f"{night.words.enemy} tried {runs_text(night, now.orders)}, and your orders held"
+        if night.faults and bounds_text(night, now.orders):
+            held = f"your orders held in {runs_text(night, now.orders)}, and in random runs with more"
         return Judgement(True, "there was nothing to attack: " * (now.news == "unbreakable") + held)
 
     def rejected(self, now: OrdersState) -> bool:

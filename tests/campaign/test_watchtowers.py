@@ -13,6 +13,7 @@ from levels.standing_orders.explain.diagnosis import diagnose, explain, steps_of
 from levels.standing_orders.explain.victory import victory_runs
 from tests.campaign.lazy_player import lazy_wins
 from tests.soak import soak
+from tui.view.scenes.orders.run import Run
 
 LEVEL = shipped().level("watchtowers")
 FOG, ARCHER, ARROWS, WINTER, FUNERAL = nights_of(LEVEL)
@@ -77,6 +78,14 @@ def test_the_funeral_says_why_a_failure_does_not_count():
     attack = FUNERAL.verdict(FUNERAL.solution | {Block("captain", "start"): ()}).attack
     assert attack.failure.goal not in FUNERAL.impossible
     assert "The archer did not even" in explain(FUNERAL, attack).text
+
+
+@pytest.mark.soak
+def test_a_letter_that_keeps_the_promised_time_is_not_late():
+    night = nights_of(LEVEL)[3]
+    assert not any(
+        each.late for each in Run(night, night.verdict(night.wrong["15 quiet minutes"]).attack).journeys
+    )
 
 
 def test_the_orders_are_never_replaced():

@@ -6,7 +6,7 @@ from engine.grammar import join_names, quantity, upper
 from engine.standing_orders.run.interpreter import evaluate, items_of, text_of
 from engine.standing_orders.search import random_runs
 from engine.standing_orders.search.asynchronous import long_runs
-from engine.standing_orders.setup import ANY, SEALS, TIMER, Setup
+from engine.standing_orders.setup import ANY, DAWN, RESTART, SEALS, START, TIMER, Orders, Setup
 from levels.format.orders.night import Night
 from levels.format.orders.tables import FaultsTable, Words
 from levels.io.problems import join_words
@@ -106,8 +106,8 @@ def _traitors(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
     yield f"{who} may send {what}" + ", but no copies" * (not faults.copies)
 
 
-def bounds_text(night: Night) -> str:
-    """The limits of the exhaustive search, as in "with up to 3 lies"; "" if it has none."""
+def bounds_text(night: Night, orders: Orders | None = None) -> str:
+    """The limits of the exhaustive search, as in "with up to 3 lies"; "" if it has none for these `orders`."""
     setup = night.setups[0]
     if setup.bounds:
         each = (
@@ -118,7 +118,7 @@ def bounds_text(night: Night) -> str:
     searched = next((each.searched.enemy for each in night.setups if each.searched), setup.enemy)
     endless = any(each.enemy.lies == ANY and each.enemy.duplicates for each in night.setups)
     limits = [f"with up to {quantity(searched.lies, 'lie')}"] * endless
-    if setup.enemy.delays == ANY and _has_timer(night):
+    if setup.enemy.delays == ANY and _has_timer(night) and (orders is None or _starts_timer(night, orders)):
         times = "once" if searched.delays == 1 else f"{searched.delays} times"
         limits.append(f"in which any {night.words.timer} may run out early, {times} in all")
     return " ".join(limits)
@@ -126,6 +126,19 @@ def bounds_text(night: Night) -> str:
 
 def _has_timer(night: Night) -> bool:
     return any(block.event == TIMER for block in night.headings)
+
+
+def _starts_timer(night: Night, orders: Orders) -> bool:
+    """Whether any event can lead to a line that starts a timer."""
+    lies = (kind for role in night.setups[0].roles.values() for kind in role.lies)
+    events = [START, RESTART, DAWN, *lies]
+    for event in events:
+        lines = (line for block, own in orders.blocks if block.event == event for line in own)
+        codes = [night.cards[line.card].code[line.setting] for line in lines]
+        if any(code.calls("start_timer") for code in codes):
+            return True
+        events += {kind for code in codes for _, kind in code.sends}.difference(events)
+    return False
 
 
 def details_of(night: Night) -> Iterator[str]:

@@ -133,6 +133,12 @@ def test_every_input_and_every_traitor_is_tried():
     assert situations == {*lieutenants, (("Caesar",), "attack")}
 
 
+def test_a_win_without_a_timer_says_nothing_about_timers():
+    fence, no_lock = nights_of(shipped().level("granary-key"))[3:5]
+    assert "hourglass" in runs_text(fence, fence.solution)
+    assert runs_text(no_lock, no_lock.solution) == "every run under this rule"
+
+
 def test_a_win_within_bounds_states_them():
     assert runs_text(NIGHTS["urn-2"]) == "every run with up to 4 lies"
     assert (
