@@ -31,6 +31,8 @@ HORSE, BRIDGE, REPLY, PIANO, HAT, BUCKET = nights_in(source_of(FILE.read_bytes()
         (REPLY, "the whole history", "A1, A2, D1"),
         (REPLY, "nobody waits for citations", "read B1 anyway"),
         (REPLY, "answer first", "The pigeon left first"),
+        (PIANO, "a unique ID", "like no other letter"),
+        (BUCKET, "repeat the last letter", "proudly repeated #2"),
         (PIANO, "a clock", "cannot tell"),
         (PIANO, "a count for each writer", "Both letters are stamped #1"),
         (PIANO, "read my own at once", "read their own"),

@@ -22,7 +22,9 @@ PASSWORD, COPYIST, NAP, BACK_GATE, EXPERT = nights_in(source_of(FILE.read_bytes(
 @pytest.mark.parametrize(
     ("night", "design", "cause"),
     [
-        (PASSWORD, "a name", "wrote it in his own"),
+        (PASSWORD, "a hash", "no idea what the password is"),
+        (COPYIST, "random numbers", "the check let it through"),
+        (COPYIST, "random numbers must rise", "99, and then 42"),
         (PASSWORD, "any seal", "the spy's own"),
         (COPYIST, "the date", "seal, date and all"),
         (COPYIST, "only the last letter", "the check let it through"),
@@ -55,7 +57,7 @@ def test_the_word_may_be_forgotten_after_the_gate_has_opened():
 def test_a_win_says_what_became_of_the_cart(night, openings):
     for run, opened in zip(victory_runs(night, night.solution, None), openings, strict=True):
         assert run.world.view(run.states[-1])["Janus"].fields["opened"] == opened
-        assert ("The cart is in." if opened else "No Goths, but no fish") in diagnose(night, run).consequence
+        assert ("The cart is in." if opened else "The limit of your orders") in diagnose(night, run).consequence
 
 
 def copyist(night):
@@ -92,7 +94,7 @@ def test_the_back_gate_opens_only_if_it_asks_first():
     assert "no cart waiting" in diagnose(BACK_GATE, late).cause
     early = with_lie(BACK_GATE, calm, "OPEN 1 (CS) to Titus", at=1)
     assert "You have a copy" in diagnose(BACK_GATE, early).cause
-    assert "It named nobody" in diagnose(BACK_GATE, with_lie(BACK_GATE, early, "YES yak (CS) to Titus")).cause
+    assert "The seal was real" in diagnose(BACK_GATE, with_lie(BACK_GATE, early, "YES yak (CS) to Titus")).cause
 
 
 @pytest.mark.soak
