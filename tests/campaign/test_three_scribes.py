@@ -11,6 +11,7 @@ from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import diagnose, steps_of
+from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.tricks import Trick
 from tests.levels.standing_orders.examples import random_orders
 from tests.soak import soak
@@ -99,20 +100,27 @@ def test_the_acceptor_of_paxos_made_simple_wins():
 @pytest.mark.soak
 @pytest.mark.parametrize("delay", ["set: 10", "set: 20", "set: 30", "double", "set: 20, double"])
 def test_no_fixed_setting_outlasts_three_letters_but_doubling_does(delay):
-    orders = design(DUEL, REFUSED=f"afresh: its rank + 1, {delay}, wait")
+    orders = design(DUEL, REFUSED=f"afresh: its rank + 1, {delay}, pause")
     assert DUEL.verdict(orders).holds is ("double" in delay)
 
 
-@pytest.mark.soak
-def test_the_timers_of_the_night_before_do_not_spoil_a_backoff():
-    assert DUEL.verdict(design(DUEL, start="ask, wait", timer="repeat, ask, wait")).holds
+def test_the_duel_rewords_no_card():
+    assert all(DUEL.cards[each].texts == PAXOS.cards[each].texts for each in DUEL.hand)
 
 
-def test_the_duel_begins_with_every_line_of_the_night_before():
+def test_the_win_of_paxos_shows_only_the_run_up_to_a_refusal():
+    [run] = victory_runs(PAXOS, PAXOS.solution, None)
+    assert len(run.moves) < 25
+
+
+def test_the_duel_begins_with_every_line_but_those_for_resending():
     own = design(
         PAXOS, ASK="junior: below, note, report", WRITE="junior: below, older, write: over anything, answer"
     )
-    assert DUEL.opening(own) == own
+    assert DUEL.opening(own) == own | {
+        Block("general", "start"): (Line("ask"),),
+        Block("general", "timer"): (),
+    }
 
 
 @pytest.mark.soak
