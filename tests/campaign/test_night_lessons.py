@@ -27,6 +27,10 @@ RIGHT_FIRST = {
     "captain.NEWS": "believe: if it says sheep, tell: right",
 }
 DEPUTY = {"captain.start": "tell: left", "captain.NEWS": "deputy, leader, tell: right, tell: left"}
+KEEPS_THE_LEDGER = {
+    "server.PAY": "listed, pay: the PAY's number",
+    "server.CASHED": "write: in the ledger, done",
+}
 
 WINNERS = [
     ("night-watch", 1, {}, GENERAL),
@@ -40,6 +44,8 @@ WINNERS = [
     ("autopilot", 1, {"computer.dawn": "sane, cross: highest, fly: highest"}, GENERAL),
     ("granary", 2, {}, GENERAL),
     ("granary", 2, {"keeper.HERE": "unmark, time"}, "heartbeat"),
+    ("pay-once", 3, {}, GENERAL),
+    ("pay-once", 3, KEEPS_THE_LEDGER, "still need his ledger"),
     ("scribes", 2, {}, "finishes what she began"),
     ("scribes", 2, NO_ASKING, "never adopts"),
     ("scribes", 3, {}, "Overwriting"),

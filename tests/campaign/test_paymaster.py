@@ -1,6 +1,6 @@
-"""The paymaster explains each failure, and holds orders that are written as code to the story too."""
+"""In each night of `pay-once` the obvious orders fail, and are told why."""
 
-from itertools import pairwise, permutations
+from itertools import permutations
 
 import pytest
 
@@ -8,72 +8,45 @@ from engine.standing_orders.setup import Block, Line, Orders
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import explain
-from levels.standing_orders.text.check import check
-from levels.standing_orders.text.file import read_text
+from levels.standing_orders.explain.victory import victory_runs
 
-RIDERS, DRAWER, FAINT, SWORD = NIGHTS = nights_of(shipped().level("pay-once"))
+FAINT, DRAFT, CHEQUE = nights_of(shipped().level("pay-once"))
 PAY, RESTART = Block("server", "PAY"), Block("server", "restart")
-
-NEVER_LISTENS = """
-client, on start():
-    crossed += (1, 2); current = 3
-    send(Clerk, PAY, number=1); send(Clerk, PAY, number=2); start_timer()
-client, on timer():
-    send(Clerk, PAY, number=1); send(Clerk, PAY, number=2); start_timer()
-server, on PAY(number):
-    if number in listed: stop()
-    draft_paid = (number,); draft_listed = {number}
-    paid += draft_paid; listed |= draft_listed; marked |= draft_marked
-    drafting = False; draft_paid = (); draft_listed = set(); draft_marked = set()"""
-
-
-def test_the_clerk_must_acknowledge_each_payment(tmp_path):
-    file = tmp_path / "orders.txt"
-    file.write_text(f"night = 4{NEVER_LISTENS}\n", encoding="utf-8")
-    assert check(shipped().level("pay-once"), read_text(str(file))).verdict.attack.failure.goal == "premature"
 
 
 def test_the_first_run_pays_a_rider_twice():
-    assert RIDERS.verdict(RIDERS.opening(Orders())).attack.failure.goal == "twice"
-
-
-def test_no_night_takes_away_a_line_or_a_card():
-    for before, night in pairwise(NIGHTS):
-        assert not night.given
-        assert set(before.hand) <= set(night.hand)
+    attack = FAINT.verdict(FAINT.opening(Orders())).attack
+    assert "nothing about it in the ledger" in explain(FAINT, attack).cause
 
 
 @pytest.mark.parametrize(
     ("night", "design", "cause"),
     [
-        (RIDERS, "one retry", "captured PAY 1 again"),
-        (RIDERS, "a repeat gets no answer", "said nothing"),
-        (RIDERS, "remember paying", "But that was rider 1"),
-        (RIDERS, "send, then cross off", "sent PAY 1 again, and only then"),
-        (DRAWER, "only the last number", "the last number was already 2"),
-        (DRAWER, "any receipt will do", "mistook DONE 1 for the answer about rider 2"),
-        (FAINT, "pay, then write", "nothing about it in the ledger"),
-        (SWORD, "finish the job on waking", "already had his coin"),
-        (SWORD, "answer, then file", "only on a draft page"),
+        (FAINT, "write, then pay", "with a clear conscience"),
+        (FAINT, "finish the job on waking", "already had his coin"),
+        (DRAFT, "no rollback", "filed both"),
+        (DRAFT, "file it on waking", "a coin, but no number"),
+        (DRAFT, "number first, and file it on waking", "a number, but no coin"),
+        (DRAFT, "answer, then file", "only on the draft page"),
+        (CHEQUE, "answer at once", "The cheque is in the post"),
+        (CHEQUE, "record what was posted", "his number was in the ledger"),
+        (CHEQUE, "a fresh serial", "more than one cheque"),
+        (CHEQUE, "the date", "for another rider"),
     ],
 )
 def test_a_classic_mistake_is_refuted_for_its_own_reason(night, design, cause):
     assert cause in explain(night, night.verdict(night.wrong[design]).attack).cause
 
 
-def test_memory_that_is_rebuilt_from_the_ledger_wins_too():
-    check_line = DRAWER.solution[PAY][0]
-    lines = check_line, *map(Line, ("write", "pay", "last", "done"))
-    assert FAINT.verdict(FAINT.solution | {PAY: lines, RESTART: (Line("recall"),)}).holds
+def test_the_two_worlds_differ_only_in_the_coin():
+    runs = victory_runs(FAINT, FAINT.solution, None, [FAINT.wrong["write, then pay"]])
+    before, after = (run.world.view(run.states[-1])["Clerk"].fields for run in runs)
+    assert {name for name in before if before[name] != after[name]} == {"paid"}
 
 
 @pytest.mark.sample(every=5)
-@pytest.mark.parametrize("cards", list(permutations(("begin", "write", "pay", "commit"))), ids=" ".join)
-def test_exactly_once_needs_the_number_and_the_coin_in_one_transaction(cards):
-    lines = tuple(map(Line, ("listed", *cards, "done")))
-    assert SWORD.verdict(SWORD.solution | {PAY: lines}).holds == (cards[::3] == ("begin", "commit"))
-
-
-def test_the_story_states_the_timing_that_makes_one_remembered_number_enough():
-    assert (RIDERS.faults.late, RIDERS.faults.order) == (0, "channel")
-    assert "no letter is late" in RIDERS.story
+@pytest.mark.parametrize("cards", list(permutations(("tear", "write", "pay", "commit"))), ids=" ".join)
+def test_a_draft_may_also_be_torn_up_before_the_next_one(cards):
+    lines = tuple(Line(each, int(each in ("write", "pay"))) for each in ("listed", *cards, "done"))
+    holds = DRAFT.verdict(DRAFT.solution | {PAY: lines, RESTART: ()}).holds
+    assert holds == (cards[::3] == ("tear", "commit"))

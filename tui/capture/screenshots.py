@@ -368,23 +368,22 @@ def split_brain() -> Sandbox:
 
 _OPENING = (
     ("", 2.5),
-    # The city captures the answer, and a rider is paid twice. The clerk learns to remember that he has paid.
+    # A faint pays the rider twice. With the two lines swapped, it leaves him unpaid, and no orders can hold.
     ("enter", 3.5),
-    ("enter a left down down down enter down", 1.2),
-    ("enter", 0.7),
-    ("down a down down enter", 2.0),
-    # Now the second rider gets nothing, so the clerk remembers a number instead.
+    ("enter s", 1.2),
+    ("enter", 3.5),
+    ("i", 4.0),
+    # Both entries go on a draft page, but a faint leaves half a draft, so the clerk tears it up on waking.
+    ("enter down space down space a down down down down enter", 2.0),
     ("enter", 4.0),
-    ("enter =" + " down" * 7, 1.2),
-    ("enter enter", 0.7),
-    ("down down =" + " down" * 6 + " enter", 2.0),
+    ("enter down down down a end enter", 2.0),
     ("enter", 5.0),
 )
 """The animation in docs/playing.md: the keys to press, and how many seconds to show the resulting screen."""
 
 
 async def _record_opening() -> str:
-    """An animated SVG of the first night of `pay-once`, in which the orders are broken and repaired twice."""
+    """An animated SVG of two nights of `pay-once`, in which the orders are broken and repaired."""
     pack = campaign.shipped()
     match = LevelSession(pack.level("pay-once"), chapter=chapter_name(pack, "pay-once"))
     screen, frames = PlayScreen(match), []
@@ -400,7 +399,7 @@ async def _record_opening() -> str:
                 screen.animator.advance()
             frames.append((await app.picture(), seconds))
     if match.status == "playing":
-        raise RuntimeError("the keys in _OPENING no longer win the first night of pay-once")
+        raise RuntimeError("the keys in _OPENING no longer win the second night of pay-once")
     return animated_svg(frames)
 
 

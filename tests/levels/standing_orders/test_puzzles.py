@@ -23,9 +23,9 @@ from levels.standing_orders.certify import problems_of
 from levels.standing_orders.orders_code import code_of, puzzle_text
 from levels.standing_orders.puzzle import NoPuzzleError
 
-LEVEL = shipped().level("pay-once")
+LEVEL = shipped().level("paymaster")
 NIGHTS = nights_of(LEVEL)
-UNPROVEN = NIGHTS[1], NIGHTS[1].wrong["only the last number"]
+UNPROVEN = NIGHTS[2], NIGHTS[2].wrong["only the last number"]
 FIRST = NIGHTS[0], NIGHTS[0].opening(Orders())
 
 
@@ -43,7 +43,7 @@ def attacked(text, *labels):
 
 
 def test_a_code_keeps_its_meaning():
-    line = "BREAKIT-0KAM3-NTCTQ-3X5SY-TNVJZ-XGJ5C-7"
+    line = "BREAKIT-0J4K2-MZ827-RFMMH-S8R5N-069W3"
     [night] = nights_of(open_sent(f"try this:\n> {line[:17].lower()}\n> {line[17:]} :)", None))
     assert (night.opening(Orders()), night.par) == (FIRST[1], Par(1, proven=True))
 

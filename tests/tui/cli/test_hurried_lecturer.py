@@ -18,10 +18,11 @@ order = ["pay-once", "first-page"]
 solved = 4
 per_star = 2
 [nights.pay-once]
-last = 1
+first = 2
+last = 2
 """
-IDLE = ("delete c2", "add d1 9", "add d3 8", "run")
-"""Numbers the letters, but Anna sends nothing when DONE arrives."""
+HALF_A_DRAFT = ("change a2 2", "change a3 2", "add a4 7", "run")
+"""Uses the draft page, but never tears it up."""
 
 
 @pytest.fixture
@@ -40,7 +41,7 @@ def command(tmp_path, monkeypatch, capsys):
 
 
 def test_the_report_has_each_levels_points_and_the_real_mistake(command):
-    _, said = command("play week --plain --student ada", "1", "nonsense", *IDLE, "add c 1", "run")
+    _, said = command("play week --plain --student ada", "1", "nonsense", *HALF_A_DRAFT, "add b 2", "run")
     assert "Type one of the commands below" in said
     assert "forge N" not in said
     command("export week --student ada")
@@ -50,7 +51,7 @@ def test_the_report_has_each_levels_points_and_the_real_mistake(command):
     assert "If they worked together, pass --teams." in said
     report = Path("report.html").read_text("utf-8")
     assert "★★★ <small>(10 points)</small>" in report
-    assert "Overlooked: Crossing a rider off sends nothing for the next one." in report
+    assert "Overlooked: A faint does not clear the desk" in report
     assert "Median number" not in report
 
 

@@ -91,7 +91,7 @@ async def test_a_dare_is_offered_once_the_orders_have_failed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    async with player(tmp_path / "ada", start="pay-once") as ada:
+    async with player(tmp_path / "ada", start="paymaster") as ada:
         assert "f" not in ada.footer
         await ada.press("enter space")
         assert ada.footer["f"] == "dare a friend"
@@ -103,7 +103,7 @@ async def test_a_dare_is_offered_once_the_orders_have_failed(
 
 
 def test_a_dare_in_plain_mode(tmp_path: Path) -> None:
-    told = typed(tmp_path, "pay-once", lines="run\ndare\nquit\n")
+    told = typed(tmp_path, "paymaster", lines="run\ndare\nquit\n")
     assert "dare (a friend)" in " ".join(told.split())
     played = typed(tmp_path / "bob", lines=f"{line_in(told, BREAKIT)}\nattack\ncapture 3\nquit\n")
     assert "with 1 trick, the fewest possible" in " ".join(played.split())

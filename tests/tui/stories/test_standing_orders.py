@@ -258,10 +258,10 @@ async def test_the_arrows_step_through_the_run_of_a_win(tmp_path):
 @pytest.mark.soak
 async def test_escape_in_the_menu_of_settings_goes_back_to_the_cards(tmp_path):
     async with player(tmp_path) as you:
-        await you.play("pay-once")
-        await you.press("right a down*3 enter")
-        assert "Forget that I have paid" not in you.shown()
+        await you.play("group-chat")
+        await you.press("a down enter")
+        assert "Read the whole tray" not in you.shown()
         await you.press("escape")
-        assert "Forget that I have paid" in you.shown()
+        assert "Read the whole tray" in you.shown()
         await you.press("escape")
         assert (you.match.run.picks, "Night 1" in you.shown()) == ((), True)

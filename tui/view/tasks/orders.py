@@ -132,7 +132,7 @@ def _whose(now: OrdersState, run: Run | None) -> str:
     if not (run and now.beaten):
         return ""
     is_last = run.trace.world.orders == now.beaten[-1]
-    return " Above are your last ones." if is_last else " Above are last night's."
+    return " Above are your last ones." if is_last else " Above are the starting ones."
 
 
 def _cause(run: Run) -> str:
