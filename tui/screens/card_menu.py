@@ -12,7 +12,7 @@ from textual.geometry import Offset
 from levels.format.orders.night import Card
 from tui.look.rich_text import keys_line
 from tui.screens.menu import Menu
-from tui.screens.window import titled_box
+from tui.screens.window import Dialog, titled_box
 from tui.view.panels.glyphs import spell
 from tui.view.panels.lines import InkLine, fill, restyle, wrap
 from tui.widgets.cursor import cell_of
@@ -41,23 +41,29 @@ def card_text(card: Card) -> str:
     return card.text.replace("[…]", f"[{' | '.join(card.settings)}]")
 
 
-class BlockMenu(Menu):
+class BlockMenu(Dialog[int | None]):
     """The block is on the left, with the selected option in its `gap`. Each option has a key of its own.
 
     The last `uncovered` rows of the screen stay in view. Options that do not fit go on further pages.
     """
 
-    BINDINGS = [(f"{_NEXT_PAGE},pagedown", "turn(1)", "more"), ("shift+tab,pageup", "turn(-1)", "back")]
+    AUTO_FOCUS = None
+    BINDINGS = [
+        *Menu.BINDINGS,
+        (f"{_NEXT_PAGE},pagedown", "turn(1)", "more"),
+        ("shift+tab,pageup", "turn(-1)", "back"),
+    ]
     GAP_IS_LINE: ClassVar[bool] = True
 
     def __init__(self, title: str, gap: Gap, options: Sequence[str], verb: str, uncovered: int) -> None:
-        super().__init__(title, options, verb)
+        super().__init__()
+        self._title, self.options = title, tuple(options)
         self.gap, self.cursor, self._uncovered = gap, 0, uncovered
         self._shortcuts = _SHORTCUTS[: len(options)]
         keys = " ".join(
             f"{e[0]}-{e[-1]}" if e[1:] else e for e in (self._shortcuts[:9], self._shortcuts[9:]) if e
         )
-        self.KEYS = (("enter", verb), ("↑↓", "choose"), self.KEYS[-1])
+        self.KEYS: tuple[tuple[str, str], ...] = (("enter", verb), ("↑↓", "choose"), ("esc", "cancel"))
         self._direct = keys, verb
 
     def _in_gap(self, option: int, width: int) -> list[InkLine]:
@@ -179,7 +185,9 @@ class BlockMenu(Menu):
 
     def on_click(self, event: events.Click) -> None:
         offset, page = event.get_content_offset(self.query_one(Drawn)), self._page()
-        if offset is not None and offset.x > self._widths[0]:
+        if event.widget is self:
+            self.dismiss(None)
+        elif offset is not None and offset.x > self._widths[0]:
             if offset.y < len(page):
                 self.dismiss(page[offset.y][0])
             elif offset.y == len(page):

@@ -3,7 +3,7 @@
 from levels.standing_orders.edits import Edit
 from levels.tasks.orders import CLAIM, label_of
 from tui.screens._orders_attack import REORDER
-from tui.screens.card_menu import CardMenu, card_text
+from tui.screens.card_menu import BlockMenu, CardMenu, card_text
 from tui.screens.lie_dialog import LieDialog
 from tui.screens.menu import Menu
 from tui.view.scenes.orders.listing import place_of
@@ -39,7 +39,10 @@ async def make_move(player, label, select):
             return
         if isinstance(player.screen, LieDialog):
             await player.press("tab")
-        if isinstance(player.screen, Menu) and action.text(night, now.trace) not in player.screen.options:
+        if (
+            isinstance(player.screen, Menu | BlockMenu)
+            and action.text(night, now.trace) not in player.screen.options
+        ):
             await _pick(player, REORDER)
         await _pick(player, action.text(night, now.trace))
 
@@ -54,6 +57,6 @@ async def _write_lie(player, lie):
 
 
 async def _pick(player, text):
-    if isinstance(player.screen, Menu):
+    if isinstance(player.screen, Menu | BlockMenu):
         await player.strike(*["down"] * player.screen.options.index(text), "enter")
         await player.settled()
