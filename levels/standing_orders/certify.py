@@ -20,6 +20,7 @@ from levels.standing_orders.edits import Edit, edits
 from levels.standing_orders.explain.diagnosis import diagnose, explain
 from levels.standing_orders.lint.dead_parts import dead_parts
 from levels.standing_orders.lint.names import Doubt, unknown_names
+from levels.standing_orders.outcome_table import outcome_table
 from levels.standing_orders.par import par_of
 from levels.standing_orders.portraits import portraits
 from levels.standing_orders.tricks import possible_part
@@ -56,7 +57,7 @@ def _problems(night: Night, last_night: Orders, limits: SearchLimits) -> Iterato
     attacks: list[Trace] = []
 
     def judged(orders: Orders) -> Verdict:
-        """Also runs the diagnoses and the figures, to find mistakes in their code."""
+        """Also runs the diagnoses, the table and the figures, to find mistakes in their code."""
         verdict = verdicts_of(night)(orders, limits)
         if limits.stopped:
             raise Stopped
@@ -65,6 +66,7 @@ def _problems(night: Night, last_night: Orders, limits: SearchLimits) -> Iterato
         if verdict.attack:
             attacks.insert(0, verdict.attack)
             diagnose(night, verdict.attack)
+            outcome_table(night, verdict.attack)
             world = verdict.attack.world
             portraits(night, world.setup.cast, world.view(verdict.attack.states[-1]))
         return verdict

@@ -44,9 +44,6 @@ RUN: Final = "run"
 
 _NO_SOLUTION: Final = Explanation("no solution", "This file has no solution that wins the night.")
 
-_DEFEATS: Final = 2
-"""How many different orders have to fail before the player may claim that all do."""
-
 
 class Claim(NamedTuple):
     """The claim that no orders can hold tonight."""
@@ -67,7 +64,6 @@ class OrdersState:
 
     `news` says what the last move led to, if it was not just an edit or a trick. `error` is a mistake in
     the level's code that it ran into. `failed` has the goals that the player has seen fail tonight.
-    `beaten` has the different orders that count towards a claim, of which the last to be run comes last.
     """
 
     phase: Phase
@@ -76,7 +72,6 @@ class OrdersState:
     news: Literal["", "refuted", "broken", "untouched", "unknown", "unbreakable"] = ""
     error: str = ""
     failed: frozenset[str] = frozenset()
-    beaten: tuple[Orders, ...] = ()
 
 
 class StandingOrders(Task[OrdersState]):
@@ -141,7 +136,7 @@ class StandingOrders(Task[OrdersState]):
         if isinstance(action, Edit):
             return replace(now, orders=action.applied_to(now.orders), news="", error=""), ()
         if isinstance(action, Claim):
-            return OrdersState("won", self.night.opening(self.inherited), now.trace, beaten=now.beaten), ()
+            return OrdersState("won", self.night.opening(self.inherited), now.trace), ()
         try:
             return self._after_trick(now, action) if action else self._after_search(now), ()
         except CodeError as error:
@@ -174,20 +169,17 @@ class StandingOrders(Task[OrdersState]):
 
     def _failed(self, now: OrdersState, trace: Trace, news: Literal["refuted", "broken"]) -> OrdersState:
         assert trace.failure is not None
-        goal, beaten = trace.failure.goal, now.beaten
-        if self.night.claim and goal in self.night.impossible:
-            beaten = (*(each for each in beaten if each != now.orders), now.orders)
-        return OrdersState("writing", now.orders, trace, news, failed=now.failed | {goal}, beaten=beaten)
+        return OrdersState("writing", now.orders, trace, news, failed=now.failed | {trace.failure.goal})
 
     def may_claim(self, now: OrdersState) -> bool:
-        return now.phase == "writing" and len(now.beaten) >= _DEFEATS
+        return now.phase == "writing" and self.night.claim and bool(now.failed)
 
     def why_no_claim(self) -> str:
         if not self.night.impossible:
             return "Do not give up: tonight can be won."
         if not self.night.claim:
             return f"Tonight ends only after your orders have led to {join_names(self.night.failure_labels)}."
-        return f"Too early to say. First let {self.night.words.enemy} beat two different, serious attempts."
+        return "Too early to say: your orders have not failed yet."
 
     def why_no_file(self) -> str:
         """Why the orders cannot be saved as a file; "" if they can."""
@@ -222,8 +214,6 @@ class StandingOrders(Task[OrdersState]):
         night = self.night
         if night.par and now.trace:
             return Judgement(True, _against_par(now.trace.tricks, night.par))
-        if night.claim and now.beaten:
-            return Judgement(True, "you are right: no orders can hold tonight")
         if not self._wins(now.orders):
             return Judgement(True, "your attack works" if night.attack_wins else "no orders can hold tonight")
         held = f"{night.words.enemy} tried {runs_text(night, now.orders)}, and your orders held"
@@ -264,9 +254,8 @@ class StandingOrders(Task[OrdersState]):
 
     def _fails_anew(self, now: OrdersState, orders: Orders) -> bool:
         """Whether running these orders brings the end of an impossible night nearer."""
-        wanted = self.night.impossible if self.night.claim else self.still_to_fail(now)
-        attack = None if orders in now.beaten else self.verdicts(orders).attack
-        return bool(attack and attack.failure and attack.failure.goal in wanted)
+        attack = self.verdicts(orders).attack
+        return bool(attack and attack.failure and attack.failure.goal in self.still_to_fail(now))
 
     def _is_stuck(self, now: OrdersState) -> bool:
         """Whether running the orders that `_best` has led to brings the win no nearer."""

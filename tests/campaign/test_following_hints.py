@@ -39,12 +39,10 @@ SAMPLE = (
 """One stage of each kind."""
 
 FAILED_RUNS = {
-    ("the-urn", 3): 2,
-    ("two-traitors", 3): 2,
-    ("watchtowers", 5): 2,
-    **{("pay-once", night): 2 for night in (1, 2, 3)},
+    **dict.fromkeys([("the-urn", 3), ("the-urn", 4), ("watchtowers", 5), ("watchtowers", 6)], 1),
+    **{("pay-once", night): 1 for night in (1, 2, 3)},
 }
-"""An impossible night needs two defeats, and those tries still count in the next."""
+"""An impossible night needs a defeat, and that try still counts in the next."""
 
 SEND = r"Submit|send them|show them|strike\.|end the day|change the leader|Go on to|[Hh]onest"
 PHRASES = {

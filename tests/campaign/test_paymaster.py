@@ -39,7 +39,7 @@ def test_a_classic_mistake_is_refuted_for_its_own_reason(night, design, cause):
 
 
 def test_the_two_worlds_differ_only_in_the_coin():
-    runs = victory_runs(FAINT, FAINT.solution, None, [FAINT.wrong["write, then pay"]])
+    runs = victory_runs(FAINT, FAINT.solution, None)
     before, after = (run.world.view(run.states[-1])["Clerk"].fields for run in runs)
     assert {name for name in before if before[name] != after[name]} == {"paid"}
 

@@ -13,6 +13,7 @@ from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import diagnose
 from levels.standing_orders.lie_form import LieForm
+from levels.standing_orders.outcome_table import outcome_table
 from levels.standing_orders.tricks import tricks
 from tests.soak import soak
 
@@ -59,12 +60,31 @@ def test_a_retreat_does_what_silence_does_so_the_traitors_need_not_write_it(kind
         (GOSSIP, "the files vote too late", "decided first"),
         soak(GOSSIP, "filed by sender", "Only Caesar lied"),
         soak(GOSSIP, "gossip about oneself", "a rumour about himself"),
-        (BUDGET_CUT, "two slips are enough", "The traitors framed him"),
+        (GOSSIP, "two slips are enough", "The traitors framed him"),
     ],
     ids=lambda value: value if isinstance(value, str) else value.title,
 )
 def test_a_failure_says_what_happened(night, design, cause):
     assert cause in diagnose(night, night.verdict(night.wrong[design]).attack).cause
+
+
+def test_the_table_shows_each_file_with_its_lies_and_what_it_counted_as():
+    attack = GOSSIP.verdict(GOSSIP.wrong["two slips are enough"]).attack
+    assert {
+        "Lucius / File on Felix: Marcus (a lie) Nero (a lie) → vote",
+        "Lucius / At dawn: 4 votes: attack",
+        "Decius / At dawn: 0 votes: retreat",
+    } <= set(outcome_table(GOSSIP, attack).sentences())
+
+
+def test_six_generals_are_vetoed_at_three_slips_and_fall_to_a_framed_man_at_two():
+    attack = BUDGET_CUT.verdict(BUDGET_CUT.solution).attack
+    assert "The traitors framed him" in diagnose(BUDGET_CUT, attack).cause
+    [setup] = BUDGET_CUT.setups
+    eager = replace(setup, constants={**setup.constants, "WISH": "attack"})
+    dawn = Block("lieutenant", "dawn")
+    strict = BUDGET_CUT.solution | {dawn: (GOSSIP.solution[dawn][0], BUDGET_CUT.solution[dawn][1])}
+    assert play(World(eager, strict)).failure.goal == "timid"
 
 
 @pytest.mark.soak

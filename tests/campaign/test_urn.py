@@ -13,7 +13,6 @@ from levels.format.campaign import shipped
 from levels.format.orders.night import Night
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import diagnose
-from levels.standing_orders.explain.look_alikes import real_failure
 from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.tricks import tricks
 from levels.tasks.orders import CLAIM, StandingOrders
@@ -21,7 +20,7 @@ from tests.levels.standing_orders.examples import against, random_orders
 from tests.soak import soak
 from tui.view.scenes.orders.picture import first_picture
 
-FOUR, CHEAT, THREE = nights_of(shipped().level("the-urn"))
+FOUR, CHEAT, THREE, WORLDS = nights_of(shipped().level("the-urn"))
 WINNABLE = (FOUR, CHEAT)
 
 
@@ -91,39 +90,30 @@ def letters_to(name, trace):
     ]
 
 
-@pytest.mark.parametrize(
-    ("change", "failures"),
-    [
-        ({"dawn": "majority:0"}, ["disobey", None, None]),
-        ({"dawn": "majority:1"}, [None, None, "disobey"]),
-        ({"dawn": "obey"}, [None, "split", None]),
-        ({"NOTE": "differs drop"}, [None, "split", None]),
-        ({"ORDER": "drop"}, [None, "split", None]),
-    ],
-)
-def test_the_three_worlds_show_where_the_players_own_orders_fail(change, failures):
-    orders = changed(CHEAT, **change)
-    first, second, third = runs = victory_runs(THREE, CHEAT.solution, None, [orders])
-    assert [each.world.orders for each in runs] == [orders] * 3
+def test_the_three_worlds_look_alike_to_the_lieutenants():
+    first, second, third = runs = victory_runs(WORLDS, WORLDS.solution, None)
     assert [each.world.enemy.traitors for each in runs] == [("Secundus",), ("Caesar",), ("Primus",)]
     assert letters_to("Primus", first) == letters_to("Primus", second)
     assert letters_to("Secundus", second) == letters_to("Secundus", third)
-    assert [failure and failure.goal for failure in (real_failure(THREE, each) for each in runs)] == failures
+
+
+def test_a_split_is_no_proof_unless_it_looks_like_the_other_worlds():
+    trace = play(WORLDS.verdict(WORLDS.solution).attack.world)
+    trace = after(WORLDS, trace, 0, "Caesar sends ORDER attack to Primus")
+    assert not trace.failure
+    assert diagnose(WORLDS, trace).cause.startswith("These orders split, but")
+    assert after(WORLDS, trace, 0, "Caesar sends ORDER retreat to Secundus").failure
 
 
 def test_the_urn_never_takes_a_line_from_the_player():
     assert THREE.opening(CHEAT.solution) == CHEAT.solution
 
 
-def test_the_impossible_night_ends_only_with_a_claim_after_two_defeats_and_gives_the_orders_back():
+def test_the_impossible_night_ends_with_a_claim_after_one_defeat_and_gives_the_orders_back():
     task = StandingOrders(THREE, CHEAT.solution)
     now = task.initial()
-    for orders in (CHEAT.solution, CHEAT.solution, changed(CHEAT, dawn="")):
-        now, _ = task.advance(replace(now, orders=orders), 0)
-        assert CLAIM not in task.actions(now)
-    for _ in range(2):
-        now, _ = task.advance(replace(now, orders=THREE.wrong["obey Caesar"]), 0)
-        assert now.phase == "writing"
+    assert CLAIM not in task.actions(now)
+    now, _ = task.advance(replace(now, orders=THREE.wrong["obey Caesar"]), 0)
     now, _ = task.advance(now, task.actions(now).index(CLAIM))
     assert (now.phase, now.orders) == ("won", CHEAT.solution)
 

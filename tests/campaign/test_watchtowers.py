@@ -16,7 +16,7 @@ from tests.soak import soak
 from tui.view.scenes.orders.run import Run
 
 LEVEL = shipped().level("watchtowers")
-FOG, ARCHER, ARROWS, WINTER, FUNERAL = nights_of(LEVEL)
+FOG, ARCHER, ARROWS, WINTER, BOTH, FUNERAL = nights_of(LEVEL)
 SHEEP_WIN = "believe: if it says sheep, tell"
 DEPUTY = "leader, deputy, tell"  # A rotating coordinator.
 EARLY = "believe: if it says wolves, tell, wait, act"
@@ -74,10 +74,10 @@ def test_the_majority_includes_a_letter_at_which_the_captain_stopped():
     assert FOG.verdict(on_news(FOG, "wait, majority, act")).holds
 
 
-def test_the_funeral_says_why_a_failure_does_not_count():
-    attack = FUNERAL.verdict(FUNERAL.solution | {Block("captain", "start"): ()}).attack
-    assert attack.failure.goal not in FUNERAL.impossible
-    assert "The archer did not even" in explain(FUNERAL, attack).text
+def test_a_failure_without_a_fall_says_so():
+    attack = BOTH.verdict(BOTH.solution | {Block("captain", "start"): ()}).attack
+    assert attack.failure.goal not in BOTH.impossible
+    assert "The archer did not even" in explain(BOTH, attack).text
 
 
 @pytest.mark.soak
@@ -88,11 +88,11 @@ def test_a_letter_that_keeps_the_promised_time_is_not_late():
     )
 
 
-def test_the_orders_are_never_replaced():
-    assert not any(night.given for night in (ARCHER, ARROWS, FUNERAL))
+def test_the_orders_are_not_replaced_while_the_player_writes():
+    assert not any(night.given for night in (ARCHER, ARROWS, BOTH))
     assert list(WINTER.given) == [Block("captain", "dawn")]
-    assert not any(block.event == "dawn" for night in (WINTER, FUNERAL) for block in night.headings)
-    assert set(FOG.hand) <= set(ARCHER.hand) <= set(ARROWS.hand) <= set(WINTER.hand) <= set(FUNERAL.hand)
+    assert not any(block.event == "dawn" for night in (WINTER, BOTH) for block in night.headings)
+    assert set(FOG.hand) <= set(ARCHER.hand) <= set(ARROWS.hand) <= set(WINTER.hand) <= set(BOTH.hand)
 
 
 @pytest.mark.soak
@@ -143,9 +143,8 @@ def seen_by(name, trace):
     ]
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("news", ["believe: if it says wolves, tell", *map(soak, (SHEEP_WIN, DEPUTY, EARLY))])
-def test_bruno_cannot_tell_the_funeral_from_a_death(news):
-    dead, slow = victory_runs(FUNERAL, on_news(FUNERAL, news), None)
+@pytest.mark.parametrize("name", ["Anna", "Bruno"])
+def test_the_survivors_cannot_tell_the_funeral_from_a_death(name):
+    dead, slow = victory_runs(FUNERAL, FUNERAL.solution, None)
     assert (dead.states[-1].crashes, slow.states[-1].crashes) == (1, 0)
-    assert seen_by("Bruno", dead) == seen_by("Bruno", slow)
+    assert seen_by(name, dead) == seen_by(name, slow)

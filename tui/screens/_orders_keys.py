@@ -60,8 +60,7 @@ class OrdersKeys(OrdersMode):
     @property
     def rejection(self) -> str:
         """The label of a failed try. Where no orders can hold, “not yet” would be a false promise."""
-        night, now = self._scene.night, self._scene.now
-        return "Beaten" + " again" * (len(now.beaten) > 1) if night.impossible else NOT_YET
+        return "Beaten" if self._scene.night.impossible else NOT_YET
 
     def _labels(self) -> dict[str, str]:
         """Command id -> label, for the commands that do something here. The most important come first."""

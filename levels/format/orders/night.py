@@ -63,6 +63,24 @@ class Figure:
     notes: tuple[tuple[Code, Template], ...]
 
 
+class OutcomeRow(NamedTuple):
+    """See `OutcomeRowTable`."""
+
+    label: Template
+    each: Code | None
+    steps: Code | None
+    mark: Template
+    says: Template
+
+
+class Outcome(NamedTuple):
+    """See `OutcomeTable`."""
+
+    columns: Code
+    rows: tuple[OutcomeRow, ...]
+    legend: str
+
+
 class Par(NamedTuple):
     """The fewest tricks that break a night's orders. Unless that is `proven`, it is the best known."""
 
@@ -131,6 +149,7 @@ class Night:
         failure_labels: what the player reads for each goal in `impossible`.
         claim: whether an `impossible` night ends with the player's claim, and not after each goal has failed.
         keep: whether the closed blocks keep the player's lines, although they are `given`.
+        table: sums up a run, in place of its chart.
     """
 
     number: int
@@ -166,6 +185,7 @@ class Night:
     failure_labels: tuple[str, ...] = ()
     claim: bool = False
     keep: bool = False
+    table: Outcome | None = None
 
     @property
     def all_setups(self) -> tuple[Setup, ...]:

@@ -29,6 +29,8 @@ from levels.format.orders.night import (
     Figure,
     Lesson,
     Night,
+    Outcome,
+    OutcomeRow,
     Par,
     Pattern,
 )
@@ -41,6 +43,7 @@ from levels.format.orders.tables import (
     NightTable,
     OrdersFile,
     OrdersTable,
+    OutcomeTable,
 )
 from levels.io.errors import LevelErrors
 from levels.io.problems import Problem
@@ -189,9 +192,30 @@ class _Reader:
     def _goal(self, id_: str) -> Goal:
         return goal_of(id_, self._file.goals[id_], self._goal_words)
 
-    def _diagnoses(self) -> Iterator[Diagnosis]:
+    def _run_words(self, *names: str) -> Vocabulary:
+        """For code that reads a whole run."""
         attributes = {*self._goal_words.attributes, *self._fields, *STEP_ATTRIBUTES}
-        words = Vocabulary({*self._goal_words.names, "step", "steps"}, attributes=attributes)
+        return Vocabulary({*self._goal_words.names, "steps", *names}, attributes=attributes)
+
+    def _outcome(self, table: OutcomeTable, path: Path) -> Outcome:
+        run, rows = self._run_words(), []
+        cell, step = self._run_words("row", "column"), self._run_words("row", "column", "step")
+        for at, row in enumerate(table.row):
+            place = (*path, "row", at)
+            rows.append(
+                OutcomeRow(
+                    parsed(parse_template, row.label, self._run_words("row"), (*place, "label")),
+                    parsed(parse_expression, row.each, run, (*place, "each")) if row.each else None,
+                    parsed(parse_expression, row.steps, step, (*place, "steps")) if row.steps else None,
+                    parsed(parse_template, row.mark, step, (*place, "mark")),
+                    parsed(parse_template, row.says or "", cell, (*place, "says")),
+                )
+            )
+        columns = parsed(parse_expression, table.columns, run, (*path, "columns"))
+        return Outcome(columns, tuple(rows), table.legend or "")
+
+    def _diagnoses(self) -> Iterator[Diagnosis]:
+        words = self._run_words("step")
         for at, table in enumerate(self._file.diagnosis):
             path = ("diagnosis", at)
             for goal in table.goal:
@@ -358,6 +382,7 @@ class _Reader:
                 new=frozenset(table.new if last else ()),
                 given=given,
                 keep=table.keep,
+                table=self._outcome(table.table, (*path, "table")) if table.table else None,
                 setups=setups,
                 earlier=last.setups if last else (),
                 consequences=consequences,

@@ -28,6 +28,7 @@ _NOT_PLAYED: Final = (
     "rule",
     "attack",
     "shows",
+    "table",
     "removed",
     "solution",
     "best_lines",
@@ -140,6 +141,26 @@ class FigureTable(Table):
         if (self.name is None) == (self.role is None):
             raise ValueError("needs exactly one of “name” and “role”")
         return self
+
+
+class OutcomeRowTable(Table):
+    """`[[night.table.row]]`: a cell for each `column`."""
+
+    label: Label = Field(description="The text at its left.")
+    each: str | None = Field(None, description="Code for the values of `row`, with a row for each.")
+    steps: str | None = Field(None, description="A condition on `step`. A cell lists the steps that meet it.")
+    mark: Sentence = Field("{step.sender}", description="The text for such a step. A lie is red, with a “!”.")
+    says: Sentence | None = Field(None, description="The text after those steps.")
+
+
+class OutcomeTable(Table):
+    """`[night.table]`: sums up a run."""
+
+    columns: str = Field(description="Code for the values of `column`. If there are none, the chart is shown.")
+    legend: Sentence | None = Field(None, description="Explains the marks, below the table of a result.")
+    row: Annotated[tuple[OutcomeRowTable, ...], Field(min_length=1, max_length=8)] = Field(
+        description="The rows, from the top."
+    )
 
 
 class Words(Table):
@@ -334,6 +355,7 @@ class NightTable(Table):
         (),
         description="Goals that winning orders may still fail. The win shows such a run, or the ends of all.",
     )
+    table: OutcomeTable | None = Field(None, description="A [table](#tables) that sums up tonight's runs.")
     cast: Cast | None = Field(
         None, description="Each process with its role. Processes are used in alphabetical order."
     )

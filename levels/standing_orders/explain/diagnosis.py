@@ -68,13 +68,20 @@ def explain(night: Night, trace: Trace) -> Explanation:
         )
 
 
+def names_of(trace: Trace) -> dict[str, Any]:
+    """What a diagnosis or a table can read. `it` is the item that fails a goal, if any."""
+    item = trace.failure.item if trace.failure else None
+    names = {**trace.world.view(trace.states[-1]), "it": item, "steps": tuple(steps_of(trace))}
+    if isinstance(item, Record):
+        names["it"] = names[item.name]  # The goal was judged on a state that only looks the same to the goals.
+    return names
+
+
 def diagnose(night: Night, trace: Trace) -> Explanation:
     """Uses the first diagnosis that holds for some step, with the last such step. Raises `CodeError`."""
     goal, item = trace.failure or (NEAR_MISS, None)
-    steps, meter = tuple(steps_of(trace)), Meter(MAX_WORK)
-    names = {**trace.world.view(trace.states[-1]), "it": item, "steps": steps}
-    if isinstance(item, Record):
-        names["it"] = names[item.name]  # The goal was judged on a state that only looks the same to the goals.
+    names, meter = names_of(trace), Meter(MAX_WORK)
+    steps = names["steps"]
     built_in = {
         JAM: f"The road is jammed: it holds only {trace.world.setup.road} letters.",
         IDLE: f"Nothing was lost or late, yet all work stops until the {night.words.timer} runs out.",

@@ -1,18 +1,16 @@
 """Chooses the runs that illustrate a win."""
 
-from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Final
 
 from engine.oracle.question import SearchLimits
 from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import Goal, Orders, Setup
+from engine.standing_orders.setup import Goal, Orders
 from engine.standing_orders.world.trace import Trace, play
 from engine.standing_orders.world.transitions import World
 from levels.format.orders.night import Night
 from levels.stage.job_limits import run_search
-from levels.standing_orders.explain.look_alikes import look_alike
 from levels.standing_orders.tricks import possible_part, powers_used
 
 _QUICK: Final = SearchLimits(states=200)
@@ -20,16 +18,8 @@ _SHOWS: Final = SearchLimits(states=10_000)
 """An illustration is not worth waiting for."""
 
 
-def victory_runs(
-    night: Night, orders: Orders, last_attack: Trace | None, beaten: Sequence[Orders] = ()
-) -> tuple[Trace, ...]:
-    """A run for each goal that the night `shows`, or else the attack that has won it.
-
-    The last of the `beaten` orders are shown instead, if they have all of those runs.
-    """
-    for each in beaten[-1:]:
-        if night.shows and len(found := _shown(night, each)) == len(night.shows):
-            return found
+def victory_runs(night: Night, orders: Orders, last_attack: Trace | None) -> tuple[Trace, ...]:
+    """A run for each goal that the night `shows`, or else the attack that has won it."""
     if found := _shown(night, orders):
         return found
     if last_attack and (night.attack_wins or night.impossible):
@@ -38,20 +28,13 @@ def victory_runs(
 
 
 def _shown(night: Night, orders: Orders) -> tuple[Trace, ...]:
-    """The simplest run for each goal. Of three, the outer ones look like the middle one to some process."""
-
-    def setups(goal: Goal) -> list[Setup]:
-        return [replace(each, goals=(goal,), prompt=False) for each in night.setups]
+    """The simplest run for each goal."""
 
     def simplest(goal: Goal) -> Trace | None:
-        return run_search(partial(verdict, setups(goal), orders), _SHOWS).attack
+        setups = [replace(each, goals=(goal,), prompt=False) for each in night.setups]
+        return run_search(partial(verdict, setups, orders), _SHOWS).attack
 
-    if len(night.shows) < 3:
-        return tuple(filter(None, map(simplest, night.shows)))
-    if (middle := simplest(night.shows[1])) is None:
-        return ()
-    first, last = (look_alike(middle, setups(goal)) for goal in night.shows[::2])
-    return (first, middle, last) if first and last else ()
+    return tuple(filter(None, map(simplest, night.shows)))
 
 
 def _hardest_run(night: Night, orders: Orders, last_attack: Trace | None) -> Trace:

@@ -135,6 +135,11 @@ class _Reader:
                 "it": meanings.pop() if len(meanings) == 1 else None,
             }
             yield from ((code, scope) for code in (diagnosis.when, *_parts(diagnosis.says)))
+        for table in filter(None, (night.table for night in self._nights)):
+            scope = {**outside, "step": STEP, "steps": STEP}
+            scope["column"] = self.meaning(table.columns.body[0], scope)
+            cells = (c for r in table.rows for c in (r.each, r.steps, *_parts(r.label, r.mark, r.says)))
+            yield from ((code, scope) for code in (table.columns, *cells) if code)
         for figure in self._nights[0].figures:
             it = Process(frozenset([figure.role])) if figure.role else None
             scope = {**outside, "it": self.meaning(figure.each.body[0], outside) if figure.each else it}

@@ -28,6 +28,17 @@ async def test_the_pages_do_not_describe_the_previous_run_during_an_animation(tm
         assert [each.panel.body for each in pages] == before
 
 
+async def test_a_table_is_below_the_chart_of_an_attack_and_in_place_of_that_of_a_result(tmp_path):
+    async with player(tmp_path, (80, 24), start="two-traitors") as you:
+        await you.press("enter enter enter")
+        assert all(each in you.shown() for each in ("end of round 1", "C!", "1 of 4"))
+        await you.press("enter enter enter enter down enter enter")
+        assert "N! F G" in you.shown()
+        assert "NOTE attack" not in you.shown()
+        await you.press("up")
+        assert "NOTE attack" in you.shown()
+
+
 def test_the_state_has_words_but_no_drawings():
     night = nights_of(shipped().level("flight-computers"))[0]
     assert first_picture(night).sentences()[-1] == "Flight 13: 500 ft"

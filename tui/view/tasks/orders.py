@@ -29,6 +29,7 @@ from tui.view.panels.rows import Rows
 from tui.view.scenes.orders.picture import first_picture, picture_in
 from tui.view.scenes.orders.run import Run
 from tui.view.scenes.orders.scene import OrdersScene
+from tui.view.scenes.orders.table import table_of
 from tui.view.scenes.orders.typed import code_lines, task_lines
 
 HELP: Final = KeyText(
@@ -45,7 +46,7 @@ _run_of = lru_cache(maxsize=4)(Run)
 def _runs(night: Night, now: OrdersState) -> tuple[Run, ...]:
     if now.phase != "won":
         return (_run_of(night, now.trace),) if now.trace else ()
-    return tuple(_run_of(night, each) for each in victory_runs(night, now.orders, now.trace, now.beaten))
+    return tuple(_run_of(night, each) for each in victory_runs(night, now.orders, now.trace))
 
 
 def _run(night: Night, now: OrdersState) -> Run | None:
@@ -118,21 +119,13 @@ def build_scene(snapshot: Snapshot, task: StandingOrders) -> OrdersScene:
         night,
         now,
         run,
-        headline=(format_sentence(snapshot.why) + _whose(now, run)) * (now.phase == "won"),
+        headline=format_sentence(snapshot.why) * (now.phase == "won"),
         cause=_with_ending(_cause(run), task, now) if run and now.news == "refuted" else task.answer(now),
         story=_story(task, now, run),
         covers=("orders", "run", "code"),
         twin=twin,
         third=third,
     )
-
-
-def _whose(now: OrdersState, run: Run | None) -> str:
-    """Which orders the proof of a claim shows."""
-    if not (run and now.beaten):
-        return ""
-    is_last = run.trace.world.orders == now.beaten[-1]
-    return " Above are your last ones." if is_last else " Above are the starting ones."
 
 
 def _cause(run: Run) -> str:
@@ -277,7 +270,8 @@ def _message(run: Run, journey: Journey) -> Row:
 def _state(night: Night, run: Run | None) -> Panel:
     picture = picture_in(run, len(run.frames)) if run else first_picture(night)
     when = Line("At the end of the run:" if run else "At the start:", "muted")
-    body = Prose((when, *map(Line, picture.sentences())))
+    table = table_of(run) if run else None
+    body = Prose((when, *map(Line, (*picture.sentences(), *(table.sentences() if table else ())))))
     return Panel("facts", "State", body, "more", "What everybody holds at the end of the last run.")
 
 

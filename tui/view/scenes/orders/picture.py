@@ -20,6 +20,8 @@ from tui.view.scenes.sketch import Sketch
 
 HEIGHT: Final = 4
 """A line for the names, one for the faces, and two for the notes."""
+FACES: Final = 2
+"""The height without notes."""
 _WALL: Final = (" █▄█▄█ ",)
 _BYSTANDER_WIDTH: Final = 10
 

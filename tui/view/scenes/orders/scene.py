@@ -22,6 +22,7 @@ from tui.view.scenes.orders.chart import RunChart
 from tui.view.scenes.orders.diagram import chart_of, rows_of, width_for
 from tui.view.scenes.orders.listing import Listing, Progress, place_of
 from tui.view.scenes.orders.run import OUTCOME, WATCHING, Run
+from tui.view.scenes.orders.table import draw_table, table_of
 from tui.view.scenes.orders.typed import draw_code, draw_handler
 from tui.view.scenes.orders.worlds import draw_worlds, rule
 from tui.view.scenes.sketch import Sketch, paste
@@ -252,13 +253,17 @@ class OrdersScene(Scene):
         text, style = _caption(run, index, self.now.phase == "won")
         step = run.frames[index].step if index < len(run.frames) else None
         if outcome and step is not None:
-            text = f"The picture shows how this run ends. Step {step + 1} is selected."
+            where = "table" if table_of(run) else "picture"
+            text = f"The {where} shows how this run ends. Step {step + 1} is selected."
         captions = wrap(text, room.width - 4)
         top, height = len(captions), max(_MIN_CHART_HEIGHT, room.height - len(captions))
         shown = picture.picture_in(run, len(run.frames) if outcome else index)
         if crop == "bystanders":
             shown = replace(shown, people=tuple(each for each in shown.people if each.process))
         most = picture.HEIGHT if crop == "notes" else max(picture.HEIGHT, 2 * height // 5)
+        table = self._table(run, step is None, replace(room, width=split))
+        if table.lines and height - len(table.lines) < picture.HEIGHT + _MIN_CHART_HEIGHT * (step is not None):
+            most = picture.FACES
         limits = room.width, split, most
         left, right = shown.heights(*limits) if step is None else picture.heights_in(run, *limits)
         figures = Sketch(room, most)
@@ -266,7 +271,12 @@ class OrdersScene(Scene):
         cursor = None if step is None or room.cursor is None else run.places[step]
         chart = replace(self._chart(run, step is None), lanes=shown.lanes(room.width, split), inset=True)
         chart = replace(chart, key="{up}" * bool(room.cursor and not self.source))
-        drawn = chart.draw(replace(room, width=split, height=height - left, cursor=cursor))
+        drawn = table
+        if step is not None or not table.lines:
+            drawn = chart.draw(
+                replace(room, width=split, height=height - left - len(table.lines), cursor=cursor)
+            )
+            drawn = Drawing([*drawn.lines, *table.lines], drawn.spots)
         column = replace(room, width=room.width - split - 1, height=height - right)
         listing = Drawing([])
         if column.width > 0:
@@ -278,6 +288,13 @@ class OrdersScene(Scene):
         paste(sketch, drawn, 0, top + left)
         paste(sketch, listing, split + 1, top + right)
         return sketch.drawing()
+
+    def _table(self, run: Run, is_result: bool, room: RenderContext) -> Drawing:
+        """A night's table replaces the chart of a result. An attacking player has it below the chart."""
+        if not (is_result or self.now.phase == "attacking") or (table := table_of(run)) is None:
+            return Drawing([])
+        note = table.legend + " Press {up} for the chart." * bool(room.cursor)
+        return draw_table(table, room, spell(note, room.glyphs).strip() * is_result)
 
     def _running(self, run: Run, index: int, room: RenderContext) -> Drawing:
         """The block of a frame, or the decisive one, with as many others as fit, the player's own first.
