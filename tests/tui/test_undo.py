@@ -10,6 +10,7 @@ from tests.soak import soak_except
 from tests.tui.stories.player import Player, keys, player
 from tui.screens.card_menu import BlockMenu
 from tui.screens.dialogs import Notice
+from tui.screens.lie_dialog import LieDialog
 from tui.screens.menu import Menu
 from tui.screens.play import PlayScreen
 
@@ -30,7 +31,7 @@ async def moves_and_undos(someone: Player, random: Random) -> None:
     for key in random.choices(KEYS, k=random.choice((4, 10))):
         node = session.step.position.node
         await someone.strike(key)
-        while isinstance(someone.screen, Menu | BlockMenu | Notice):
+        while isinstance(someone.screen, Menu | BlockMenu | Notice | LieDialog):
             await someone.press("enter")
         pressed.append(key)
         count += session.step.position.node is not node
