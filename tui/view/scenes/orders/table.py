@@ -4,11 +4,10 @@ from contextlib import suppress
 from functools import lru_cache
 from typing import Final
 
-from rich.cells import cell_len
-
 from engine.standing_orders.parse.syntax import CodeError
 from levels.standing_orders.outcome_table import Cell, FilledTable, outcome_table
 from tui.view.panels.body import RenderContext
+from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Drawing
 from tui.view.panels.lines import wrap
 from tui.view.scenes.orders.run import Run
