@@ -25,11 +25,11 @@ def test_play_reload_submit_and_move_to_another_browser(
     tab.press("Enter", "letter 2 to Belisarius")
     tab.press("x", "‹capture›")
     tab.press("Enter", "Narses charged alone")
-    tab.press("Enter", "Never again")
+    tab.press("Enter", "cunning plan")
     tab.press("Enter", "letter 2 to Belisarius")
     tab.press("Enter", "letter 3 to Narses")
     tab.press("x", "‹capture›")
-    tab.press("Enter", "Each answer only moves")
+    tab.press("Enter", "were decoys")
 
     server.requests.clear()
     tab.page.reload()
