@@ -70,7 +70,7 @@ def test_an_assignment_is_played_and_submitted_by_touch_alone(browser, course, u
     tab.tap("confirm", "letter 2 to Belisarius")
     tab.tap("capture", "‹capture›")
     tab.tap("confirm", "Narses charged alone")
-    tab.tap("next stage", "cunning plan")
+    tab.tap("next stage", "in bandages")
     tab.tap("confirm", "letter 2 to Belisarius")
     tab.tap("confirm", "letter 3 to Narses")
     tab.tap("capture", "‹capture›")
