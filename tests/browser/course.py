@@ -17,11 +17,12 @@ points = { solved = 4, per_star = 2 }
 """
 LONG_SEARCH = """[scenario]
 protocol = "paxos"
-acceptors = 5
-proposers = 2
-ballots = 4
-inputs = ["attack", "retreat"]
+acceptors = 9
+proposers = 3
+ballots = 8
+inputs = ["attack", "retreat", "attack"]
 """
+"""The oracle takes about 35 s here: even a much faster machine passes the 3 s after which Stop appears."""
 SIGNED = (
     'scenario = { protocol = "signed-messages", generals = 3, depth = 1, order = "attack", traitors = [0] }'
 )
