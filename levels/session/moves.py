@@ -45,7 +45,10 @@ def from_record(record: Mapping[str, Any]) -> Move:
 
 @dataclass(frozen=True)
 class Draft(Move, kind="set"):
-    """Draft an option; an empty label takes the next one. Places from `NOTES` on are the player's notes."""
+    """Draft an option of the choice at `place`. An empty label takes the next one.
+
+    Places from `NOTES` on are the player's notes.
+    """
 
     place: int
     label: str = ""
@@ -75,14 +78,14 @@ class Finish(Move, kind="finish"):
 
 @dataclass(frozen=True)
 class RunTo(Move, kind="clock"):
-    """Let a cluster run until this millisecond. It stops earlier at the next entry of its history."""
+    """Let a cluster run until this millisecond, or to the next entry of its history (every 200 ms)."""
 
     time: int
 
 
 @dataclass(frozen=True)
 class Interfere(Move, kind="poke"):
-    """Poke a running cluster; see `levels.format.poke_text`."""
+    """Poke a running cluster, as in `split 0 1`. See `levels.format.poke_text`."""
 
     label: str
 
@@ -130,19 +133,19 @@ class Bet(Move, kind="bet"):
 
 @dataclass(frozen=True)
 class Predict(Move, kind="predict"):
-    """Answer `Position.prediction`. The answer is final, and never graded."""
+    """Answer the open prediction. The answer is final, and never graded."""
 
     option: int
 
 
 @dataclass(frozen=True)
 class SkipPrediction(Move, kind="predict", name="skip"):
-    """Leave `Position.prediction` unanswered."""
+    """Leave the open prediction unanswered."""
 
 
 @dataclass(frozen=True)
 class Hint(Move, kind="hint"):
-    """Take the next hint. The answer is `Step.hints`. A free hint has no `Step.record`."""
+    """Take the next hint, which is not recorded if it is free. The answer is `Step.hints`."""
 
 
 @dataclass(frozen=True)
@@ -152,14 +155,14 @@ class Helped(Move, kind="hint", name="helped"):
 
 @dataclass(frozen=True)
 class Hinted(Move, kind="hint", name="hinted"):
-    """The record of a `Hint` that gave a move, in a level that is marked by night."""
+    """Record a hint that gave a move, in a level that is marked by night."""
 
     stage: int
 
 
 @dataclass(frozen=True)
 class HintedBefore(Move, kind="hint", name="hinted-before"):
-    """Carry over a `Hinted` from another attempt at the same homework."""
+    """Carry over a hint that gave a move from another attempt at the same homework."""
 
     stage: int
 
@@ -207,7 +210,7 @@ class NextStage(Move, kind="next"):
 
 @dataclass(frozen=True)
 class MoveOn(Move, kind="next", name="move-on"):
-    """Win a series of cases after one right answer, at the cost of the last star. Not in homework."""
+    """Win a series of cases after one right answer, at the cost of the last star, except in homework."""
 
 
 @dataclass(frozen=True)

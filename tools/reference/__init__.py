@@ -22,6 +22,8 @@ BLOCKS: dict[str, Callable[..., str]] = {
     "arguments": files.arguments,
     "protocols": files.protocols,
     "network": files.network,
+    "moves": files.moves,
+    "mutants": files.mutants,
     "packages": source.packages,
 }
 

@@ -1,8 +1,10 @@
-"""The keys of level, scenario and pack files, from the models that validate them."""
+"""The contents of level, scenario, pack and transcript files, from the code that reads them."""
 
 import json
+import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import fields
 from typing import Any
 
 from engine.grammar import upper
@@ -19,8 +21,10 @@ from levels.format.page.tables import PageFile
 from levels.format.parameter_values import MAX_ROWS
 from levels.format.scenario_file import read_scenario
 from levels.format.task_tables import task_forms
+from levels.session.moves import Move
 from levels.tasks import arguments as argument_package
 from levels.tasks import judges as judge_package
+from levels.war_room.bugs import BUGS
 from tools.reference.markdown import grid, names, paragraphs
 from tools.reference.source import ROOT, summary
 
@@ -136,3 +140,22 @@ def _parameters(parameters: Iterable[Parameter]) -> str:
             field = parameter_schema(parameter)
             rows.append((f"`{key}`", _value(field, parameter.required, parameter.absent), field["description"]))
     return grid(HEADS, rows)
+
+
+def moves() -> str:
+    """The moves of a transcript, each with the first sentence of its docstring."""
+    rows = (
+        (
+            f"`{move.name}`",
+            names(each.name for each in fields(move)),
+            re.split(r"(?<=\.)\s", move.__doc__ or "")[0],
+        )
+        for move in Move.__subclasses__()
+        if move.name and move.__module__ == Move.__module__
+    )
+    return grid(("move", "other keys", "meaning"), rows)
+
+
+def mutants() -> str:
+    rows = ((f"`{id_}`", f"`{name}`", bug) for id_, bugs in BUGS.items() for name, bug in bugs.items())
+    return grid(("protocol", "mutant", "bug"), rows)
