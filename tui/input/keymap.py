@@ -59,6 +59,7 @@ class Command:
         rank: the position in the footer, lowest first. 0 hides the command.
         idle: the message to show when the command is unavailable.
         button: the label of its touch button, if the footer's would be unclear without the key.
+        rare: whether its touch button is hidden while it is unavailable, instead of disabled, to save room.
     """
 
     id: str
@@ -73,6 +74,7 @@ class Command:
     rank: int = 0
     idle: str = ""
     button: str = ""
+    rare: bool = False
 
     @property
     def letter(self) -> str:
@@ -116,10 +118,12 @@ def _cluster(
     return Command(id, tuple(keys.split()), id, title, help, group, ("cluster",), family=family, button=button)
 
 
-def _orders(id: str, keys: str, words: str, title: str, help: str, group: Group = "Orders") -> Command:
+def _orders(
+    id: str, keys: str, words: str, title: str, help: str, group: Group = "Orders", *, rare: bool = False
+) -> Command:
     """A command of the board of standing orders."""
     needs: MoveKind | None = "set" if group == "Orders" else None
-    return Command(id, tuple(keys.split()), words, title, help, group, ("orders",), needs)
+    return Command(id, tuple(keys.split()), words, title, help, group, ("orders",), needs, rare=rare)
 
 
 def _page(id: str, keys: str, words: str, title: str, help: str, idle: str = "") -> Command:
@@ -373,9 +377,9 @@ COMMANDS: tuple[Command, ...] = (
     _orders("interrupt", "k", "crash", "Crash the process",
             "Crashes the process between two lines of this step."),
     _orders("hand-over", "l", "skip the attack", "Let the enemy attack",
-            "Skips your attack, at no cost. The enemy shows the simplest one."),
+            "Skips your attack, at no cost. The enemy shows the simplest one.", rare=True),
     _orders("no-orders", "i", "impossible", "Claim: no orders can hold",
-            "Claims that the enemy can beat any orders tonight. A false claim costs nothing here."),
+            "Claims that the enemy can beat any orders tonight. A false claim costs nothing here.", rare=True),
     _orders("last-run", "r", "last run", "Switch between the orders and the last run",
             "Switches between your orders and the last run. The arrows step through a run.", "Looking"),
     _orders("code", "c", "code", "Show the orders as code",

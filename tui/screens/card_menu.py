@@ -1,5 +1,6 @@
 """Menus that show a block of orders beside their options: for a new line, and for the moment of a crash."""
 
+from abc import abstractmethod
 from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import zip_longest
@@ -66,8 +67,9 @@ class BlockMenu(Dialog[int | None]):
         self.KEYS: tuple[tuple[str, str], ...] = (("enter", verb), ("↑↓", "choose"), ("esc", "cancel"))
         self._direct = keys, verb
 
+    @abstractmethod
     def _in_gap(self, option: int, width: int) -> list[InkLine]:
-        raise NotImplementedError
+        """The rows that show an option in the block."""
 
     def compose(self) -> ComposeResult:
         glyphs = self.game.glyphs

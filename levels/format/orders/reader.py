@@ -1,49 +1,30 @@
 """Turns a file of standing orders into its nights, and reports each mistake at its place in the file."""
 
-import keyword
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from typing import Any, Final
 
 from engine.standing_orders.parse.syntax import (
-    Code,
     CodeError,
-    Template,
-    Vocabulary,
-    parse_expression,
-    parse_statements,
-    parse_template,
 )
-from engine.standing_orders.setup import EVENTS, SEALS, Block, Enemy, Goal, Line, Orders, Role, Setup
-from engine.standing_orders.world.goals import JAM
-from engine.standing_orders.world.trace import IDLE
+from engine.standing_orders.setup import Block, Enemy, Line, Orders, Setup
 from engine.standing_orders.world.transitions import World
+from levels.format.orders.definitions import Definitions
 from levels.format.orders.faults import rule_of
-from levels.format.orders.mistakes import known, parsed, refuse
+from levels.format.orders.mistakes import known, refuse
 from levels.format.orders.night import (
     MAX_LINES,
-    NEAR_MISS,
-    STEP_ATTRIBUTES,
     Card,
-    Diagnosis,
-    Figure,
     Lesson,
     Night,
-    Outcome,
-    OutcomeRow,
     Par,
     Pattern,
 )
 from levels.format.orders.setups import Situations, values_of
 from levels.format.orders.tables import (
-    CardTable,
-    CaseTable,
-    EnemyTable,
-    GoalTable,
     NightTable,
     OrdersFile,
     OrdersTable,
-    OutcomeTable,
 )
 from levels.io.errors import LevelErrors
 from levels.io.problems import Problem
@@ -65,7 +46,6 @@ INHERITED: Final = (
     "patient",
     "open",
 )
-_RESERVED: Final = ("me", "sender", "round", "it", "step", "steps", "traitors", "crashes", "name", "alive")
 
 
 def nights_in(tables: OrdersFile, source: Source) -> tuple[Night, ...]:
@@ -83,173 +63,11 @@ def problem_of(error: CodeError) -> Problem:
     )
 
 
-def goal_of(id_: str, table: GoalTable, words: Vocabulary) -> Goal:
-    """Raises `CodeError`."""
-    path = ("goals", id_)
-    each = None if table.each is None else parsed(parse_expression, table.each, words, (*path, "each"))
-    if table.never is not None:
-        return Goal(id_, "never", parsed(parse_expression, table.never, words, (*path, "never")), each)
-    fails = parsed(parse_expression, table.at_the_end or "", words, (*path, "at_the_end"))
-    return Goal(id_, "at-the-end", fails, each)
-
-
-def _with_setting(text: str, setting: str) -> str:
-    return text.replace("...", "…").replace("…", setting)
-
-
 class _Reader:
     """Raises `CodeError` at the first mistake."""
 
     def __init__(self, tables: OrdersFile) -> None:
-        self._file = tables
-        enemies: list[EnemyTable | CaseTable] = []
-        for night in tables.night:
-            enemies += night.enemies or ()
-            enemies += night.cases or ()
-            enemies += night.faults.first if night.faults else ()
-        casts = [*(night.cast for night in tables.night), *(enemy.cast for enemy in enemies)]
-        self._people = {name: name for cast in (*casts, tables.absent) for name in cast or ()}
-        self._constants = set(self._people).union(
-            *({**night.constants, **(night.inputs or {})} for night in tables.night),
-            *(enemy.constants for enemy in enemies),
-        )
-        self._fields = {name for names in tables.letters.values() for name in names}
-        self._blocks = {
-            str(Block(role, event)): Block(role, event)
-            for role, table in tables.roles.items()
-            for event in table.blocks
-        }
-        self._roles = {role: self._role(role) for role in tables.roles}
-        variables = {name for role in self._roles.values() for name in role.variables}
-        groups = (f"{role}s" for role in tables.roles)
-        self._goal_words = Vocabulary(
-            {*self._constants, *groups, "traitors", "crashes", "it", *["now"] * (tables.format > 1)},
-            attributes={*variables, "name", "alive"},
-        )
-
-    def _role(self, id_: str) -> Role:
-        table, letters, path = self._file.roles[id_], self._file.letters, ("roles", id_)
-        for event in table.blocks:
-            known(event, (*EVENTS, *letters), "event or letter", (*path, "blocks", event))
-        words, variables = Vocabulary({*self._constants, "me"}), dict[str, Code]()
-        for key, assignments in (("memory", table.memory), ("kept", table.kept)):
-            for name, source in assignments.items():
-                if name in (*variables, *self._constants, *self._fields, *_RESERVED) or keyword.iskeyword(name):
-                    refuse((*path, key, name), f"“{name}” already means something else: rename this variable")
-                variables[name] = parsed(parse_expression, source, words, (*path, key, name))
-        lies = {}
-        for kind, values in table.lies.items():
-            at = (*path, "lies", kind)
-            needed = set(letters[known(kind, letters, "letter", at)]) - {SEALS}
-            if set(values) != needed:
-                refuse(at, f"give the possible values of exactly these fields: {', '.join(sorted(needed))}")
-            words = Vocabulary(self._constants)
-            lies[kind] = {name: parsed(parse_expression, values[name], words, (*at, name)) for name in values}
-        words, ignores = Vocabulary({*self._constants, *variables}), {}
-        for kind, source in table.ignores.items():
-            at = (*path, "ignores", kind)
-            ignores[known(kind, letters, "letter", at)] = parsed(parse_expression, source, words, at)
-        return Role(variables, frozenset(table.kept), lies, ignores)
-
-    def _card(self, table: CardTable, path: Path) -> Card:
-        """A card fits the blocks whose letters have every field that it reads."""
-        role, letters = known(table.role, self._roles, "role", (*path, "role")), self._file.letters
-        for key, text in (("text", table.text), ("code", table.code)):
-            if table.settings and _with_setting(text, "") == text:
-                refuse((*path, key), "write … where the setting goes")
-        names = {*self._constants, *self._fields, "me", "sender", "round"}
-        words = Vocabulary(names, self._roles[role].variables, letters=letters)
-        settings = dict(table.settings)
-        sources = [_with_setting(table.code, each) for each in settings.values()] or [table.code]
-        code = tuple(parsed(parse_statements, each, words, (*path, "code")) for each in sources)
-        needs = {name for each in code for name in each.reads} & {*self._fields, "sender"}
-        events = self._file.roles[role].blocks
-        only = [known(event, events, "block", (*path, "only", at)) for at, event in enumerate(table.only)]
-        fitting = [
-            event
-            for event in only or events
-            if needs <= ({*letters[event], "sender"} if event in letters else set())
-        ]
-        if not fitting:
-            refuse((*path, "code"), f"no block has a letter with {', '.join(sorted(needs))}: read fewer fields")
-        readable = Vocabulary({*names, *words.variables})
-
-        def labels(text: str, key: str) -> tuple[Template, ...]:
-            filled = [_with_setting(text, each) for each in settings.values()] or [text]
-            return tuple(parsed(parse_template, each, readable, (*path, key)) for each in filled)
-
-        return Card(
-            _with_setting(table.text, "[…]") if settings else table.text,
-            tuple(settings) or ("",),
-            tuple(_with_setting(table.text, f"[{each}]") for each in settings) or (table.text,),
-            code,
-            frozenset(Block(role, each) for each in fitting),
-            labels(table.does, "does"),
-            labels(table.also_does, "also_does"),
-            table.term,
-        )
-
-    def _goal(self, id_: str) -> Goal:
-        return goal_of(id_, self._file.goals[id_], self._goal_words)
-
-    def _run_words(self, *names: str) -> Vocabulary:
-        """For code that reads a whole run."""
-        attributes = {*self._goal_words.attributes, *self._fields, *STEP_ATTRIBUTES}
-        return Vocabulary({*self._goal_words.names, "steps", *names}, attributes=attributes)
-
-    def _outcome(self, table: OutcomeTable, path: Path) -> Outcome:
-        run, rows = self._run_words(), []
-        cell, step = self._run_words("row", "column"), self._run_words("row", "column", "step")
-        for at, row in enumerate(table.row):
-            place = (*path, "row", at)
-            rows.append(
-                OutcomeRow(
-                    parsed(parse_template, row.label, self._run_words("row"), (*place, "label")),
-                    parsed(parse_expression, row.each, run, (*place, "each")) if row.each else None,
-                    parsed(parse_expression, row.steps, step, (*place, "steps")) if row.steps else None,
-                    parsed(parse_template, row.mark, step, (*place, "mark")),
-                    parsed(parse_template, row.says or "", cell, (*place, "says")),
-                )
-            )
-        columns = parsed(parse_expression, table.columns, run, (*path, "columns"))
-        return Outcome(columns, tuple(rows), table.legend or "")
-
-    def _diagnoses(self) -> Iterator[Diagnosis]:
-        words = self._run_words("step")
-        for at, table in enumerate(self._file.diagnosis):
-            path = ("diagnosis", at)
-            for goal in table.goal:
-                known(goal, (*self._file.goals, JAM, IDLE, NEAR_MISS), "goal", (*path, "goal"))
-            yield Diagnosis(
-                table.goal,
-                parsed(parse_expression, table.when, words, (*path, "when")),
-                parsed(parse_template, table.says, words, (*path, "says")),
-                table.assumption,
-                table.line and known(table.line, self._file.cards, "card", (*path, "line")),
-                self._block(table.block, (*path, "block")) if table.block else None,
-            )
-
-    def _figures(self) -> Iterator[Figure]:
-        def expression(source: str | None, *path: str | int) -> Code | None:
-            return None if source is None else parsed(parse_expression, source, self._goal_words, path)
-
-        for at, table in enumerate(self._file.figure):
-            path, words = ("figure", at), self._goal_words
-            notes = (
-                (parsed(parse_expression, when, words, place), parsed(parse_template, text, words, place))
-                for index, (when, text) in enumerate(table.notes)
-                for place in [(*path, "notes", index)]
-            )
-            yield Figure(
-                parsed(parse_template, table.name or "", words, (*path, "name")),
-                table.role and known(table.role, self._roles, "role", (*path, "role")),
-                expression(table.each, *path, "each"),
-                expression(table.happy, *path, "happy"),
-                tuple(notes),
-            )
-
-    def _block(self, name: str, path: Path) -> Block:
-        return self._blocks[known(name, self._blocks, "block", path)]
+        self._file, self._defined = tables, Definitions(tables)
 
     def _pattern(
         self, table: OrdersTable, cards: Mapping[str, Card], path: Path, *, exact: bool = False
@@ -257,7 +75,7 @@ class _Reader:
         """Unless it must be `exact`, a card without a setting stands for all of its settings."""
         blocks = {}
         for name, texts in table.items():
-            block, lines = self._block(name, (*path, name)), []
+            block, lines = self._defined.block(name, (*path, name)), []
             if len(texts) > MAX_LINES:
                 refuse((*path, name), f"a block holds at most {MAX_LINES} lines: join some cards into one")
             for at, text in enumerate(texts):
@@ -288,49 +106,33 @@ class _Reader:
 
     def _reads(self, cards: Mapping[str, Card]) -> dict[str, set[str]]:
         """Role -> the names that its cards and the first values of its variables read."""
-        codes = {id_: list(role.variables.values()) for id_, role in self._roles.items()}
+        codes = {id_: list(role.variables.values()) for id_, role in self._defined.roles.items()}
         for card in cards.values():
             codes[next(iter(card.blocks)).role] += card.code
         return {role: {name for code in own for name in code.reads} for role, own in codes.items()}
 
     def nights(self) -> Iterator[Night]:
-        file = self._file
-        cards = {id_: self._card(table, ("cards", id_)) for id_, table in file.cards.items()}
-        diagnoses, figures = tuple(self._diagnoses()), tuple(self._figures())
-        consequences = {
-            id_: parsed(parse_template, table.says, self._goal_words, ("goals", id_, "says"))
-            for id_, table in file.goals.items()
-        }
-        hand, constants, solution = list[str](), dict[str, Any](self._people), Orders()
+        file, defined = self._file, self._defined
+        cards = {id_: defined.card(table, ("cards", id_)) for id_, table in file.cards.items()}
+        diagnoses, figures = tuple(defined.diagnoses()), tuple(defined.figures())
+        consequences = defined.consequences()
+        hand, constants, solution = list[str](), dict[str, Any](defined.people), Orders()
         # A student's copy states the lengths, and may have only the solutions of the nights that it skips.
         has_solutions = any(n.solution for n in file.night) and all(n.best_lines is None for n in file.night)
         last: Night | None = None
         for at, (table, paths) in enumerate(self._inherited()):
             path = ("night", at)
-            has_enemy = table.faults or (table.rule and table.enemies)
-            if not (table.goal and table.cast and table.goals and has_enemy and table.open):
-                needs = "faults" if file.format > 1 else "rule, enemies"
-                refuse(path, f"this night needs goal, cast, goals, {needs} and open: add them")
-            if table.attack_wins and not table.attack:
-                refuse((*path, "attack_wins"), "add “attack”, which tells the player what to aim for")
-            if (table.par is None) != (file.night[0].par is None):
-                refuse(path, "either every night has a “par” or none has: add or remove it")
-            if table.par is not None and not (table.attack_wins and file.format > 1):
-                refuse((*path, "par"), "to use “par”, write attack_wins = true and format = 2")
-            if table.claim and not table.impossible:
-                refuse((*path, "claim"), "add “impossible”, with the goals that orders fail tonight")
-            if table.solution and (table.attack_wins or table.impossible):
-                refuse((*path, "solution"), "this night is not won by orders that hold: remove the solution")
+            _check_keys(table, file, path)
             for id_, card in table.cards.items():
                 place = (*path, "cards", id_)
-                before, cards[id_] = cards[known(id_, cards, "card", place)], self._card(card, place)
+                before, cards[id_] = cards[known(id_, cards, "card", place)], defined.card(card, place)
                 if len(cards[id_].settings) < (count := len(before.settings)):
                     refuse(place, f"the player's lines may use any of its {count} settings: keep as many")
             retired = [known(id_, hand, "card", (*path, "retire")) for id_ in table.retire]
             hand = [id_ for id_ in hand if id_ not in retired]
             hand += (known(id_, cards, "card", (*path, "new")) for id_ in table.new)
-            constants |= values_of(table.constants, self._people, (*path, "constants"))
-            blocks = [self._block(name, paths["open"]) for name in table.open]
+            constants |= values_of(table.constants, defined.people, (*path, "constants"))
+            blocks = [defined.block(name, paths["open"]) for name in table.open]
             tonight = {id_: cards[id_] for id_ in hand}
             given = self._lines(table.given, cards, (*path, "given"))
             changes = self._lines(table.solution, tonight, (*path, "solution"))
@@ -338,12 +140,12 @@ class _Reader:
                 # A student's copy may have no solutions that would replace the retired cards.
                 solution |= {b: tuple(line for line in solution[b] if line.card in hand) for b in blocks}
             solution = solution | given | changes
-            order = (*(last.headings if last else ()), *self._blocks.values())
+            order = (*(last.headings if last else ()), *defined.blocks.values())
             shown = [*blocks, *(block for block in order if solution[block])]
-            goals = (self._goal(known(id_, file.goals, "goal", paths["goals"])) for id_ in table.goals)
+            goals = (defined.goal(known(id_, file.goals, "goal", paths["goals"])) for id_ in table.goals)
             calm = Setup(
                 cast=table.cast,
-                roles=self._roles,
+                roles=defined.roles,
                 letters=file.letters,
                 cards={id_: card.code for id_, card in cards.items()},
                 constants=dict(constants),
@@ -355,7 +157,9 @@ class _Reader:
                 sealed=table.seals is not False,
                 loopback=file.format > 1 and file.to_self,
             )
-            setups = Situations(calm, table, paths, self._people, self._constants, self._reads(cards)).setups()
+            setups = Situations(
+                calm, table, paths, defined.people, defined.constants, self._reads(cards)
+            ).setups()
             night = Night(
                 number=at + 1,
                 title=table.title,
@@ -373,7 +177,7 @@ class _Reader:
                 claim=table.claim,
                 failure_labels=tuple(file.goals[id_].label or f"“{id_}”" for id_ in table.impossible),
                 shows=tuple(
-                    self._goal(known(id_, file.goals, "goal", (*path, "shows"))) for id_ in table.shows
+                    defined.goal(known(id_, file.goals, "goal", (*path, "shows"))) for id_ in table.shows
                 ),
                 headings={block: file.roles[block.role].blocks[block.event] for block in shown},
                 open=tuple(dict.fromkeys(blocks)),
@@ -382,7 +186,7 @@ class _Reader:
                 new=frozenset(table.new if last else ()),
                 given=given,
                 keep=table.keep,
-                table=self._outcome(table.table, (*path, "table")) if table.table else None,
+                table=defined.outcome(table.table, (*path, "table")) if table.table else None,
                 setups=setups,
                 earlier=last.setups if last else (),
                 consequences=consequences,
@@ -421,6 +225,24 @@ class _Reader:
             if "faults" not in values and (key := next((k for k in ("inputs", "cases") if values.get(k)), "")):
                 refuse(paths[key], f"“{key}” needs “faults”: write those, or remove it")
             yield table.model_copy(update=values), paths
+
+
+def _check_keys(table: NightTable, file: OrdersFile, path: Path) -> None:
+    """With those that it inherits, a night's keys must be complete, and fit together."""
+    has_enemy = table.faults or (table.rule and table.enemies)
+    if not (table.goal and table.cast and table.goals and has_enemy and table.open):
+        needs = "faults" if file.format > 1 else "rule, enemies"
+        refuse(path, f"this night needs goal, cast, goals, {needs} and open: add them")
+    if table.attack_wins and not table.attack:
+        refuse((*path, "attack_wins"), "add “attack”, which tells the player what to aim for")
+    if (table.par is None) != (file.night[0].par is None):
+        refuse(path, "either every night has a “par” or none has: add or remove it")
+    if table.par is not None and not (table.attack_wins and file.format > 1):
+        refuse((*path, "par"), "to use “par”, write attack_wins = true and format = 2")
+    if table.claim and not table.impossible:
+        refuse((*path, "claim"), "add “impossible”, with the goals that orders fail tonight")
+    if table.solution and (table.attack_wins or table.impossible):
+        refuse((*path, "solution"), "this night is not won by orders that hold: remove the solution")
 
 
 def _check_writable(night: Night, changed: Collection[Block], was_open: Collection[Block], path: Path) -> None:

@@ -9,9 +9,10 @@ from engine.standing_orders.search.rounds.forgery import FORGERY_RULE
 from engine.standing_orders.setup import ANY, CRASHES, ERROR, Deed, Enemy, Goal, Orders, Role, Setup
 from engine.standing_orders.world.transitions import World
 from levels.format.level import Level, level_with
+from levels.format.orders.definitions import goal_of
 from levels.format.orders.faults import rule_of
 from levels.format.orders.mistakes import known, parsed, refuse
-from levels.format.orders.reader import goal_of, problem_of
+from levels.format.orders.reader import problem_of
 from levels.format.orders.setups import Situations, values_of
 from levels.format.orders.stages import stage_of, stage_with
 from levels.format.orders.tables import FaultsTable, NightTable

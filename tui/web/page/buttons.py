@@ -115,7 +115,7 @@ class _Commands:
         """Whether a command comes and goes during a turn. Its button is disabled meanwhile."""
         if command.letter:
             return command.letter in self._letters
-        if command.id in ("hand-over", "no-orders"):  # Few nights have them, and a phone has no room to spare.
+        if command.rare:
             return False
         passing = command.group == "Time" or "enter" in command.keys or command.needs == "set"
         return (passing or command.id in self._own) and command.id not in self._never

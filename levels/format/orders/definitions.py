@@ -1,0 +1,214 @@
+"""Parses the code that all nights of a file share: its roles, cards, goals, diagnoses and figures."""
+
+import keyword
+from collections.abc import Iterator
+from typing import Final
+
+from engine.standing_orders.parse.syntax import (
+    Code,
+    Template,
+    Vocabulary,
+    parse_expression,
+    parse_statements,
+    parse_template,
+)
+from engine.standing_orders.setup import EVENTS, SEALS, Block, Goal, Role
+from engine.standing_orders.world.goals import JAM
+from engine.standing_orders.world.trace import IDLE
+from levels.format.orders.mistakes import known, parsed, refuse
+from levels.format.orders.night import (
+    NEAR_MISS,
+    STEP_ATTRIBUTES,
+    Card,
+    Diagnosis,
+    Figure,
+    Outcome,
+    OutcomeRow,
+)
+from levels.format.orders.tables import (
+    CardTable,
+    CaseTable,
+    EnemyTable,
+    GoalTable,
+    OrdersFile,
+    OutcomeTable,
+)
+from levels.io.toml_positions import Path
+
+_RESERVED: Final = ("me", "sender", "round", "it", "step", "steps", "traitors", "crashes", "name", "alive")
+
+
+def goal_of(id_: str, table: GoalTable, words: Vocabulary) -> Goal:
+    """Raises `CodeError`."""
+    path = ("goals", id_)
+    each = None if table.each is None else parsed(parse_expression, table.each, words, (*path, "each"))
+    if table.never is not None:
+        return Goal(id_, "never", parsed(parse_expression, table.never, words, (*path, "never")), each)
+    fails = parsed(parse_expression, table.at_the_end or "", words, (*path, "at_the_end"))
+    return Goal(id_, "at-the-end", fails, each)
+
+
+def _with_setting(text: str, setting: str) -> str:
+    return text.replace("...", "…").replace("…", setting)
+
+
+class Definitions:
+    """Raises `CodeError` at the first mistake."""
+
+    def __init__(self, tables: OrdersFile) -> None:
+        self._file = tables
+        enemies: list[EnemyTable | CaseTable] = []
+        for night in tables.night:
+            enemies += night.enemies or ()
+            enemies += night.cases or ()
+            enemies += night.faults.first if night.faults else ()
+        casts = [*(night.cast for night in tables.night), *(enemy.cast for enemy in enemies)]
+        self.people = {name: name for cast in (*casts, tables.absent) for name in cast or ()}
+        self.constants = set(self.people).union(
+            *({**night.constants, **(night.inputs or {})} for night in tables.night),
+            *(enemy.constants for enemy in enemies),
+        )
+        self._fields = {name for names in tables.letters.values() for name in names}
+        self.blocks = {
+            str(Block(role, event)): Block(role, event)
+            for role, table in tables.roles.items()
+            for event in table.blocks
+        }
+        self.roles = {role: self._role(role) for role in tables.roles}
+        variables = {name for role in self.roles.values() for name in role.variables}
+        groups = (f"{role}s" for role in tables.roles)
+        self.goal_words = Vocabulary(
+            {*self.constants, *groups, "traitors", "crashes", "it", *["now"] * (tables.format > 1)},
+            attributes={*variables, "name", "alive"},
+        )
+
+    def _role(self, id_: str) -> Role:
+        table, letters, path = self._file.roles[id_], self._file.letters, ("roles", id_)
+        for event in table.blocks:
+            known(event, (*EVENTS, *letters), "event or letter", (*path, "blocks", event))
+        words, variables = Vocabulary({*self.constants, "me"}), dict[str, Code]()
+        for key, assignments in (("memory", table.memory), ("kept", table.kept)):
+            for name, source in assignments.items():
+                if name in (*variables, *self.constants, *self._fields, *_RESERVED) or keyword.iskeyword(name):
+                    refuse((*path, key, name), f"“{name}” already means something else: rename this variable")
+                variables[name] = parsed(parse_expression, source, words, (*path, key, name))
+        lies = {}
+        for kind, values in table.lies.items():
+            at = (*path, "lies", kind)
+            needed = set(letters[known(kind, letters, "letter", at)]) - {SEALS}
+            if set(values) != needed:
+                refuse(at, f"give the possible values of exactly these fields: {', '.join(sorted(needed))}")
+            words = Vocabulary(self.constants)
+            lies[kind] = {name: parsed(parse_expression, values[name], words, (*at, name)) for name in values}
+        words, ignores = Vocabulary({*self.constants, *variables}), {}
+        for kind, source in table.ignores.items():
+            at = (*path, "ignores", kind)
+            ignores[known(kind, letters, "letter", at)] = parsed(parse_expression, source, words, at)
+        return Role(variables, frozenset(table.kept), lies, ignores)
+
+    def card(self, table: CardTable, path: Path) -> Card:
+        """A card fits the blocks whose letters have every field that it reads."""
+        role, letters = known(table.role, self.roles, "role", (*path, "role")), self._file.letters
+        for key, text in (("text", table.text), ("code", table.code)):
+            if table.settings and _with_setting(text, "") == text:
+                refuse((*path, key), "write … where the setting goes")
+        names = {*self.constants, *self._fields, "me", "sender", "round"}
+        words = Vocabulary(names, self.roles[role].variables, letters=letters)
+        settings = dict(table.settings)
+        sources = [_with_setting(table.code, each) for each in settings.values()] or [table.code]
+        code = tuple(parsed(parse_statements, each, words, (*path, "code")) for each in sources)
+        needs = {name for each in code for name in each.reads} & {*self._fields, "sender"}
+        events = self._file.roles[role].blocks
+        only = [known(event, events, "block", (*path, "only", at)) for at, event in enumerate(table.only)]
+        fitting = [
+            event
+            for event in only or events
+            if needs <= ({*letters[event], "sender"} if event in letters else set())
+        ]
+        if not fitting:
+            refuse((*path, "code"), f"no block has a letter with {', '.join(sorted(needs))}: read fewer fields")
+        readable = Vocabulary({*names, *words.variables})
+
+        def labels(text: str, key: str) -> tuple[Template, ...]:
+            filled = [_with_setting(text, each) for each in settings.values()] or [text]
+            return tuple(parsed(parse_template, each, readable, (*path, key)) for each in filled)
+
+        return Card(
+            _with_setting(table.text, "[…]") if settings else table.text,
+            tuple(settings) or ("",),
+            tuple(_with_setting(table.text, f"[{each}]") for each in settings) or (table.text,),
+            code,
+            frozenset(Block(role, each) for each in fitting),
+            labels(table.does, "does"),
+            labels(table.also_does, "also_does"),
+            table.term,
+        )
+
+    def goal(self, id_: str) -> Goal:
+        return goal_of(id_, self._file.goals[id_], self.goal_words)
+
+    def _run_words(self, *names: str) -> Vocabulary:
+        """For code that reads a whole run."""
+        attributes = {*self.goal_words.attributes, *self._fields, *STEP_ATTRIBUTES}
+        return Vocabulary({*self.goal_words.names, "steps", *names}, attributes=attributes)
+
+    def outcome(self, table: OutcomeTable, path: Path) -> Outcome:
+        run, rows = self._run_words(), []
+        cell, step = self._run_words("row", "column"), self._run_words("row", "column", "step")
+        for at, row in enumerate(table.row):
+            place = (*path, "row", at)
+            rows.append(
+                OutcomeRow(
+                    parsed(parse_template, row.label, self._run_words("row"), (*place, "label")),
+                    parsed(parse_expression, row.each, run, (*place, "each")) if row.each else None,
+                    parsed(parse_expression, row.steps, step, (*place, "steps")) if row.steps else None,
+                    parsed(parse_template, row.mark, step, (*place, "mark")),
+                    parsed(parse_template, row.says or "", cell, (*place, "says")),
+                )
+            )
+        columns = parsed(parse_expression, table.columns, run, (*path, "columns"))
+        return Outcome(columns, tuple(rows), table.legend or "")
+
+    def diagnoses(self) -> Iterator[Diagnosis]:
+        words = self._run_words("step")
+        for at, table in enumerate(self._file.diagnosis):
+            path = ("diagnosis", at)
+            for goal in table.goal:
+                known(goal, (*self._file.goals, JAM, IDLE, NEAR_MISS), "goal", (*path, "goal"))
+            yield Diagnosis(
+                table.goal,
+                parsed(parse_expression, table.when, words, (*path, "when")),
+                parsed(parse_template, table.says, words, (*path, "says")),
+                table.assumption,
+                table.line and known(table.line, self._file.cards, "card", (*path, "line")),
+                self.block(table.block, (*path, "block")) if table.block else None,
+            )
+
+    def figures(self) -> Iterator[Figure]:
+        def expression(source: str | None, *path: str | int) -> Code | None:
+            return None if source is None else parsed(parse_expression, source, self.goal_words, path)
+
+        for at, table in enumerate(self._file.figure):
+            path, words = ("figure", at), self.goal_words
+            notes = (
+                (parsed(parse_expression, when, words, place), parsed(parse_template, text, words, place))
+                for index, (when, text) in enumerate(table.notes)
+                for place in [(*path, "notes", index)]
+            )
+            yield Figure(
+                parsed(parse_template, table.name or "", words, (*path, "name")),
+                table.role and known(table.role, self.roles, "role", (*path, "role")),
+                expression(table.each, *path, "each"),
+                expression(table.happy, *path, "happy"),
+                tuple(notes),
+            )
+
+    def block(self, name: str, path: Path) -> Block:
+        return self.blocks[known(name, self.blocks, "block", path)]
+
+    def consequences(self) -> dict[str, Template]:
+        """Goal -> what the screen says when it fails."""
+        return {
+            id_: parsed(parse_template, table.says, self.goal_words, ("goals", id_, "says"))
+            for id_, table in self._file.goals.items()
+        }
