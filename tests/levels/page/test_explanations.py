@@ -97,6 +97,7 @@ CAUSES = {
     "road-wrong-write-is-no-promise": r"reads WRITE (\d) \w+ and overwrites held",
     "road-wrong-holds-not-reset": r"calls march\(\w+\) with holds = .* still counts S\d's HOLDS",
     "road-wrong-holds-outlive-a-refusal": r"still counts S\d's OK .* changed rank from \d to \d\.$",
+    "road-wrong-stale-votes": r"south\. In step \d+, \w+ acts on ACCEPTED \d, which answers [^.]*\.$",
     "road-wrong-old-report-after-refusal": r"which answers the ASK \d of step \d+, although rank is now",
     "road-wrong-no-new-ballot": r"Anna gets PROMISE 1 0 None from S1, S2 and S3\. Steps \d+ to \d+ repeat",
 }

@@ -29,7 +29,8 @@ def causes(story: Story, crash: Callable[[Scene], str]) -> list[Cause]:
     reversals = list(islice(own_doing, 1))
     miscounts = list(islice(counts.stale_counts(story), 1))
     stale = list(islice(chain(faults.stale_letters(story), miscounts), 1))
-    if miscounts and stale == miscounts and story.deeds(miscounts[0].step):
+    is_miscount = miscounts and stale == miscounts and story.deeds(miscounts[0].step)
+    if is_miscount or (stale and counts.mixes_attempts(story, stale[0].step.process)):
         conflicts = []  # A value that only seemed to be chosen may rightly be replaced.
     facts = [*reversals, *crashes[:1], *stale]
     if not (reversals or stale or conflicts):

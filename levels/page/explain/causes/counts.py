@@ -1,4 +1,4 @@
-"""Finds a count of replies that a process carried over from an earlier attempt."""
+"""Finds a count of replies that mixes those of several attempts."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -29,6 +29,16 @@ def stale_counts(story: Story) -> Iterator[Cause]:
                     f"In step {step.number}, {who} {act} with {name} = {brief(value)}, which still counts"
                     f" {sender}'s {story.words(old.letter)} of step {old.number}, from before {retry}.",
                 )
+
+
+def mixes_attempts(story: Story, process: int) -> bool:
+    """Whether it does the last deed on a letter that differs from all of that kind that others sent it."""
+    step = story.steps[-1]
+    if not (step.process == process and step.letter and story.deeds(step)):
+        return False
+    own, read = step.letter.envelope, (each.letter.envelope for each in story.earlier(step) if each.letter)
+    others = [each.letter for each in read if each.letter.kind == own.letter.kind and each.sender != own.sender]
+    return bool(others) and own.letter not in others
 
 
 def _carried_over(story: Story, step: Scene, name: str) -> tuple[Scene, str] | None:
