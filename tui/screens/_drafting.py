@@ -105,14 +105,19 @@ class DraftEditor:
 
     def fill(self, places: list[int], label: str) -> None:
         """Draft one label at several places. They are saved as ordinary drafts, but undone together."""
+        first, *more = (moves.Draft(place, label) for place in places)
+        self._screen._send(first, self.as_one_edit(), more=more)
+
+    def as_one_edit(self, then: Callable[[], None] = lambda: None) -> Callable[[], None]:
+        """Wrap `then`, so that all moves from now until it is called are undone and redone together."""
         screen, before = self._screen, self._screen.match.step.position.node
 
         def done() -> None:
             if (after := screen.match.step.position.node) is not before:
                 self._blocks.append((before, after))
+            then()
 
-        first, *more = (moves.Draft(place, label) for place in places)
-        screen._send(first, done, more=more)
+        return done
 
     def block_undo_move(self, back: bool) -> moves.Move | None:
         """The move that undoes or redoes a whole block edit, or None if the step is not one."""

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from engine.grammar import join_names
 from engine.standing_orders.parse.syntax import CodeError
+from levels.key_text import KeyText
 from levels.standing_orders.journeys import Journey
 from levels.standing_orders.later_tricks import Sequel, sequel
 from levels.standing_orders.lie_form import LieForm
@@ -190,15 +191,24 @@ class Attacking(OrdersMode):
         """Use a trick of this kind in the nearest step that has one."""
         run, here = self._scene.run, self._step
         assert run is not None
-        steps = [step for step in range(len(run.trace.moves)) if self._tricks_in(step, kind)]
+        # A capture before one that is already made could cancel that, so the player has to select it.
+        captured = [at for at, move in enumerate(run.trace.moves) if kind == move.kind == "capture"]
+        first = max(captured, default=0)
+        steps = [step for step in range(first, len(run.trace.moves)) if self._tricks_in(step, kind)]
         if steps:
             start = len(run.trace.moves) if here is None else here
             step = min(steps, key=lambda each: (abs(each - start), -each))
-            if kind and here is not None:
+            if here in captured:
+                self._detour = "That letter is already captured, so you take a later one. "
+            elif kind and here is not None:
                 nothing = {"crash": f"Nobody can {run.night.words.crash}", "capture": "Nothing can be captured"}
                 self._detour = f"{nothing.get(kind, 'Nothing can be delayed')} in step {here + 1}. "
             self._select(run.places[step])
             self._attack(kind)
+        elif captured:
+            letter = "That letter" if here == first else f"The letter in step {first + 1}"
+            text = f"{letter} is already captured, and no later one can be. {{undo}} takes back your last move."
+            self._screen.say(KeyText(text), "gold")
         elif kind:
             others = " No other step allows it either." * (kind != "delay")
             self._screen.say(why_not(kind, self._scene.night.words, run.trace) + others, "gold")

@@ -81,6 +81,9 @@ class OrdersKeys(OrdersMode):
             # A narrow footer has no room for both, so “line by line” waits for the first step back.
             own = {id: text for id, text in own.items() if id != "right" or screen.size.width >= _WIDE}
             own["dare"] = BY_ID["dare"].words
+        if self._line and not run and "cycle" in own and screen.size.width < _WIDE:
+            # “Change” needs the room, and every block ends with “add a line”.
+            own.pop("add-line", "")
         others = {
             "hint": "hint",
             "undo": "undo",

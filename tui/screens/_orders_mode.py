@@ -57,7 +57,13 @@ class OrdersMode:
         self._select(scene.run.places[-1] if scene.run and self._line else scene.first_line)
 
     def _make(self, action: Action, *rest: Action) -> None:
-        self._send(action, partial(self._make, *rest) if rest else partial(self._follow, action))
+        """Make the moves of one key press, which one undo takes back."""
+        then: Callable[[], None] = partial(self._follow, (action, *rest)[-1])
+        if rest:
+            then = self._screen._drafting.as_one_edit(then)
+        for each in reversed(rest):
+            then = partial(self._send, each, then)
+        self._send(action, then)
 
     def _send(self, action: Action, then: Callable[[], None]) -> None:
         draft = moves.Draft(0, label_of(action))

@@ -12,9 +12,11 @@ from levels.standing_orders.later_tricks import sequel
 from levels.standing_orders.lie_form import LieForm
 from levels.standing_orders.tricks import kept_held, tricks
 from levels.tasks.orders import OrdersState, StandingOrders
+from tests.campaign.plain_player import opened
 from tests.tui.stories.player import player
 from tui.screens._orders_attack import REORDER
 from tui.screens.card_menu import CardMenu
+from tui.screens.play import PlayScreen
 from tui.view.tasks.orders import _ending
 
 
@@ -107,6 +109,34 @@ async def test_a_key_that_does_nothing_here_acts_in_the_nearest_step(tmp_path):
         assert you.match.run.now.trace.states[-1].holds == 1
         assert you.sentence.startswith("Nothing can be delayed in step 1. ")
         assert " now arrives " in you.sentence
+
+
+async def attack(you, id, number):
+    await you.app.push_screen(PlayScreen(opened(id, number)))
+    await you.press("enter")
+
+
+async def test_capturing_a_captured_letter_keeps_it_captured(tmp_path):
+    async with player(tmp_path) as you:
+        await attack(you, "march-at-dawn", 5)
+        await you.press("down x")
+        before = you.match.run.now.trace
+        captured = [each.kind for each in before.moves].index("capture")
+        await you.press("x")
+        assert you.match.run.now.trace.moves[: captured + 1] == before.moves[: captured + 1]
+        assert "already captured" in you.sentence
+
+
+async def test_one_undo_takes_back_all_moves_of_a_key(tmp_path):
+    async with player(tmp_path) as you:
+        await attack(you, "watchtowers", 6)
+        before = you.match.run.now
+        await you.press("down*4 z")  # Three timeouts follow this hold.
+        after = you.match.run.now
+        await you.press("u")
+        assert you.match.run.now == before != after
+        await you.press("U")
+        assert you.match.run.now == after
 
 
 async def test_the_attack_can_be_left_to_the_enemy_and_a_opens_the_cards_from_its_run(tmp_path):
