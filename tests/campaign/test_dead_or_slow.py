@@ -32,6 +32,13 @@ def test_one_rider_can_be_kept_at_lunch_but_three_fail_only_at_the_bathroom_door
     assert winning_holds(MUSHROOMS) == set()
 
 
+def test_no_single_mushroom_leaves_nero_waiting_for_a_dead_man():
+    calm = board_run(World(MUSHROOMS.setups[0], MUSHROOMS.solution))
+    assert not any(each.applied_to(calm).failure for each in tricks(calm))
+    end = (attack := MUSHROOMS.verdict(MUSHROOMS.solution).attack).world.view(attack.states[-1])
+    assert [name for name in ("Butler", "Claudius", "Nero") if end[name].fields["alive"]] == ["Nero"]
+
+
 def test_nero_is_in_the_same_state_whether_claudius_is_dead_or_slow():
     runs = victory_runs(MUSHROOMS, MUSHROOMS.solution, None)
     dead, slow = (run.world.view(run.states[-1]) for run in runs)
