@@ -40,7 +40,7 @@ SAMPLE = (
 
 FAILED_RUNS = {
     **dict.fromkeys([("the-urn", 3), ("the-urn", 4), ("watchtowers", 5), ("watchtowers", 6)], 1),
-    **{("pay-once", night): 1 for night in (1, 2, 3)},
+    **{("pay-once", night): 1 for night in (1, 2, 3, 4)},
 }
 """An impossible night needs a defeat, and that try still counts in the next."""
 

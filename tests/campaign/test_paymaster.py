@@ -4,13 +4,15 @@ from itertools import permutations
 
 import pytest
 
+from engine.standing_orders.search.calm_runs import board_run
 from engine.standing_orders.setup import Block, Line, Orders
+from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import explain
-from levels.standing_orders.explain.victory import victory_runs
+from levels.standing_orders.tricks import tricks
 
-FAINT, DRAFT, CHEQUE = nights_of(shipped().level("pay-once"))
+FAINT, AUDIT, DRAFT, CHEQUE = nights_of(shipped().level("pay-once"))
 PAY, RESTART = Block("server", "PAY"), Block("server", "restart")
 
 
@@ -38,10 +40,15 @@ def test_a_classic_mistake_is_refuted_for_its_own_reason(night, design, cause):
     assert cause in explain(night, night.verdict(night.wrong[design]).attack).cause
 
 
-def test_the_two_worlds_differ_only_in_the_coin():
-    runs = victory_runs(FAINT, FAINT.solution, None)
-    before, after = (run.world.view(run.states[-1])["Clerk"].fields for run in runs)
-    assert {name for name in before if before[name] != after[name]} == {"paid"}
+def test_the_auditor_is_fooled_only_by_a_faint_on_each_side_of_the_coin():
+    calm, wins = board_run(World(AUDIT.setups[0], AUDIT.solution)), set()
+    for first in tricks(calm):
+        run = first.applied_to(calm)
+        assert not run.failure
+        later = (each for each in tricks(run) if each.at > first.at)
+        wins |= {(first.move.crash, each.move.crash) for each in later if each.applied_to(run).failure}
+    coin = AUDIT.solution[PAY].index(Line("pay"))
+    assert wins == {(coin, coin + 1), (coin + 1, coin)}
 
 
 @pytest.mark.sample(every=5)

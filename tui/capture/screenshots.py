@@ -372,7 +372,10 @@ _OPENING = (
     ("enter", 3.5),
     ("enter s", 1.2),
     ("enter", 3.5),
-    ("i", 4.0),
+    ("i", 2.5),
+    # The proof: one faint just before a coin, and one just after.
+    ("enter enter k 3", 3.0),
+    ("down down down down k 5", 4.5),
     # Both entries go on a draft page, but a faint leaves half a draft, so the clerk tears it up on waking.
     ("enter down space down space a down down down down enter", 2.0),
     ("enter", 4.0),
@@ -383,7 +386,7 @@ _OPENING = (
 
 
 async def _record_opening() -> str:
-    """An animated SVG of two nights of `pay-once`, in which the orders are broken and repaired."""
+    """An animated SVG of three nights of `pay-once`, in which the orders are broken and repaired."""
     pack = campaign.shipped()
     match = LevelSession(pack.level("pay-once"), chapter=chapter_name(pack, "pay-once"))
     screen, frames = PlayScreen(match), []
@@ -399,7 +402,7 @@ async def _record_opening() -> str:
                 screen.animator.advance()
             frames.append((await app.picture(), seconds))
     if match.status == "playing":
-        raise RuntimeError("the keys in _OPENING no longer win the second night of pay-once")
+        raise RuntimeError("the keys in _OPENING no longer win the third night of pay-once")
     return animated_svg(frames)
 
 

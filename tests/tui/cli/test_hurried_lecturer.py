@@ -18,8 +18,8 @@ order = ["pay-once", "first-page"]
 solved = 4
 per_star = 2
 [nights.pay-once]
-first = 2
-last = 2
+first = 3
+last = 3
 """
 HALF_A_DRAFT = ("change a2 2", "change a3 2", "add a4 7", "run")
 """Uses the draft page, but never tears it up."""
