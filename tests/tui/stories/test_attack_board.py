@@ -129,9 +129,9 @@ async def test_capturing_a_captured_letter_keeps_it_captured(tmp_path):
 
 async def test_one_undo_takes_back_all_moves_of_a_key(tmp_path):
     async with player(tmp_path) as you:
-        await attack(you, "watchtowers", 6)
+        await attack(you, "dead-or-slow", 3)
         before = you.match.run.now
-        await you.press("down*4 z")  # Three timeouts follow this hold.
+        await you.press("z")  # A timeout follows this hold.
         after = you.match.run.now
         await you.press("u")
         assert you.match.run.now == before != after
