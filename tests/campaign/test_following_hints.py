@@ -39,10 +39,11 @@ SAMPLE = (
 """One stage of each kind."""
 
 FAILED_RUNS = {
+    **dict.fromkeys([("urn", 3), ("urn", 4)], 2),
     **dict.fromkeys([("the-urn", 3), ("the-urn", 4), ("watchtowers", 5), ("watchtowers", 6)], 1),
     **{("pay-once", night): 1 for night in (1, 2, 3, 4)},
 }
-"""An impossible night needs a defeat, and that try still counts in the next."""
+"""An impossible night needs one defeat or two, and those tries still count in the next."""
 
 SEND = r"Submit|send them|show them|strike\.|end the day|change the leader|Go on to|[Hh]onest"
 PHRASES = {
