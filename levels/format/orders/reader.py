@@ -122,7 +122,11 @@ class _Reader:
         last: Night | None = None
         for at, (table, paths) in enumerate(self._inherited()):
             path = ("night", at)
-            _check_keys(table, file, path)
+            has_enemy = table.faults or (table.rule and table.enemies)
+            if not (table.goal and table.cast and table.goals and has_enemy and table.open):
+                needs = "faults" if file.format > 1 else "rule, enemies"
+                refuse(path, f"this night needs goal, cast, goals, {needs} and open: add them")
+            _check_way_to_win(table, file, path)
             for id_, card in table.cards.items():
                 place = (*path, "cards", id_)
                 before, cards[id_] = cards[known(id_, cards, "card", place)], defined.card(card, place)
@@ -227,12 +231,8 @@ class _Reader:
             yield table.model_copy(update=values), paths
 
 
-def _check_keys(table: NightTable, file: OrdersFile, path: Path) -> None:
-    """With those that it inherits, a night's keys must be complete, and fit together."""
-    has_enemy = table.faults or (table.rule and table.enemies)
-    if not (table.goal and table.cast and table.goals and has_enemy and table.open):
-        needs = "faults" if file.format > 1 else "rule, enemies"
-        refuse(path, f"this night needs goal, cast, goals, {needs} and open: add them")
+def _check_way_to_win(table: NightTable, file: OrdersFile, path: Path) -> None:
+    """The keys that say how a night is won must fit together."""
     if table.attack_wins and not table.attack:
         refuse((*path, "attack_wins"), "add “attack”, which tells the player what to aim for")
     if (table.par is None) != (file.night[0].par is None):
