@@ -222,3 +222,15 @@ def test_the_local_graph_has_every_step_of_random_runs_at_full_size(name, count)
                     checked += 1
                 locals = replaced(locals, process, step.after)
     assert checked > 500
+
+
+@pytest.mark.parametrize(
+    ("limit", "choice", "is_wrong"),
+    [("rank < 60", "", True), ("True", "rank < 60 and ", True), soak("True", "", False)],
+    ids=["gives up", "turns unsafe", "right"],
+)
+def test_a_duel_reaches_the_high_ballots_of_generals_who_wait_to_be_refused(limit, choice, is_wrong):
+    page, text = page_for("road"), text_of("road-wrong-deaf-to-late-refusals")
+    program = read(page, text.replace("rank < 20", limit).replace("road = max(", f"road = {choice}max("))
+    world = World(program.within(page.weathers[1].setups[0]), program.orders)
+    assert (Storm(world, SearchLimits(), 0).duel_attack() is not None) == is_wrong

@@ -7,15 +7,15 @@ before another overtakes it, which is rare if every step is chosen at random.
 from random import Random
 from typing import Final
 
-from engine.standing_orders.search.asynchronous.steps import Act, Event, Steps
+from engine.standing_orders.search.asynchronous.steps import Act, Event, Locals, Steps
 from engine.standing_orders.setup import TIMER
 
 ROUND_TRIPS: Final = 14
 
 
-def exchange(steps: Steps, seed: int) -> tuple[list[Act], bool]:
-    """The acts of one run, and whether it ends at a broken goal."""
-    run = _Run(steps, Random(seed))
+def exchange(steps: Steps, seed: int, start: Locals | None = None) -> tuple[list[Act], bool]:
+    """The acts of one run, and whether it ends at a broken goal. At a later `start`, the road is empty."""
+    run = _Run(steps, Random(seed), start or steps.initial)
     for _ in range(ROUND_TRIPS):
         if not run.is_over():
             run.round_trip()
@@ -23,8 +23,8 @@ def exchange(steps: Steps, seed: int) -> tuple[list[Act], bool]:
 
 
 class _Run:
-    def __init__(self, steps: Steps, rng: Random) -> None:
-        self._steps, self._rng, self._locals = steps, rng, list(steps.initial)
+    def __init__(self, steps: Steps, rng: Random, start: Locals) -> None:
+        self._steps, self._rng, self._locals = steps, rng, list(start)
         self.acts, self.is_broken = list[Act](), False
         self._fresh, self._road = list[int](), 0
         """The letters that have not had their turn, and all that were ever sent."""

@@ -13,8 +13,8 @@ PHASE: Final = 25
 """The number of runs, the most steps in each, and the steps between changes of strategy."""
 OUTAGE: Final = 200
 """In one run of three, a process hears nothing for this many timeouts."""
-DUEL: Final = 500
-"""The steps of a duel."""
+DUEL: Final = 1_500
+"""The steps of a duel. Rivals who raise their ballots only when refused get to about 100."""
 
 
 def long_runs(steps: Steps, runs: int = RUNS, seed: int = 0) -> Iterator[tuple[list[Act], Locals]]:

@@ -40,6 +40,8 @@ from engine.standing_orders.world.trace import Ending, Trace
 from engine.standing_orders.world.transitions import World
 
 LOST_ATTEMPTS: Final = 3
+AFTER_A_DUEL: Final = 60
+"""The short runs that continue each duel."""
 BLACKOUT: Final = 100
 RECOVERY: Final = 1_000
 """The timeouts of each process in a blackout, and those that all get to recover. A back-off needs hundreds."""
@@ -140,11 +142,16 @@ class Storm(AsynchronousSearch):
         return acts if Progress(steps, self._spend, RECOVERY).failure(locals) else None
 
     def duel_attack(self) -> list[Act] | None:
-        """It finds a protocol that stops competing at a high ballot. A slow recovery is no failure here."""
+        """It finds a protocol that gives up or turns unsafe at high ballots. A slow recovery is no failure."""
         for acts, locals in duels(self._free):
             self._spend(len(acts))
             if self.fails(locals, (Outcome.FAILS,)):
                 return acts
+            for seed in range(AFTER_A_DUEL):
+                more, is_broken = exchange(self._free, seed, locals)
+                self._spend(len(more))
+                if is_broken:
+                    return acts + more
         return None
 
     def late_attack(self) -> list[Act] | None:
