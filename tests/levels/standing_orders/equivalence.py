@@ -7,6 +7,7 @@ from itertools import islice
 
 import pytest
 
+from engine.events import Send
 from engine.standing_orders.run.machine import OrdersMachine
 from engine.standing_orders.setup import DAWN, RESTART, TIMER, Block, Orders
 
@@ -65,6 +66,22 @@ def _effects(machine, process, before, event, given):
     return moments[-1]
 
 
+def asynchronous_effects(machine, process, before, event, given):
+    """What matters of `_effects` for safety, if letters can be lost, repeated and reordered.
+
+    A crash for good is no more than losing the rest of the letters.
+    """
+    assert (machine.setup.enemy.asynchronous, machine.setup.enemy.restarts) == (True, False)
+    lines = list(machine.run_block(process, before, event, dict(given)))
+    commands = [each for line in lines for each in line.commands]
+    sends = {each for each in commands if isinstance(each, Send)}
+    return (
+        lines[-1].variables if lines else before,
+        sends,
+        [each for each in commands if each not in sends][-1:],
+    )
+
+
 @lru_cache(256)
 def _circumstances(setup, process, event):
     """Equal for processes, in any setup, that react alike if they have the same variables."""
@@ -81,7 +98,7 @@ class Trial:
     Orders that react to all of it in the same way would have the same runs, and so the same result.
     """
 
-    def __init__(self, blocks, orders, test):
+    def __init__(self, blocks, orders, test, effects=_effects):
         self._orders, run_block, causes = orders, OrdersMachine.run_block, defaultdict(dict)
 
         def recorded(machine, process, state, event, given):
@@ -94,8 +111,8 @@ class Trial:
             patch.setattr(OrdersMachine, "run_block", recorded)
             self.result = test(orders)
         self._causes = {block: list(causes[block].values()) for block in blocks}
-        self._reacts_alike = cache(self._compare)
-        self._own = cache(lambda setup, cause: _effects(_machine(setup, orders), *cause))
+        self._reacts_alike, self._effects = cache(self._compare), effects
+        self._own = cache(lambda setup, cause: effects(_machine(setup, orders), *cause))
 
     def covers(self, orders):
         return all(self._reacts_alike(block, orders[block]) for block in self._causes)
@@ -106,7 +123,7 @@ class Trial:
         changed = self._orders | {block: lines}
 
         def differs(each):
-            return self._own(*each) != _effects(_machine(each[0], changed), *each[1])
+            return self._own(*each) != self._effects(_machine(each[0], changed), *each[1])
 
         return not promote(self._causes[block], differs)
 

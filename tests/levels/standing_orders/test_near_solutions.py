@@ -9,7 +9,13 @@ from functools import partial
 import pytest
 
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.search.asynchronous.card_search import AsynchronousSearch
+from engine.standing_orders.search.asynchronous.card_search import (
+    STEPS_PER_STATE,
+    AsynchronousSearch,
+    LimitError,
+)
+from engine.standing_orders.search.asynchronous.safety import ALL, Safety
+from engine.standing_orders.search.asynchronous.steps import Steps
 from engine.standing_orders.search.random_runs import random_attack
 from engine.standing_orders.search.verdicts import verdict
 from engine.standing_orders.world.goals import JAM
@@ -17,7 +23,7 @@ from engine.standing_orders.world.trace import play
 from engine.standing_orders.world.transitions import World
 from levels.standing_orders.edits import edits
 from levels.standing_orders.tricks import possible_part
-from tests.levels.standing_orders.equivalence import Trial, promote, sliced
+from tests.levels.standing_orders.equivalence import Trial, asynchronous_effects, promote, sliced
 from tests.levels.standing_orders.test_whole_enemy import LEVELS, NIGHTS
 from tests.soak import soak_except
 
@@ -39,10 +45,10 @@ MORE = {
     "flight-computers-4": {"LIES": (0, 399, 500, 601, 32000)},
 }
 """Larger situations, by level or by night. The later nights in flight try fewer false heights, but new ones."""
-TOO_LARGE = ("chain-of-seals",)
-"""Orders that seal worthless letters and pass them on can be right, but a third lie then takes over 5 GB.
+TOO_LARGE = ("chain-of-seals", "three-scribes-5")
+"""Orders that send needless letters can be right, but a third lie or a fifth ballot then takes gigabytes.
 
-In these levels, orders survive if a search of ten times the solution's size and the random runs find no attack.
+Here, orders survive if the random runs find no attack, nor does a search of over twice the solution's size.
 """
 
 
@@ -51,8 +57,10 @@ def more(name):
 
 
 def larger(name, setup):
-    """One more lie and early timeout than the night's search has, and a road with room for what they cause."""
-    setup = replace(setup, constants={**setup.constants, **more(name)}, road=32)
+    """One more lie, early timeout and ballot than the night's search has, and a road with room for them."""
+    first, role = next(iter(setup.cast.items()))
+    bounds = {**setup.bounds, first: setup.bounds[role] + 1} if setup.bounds else {}
+    setup = replace(setup, constants={**setup.constants, **more(name)}, road=32, bounds=bounds)
     if not setup.searched:
         return setup
     enemy = setup.searched.enemy
@@ -70,14 +78,38 @@ def situations(night):
     return [each for each in night.setups if each.enemy.traitors in first.values() or "Radar" in each.cast]
 
 
+def search(setups, orders, limits):
+    """Whether the orders hold (None if undecided), and the states that it took.
+
+    With more ballots, only safety is searched. The random runs check progress.
+    """
+    if not setups[0].bounds:
+        return (found := verdict(setups, orders, limits)).holds, found.states
+    [setup], states = setups, 0
+
+    def spend(steps):
+        nonlocal states
+        if (states := states + steps / STEPS_PER_STATE) > limits.states:
+            raise LimitError
+
+    try:
+        steps = Steps(World(setup, orders), setup.bounds)
+        return not Safety(steps, spend, ALL | {"merging"}).violation(), int(states)
+    except LimitError:
+        return None, int(states)
+
+
+def falls_at_random(world, runs):
+    if world.enemy.asynchronous:
+        return AsynchronousSearch(world, LIMITS, 0).long_attack(4, 100)
+    return random_attack(world, LIMITS, runs, 100)
+
+
 def survives(setups, limits, passing, orders):
     """`passing` has the verdicts that count. Without `limits`, there are only random runs."""
-    if limits and verdict(setups, orders, limits).holds not in passing:
+    if any(falls_at_random(World(each, orders), 1 + RUNS // len(setups)) for each in setups):
         return False
-    worlds = [World(each, orders) for each in setups]
-    if setups[0].enemy.asynchronous:
-        return not any(AsynchronousSearch(world, LIMITS, 0).long_attack(4, 100) for world in worlds)
-    return not any(random_attack(world, LIMITS, 1 + RUNS // len(worlds), 100) for world in worlds)
+    return not limits or search(setups, orders, limits)[0] in passing
 
 
 def breaks(setup, moves, orders):
@@ -100,7 +132,7 @@ class Siege:
         self._passing = (True, None) if name.startswith(TOO_LARGE) else (True,)
         # Otherwise the night's own search tries every run of its fault model, and there is no larger enemy.
         if self._setups[0].searched or self._setups[0].bounds or more(name):
-            usual = verdict(self._setups, night.solution, LIMITS).states
+            _, usual = search(self._setups, night.solution, LIMITS)
             self._quick, self._thorough = SearchLimits(states=10_000 + 2 * usual), LIMITS
 
     def attack(self, orders):
@@ -131,7 +163,8 @@ class Siege:
 
     def _withstands(self, orders, limits):
         test = partial(survives, self._setups, limits, self._passing)
-        if (trial := Trial(self._night.open, orders, test)).result:
+        coarser = {"effects": asynchronous_effects} if self._setups[0].bounds else {}
+        if (trial := Trial(self._night.open, orders, test, **coarser)).result:
             self.survivors.insert(0, trial)
         return trial.result
 
