@@ -29,10 +29,12 @@ def causes(story: Story, crash: Callable[[Scene], str]) -> list[Cause]:
     reversals = list(islice(own_doing, 1))
     miscounts = list(islice(counts.stale_counts(story), 1))
     stale = list(islice(chain(faults.stale_letters(story), miscounts), 1))
-    is_miscount = miscounts and stale == miscounts and story.deeds(miscounts[0].step)
-    if is_miscount or (stale and counts.mixes_attempts(story, stale[0].step.process)):
-        conflicts = []  # A value that only seemed to be chosen may rightly be replaced.
+    if lone := list(islice(counts.lone_answers(story), 1)):
+        stale = stale or lone
+    if lone or (miscounts and stale == miscounts and story.deeds(miscounts[0].step)):
+        conflicts = []  # After a false quorum, the others are right to replace their value.
     facts = [*reversals, *crashes[:1], *stale]
-    if not (reversals or stale or conflicts):
-        facts += decisions.deeds(story)
-    return [*facts, *conflicts, *crashes[1:]][:MAX_CAUSES]
+    deeds = list(decisions.unlike_deeds(story))
+    if not (reversals or stale or conflicts or deeds):
+        deeds += decisions.deeds(story)
+    return [*facts, *conflicts, *deeds, *crashes[1:]][:MAX_CAUSES]

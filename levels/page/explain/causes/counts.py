@@ -1,12 +1,14 @@
 """Finds a count of replies that mixes those of several attempts."""
 
 from collections.abc import Iterator
+from itertools import product
 from typing import Any
 
 from engine.standing_orders.setup import TIMER
 from engine.standing_orders.values import brief
+from levels.page.explain.causes.decisions import contains
 from levels.page.explain.causes.faults import Cause
-from levels.page.explain.story import Scene, Story
+from levels.page.explain.story import Scene, Sent, Story
 
 
 def stale_counts(story: Story) -> Iterator[Cause]:
@@ -18,12 +20,7 @@ def stale_counts(story: Story) -> Iterator[Cause]:
             if _added(story, step, name) and (found := _carried_over(story, step, name)):
                 old, retry = found
                 assert old.letter is not None
-                who, sender = story.names[step.process], story.names[old.letter.envelope.sender]
-                act = (
-                    f"calls {story.deeds(step)[0]}"
-                    if story.deeds(step)
-                    else f"sends {story.words(step.sent[0])}"
-                )
+                who, sender, act = story.names[step.process], _sender(story, old), _act(story, step)
                 yield Cause(
                     step,
                     f"In step {step.number}, {who} {act} with {name} = {brief(value)}, which still counts"
@@ -31,14 +28,46 @@ def stale_counts(story: Story) -> Iterator[Cause]:
                 )
 
 
-def mixes_attempts(story: Story, process: int) -> bool:
-    """Whether it does the last deed on a letter that differs from all of that kind that others sent it."""
-    step = story.steps[-1]
-    if not (step.process == process and step.letter and story.deeds(step)):
-        return False
-    own, read = step.letter.envelope, (each.letter.envelope for each in story.earlier(step) if each.letter)
-    others = [each.letter for each in read if each.letter.kind == own.letter.kind and each.sender != own.sender]
-    return bool(others) and own.letter not in others
+def lone_answers(story: Story) -> Iterator[Cause]:
+    """A process acts on the only answer to a request, while it counts another's answer to a different one."""
+    for step in story.steps:
+        request = _request(step)
+        if not (
+            request and step.letter and story.role(step.process).deeds and (step.sent or story.deeds(step))
+        ):
+            continue
+        others = [
+            (each, each.letter)
+            for each in reversed(story.earlier(step))
+            if each.event == step.event and each.letter and _sender(story, each) != _sender(story, step)
+        ]
+        if any(story.words(request) == story.words(_request(each) or letter) for each, letter in others):
+            continue
+        for (other, letter), (name, value) in product(
+            others, story.variables(step.process, step.after).items()
+        ):
+            if all(contains(value, _sender(story, each)) for each in (step, other)):
+                yield Cause(
+                    step,
+                    f"In step {step.number}, {story.names[step.process]} {_act(story, step)} after only one"
+                    f" answer to {story.words(request)}: {name} also counts {_sender(story, other)}'s"
+                    f" {story.words(letter)} of step {other.number}.",
+                )
+
+
+def _request(step: Scene) -> Sent | None:
+    """The process's own letter that it now reads an answer to."""
+    request = step.letter and step.letter.scene and step.letter.scene.letter
+    return request if request and request.envelope.sender == step.process else None
+
+
+def _sender(story: Story, step: Scene) -> str:
+    assert step.letter is not None
+    return story.names[step.letter.envelope.sender]
+
+
+def _act(story: Story, step: Scene) -> str:
+    return f"calls {story.deeds(step)[0]}" if story.deeds(step) else f"sends {story.words(step.sent[0])}"
 
 
 def _carried_over(story: Story, step: Scene, name: str) -> tuple[Scene, str] | None:

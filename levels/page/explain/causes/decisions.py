@@ -21,6 +21,13 @@ def deeds(story: Story) -> Iterator[Cause]:
             yield Cause(step, _deed(story, step))
 
 
+def unlike_deeds(story: Story) -> Iterator[Cause]:
+    """The two conflicting deeds, if different kinds of event led to them."""
+    steps = [step for step, _ in _rivals(story)]
+    if len({each.event for each in steps}) > 1:
+        yield from (Cause(each, _deed(story, each)) for each in steps)
+
+
 def _deed(story: Story, step: Scene) -> str:
     """Say when a deed was done, and whom the process had not yet heard from."""
     heard, away = {each.process for each in step.past}, story.trace.world.setup.away
@@ -113,15 +120,15 @@ def _choices(story: Story, step: Scene) -> Iterator[Any]:
         )
 
 
-def _contains(value: Any, wanted: Any) -> bool:
+def contains(value: Any, wanted: Any) -> bool:
     if isinstance(value, dict):
-        return any(_contains(each, wanted) for each in value.items())
+        return any(contains(each, wanted) for each in value.items())
     is_nested = isinstance(value, tuple | frozenset)
-    return bool(value == wanted) or (is_nested and any(_contains(each, wanted) for each in items_of(value)))
+    return bool(value == wanted) or (is_nested and any(contains(each, wanted) for each in items_of(value)))
 
 
 def _carries(letter: Sent | None, value: Any) -> bool:
-    return letter is not None and _contains(letter.envelope.letter.values, value)
+    return letter is not None and contains(letter.envelope.letter.values, value)
 
 
 def _shared_numbers(story: Story, one: Any, other: Any) -> Iterator[Cause]:
@@ -161,8 +168,7 @@ def _replacements(story: Story, loser: Scene, old: Any, winner: Scene, new: Any)
             continue
         before, after = (story.variables(step.process, each) for each in (step.before, step.after))
         has_replaced = any(
-            _contains(before[n], old) and _contains(after[n], new) and not _contains(after[n], old)
-            for n in before
+            contains(before[n], old) and contains(after[n], new) and not contains(after[n], old) for n in before
         )
         if has_replaced and any(each in loser.past for each in story.earlier(step)):
             was = join_names(
