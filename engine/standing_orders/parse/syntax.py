@@ -86,6 +86,10 @@ class Code:
         return any(isinstance(each, ast.Name) and each.id == name for each in functions)
 
     @property
+    def makes_text(self) -> bool:
+        return self.calls("str") or any(isinstance(node, ast.JoinedStr) for node in self.nodes)
+
+    @property
     def is_check(self) -> bool:
         """Whether it ends with a yes-or-no question that can stop its block."""
         last = self.body[-1:]

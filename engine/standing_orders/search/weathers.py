@@ -213,7 +213,7 @@ class _Trial:
             if (acts := storm.late_attack()) is not None:
                 return _Attack(weather, 0, acts)
         with storm.fresh_limits():
-            if setups[0].bounds and (acts := storm.duel_attack()) is not None:
+            if setups[0].bounds and (acts := storm.duel_attack() or storm.text_attack()):
                 return _Attack(weather, 0, acts)
         return self._random(weather, LONG_RUNS, seed=1_000) or result
 

@@ -234,3 +234,19 @@ def test_a_duel_reaches_the_high_ballots_of_generals_who_wait_to_be_refused(limi
     program = read(page, text.replace("rank < 20", limit).replace("road = max(", f"road = {choice}max("))
     world = World(program.within(page.weathers[1].setups[0]), program.orders)
     assert (Storm(world, SearchLimits(), 0).duel_attack() is not None) == is_wrong
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize(
+    ("key", "is_wrong"), [("str(n)", True), ('f"{n}"', True), ("(len(str(n)), str(n))", False)]
+)
+@pytest.mark.parametrize("name", ["road-wrong-deaf-to-late-refusals", "road-right-paxos"])
+def test_ballots_that_are_compared_as_text_fail_at_ten(name, key, is_wrong):
+    """One protocol raises its ballot when it is refused, and the other at every timeout."""
+    page, text = page_for("road"), text_of(name).replace(" and rank < 20", "")
+    text = text.replace("= (held_rank, held)", "= (as_text(held_rank), held)").replace(
+        "{(old,", "{(as_text(old),"
+    )
+    program = read(page, text.replace("general, on start", f"def as_text(n): return {key}\ngeneral, on start"))
+    world = World(program.within(page.weathers[1].setups[0]), program.orders)
+    assert (Storm(world, SearchLimits(), 0).text_attack() is not None) == is_wrong

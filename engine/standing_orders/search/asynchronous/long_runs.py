@@ -1,11 +1,12 @@
 """Seeded random runs that go far beyond the bounds of the search. They refute "give up after 40 tries"."""
 
 from collections.abc import Iterator
+from operator import itemgetter
 from random import Random
 from typing import Final
 
 from engine.standing_orders.search.asynchronous.steps import Act, Locals, Steps, replaced
-from engine.standing_orders.setup import TIMER
+from engine.standing_orders.setup import TIMER, Letter
 
 RUNS: Final = 24
 LENGTH: Final = 400
@@ -15,6 +16,8 @@ OUTAGE: Final = 200
 """In one run of three, a process hears nothing for this many timeouts."""
 DUEL: Final = 1_500
 """The steps of a duel. Rivals who raise their ballots only when refused get to about 100."""
+ATTEMPTS: Final = 20
+"""How many attempts of a duel searches start from. Ballots that go up by ten pass 100 in that time."""
 
 
 def long_runs(steps: Steps, runs: int = RUNS, seed: int = 0) -> Iterator[tuple[list[Act], Locals]]:
@@ -45,6 +48,25 @@ def duels(steps: Steps) -> Iterator[tuple[list[Act], Locals]]:
         yield run.acts, run.locals
 
 
+def later_attempts(steps: Steps) -> list[tuple[list[Act], Locals]]:
+    """The moments in a duel at which a timeout has sent a new letter; none if no duel has enough of them.
+
+    It is the duel that has got least far: with the most timers running, and the fewest kinds of letter.
+    """
+    found = []
+    for muted in steps.world.setup.letters:
+        run, sent, moments = _Run(steps), set[Letter](), list[tuple[list[Act], Locals]]()
+        for _ in range(DUEL):
+            sent.update(run.unread())
+            run.take_turn(muted)
+            if not sent.issuperset(run.unread()) and run.acts[-1].event == TIMER:
+                moments.append((list(run.acts), run.locals))
+            if len(moments) == ATTEMPTS:
+                found.append(((-len(run.waiting()), len({each.kind for each in sent})), moments))
+                break
+    return min(found, key=itemgetter(0))[1] if found else []
+
+
 class _Run:
     """It takes no more steps after a violation, and never stops before a start or a restart."""
 
@@ -66,13 +88,16 @@ class _Run:
         if (process := self._steps.urgent(self.locals)) is not None:
             self._take(Act(process, self._steps.locals[self.locals[process]].due))
 
-    def _waiting(self) -> list[int]:
+    def unread(self) -> list[Letter]:
+        return [self._steps.world.envelope(each).letter for each in self._fresh]
+
+    def waiting(self) -> list[int]:
         return [process for process, local in enumerate(self.locals) if self._steps.locals[local].timer]
 
     def time_out(self, rng: Random) -> None:
-        process = rng.choice(self._waiting() or [0])
+        process = rng.choice(self.waiting() or [0])
         for _ in range(OUTAGE):
-            if process in self._waiting():
+            if process in self.waiting():
                 self._take(Act(process, TIMER))
         self._fresh.clear()
 
@@ -83,13 +108,13 @@ class _Run:
         if self._fresh:
             letter = self._fresh.pop(0)
             self._take(Act(steps.receivers[letter], letter))
-        elif waiting := self._waiting():
+        elif waiting := self.waiting():
             self._timed_out = next((each for each in waiting if each > self._timed_out), waiting[0])
             self._take(Act(self._timed_out, TIMER))
 
     def take_a_step(self, rng: Random, muted: list[str], haste: float, may_crash: bool) -> None:
         steps, world = self._steps, self._steps.world
-        if (waiting := self._waiting()) and (rng.random() < haste or not self._fresh):
+        if (waiting := self.waiting()) and (rng.random() < haste or not self._fresh):
             act = Act(rng.choice(waiting), TIMER)
         elif self._fresh or self._old:
             if not self._fresh or (self._old and rng.random() < 0.15):

@@ -17,7 +17,7 @@ from engine.standing_orders.search.asynchronous.failing_runs import (
     shrunk,
     with_fewer_timeouts,
 )
-from engine.standing_orders.search.asynchronous.long_runs import PHASE, duels, long_runs
+from engine.standing_orders.search.asynchronous.long_runs import PHASE, duels, later_attempts, long_runs
 from engine.standing_orders.search.asynchronous.progress import (
     MAX_LETTERS,
     SHOWN_TIMEOUTS,
@@ -168,6 +168,21 @@ class Storm(AsynchronousSearch):
                     return sorted(
                         first + acts, key=lambda act: act.process if act.event == START else len(bounds)
                     )
+        return None
+
+    def text_attack(self) -> list[Act] | None:
+        """If the code turns values into text, safety alone for three attempts from each moment of a duel.
+
+        It finds ballots that are compared as text, so that 9 beats 10.
+        """
+        setup = self._world.setup
+        if not any(code.makes_text for codes in setup.cards.values() for code in codes):
+            return None
+        for first, locals in later_attempts(self._free):
+            steps = Steps(self._world, {**setup.bounds, self._world.machine.names[first[-1].process]: 1})
+            steps.initial = tuple(steps.number(self._free.locals[each]) for each in locals)
+            if (acts := self._search(steps, merges=True, checks_progress=False, probes=False)) is not None:
+                return first + acts
         return None
 
     def exhaustive_attack(self) -> list[Act] | None:
