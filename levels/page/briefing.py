@@ -55,6 +55,8 @@ def _names(page: Page) -> Iterator[tuple[str, str]]:
             (f"{name}({', '.join(each.fields)})", whose + each.means) for name, each in role.deeds.items()
         )
     yield from ((name, brief(page.scored.constants[name])) for name in file.page.constants)
+    if file.page.rounds:
+        yield "round", "1 for the letters sent at the start; an answer arrives one round later"
 
 
 def _weathers(page: Page) -> Iterator[tuple[str, str]]:
@@ -81,7 +83,6 @@ def _language(page: Page) -> Iterator[tuple[str, str]]:
     yield f"{role}, on HELLO(a, b):", "runs when such a letter arrives; invent any name in CAPITALS"
     if file.page.rounds:
         yield f"{role}, on dawn():", f"runs after round {file.page.rounds}, the last"
-        yield "round", "1 for the letters sent at the start; an answer arrives one round later"
     else:
         yield f"{role}, on timer():", "runs once after each start_timer(), unless you cancel_timer()"
     if crashing:

@@ -11,7 +11,7 @@ from engine.oracle.question import SearchLimits
 from engine.standing_orders.search.rounds.forgery import FORGERY_DETAILS, FORGERY_RULE
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
-from levels.page.briefing import proof
+from levels.page.briefing import proof, sections
 from levels.page.certify import summary
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
@@ -153,3 +153,7 @@ def test_three_generals_fail_in_the_finale() -> None:
 def test_the_rule_says_which_lies_are_tried() -> None:
     assert FORGERY_RULE in PAGE.weathers[-1].rule
     assert FORGERY_DETAILS in proof(PAGE)
+
+
+def test_the_round_is_among_the_names():
+    assert "round" in dict(dict(sections(PAGE))["Names you can use"])
