@@ -119,6 +119,11 @@ class DraftEditor:
 
         return done
 
+    def before_edit(self, entry: Entry) -> Entry:
+        """The step before the key press that led to an entry."""
+        assert entry.parent is not None
+        return next((before for before, after in self._blocks if after is entry), entry.parent.step)
+
     def block_undo_move(self, back: bool) -> moves.Move | None:
         """The move that undoes or redoes a whole block edit, or None if the step is not one."""
         tree = self._screen.match.step.position.tree

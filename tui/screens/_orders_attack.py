@@ -25,7 +25,7 @@ from tui.screens.card_menu import CrashMenu, Gap
 from tui.screens.lie_dialog import LieDialog
 from tui.screens.menu import Menu
 from tui.view.panels.lines import wrap
-from tui.view.scenes.orders.attack_words import crash_text, landing_text, letter_text
+from tui.view.scenes.orders.attack_words import crash_after_sending, crash_text, landing_text, letter_text
 from tui.view.scenes.orders.run import OUTCOME
 from tui.widgets.status import StatusLine
 
@@ -108,9 +108,23 @@ class Attacking(OrdersMode):
         return run.journey_ending(step) if run and step is not None and possible else None
 
     @property
+    def _holds(self) -> bool:
+        """Whether `delay` would hold the selected letter, rather than delay it by one step."""
+        return any(each.move.kind == "hold" for each in self._tricks("delay"))
+
+    @property
     def _releases(self) -> list[Trick]:
         """The tricks that make a held letter arrive in the selected step."""
         return [each for each in self._tricks() if each.move.kind == "release" and each.kind == "delay"]
+
+    @property
+    def _sender_crashes(self) -> list[Trick]:
+        """The crashes in the step that sent the selected step's letter."""
+        run, step = self._scene.run, self._step
+        letter = run.journey_ending(step) if run and step is not None and not run.night.typed else None
+        if run is None or letter is None or letter not in run.sent_in(letter.sent):
+            return []
+        return [each for each in self._tricks_in(letter.sent, "crash") if each.move.crash is not None]
 
     def _tricks(self, kind: str = "") -> list[Trick]:
         """The possible tricks in the selected step."""
@@ -136,12 +150,14 @@ class Attacking(OrdersMode):
         keys = {
             id: words.crash if kind == "crash" else kind for id, kind in TRICKS.items() if self._tricks(kind)
         }
-        if any(each.move.kind == "hold" for each in self._tricks("delay")):
+        if self._holds:
             keys["delay"] = "hold back"
         elif self._longer_hold:
             keys["delay"] = "hold longer"
         elif self._round:
             keys.pop("delay", "")  # Within a round it only reorders letters, which is seldom the point.
+        elif "delay" in keys:
+            keys["delay"] = "1 step later"
         if {each.move.kind for each in self._tricks("crash")} == {"kill"}:
             keys["interrupt"] = "stop for good"
         if self._releases:
@@ -173,6 +189,8 @@ class Attacking(OrdersMode):
             self._make(*longer)
         elif kind == "delay" and self._held_step is not None:
             self._screen.say("That letter is already held, and nothing is left to wait for.", "gold")
+        elif kind == "crash" and not tricks and self._sender_crashes:
+            self._offer_sender_crashes()
         elif not tricks:
             self._find(kind)
         elif kind in ("capture", "delay") or (kind == "release" and len(tricks) == 1):
@@ -226,7 +244,18 @@ class Attacking(OrdersMode):
             self._notice = lost and f"No longer possible, so taken back: {lost}."
         self._make(action, *after.moves)
 
-    def _offer_crashes(self, tricks: list[Trick]) -> None:
+    def _offer_sender_crashes(self) -> None:
+        """Go to the step that sent the selected letter, and suggest the moment right after it has left."""
+        run, step, tricks = self._scene.run, self._step, self._sender_crashes
+        assert run is not None
+        assert step is not None
+        letter = run.journey_ending(step)
+        assert letter is not None
+        self._detour = ""
+        self._select(run.places[letter.sent])
+        self._offer_crashes(tricks, crash_after_sending(run, letter, tricks))
+
+    def _offer_crashes(self, tricks: list[Trick], suggested: int | None = None) -> None:
         """A menu of the moments in the selected step, which it shows in the block."""
         run, step = self._scene.run, tricks[0].at
         assert run is not None
@@ -236,14 +265,26 @@ class Attacking(OrdersMode):
         assert reaction is not None
         texts = [crash_text(run, block, each) for each in tricks]
         places = [(int(each.move.crash or 0), f"{night.words.crashes} here") for each in tricks]
+        cursor = suggested or 0
         if waiting := crash_before(trace, step, self._actions):
+            cursor += suggested is not None
             tricks = [waiting, *tricks]
             texts.insert(0, f"While waiting, right after step {waiting.at + 1}")
             places.insert(0, (0, f"{night.words.crashes} before this"))
+        letter = run.journey_ending(step)
+        if letter and letter.envelope.sender != reaction.process and self._sender_crashes:
+            texts.append(f"The sender, {run.name(letter.envelope.sender)}, {night.words.crashes} instead…")
+            places.append((0, ""))
         title = f"{self._detour}Step {step + 1}: when does {run.name(reaction.process)} {night.words.crash}?"
         gap = Gap(night.headings[block], [night.text(each) for each in trace.world.orders[block]], 0, False)
-        menu = CrashMenu(title, gap, texts, places)
-        self._screen.app.push_screen(menu, lambda at: None if at is None else self._play(tricks[at]))
+
+        def choose(at: int | None) -> None:
+            if at == len(tricks):
+                self._offer_sender_crashes()
+            elif at is not None:
+                self._play(tricks[at])
+
+        self._screen.app.push_screen(CrashMenu(title, gap, texts, places, cursor), choose)
 
     def _offer(self, tricks: Sequence[Trick], kind: str) -> None:
         """A menu of tricks that are not lies."""
@@ -304,12 +345,15 @@ class Attacking(OrdersMode):
         if target is None:
             again = f"That is as late as {key} can make it." * (letter.ended == self._step)
         elif target is not letter:
-            again = f"Another {key} delays {letter_text(run, target)}."
+            name, holds = letter_text(run, target), self._holds or self._longer_hold
+            again = (
+                f"Another {key} holds back {name}." if holds else f"Another {key} delays {name} by one step."
+            )
         elif self._longer_hold:
             again = f"Another {key} holds it longer."
         elif self._held_step is not None:
             again = "It cannot wait any longer."
-        elif self._tricks("delay")[0].move.kind == "hold":
+        elif self._holds:
             again = f"Another {key} holds it back."
         else:
             again = f"Another {key} delays it by one more step."

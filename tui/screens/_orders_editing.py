@@ -12,6 +12,7 @@ from levels.tasks.orders import Action
 from tui.input.keymap import BY_ID
 from tui.screens._orders_mode import OrdersMode
 from tui.screens.card_menu import CardMenu, Gap, card_text
+from tui.view.panels.lines import Place
 from tui.view.scenes.orders.listing import place_of
 
 EDITS: Final = {
@@ -36,6 +37,8 @@ _NO_EDIT: Final = {
 class Editing(OrdersMode):
     _just_skipped = False
     _just_closed = False
+    _left_at: tuple[int, Place] | None = None
+    """The stage, and the line that the cursor was on when the player last left the orders for a run."""
 
     def note_command(self, id: str) -> None:
         """Called before every command of the screen, since one press too many must do no harm."""
@@ -86,7 +89,25 @@ class Editing(OrdersMode):
         if self._line is None and not self._task.is_exhausted(self._scene.now):
             self._switch_view()
         else:
+            self._note_line()
             self._make(None)
+
+    def _note_line(self) -> None:
+        """A player who has neither edited nor moved yet has no line to come back to."""
+        scene, stage, cursor = self._scene, self._screen.match.stage, self._view.stage.cursor
+        edited = scene.now.orders != self._task.initial().orders
+        if self._line and cursor:
+            self._left_at = (stage, cursor) if edited or cursor != scene.first_line else None
+
+    def _switch_view(self) -> None:
+        """Show the run, or go back to the line that the player left."""
+        scene = self._scene
+        self._view.close()
+        self._note_line()
+        stage, line = self._left_at or (None, scene.first_line)
+        if stage != self._screen.match.stage or line not in scene.choices():
+            line = scene.first_line
+        self._select(scene.run.places[-1] if scene.run and self._line else line)
 
     def run(self, id: str) -> None:
         if id == "cycle" and self._line is None:

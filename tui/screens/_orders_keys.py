@@ -1,6 +1,7 @@
 """The keys and the footer of standing orders. Editing and attacking each have a module of their own."""
 
 from functools import partial
+from itertools import pairwise
 from typing import TYPE_CHECKING, Final
 
 from textual.content import Content
@@ -8,6 +9,7 @@ from textual.content import Content
 from engine.grammar import upper
 from engine.standing_orders.world.trace import Trace
 from levels.io.errors import LevelErrors
+from levels.session import moves
 from levels.session.dares import dare, may_dare
 from levels.session.fooled import FriendMessage
 from levels.session.move_rules import Refused
@@ -147,17 +149,31 @@ class OrdersKeys(OrdersMode):
 
     def _hand_over(self) -> None:
         """Give up the attack. One that the player is only invited to has to begin first."""
+        done = self._screen._drafting.as_one_edit(partial(self._follow, None))
 
         def give_up() -> None:
             if self._attacking:
-                self._make(None)
+                self._send(None, done)
             else:
-                self._follow(None)
+                done()
 
         if self._attacking:
             give_up()
         else:
             self._send(None, give_up)
+
+    def undo_past_runs(self) -> moves.Move | None:
+        """A run changes no line, so undo takes back the edit before it. None if there is no such edit."""
+        node, now = self._screen.match.step.position.node, self._scene.now
+        if now.phase != "writing":
+            return None
+        for entry, before in pairwise(each for each in node.back() if each.step is each):
+            attacked = before.run.now.phase != "writing"
+            if attacked or before.run.now.orders != now.orders:
+                # After an attack, only a repeat of the run on the board is skipped.
+                skips = entry is not node and (not attacked or entry.run.now == now)
+                return moves.Goto(self._screen._drafting.before_edit(entry).number) if skips else None
+        return None
 
     def click(self, tool: int) -> None:
         self._screen.action_command(TOOLS[tool])

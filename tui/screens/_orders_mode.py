@@ -51,11 +51,6 @@ class OrdersMode:
         label = "skip" if self._attacking else "skip the attack"  # An attack needs the room for its own keys.
         return {} if self._scene.night.attack_wins else {"hand-over": label}
 
-    def _switch_view(self) -> None:
-        scene = self._scene
-        self._view.close()
-        self._select(scene.run.places[-1] if scene.run and self._line else scene.first_line)
-
     def _make(self, action: Action, *rest: Action) -> None:
         """Make the moves of one key press, which one undo takes back."""
         then: Callable[[], None] = partial(self._follow, (action, *rest)[-1])

@@ -25,6 +25,8 @@ _NEXT_PAGE: Final = "tab"
 """Like the other keys of a dialog, it cannot be remapped."""
 _FRAME: Final = 2
 """The rows of the frame, and its columns on each side."""
+_HEADER: Final = 1
+"""The row with the goal, which stays in view."""
 
 
 @dataclass
@@ -43,7 +45,7 @@ def card_text(card: Card) -> str:
 
 
 class BlockMenu(Dialog[int | None]):
-    """The block is on the left, with the selected option in its `gap`. Each option has a key of its own.
+    """The block is on the left, with a mark in its `gap`. Each option has a key of its own.
 
     The last `uncovered` rows of the screen stay in view. Options that do not fit go on further pages.
     """
@@ -93,7 +95,7 @@ class BlockMenu(Dialog[int | None]):
 
     @property
     def _most_rows(self) -> int:
-        return max(4, self.game.size.height - self._uncovered - _FRAME)
+        return max(4, self.game.size.height - self._uncovered - _FRAME - _HEADER)
 
     @property
     def _widths(self) -> tuple[int, int]:
@@ -212,12 +214,10 @@ class CardMenu(BlockMenu):
 
     def _in_gap(self, option: int, width: int) -> list[InkLine]:
         head = ((f"+{self.gap.at + 1:>2} ", "gold bold"),)
-        rows = self._hanging(head, self.options[option], "gold", width)
+        text = "your new line"  # The card's own text would look like a line that is already there.
         if len(self._shifts) > 1:
-            rows += self._hanging(
-                (("    ", "plain"),), "({} or {} moves it)".format(*self._shifts), "muted", width
-            )
-        return rows
+            text += "; {} or {} moves it".format(*self._shifts)
+        return self._hanging(head, f"({text})", "gold", width)
 
     def on_key(self, event: events.Key) -> None:
         if event.character in self._shifts:
@@ -231,17 +231,20 @@ class CardMenu(BlockMenu):
 
 
 class CrashMenu(BlockMenu):
-    """Each option has its place in the block: the number of lines that are above it, and a label."""
+    """Each option has its place in the block: the number of lines that are above it, and a label, if any."""
 
     GAP_IS_LINE = False
 
-    def __init__(self, title: str, gap: Gap, options: Sequence[str], places: Sequence[tuple[int, str]]) -> None:
+    def __init__(
+        self, title: str, gap: Gap, options: Sequence[str], places: Sequence[tuple[int, str]], cursor: int = 0
+    ) -> None:
         super().__init__(title, gap, options, "do it", uncovered=1)
-        self._places, gap.at = places, places[0][0]
+        self._places, self.cursor, gap.at = places, cursor, places[cursor][0]
 
     def _in_gap(self, option: int, width: int) -> list[InkLine]:
         head = ((f"  {self.game.glyphs.cross} ", "lie bold"),)
-        return self._hanging(head, self._places[option][1], "lie bold", width)
+        label = self._places[option][1]
+        return self._hanging(head, label, "lie bold", width) if label else []
 
     def _select(self, option: int) -> None:
         self.gap.at = self._places[option][0]

@@ -306,6 +306,8 @@ class PlayScreen(BoardScreen):
 
     def _travel(self, move: moves.Move, kind: MoveKind) -> None:
         block = None if self.match.refusal(kind) else self._drafting.block_undo_move(back=kind == "undo")
+        if self._orders and kind == "undo" and not self.match.refusal(kind):
+            block = block or self._orders.undo_past_runs()
         if block is None:
             super()._travel(move, kind)
         else:

@@ -139,6 +139,31 @@ async def test_one_undo_takes_back_all_moves_of_a_key(tmp_path):
         assert you.match.run.now == after
 
 
+async def test_undo_skips_a_run_and_the_cursor_comes_back_to_its_line(tmp_path):
+    async with player(tmp_path) as you:
+        await you.app.push_screen(PlayScreen(opened("the-urn", 2)))
+        await you.press("l enter")
+        before = you.match.run.now.orders
+        await you.press("w")  # The line leaves its block, which takes two moves.
+        line = you.panel.cursor
+        await you.press("enter enter")
+        assert you.panel.cursor == line != you.screen.board.scene.first_line
+        await you.press("u")
+        assert you.match.run.now.orders == before
+        await you.press("u")
+        assert you.match.run.now.phase == "invited"
+
+
+@pytest.mark.soak
+async def test_the_crash_menu_leads_to_the_sender_and_names_who_gets_a_letter(tmp_path):
+    async with player(tmp_path) as you:
+        await attack(you, "watchtowers", 3)
+        await you.press("k")
+        assert you.screen.options[-1] == "The sender, Anna, falls instead…"
+        await you.press("end enter")
+        assert you.screen.options[you.screen.cursor] == "In line 1, after writing to Bruno"
+
+
 async def test_the_attack_can_be_left_to_the_enemy_and_a_opens_the_cards_from_its_run(tmp_path):
     async with player(tmp_path, start="granary") as you:
         assert you.footer["l"] == "skip the attack"

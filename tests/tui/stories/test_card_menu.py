@@ -11,7 +11,7 @@ async def test_one_key_adds_a_card_and_w_puts_it_above_the_selected_line(tmp_pat
     async with player(tmp_path, start="paymaster") as you:
         await you.press("a w")
         shown = you.shown()
-        assert shown.index("+ 1 Send PAY") < shown.rindex("2 Send PAY")
+        assert shown.index("+ 1 (your new line") < shown.rindex("2 Send PAY")
         assert "Answer DONE" not in you.screen.options
         await you.press("2")
         night, orders = you.screen.board.scene.night, you.match.run.now.orders
@@ -21,7 +21,8 @@ async def test_one_key_adds_a_card_and_w_puts_it_above_the_selected_line(tmp_pat
         gap = Gap("A long block", [f"Line {n}" for n in range(1, 16)], 15, True)
         you.app.push_screen(CardMenu("Cards", gap, [f"Card {n}" for n in range(1, 21)], 6), chosen.append)
         await you.settled()
-        assert all(map(you.says, ("5 more: press tab", "A long block", "Line 15", "+16 Card 1")))
+        assert all(map(you.says, ("6 more: press tab", "A long block", "Line 15", "+16 (your new")))
+        assert you.screen.query_one(".dialog").region.y == 1, "the goal stays in view"
         await you.press("tab")
         assert you.says("g Card 16")
         await you.press("g")

@@ -79,7 +79,7 @@ async def test_a_failure_shows_consequence_letter_line_and_cause_at_once(tmp_pat
             assert part in text(you)
         assert any("››" in line and "pays #1" in line for line in you.shown().splitlines())
         await you.press("enter")
-        assert "›!1 Pay the rider a coin" in you.shown()
+        assert " !1 Pay the rider a coin" in you.shown(), "the cursor stays on the line that was added last"
 
 
 @pytest.mark.soak

@@ -182,7 +182,7 @@ def _story(task: StandingOrders, now: OrdersState, run: Run | None) -> str:
             return explain(night, run.trace).cause or f"{night.attack} So far, the run ends well."
         return KeyText(f"{night.attack} {{pointing}}Select a step of this run, and interfere.")
     if run and run.explanation and now.phase == "writing":
-        last = f"Last run: {run.explanation.cause or run.explanation.consequence}"
+        last = f"Earlier run: {run.explanation.cause or run.explanation.consequence}"
         return _with_ending(f"Your attack works! {_cause(run)}" if now.news == "broken" else last, task, now)
     if task.shortening:
         lines = count(night.length(task.inherited), "line")

@@ -1,9 +1,11 @@
 """Short texts for the attacker: the moments of a crash, and where a delayed letter lands."""
 
-from engine.grammar import upper
+from collections.abc import Sequence
+
+from engine.events import Send
+from engine.grammar import join_names, upper
 from engine.standing_orders.setup import Block
 from engine.standing_orders.world.state import Cut
-from levels.phrases import count
 from levels.standing_orders.journeys import Journey
 from levels.standing_orders.tricks import Trick
 from tui.view.scenes.orders.run import Run
@@ -11,12 +13,29 @@ from tui.view.scenes.orders.run import Run
 
 def crash_text(run: Run, block: Block, trick: Trick) -> str:
     """When a crash comes within the block of its step."""
-    crash, lines = trick.move.crash, run.trace.world.orders[block]
+    trace, crash, lines = run.trace, trick.move.crash, run.trace.world.orders[block]
     if isinstance(crash, Cut):
-        return f"In line {int(crash)}, after {count(crash.letters, 'letter')}"
+        reaction = trace.world.reaction(trace.states[trick.at], trick.move)
+        assert reaction is not None
+        sent = (each for each in reaction.until(crash).lines[-1].commands if isinstance(each, Send))
+        names = join_names(list(dict.fromkeys(run.name(each.receiver) for each in sent)))
+        return f"In line {int(crash)}, after writing to {names}"
     if crash:
         return f"After “{run.night.text(lines[crash - 1])}”"
     return "On opening the letter, which is lost" if run.journey_ending(trick.at) else "Before line 1"
+
+
+def crash_after_sending(run: Run, letter: Journey, crashes: Sequence[Trick]) -> int:
+    """Of the crashes in the step that sends a letter, the index of the first that lets it leave, or else 0."""
+    trace, wanted = run.trace, run.sent_in(letter.sent).index(letter) + 1
+
+    def sent(trick: Trick) -> int:
+        reaction = trace.world.reaction(trace.states[trick.at], trick.move)
+        lines = reaction.until(trick.move.crash).lines if reaction else ()
+        return sum(isinstance(each, Send) for line in lines for each in line.commands)
+
+    enough = [at for at, each in enumerate(crashes) if sent(each) >= wanted]
+    return min(enough, key=lambda at: sent(crashes[at]), default=0)
 
 
 def letter_text(run: Run, letter: Journey) -> str:
@@ -32,4 +51,7 @@ def landing_text(run: Run, letter: Journey) -> str:
     if letter.ended is None or letter.captured:
         return f"{name} no longer arrives."
     last = " last," * (letter.ended == len(run.trace.moves) - 1)
+    held, state = letter.held is not None, run.trace.states[letter.ended]
+    if held and not state.road and not run.trace.world.enemy.asynchronous:
+        return f"{name} now arrives in step {letter.ended + 1}, once the road is empty."
     return f"{name} now arrives{last} in step {letter.ended + 1}."

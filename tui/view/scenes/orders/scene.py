@@ -208,7 +208,8 @@ class OrdersScene(Scene):
             overview = replace(self._chart(self.run), lanes=lanes, key="{last-run}" * bool(room.cursor))
             last_run = overview.draw(replace(room, height=spare, cursor=None))
             if len(last_run.lines) <= spare:
-                rule(sketch, y, "The last run", "muted")
+                whose = "these" if self.run.trace.world.orders == self.now.orders else "earlier"
+                rule(sketch, y, f"A run of {whose} orders", "muted")
                 paste(sketch, last_run, 0, y + 1)
         return sketch.drawing()
 
@@ -316,6 +317,9 @@ class OrdersScene(Scene):
         if heights[shown] > room.height and not self._shows_win(run, index):
             return listing.excerpt(shown, room)
         kept, spare = {shown}, room.height - heights[shown]
+        is_strip = room.width <= _MIN_LISTING_WIDTH and run.trace.world.machine.processes >= _CROWD
+        if is_strip and progress and not self._shows_win(run, index):
+            spare = 0  # Other blocks would bury this one in wrapped lines.
         for block in sorted(everything, key=lambda e: (e not in self.night.open, e.role != shown.role)):
             if block not in kept and heights[block] <= spare:
                 kept, spare = kept | {block}, spare - heights[block]
