@@ -27,6 +27,9 @@ HORSE, BRIDGE, REPLY, PIANO, HAT, BUCKET = nights_in(source_of(FILE.read_bytes()
         (HORSE, "wait for the first", "A3 arrived before A2"),
         (HORSE, "if instead of while", "still lying in the tray"),
         (REPLY, "in reply to", "read A2, A1, but his answer cites only A1"),
+        (REPLY, "the two newest", "but his answer cites only"),
+        (PIANO, "send them in order", "had not been told"),
+        (BUCKET, "let only the fire through", "A piano is not a fire"),
         (REPLY, "a single number", "before D1"),
         (REPLY, "the whole history", "A1, A2, D1"),
         (REPLY, "nobody waits for citations", "read B1 anyway"),
@@ -140,7 +143,6 @@ def test_letters_that_arrive_in_order_are_not_said_to_overtake():
     assert "arrived before" not in cause_of(HORSE, reader_MSG=reader)
 
 
-def test_the_last_win_also_shows_a_loss_that_leaves_no_gap():
-    _, run = victory_runs(BUCKET, BUCKET.solution, None)
-    assert run.world.view(run.states[-1])["Bruno"].fields["log"] == ("Nice hat",)
-    assert [move.kind for move in run.moves].count("capture") == 1
+def test_the_last_win_shows_the_house_saved():
+    [run] = victory_runs(BUCKET, BUCKET.solution, None)
+    assert "FIRE!" in run.world.view(run.states[-1])["Bruno"].fields["log"]
