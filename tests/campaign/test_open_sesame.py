@@ -53,11 +53,11 @@ def test_the_word_may_be_forgotten_after_the_gate_has_opened():
     assert NAP.verdict(NAP.solution | {Block("keeper", "YES"): lines}).holds
 
 
-@pytest.mark.parametrize(("night", "openings"), [(NAP, [1, 0]), (BACK_GATE, [0])], ids=["nap", "back gate"])
-def test_a_win_says_what_became_of_the_cart(night, openings):
-    for run, opened in zip(victory_runs(night, night.solution, None), openings, strict=True):
-        assert run.world.view(run.states[-1])["Janus"].fields["opened"] == opened
-        assert ("The cart is in." if opened else "The limit of your orders") in diagnose(night, run).consequence
+@pytest.mark.parametrize("night", [NAP, BACK_GATE], ids=["nap", "back gate"])
+def test_a_win_shows_the_cart_getting_in(night):
+    [run] = victory_runs(night, night.solution, None)
+    assert run.world.view(run.states[-1])["Janus"].fields["opened"] == 1
+    assert "The fish is in." in diagnose(night, run).consequence
 
 
 def copyist(night):
