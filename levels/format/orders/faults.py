@@ -20,7 +20,8 @@ _MAX_LISTED = 8
 def rule_of(faults: FaultsTable, setups: Sequence[Setup], words: Words) -> str:
     """A short sentence for each kind of fault. `details_of` says what they mean, and what cannot happen."""
     setup = setups[0]
-    parts = (*_traitors(faults, setup, words), *_letters(faults, setup, words), *_crashes(setup, words))
+    parts = [*_traitors(faults, setup, words), *_letters(faults, setup, words)]
+    parts += *_late_starts(faults, words), *_crashes(setup, words)
     return " ".join(f"{upper(each)}." for each in parts) or "Every letter arrives on time."
 
 
@@ -61,6 +62,15 @@ def _some_letters(most: int | str, scope: Sequence[str], fate: str, setup: Setup
     groups += (f"{letters} other than {each[1]}" for each in items if each[0] == "not")
     fate = "held until the road is empty" if fate == "late" and most != "any" else fate
     return f"{amount}{join_names(groups) or letters} may be {fate}"
+
+
+def _late_starts(faults: FaultsTable, words: Words) -> Iterator[str]:
+    """A latecomer who waits for earlier letters limits the enemy. One who may start at any moment does not."""
+    alone = [name for name in faults.latecomers if name in faults.alone or not faults.late]
+    if alone:
+        yield f"no letter is under way when {_names(alone, words, 'or')} starts"
+    if faults.late != "any" and (others := [name for name in faults.latecomers if name not in alone]):
+        yield f"only held letters are under way when {_names(others, words, 'or')} starts"
 
 
 def _crashes(setup: Setup, words: Words) -> Iterator[str]:
@@ -111,17 +121,16 @@ def bounds_text(night: Night, orders: Orders | None = None) -> str:
     setup = night.setups[0]
     if setup.bounds:
         each = (
-            f"each {role} sends up to {quantity(n, 'different letter')} of a kind"
+            f"each {role} sends up to {quantity(n, 'version')} of each letter"
             for role, n in setup.bounds.items()
         )
         return f"in which {join_names(list(each))}"
     searched = next((each.searched.enemy for each in night.setups if each.searched), setup.enemy)
     endless = any(each.enemy.lies == ANY and each.enemy.duplicates for each in night.setups)
-    limits = [f"with up to {quantity(searched.lies, 'lie')}"] * endless
+    limits = [quantity(searched.lies, "lie")] * endless
     if setup.enemy.delays == ANY and _has_timer(night) and (orders is None or _starts_timer(night, orders)):
-        times = "once" if searched.delays == 1 else f"{searched.delays} times"
-        limits.append(f"in which any {night.words.timer} may run out early, {times} in all")
-    return " ".join(limits)
+        limits.append(quantity(searched.delays, "early timeout"))
+    return f"with up to {join_names(limits)}" if limits else ""
 
 
 def _has_timer(night: Night) -> bool:

@@ -164,12 +164,13 @@ class _Reader:
             setups = Situations(
                 calm, table, paths, defined.people, defined.constants, self._reads(cards)
             ).setups()
+            rule = rule_of(table.faults, setups, file.words) if table.faults else table.rule or ""
             night = Night(
                 number=at + 1,
                 title=table.title,
                 story=table.story,
                 goal=table.goal,
-                rule=rule_of(table.faults, setups, file.words) if table.faults else table.rule or "",
+                rule=" ".join([rule, *(case.rule for case in table.cases or () if case.rule)]),
                 lesson=table.lesson,
                 lessons=tuple(self._lessons(table, tonight, (*path, "lessons"))),
                 attack=table.attack,

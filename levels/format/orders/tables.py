@@ -293,6 +293,9 @@ class CaseTable(Table):
     cast: Cast | None = Field(None, description="Replaces the night's cast.")
     constants: Assignments = Field(default_factory=dict, description="Replace the night's constants.")
     loyal: bool = Field(False, description="Whether there are no traitors in this case.")
+    rule: Sentence | None = Field(
+        None, description="Added to the rule, if `faults` does not describe this case."
+    )
 
 
 class LessonTable(Table):
@@ -468,13 +471,14 @@ class OrdersFile(Head):
         """What affects play, for the play digest: no texts, pictures, diagnoses or solutions."""
         card = {"role": True, "code": True, "only": True, "settings": True}
         night = dict.fromkeys(NightTable.model_fields.keys() - _NOT_PLAYED, True)
+        case = CaseTable.model_fields.keys() - _NOT_PLAYED
         include: Any = {
             "letters": True,
             "to_self": True,
             "roles": {"__all__": {"memory", "kept", "lies", "ignores"}},
             "cards": {"__all__": card},
             "goals": {"__all__": {"never", "at_the_end", "each"}},
-            "night": {"__all__": {**night, "cards": {"__all__": card}}},
+            "night": {"__all__": {**night, "cards": {"__all__": card}, "cases": {"__all__": case}}},
         }
         played = self.model_dump(mode="json", include=include, exclude_defaults=True)
         played |= {"format": self.format} if self.format > 1 else {}

@@ -102,8 +102,8 @@ SAMPLES = (
     "treaty",
     PUZZLE,
 )
-WITH_TABLE = "two-traitors"
-"""It is too slow to win for one of the `SAMPLES`."""
+SLOW_SAMPLES = ("two-traitors", "flight-computers")
+"""They are too slow to win for `SAMPLES`."""
 
 
 @cache
@@ -119,14 +119,14 @@ def test_every_string_field_is_classified():
 @pytest.mark.soak
 @pytest.mark.parametrize("field", sorted(WORDING))
 def test_rewording_one_field_keeps_the_mark(field):
-    id = next(id for id in (*SAMPLES, OLD_URN, WITH_TABLE) if field in fields_in(id))
+    id = next(id for id in (*SAMPLES, OLD_URN, *SLOW_SAMPLES) if field in fields_in(id))
     level = reworded(sample(id), field)
     assert level.digest != sample(id).digest
     assert mark(win(id), level) == ("ok", True, 3)
 
 
 def test_the_samples_have_every_kind_of_wording():
-    assert WORDING - set().union(*map(fields_in, (*SAMPLES, OLD_URN, WITH_TABLE))) == set()
+    assert WORDING - set().union(*map(fields_in, (*SAMPLES, OLD_URN, *SLOW_SAMPLES))) == set()
 
 
 @pytest.mark.sample(every=3)

@@ -46,6 +46,7 @@ WORDING = fields(
     OutcomeTable="legend",
     OutcomeRowTable="label mark says",
     Words="enemy timer time crash crashes names terms",
+    CaseTable="rule",
     LessonTable="says",
     NightTable="title story lesson goal rule attack removed wrong",
     PageTable="goal task",

@@ -67,6 +67,24 @@ def test_the_rule_is_made_from_the_faults(faults, rule):
     assert night_with(faults).rule == rule
 
 
+@pytest.mark.parametrize(
+    ("name", "restriction"),
+    [
+        ("three-scribes-2", "No letter is under way when Bruno starts."),
+        ("three-scribes-3", "No letter is under way when Bruno or Carla starts."),
+        ("three-scribes-4", "No letter is under way when Carla starts."),
+        ("scribes-8", "Only held letters are under way when Bruno starts."),
+        ("granary-key-1", ""),
+    ],
+)
+def test_the_rule_says_who_starts_only_after_earlier_letters(name, restriction):
+    assert "".join(re.findall(r"[A-Z][^.]* starts\.", NIGHTS[name].rule)) == restriction
+
+
+def test_the_rule_includes_that_of_a_case():
+    assert all("Baro is stuck" in NIGHTS[f"flight-computers-{number}"].rule for number in (2, 3, 4))
+
+
 @pytest.mark.soak
 def test_fault_models_that_differ_are_described_differently():
     models = [
@@ -135,15 +153,13 @@ def test_every_input_and_every_traitor_is_tried():
 
 def test_a_win_without_a_timer_says_nothing_about_timers():
     fence, no_lock = nights_of(shipped().level("granary-key"))[3:5]
-    assert "hourglass" in runs_text(fence, fence.solution)
+    assert "early timeouts" in runs_text(fence, fence.solution)
     assert runs_text(no_lock, no_lock.solution) == "every run under this rule"
 
 
 def test_a_win_within_bounds_states_them():
     assert runs_text(NIGHTS["urn-2"]) == "every run with up to 4 lies"
-    assert (
-        runs_text(NIGHTS["granary-5"]) == "every run in which any hourglass may run out early, 8 times in all"
-    )
+    assert runs_text(NIGHTS["granary-5"]) == "every run with up to 8 early timeouts"
     assert "The search covers every run with up to 4 lies, and 16 longer random runs." in details_of(
         NIGHTS["urn-2"]
     )

@@ -125,10 +125,10 @@ def test_an_attack_that_has_not_worked_yet_gets_a_comment(stage, trick, comment)
 def test_a_failure_says_when_the_new_power_was_not_needed():
     session = at_stage("paymaster", 4)
     make(session, "run", "run")
-    assert "last night" not in board_of(session).scene.cause
+    assert "new trick" not in board_of(session).scene.cause
     make(session, "change server.PAY 1 compare:0", "add server.PAY 1 listed:0", "add server.PAY 3 write:0")
     make(session, "delete client.DONE 1 stale:2", "run")
-    assert board_of(session).scene.cause.endswith("The city needed only last night's tricks.")
+    assert board_of(session).scene.cause.endswith("The city did not even need a new trick.")
 
 
 @pytest.mark.soak

@@ -137,7 +137,7 @@ def _cause(run: Run) -> str:
         # A traitor's silence is a move too, although it uses no power.
         note = f"{enemy} did not have to do anything." * (not any(each.enemy.traitors for each in night.setups))
     elif any(could_make(each.enemy, run.trace) for each in night.earlier if _differs_in_powers(each, setup)):
-        note = f"{enemy} needed only last night's tricks."
+        note = f"{enemy} did not even need a new trick."
     return f"{run.explanation.cause or run.explanation.consequence} {note}".strip()
 
 

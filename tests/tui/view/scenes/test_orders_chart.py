@@ -258,4 +258,4 @@ def test_a_win_shows_its_point_above_a_long_lesson(level, number, evidence):
 def test_a_long_result_with_many_processes_takes_the_whole_width():
     run = failure("three-scribes", 3, "lowest rank")
     assert max(lanes_of(run, drawn(run, SIZES[0]))) > 70
-    assert "When a REPORT arrives" in text_of(drawn(run, SIZES[0], run.places[run.explanation.step]))
+    assert "On a REPORT" in text_of(drawn(run, SIZES[0], run.places[run.explanation.step]))
