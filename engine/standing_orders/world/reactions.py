@@ -35,7 +35,7 @@ class Reactions:
         self.machine = machine = (TypedMachine if setup.typed else machine_of)(setup, orders)
         self._variables: Numbering[Variables] = whole._variables if whole else Numbering()
         self._letters: Letters = whole._letters if whole else Numbering()
-        self._timeline = setup.clock and Timeline(setup.clock, machine, self._letters)
+        self._timeline = Timeline(setup.clock, machine, self._letters) if setup.clock else None
         self.met: set[tuple[int, int]] = set()
         """Each process with each of the variables that it has had so far."""
         self.stopped_ignoring = False
