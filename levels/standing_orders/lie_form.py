@@ -22,13 +22,12 @@ _RESEND: Final = "Resend"
 
 
 class Part(NamedTuple):
-    """One row of the form. `texts` has a text for each of the `values`, and `note` explains the chosen one."""
+    """One row of the form. `texts` has a text for each of the `values`."""
 
     key: str
     values: tuple[Any, ...]
     texts: tuple[str, ...]
     chosen: int
-    note: str = ""
 
     @property
     def label(self) -> str:
@@ -109,7 +108,7 @@ class LieForm:
             left = [each for each in left if self.lies[each][key] == value]
             if key in self._open and (not copy or key in (_FROM, _TO)):
                 texts = tuple(self._text(key, each) for each in values)
-                parts.append(Part(key, tuple(values), texts, values.index(value), self._note(key, value)))
+                parts.append(Part(key, tuple(values), texts, values.index(value)))
         return left[0], parts
 
     def text(self, lie: Trick) -> str:
@@ -151,11 +150,5 @@ class LieForm:
         if self._night.typed:
             return brief(value)
         if key == SEALS and isinstance(value, tuple):
-            return "".join(text_of(each)[:1] for each in value) or "none"
+            return "+".join(self._night.name(text_of(each)) for each in value) or "none"
         return text_of(value) or "nothing"
-
-    def _note(self, key: str, value: Any) -> str:
-        """The names behind the initials of a chain of seals."""
-        if key != SEALS or not isinstance(value, tuple):
-            return ""
-        return ", then ".join(self._night.name(text_of(each)) for each in value)

@@ -92,7 +92,7 @@ class LieDialog(Dialog[Trick | None]):
         line = Content.styled(label, "$gold bold" if here else "$muted")
         room = width - len(label) - 2
         texts = [fit(spell(each, glyphs), room - 2, glyphs) for each in part.texts]
-        note = part.note
+        note = ""
         if here and self._typed:
             is_exact = int(self._typed) == part.values[part.chosen]
             note = f"{'typed' if is_exact else 'the nearest to'} {self._typed}"
@@ -106,7 +106,7 @@ class LieDialog(Dialog[Trick | None]):
             else:
                 line += Content.styled(f" {texts[at]} ", "$muted")
         line += Content.styled(spell("›" if shown.stop < len(texts) else "", glyphs), "$muted")
-        if len(line) + len(note) + 3 <= width:
+        if note and len(line) + len(note) + 3 <= width:
             line += Content.styled(spell(f"   {note}", glyphs), "$muted italic")
         return line
 

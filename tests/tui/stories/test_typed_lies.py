@@ -29,7 +29,7 @@ async def test_a_lie_is_written_below_the_chart_and_the_next_one_starts_from_it(
         await you.press("enter enter right down down right down right")
         assert you.screen.query_one(".dialog").region.y >= 17  # The chart ends above.
         assert "Titus sends ORDER retreat (CT) to Primus" in you.shown()
-        assert "Caesar, then Titus" in you.shown()
+        assert "[Caesar+Titus]" in you.shown()
         await you.press("enter enter down right")
         assert "Titus sends ORDER retreat (CT) to Sextus" in you.shown()
         await you.press("tab")
