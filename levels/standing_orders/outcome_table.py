@@ -8,6 +8,7 @@ from engine.standing_orders.run.interpreter import Meter, evaluate, fill, items_
 from engine.standing_orders.world.trace import Trace
 from levels.format.orders.night import Night, OutcomeRow
 from levels.standing_orders.explain.diagnosis import MAX_WORK, names_of
+from levels.standing_orders.lie_switches import Switch, switches
 
 
 class Mark(NamedTuple):
@@ -15,11 +16,23 @@ class Mark(NamedTuple):
 
     text: str
     is_lie: bool
+    step: int
+
+
+class Box(NamedTuple):
+    """A lie that a cell offers. `text` is its mark, and `offer` describes it."""
+
+    text: str
+    offer: str
+    switch: Switch
 
 
 class Cell(NamedTuple):
+    """A lie that has been told is among the `marks`, even if it has a box."""
+
     marks: tuple[Mark, ...]
     says: str
+    boxes: tuple[Box, ...]
 
 
 class FilledTable(NamedTuple):
@@ -28,6 +41,11 @@ class FilledTable(NamedTuple):
     headings: tuple[str, ...]
     rows: tuple[tuple[str, tuple[Cell, ...]], ...]
     legend: str
+
+    @property
+    def boxes(self) -> list[Box]:
+        """Row by row, from the left."""
+        return [box for _, row in self.rows for cell in row for box in cell.boxes]
 
     def sentences(self) -> Iterator[str]:
         """The same in words, column by column."""
@@ -53,13 +71,19 @@ def outcome_table(night: Night, trace: Trace) -> FilledTable | None:
 
     def cell(row: OutcomeRow, known: Mapping[str, Any]) -> Cell:
         marks = (
-            Mark(fill(row.mark, scope, meter), trace.moves[step.fields["at"]].kind == "lie")
+            Mark(fill(row.mark, scope, meter), trace.moves[step.fields["at"]].kind == "lie", step.fields["at"])
             for step in names["steps"]
             if row.steps and evaluate(row.steps, scope := {**known, "step": step}, meter)
         )
-        return Cell(tuple(marks), fill(row.says, known, meter))
+        boxes = (
+            Box(fill(row.mark, scope, meter), fill(row.offer, scope, meter), lie)
+            for lie in lies
+            if row.offer and row.steps and evaluate(row.steps, scope := {**known, "step": lie.step}, meter)
+        )
+        return Cell(tuple(marks), fill(row.says, known, meter), tuple(boxes))
 
     columns = values(table.columns)
+    lies = switches(trace) if any(row.offer for row in table.rows) else []
     rows = tuple(
         (fill(row.label, known, meter), tuple(cell(row, {**known, "column": each}) for each in columns))
         for row in table.rows
@@ -67,3 +91,11 @@ def outcome_table(night: Night, trace: Trace) -> FilledTable | None:
     )
     headings = tuple(night.name(text_of(each)) for each in columns)
     return FilledTable(headings, rows, table.legend) if columns and rows else None
+
+
+def box_towards(night: Night, attack: Trace, trace: Trace) -> Box | None:
+    """The next box to switch for the lies of `attack`. Those that it lacks are taken back first."""
+    boxes = table.boxes if (table := outcome_table(night, trace)) else []
+    wanted = {each.envelope for each in switches(attack) if each.is_on} if boxes else set()
+    wrong = (each for each in boxes if each.switch.is_on != (each.switch.envelope in wanted))
+    return min(wrong, key=lambda each: (not each.switch.is_on, each.switch.trick.at), default=None)

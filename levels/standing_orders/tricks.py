@@ -50,7 +50,9 @@ class Trick(NamedTuple):
         moves = [*trace.moves[: self.at], self.move]
         if "lie" in (self.move.kind, trace.moves[self.at].kind):
             later = _lies_from(trace, self.at + (self.move.kind != "lie"))
-            return _with_lies(board_run(trace.world, moves), self.at + 1, later)
+            if self.takes_back(trace) and not trace.world.enemy.duplicates:
+                moves.pop()  # It may end the round, and the other lies of that round have to stay.
+            return _with_lies(board_run(trace.world, moves), len(moves), later)
         if (old.road, old.timers, old.agenda) == (new.road, new.timers, new.agenda):
             return board_run(trace.world, possible_part(trace.world, [*moves, *trace.moves[self.at + 1 :]]))
         return _with_letter_tricks(board_run(trace.world, moves), self.at + 1, trace)

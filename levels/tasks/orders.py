@@ -36,6 +36,7 @@ from levels.stage.task import TIERS, Hint, Judgement, PendingJudgement, Task, Ti
 from levels.stage.turns import Turns
 from levels.standing_orders.edits import Edit, edit_towards, edits, next_edit
 from levels.standing_orders.explain.diagnosis import explain
+from levels.standing_orders.outcome_table import box_towards
 from levels.standing_orders.tricks import Trick, runs_text, trick_towards, tricks
 from levels.standing_orders.verdicts import Verdicts, verdicts_of
 
@@ -240,7 +241,8 @@ class StandingOrders(Task[OrdersState]):
     def _best(self, now: OrdersState) -> Action:
         """The next move towards the enemy's simplest attack, or towards the author's solution."""
         if now.phase == "attacking" and now.trace and (attack := self.verdicts(now.orders).attack):
-            return trick_towards(attack, now.trace)
+            box = box_towards(self.night, attack, now.trace)
+            return box.switch.trick if box else trick_towards(attack, now.trace)
         if self.may_claim(now):
             return CLAIM
         return edit_towards(self.night, now.orders, self._aim(now)) if now.phase == "writing" else None
@@ -357,14 +359,17 @@ class StandingOrders(Task[OrdersState]):
         return bool(self.verdicts(orders).holds)
 
     def _attack_hint(self, trace: Trace, attack: Trace, tier: Tier) -> Hint:
-        found, trick = explain(self.night, attack), trick_towards(attack, trace)
+        found, box = explain(self.night, attack), box_towards(self.night, attack, trace)
+        trick = box.switch.trick if box else trick_towards(attack, trace)
         if tier == 1:
             return Hint(1, found.assumption or f"Aim for this: {found.consequence}")
         if trick is None:
             return _run_hint(tier, "Give up, and watch how it is done.")
         if tier == 2:
             return Hint(2, f"Aim for this: {found.consequence} Begin at step {trick.at + 1}.")
-        return Hint(3, f"In step {trick.at + 1}: {trick.text(self.night, trace)}.", place=0, label=trick.label)
+        which = f" ({box.offer})" if box and box.switch.is_on else ""  # A table shows no step numbers.
+        text = f"In step {trick.at + 1}: {trick.text(self.night, trace)}.{which}"
+        return Hint(3, text, place=0, label=trick.label)
 
     def reference_answers(self, reference: Reference, done: int, run: Run[Any]) -> Mapping[int, str]:
         action = self._best(run.now)

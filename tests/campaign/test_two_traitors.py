@@ -17,7 +17,7 @@ from levels.standing_orders.outcome_table import outcome_table
 from levels.standing_orders.tricks import tricks
 from tests.soak import soak
 
-FRIEND, GOSSIP, BUDGET_CUT = nights_of(shipped().level("two-traitors"))
+FRIEND, GOSSIP, MARBLE = nights_of(shipped().level("two-traitors"))
 
 
 def test_one_round_of_notes_falls_to_four_lies_and_beats_either_traitor_alone():
@@ -27,12 +27,30 @@ def test_one_round_of_notes_falls_to_four_lies_and_beats_either_traitor_alone():
     assert verdict(alone, FRIEND.solution).holds
 
 
+def switched(night, orders, *offers):
+    """The run after the boxes with these words in their descriptions have been switched."""
+    trace = play(World(night.setups[0], orders))
+    for words in offers:
+        [box] = [each for each in outcome_table(night, trace).boxes if words in each.offer]
+        assert box.switch.trick in tricks(trace)
+        trace = box.switch.trick.applied_to(trace)
+    return trace
+
+
+ORDERS = [f"Caesar orders {each}" for each in ("Decius", "Felix", "Gaius")]
+
+
 def test_the_lie_form_starts_at_a_lie_that_has_not_been_told():
     trace = play(World(FRIEND.setups[0], FRIEND.solution))
     for _ in range(3):
         lies = [each for each in tricks(trace) if each.kind == "lie" and each.at == 0]
         trace = LieForm(FRIEND, trace, lies).fill({})[0].applied_to(trace)
     assert trace.tricks == 3
+
+
+@pytest.mark.parametrize("order", ORDERS)
+def test_taking_back_one_lie_keeps_the_others(order):
+    assert switched(FRIEND, FRIEND.solution, *ORDERS, order).tricks == 2
 
 
 @pytest.mark.parametrize("kind", ["ORDER", "NOTE", "GOSSIP"])
@@ -77,14 +95,43 @@ def test_the_table_shows_each_file_with_its_lies_and_what_it_counted_as():
     } <= set(outcome_table(GOSSIP, attack).sentences())
 
 
-def test_six_generals_are_vetoed_at_three_slips_and_fall_to_a_framed_man_at_two():
-    attack = BUDGET_CUT.verdict(BUDGET_CUT.solution).attack
-    assert "The traitors framed him" in diagnose(BUDGET_CUT, attack).cause
-    [setup] = BUDGET_CUT.setups
-    eager = replace(setup, constants={**setup.constants, "WISH": "attack"})
-    dawn = Block("lieutenant", "dawn")
-    strict = BUDGET_CUT.solution | {dawn: (GOSSIP.solution[dawn][0], BUDGET_CUT.solution[dawn][1])}
-    assert play(World(eager, strict)).failure.goal == "timid"
+def test_every_box_is_a_lie_that_somebody_counts():
+    calm = play(World(MARBLE.setups[0], MARBLE.solution))
+    boxes = outcome_table(MARBLE, calm).boxes
+    assert len({each.switch.envelope for each in boxes}) == len(boxes) == 44
+    for box in boxes:
+        trick = box.switch.trick
+        before = calm.states[trick.at]
+        assert calm.world.after(before, trick.move).locals != before.locals
+
+
+@pytest.mark.parametrize(
+    ("lies", "comment"),
+    [
+        (["Nero writes to Felix"], "Felix got a private NOTE from Nero, and told the whole camp"),
+        ([f"{each} gossips to Felix: “Lucius" for each in ("Marcus", "Nero")], "needs more witnesses"),
+    ],
+)
+def test_the_old_tricks_fail_against_the_marble(lies, comment):
+    trace = switched(MARBLE, MARBLE.solution, *ORDERS, *lies)
+    assert not trace.failure
+    assert comment in diagnose(MARBLE, trace).cause
+
+
+def test_three_traitors_split_the_army_with_a_lie_in_every_round():
+    lies = "Nero writes to Decius", "Nero writes to Felix", "Marcus gossips to Gaius: “Nero"
+    assert switched(MARBLE, MARBLE.solution, *ORDERS, *lies).failure.goal == "split"
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("spared", ["ORDER", "NOTE", "GOSSIP"])
+def test_no_attack_on_the_marble_can_spare_a_round(spared):
+    [setup] = MARBLE.setups
+    roles = {
+        name: replace(role, lies={kind: fields for kind, fields in role.lies.items() if kind != spared})
+        for name, role in setup.roles.items()
+    }
+    assert verdict([replace(setup, roles=roles)], MARBLE.solution).holds
 
 
 @pytest.mark.soak

@@ -18,6 +18,7 @@ from levels.tasks.orders import CLAIM
 from tui.input.keymap import BY_ID, fit
 from tui.screens._board_keys import tab_labels
 from tui.screens._orders_attack import TRICKS, Attacking
+from tui.screens._orders_boxes import Switching
 from tui.screens._orders_code import CodeNotice
 from tui.screens._orders_editing import EDITS, Editing
 from tui.screens._orders_mode import OrdersMode
@@ -41,10 +42,12 @@ _WIDE: Final = 100
 class OrdersKeys(OrdersMode):
     def __init__(self, screen: "PlayScreen") -> None:
         super().__init__(screen)
-        self._editing, self._attack = Editing(screen), Attacking(screen)
+        self._editing, self._attack, self._switching = Editing(screen), Attacking(screen), Switching(screen)
 
     @property
-    def _mode(self) -> Editing | Attacking:
+    def _mode(self) -> Editing | Attacking | Switching:
+        if self._scene.boxes:
+            return self._switching
         return self._attack if self._attacking else self._editing
 
     # What the screen shows.

@@ -164,6 +164,7 @@ class Definitions:
                     parsed(parse_expression, row.steps, step, (*place, "steps")) if row.steps else None,
                     parsed(parse_template, row.mark, step, (*place, "mark")),
                     parsed(parse_template, row.says or "", cell, (*place, "says")),
+                    parsed(parse_template, row.offer, step, (*place, "offer")) if row.offer else None,
                 )
             )
         columns = parsed(parse_expression, table.columns, run, (*path, "columns"))

@@ -71,6 +71,7 @@ class OutcomeRow(NamedTuple):
     steps: Code | None
     mark: Template
     says: Template
+    offer: Template | None
 
 
 class Outcome(NamedTuple):

@@ -151,6 +151,9 @@ class OutcomeRowTable(Table):
     steps: str | None = Field(None, description="A condition on `step`. A cell lists the steps that meet it.")
     mark: Sentence = Field("{step.sender}", description="The text for such a step. A lie is red, with a “!”.")
     says: Sentence | None = Field(None, description="The text after those steps.")
+    offer: Sentence | None = Field(
+        None, description="Gives each possible lie that meets `steps` a box, and describes that `step`."
+    )
 
 
 class OutcomeTable(Table):

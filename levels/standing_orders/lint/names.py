@@ -138,7 +138,8 @@ class _Reader:
         for table in filter(None, (night.table for night in self._nights)):
             scope = {**outside, "step": STEP, "steps": STEP}
             scope["column"] = self.meaning(table.columns.body[0], scope)
-            cells = (c for r in table.rows for c in (r.each, r.steps, *_parts(r.label, r.mark, r.says)))
+            texts = (text for row in table.rows for text in (row.label, row.mark, row.says, row.offer) if text)
+            cells = (*(code for row in table.rows for code in (row.each, row.steps)), *_parts(*texts))
             yield from ((code, scope) for code in (table.columns, *cells) if code)
         for figure in self._nights[0].figures:
             it = Process(frozenset([figure.role])) if figure.role else None

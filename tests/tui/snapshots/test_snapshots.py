@@ -125,7 +125,7 @@ SHOTS = {
     "orders-crowded": Shot(board("three-scribes", 2), "enter", "right", "x", "k", "end", "enter"),
     "orders-number": Shot(board("flight-computers", 4), "enter", "enter", "5", "3", "7"),
     "orders-two-worlds": Shot(board("the-urn", 4, solved)),
-    "orders-table": Shot(board("two-traitors", 1), "enter", "enter", "enter", "enter", "enter"),
+    "orders-table": Shot(board("two-traitors", 1), "enter", "enter", "right", "enter", "down", "enter"),
     "orders-rounds": Shot(board("chain-of-seals", 3, tried("run")), "up", "up", "up"),
     "orders-lease-large": Shot(board("granary-key", 2), size=LARGE),
     "orders-smallest": Shot(board("pay-once", 4), "enter", "z", "z", "z", "z", size=SMALLEST, ascii=True),

@@ -7,6 +7,7 @@ from tui.screens.card_menu import BlockMenu, CardMenu, card_text
 from tui.screens.lie_dialog import LieDialog
 from tui.screens.menu import Menu
 from tui.view.scenes.orders.listing import place_of
+from tui.view.scenes.orders.run import BOXES
 
 KEYS = {"add": "a", "delete": "x", "change": "space", "up": "w", "down": "s"}
 
@@ -31,6 +32,9 @@ async def make_move(player, label, select):
             await player.press("left")
         for text in (card_text(night.cards[action.line.card]), night.text(action.line)):
             await _pick(player, text)
+    elif scene.boxes:
+        await select(([each.switch.trick for each in scene.boxes].index(action), BOXES))
+        await player.press("enter")
     else:
         await select(scene.run.places[action.at])
         await player.press("enter")

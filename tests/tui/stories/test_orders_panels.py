@@ -1,11 +1,18 @@
 """The drawer beside standing orders."""
 
+from dataclasses import replace
+
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.victory import victory_runs
+from levels.tasks.orders import OrdersState
 from tests.tui.stories.player import player
+from tui.view.panels.body import RenderContext
+from tui.view.panels.glyphs import UNICODE
+from tui.view.panels.lines import plain
 from tui.view.scenes.orders.picture import first_picture
 from tui.view.scenes.orders.run import Run
+from tui.view.scenes.orders.scene import OrdersScene
 
 
 async def test_the_orders_have_the_whole_width_until_the_drawer_is_opened(tmp_path):
@@ -28,15 +35,31 @@ async def test_the_pages_do_not_describe_the_previous_run_during_an_animation(tm
         assert [each.panel.body for each in pages] == before
 
 
-async def test_a_table_is_below_the_chart_of_an_attack_and_in_place_of_that_of_a_result(tmp_path):
+async def test_the_lies_of_a_table_are_told_in_its_boxes_and_the_chart_waits_for_the_result(tmp_path):
     async with player(tmp_path, (80, 24), start="two-traitors") as you:
-        await you.press("enter enter enter")
-        assert all(each in you.shown() for each in ("end of round 1", "C!", "1 of 4"))
-        await you.press("enter enter enter enter down enter enter")
-        assert "N! F G" in you.shown()
+        await you.press("enter enter right enter")
+        assert all(each in you.shown() for each in ("Caesar orders Felix", "[C!]", "2 of 4"))
+        await you.press("enter")
+        assert "1 of 4" in you.shown()
+        await you.press("enter right enter down")
         assert "NOTE attack" not in you.shown()
+        await you.press("enter")
+        assert "Gaius attacks" in you.shown()
         await you.press("up")
         assert "NOTE attack" in you.shown()
+
+
+def test_the_film_of_a_big_run_fills_in_its_table():
+    night = nights_of(shipped().level("two-traitors"))[1]
+    orders = night.wrong["one round of notes"]
+    run = Run(night, night.verdict(orders).attack)
+    scene = OrdersScene(night, OrdersState("writing", orders, run.trace, "refuted"), run)
+    frames = (
+        replace(scene, playhead=at).draw(RenderContext(80, 16, UNICODE)) for at in (0, len(run.frames) - 1)
+    )
+    first, last = ("\n".join(map(plain, each.lines)) for each in frames)
+    assert ("Round 1" in first, "Nero!" in first, "Dawn" in last, "Nero!" in last) == (True, False, True, True)
+    assert "NOTE attack" not in first + last
 
 
 def test_the_state_has_words_but_no_drawings():

@@ -180,6 +180,8 @@ def _story(task: StandingOrders, now: OrdersState, run: Run | None) -> str:
     if now.phase == "attacking":
         if run and powers_used(run.trace) != Enemy():
             return explain(night, run.trace).cause or f"{night.attack} So far, the run ends well."
+        if run and (table := table_of(run)) and table.boxes:
+            return KeyText(f"{night.attack} {{pointing}}Each box is a lie: {{act}} tells it, or takes it back.")
         return KeyText(f"{night.attack} {{pointing}}Select a step of this run, and interfere.")
     if run and run.explanation and now.phase == "writing":
         last = f"Earlier run: {run.explanation.cause or run.explanation.consequence}"

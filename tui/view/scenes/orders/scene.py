@@ -9,6 +9,7 @@ from engine.cached import cached_property
 from engine.standing_orders.setup import Block
 from levels.format.orders.night import Night
 from levels.phrases import count
+from levels.standing_orders.outcome_table import Box
 from levels.standing_orders.tricks import main_steps
 from levels.tasks.orders import OrdersState
 from tui.view.panels.body import Body, RenderContext, Row
@@ -21,8 +22,8 @@ from tui.view.scenes.orders import picture
 from tui.view.scenes.orders.chart import RunChart
 from tui.view.scenes.orders.diagram import chart_of, rows_of, width_for
 from tui.view.scenes.orders.listing import Listing, Progress, place_of
-from tui.view.scenes.orders.run import OUTCOME, WATCHING, Run
-from tui.view.scenes.orders.table import draw_table, table_of
+from tui.view.scenes.orders.run import BOXES, OUTCOME, WATCHING, Run
+from tui.view.scenes.orders.table import draw_table, next_box, table_of
 from tui.view.scenes.orders.typed import draw_code, draw_handler
 from tui.view.scenes.orders.worlds import draw_worlds, rule
 from tui.view.scenes.sketch import Sketch, paste
@@ -36,6 +37,10 @@ _MAX_SQUEEZE: Final = 10
 """How many columns the chart of a win gives up, if the winning orders need them."""
 _CROWD: Final = 5
 """With this many processes, the long chart of a result takes the place of the orders on a small screen."""
+_TABLE_WIDTH: Final = 80
+"""The width of a table with boxes, if the orders fit beside it."""
+_TABLE_FILM: Final = 24
+"""The ticks in which the table of more than a `_CROWD` fills up. Their chart is too long to watch."""
 _TALL: Final = 24
 """Above this height, the chart of the last run matters more than space between the blocks."""
 
@@ -67,11 +72,19 @@ class OrdersScene(Scene):
 
     # The cursor.
 
+    @property
+    def boxes(self) -> list[Box]:
+        """The lies that the attacking player switches on and off in the table, which replaces the chart."""
+        table = table_of(self.run) if self.run and self.now.phase == "attacking" else None
+        return table.boxes if table else []
+
     def choices(self) -> Mapping[Place, Row]:
         return self._choices
 
     @cached_property
     def _choices(self) -> dict[Place, Row]:
+        if boxes := self.boxes:
+            return {(index, BOXES): Row((), state="open") for index in range(len(boxes))}
         lines = self._lines(self.night.open) if self.now.phase in ("writing", "invited") else []
         frames = [(index, WATCHING) for index in range(len(self.run.frames) + 1)] if self.run else []
         if self.run and self.steps_in_rows:
@@ -86,6 +99,8 @@ class OrdersScene(Scene):
         return [place_of(night, block, at) for block in blocks for at in range(len(orders[block]) + adds)]
 
     def start(self) -> Place | None:
+        if self.boxes:
+            return 0, BOXES
         if self.run and self.now.phase == "attacking":
             # The first arrival of a letter in which the player can interfere, or else any such step.
             possible = main_steps(self.run.trace)
@@ -113,6 +128,9 @@ class OrdersScene(Scene):
 
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
         """In a run, up and down go by the chart's rows, and left and right by lines, unless `steps_in_rows`."""
+        if self.run and cursor[1] == BOXES and (table := table_of(self.run)):
+            index = next_box(table, cursor[0], dx, dy)
+            return None if index is None else (index, BOXES)
         if cursor[1] == OUTCOME:
             return self.step(self.way_back(cursor), dx, dy) or self.way_back(cursor)
         if self.run and cursor[1] == WATCHING and (self.steps_in_rows or dy):
@@ -147,7 +165,11 @@ class OrdersScene(Scene):
     def ticks(self, before: Scene) -> int:
         fresh = not isinstance(before, OrdersScene) or before.now != self.now
         plays = self.run and fresh and (self.now.phase == "won" or self.now.news in ("refuted", "broken"))
-        return min(self.LONG_FILM, _TICKS_PER_FRAME * len(self.run.frames)) if plays and self.run else 0
+        if not (plays and self.run) or _has_boxes(self.run):  # The player has watched those take effect.
+            return 0
+        return min(
+            _TABLE_FILM if _is_big(self.run) else self.LONG_FILM, _TICKS_PER_FRAME * len(self.run.frames)
+        )
 
     def frame(self, before: Scene, tick: int) -> Scene:
         last = self.ticks(before) - 1
@@ -161,6 +183,9 @@ class OrdersScene(Scene):
             cursor = int(self.playhead), WATCHING
         if self.run and self.twin and cursor == self.run.places[-1]:
             return draw_worlds((self.run, self.twin, *filter(None, [self.third])), room)
+        if self.run and _has_boxes(self.run) and (self.boxes or cursor == self.run.places[-1]):
+            split = _TABLE_WIDTH if room.width > _TABLE_WIDTH + _MIN_LISTING_WIDTH else room.width
+            return self._draw_split(self.run, len(self.run.frames), False, room, split, "nothing")
         if self.run and cursor and cursor[1] in (WATCHING, OUTCOME):
             return self._draw_run(self.run, cursor[0], cursor[1] == OUTCOME, room)
         return draw_code(self.night.typed, room) if self.night.typed else self._draw_orders(room)
@@ -256,14 +281,23 @@ class OrdersScene(Scene):
         if outcome and step is not None:
             where = "table" if table_of(run) else "picture"
             text = f"The {where} shows how this run ends. Step {step + 1} is selected."
+        if boxes := self.boxes:
+            text, style = (
+                boxes[room.cursor[0] if room.cursor and room.cursor[1] == BOXES else 0].offer,
+                "plain bold",
+            )
+        if films_table := self.playhead is not None and _is_big(run):
+            round_ = run.trace.states[step or 0].round
+            text = f"Round {round_ or 1}" if round_ <= run.trace.world.setup.rounds else "Dawn"
         captions = wrap(text, room.width - 4)
         top, height = len(captions), max(_MIN_CHART_HEIGHT, room.height - len(captions))
         shown = picture.picture_in(run, len(run.frames) if outcome else index)
         if crop == "bystanders":
             shown = replace(shown, people=tuple(each for each in shown.people if each.process))
         most = picture.HEIGHT if crop == "notes" else max(picture.HEIGHT, 2 * height // 5)
-        table = self._table(run, step is None, replace(room, width=split))
-        if table.lines and height - len(table.lines) < picture.HEIGHT + _MIN_CHART_HEIGHT * (step is not None):
+        charted = step is not None and not films_table
+        table = self._table(run, not charted, replace(room, width=split), step if films_table else None)
+        if table.lines and height - len(table.lines) < picture.HEIGHT + _MIN_CHART_HEIGHT * charted:
             most = picture.FACES
         limits = room.width, split, most
         left, right = shown.heights(*limits) if step is None else picture.heights_in(run, *limits)
@@ -273,7 +307,7 @@ class OrdersScene(Scene):
         chart = replace(self._chart(run, step is None), lanes=shown.lanes(room.width, split), inset=True)
         chart = replace(chart, key="{up}" * bool(room.cursor and not self.source))
         drawn = table
-        if step is not None or not table.lines:
+        if charted or not table.lines:
             drawn = chart.draw(
                 replace(room, width=split, height=height - left - len(table.lines), cursor=cursor)
             )
@@ -290,12 +324,13 @@ class OrdersScene(Scene):
         paste(sketch, listing, split + 1, top + right)
         return sketch.drawing()
 
-    def _table(self, run: Run, is_result: bool, room: RenderContext) -> Drawing:
+    def _table(self, run: Run, is_result: bool, room: RenderContext, until: int | None) -> Drawing:
         """A night's table replaces the chart of a result. An attacking player has it below the chart."""
         if not (is_result or self.now.phase == "attacking") or (table := table_of(run)) is None:
             return Drawing([])
-        note = table.legend + " Press {up} for the chart." * bool(room.cursor)
-        return draw_table(table, room, spell(note, room.glyphs).strip() * is_result)
+        note = table.legend + " Press {up} for the chart." * bool(room.cursor and not self.boxes)
+        note = spell(note, room.glyphs).strip() * is_result
+        return draw_table(table, room, note, boxes=bool(self.boxes), until=until)
 
     def _running(self, run: Run, index: int, room: RenderContext) -> Drawing:
         """The block of a frame, or the decisive one, with as many others as fit, the player's own first.
@@ -329,6 +364,14 @@ class OrdersScene(Scene):
         """An `overview` keeps the important rows in view, rather than those around the cursor."""
         lesson = (self.night.lesson_for(self.now.orders) or self.night.lesson) * (self.now.phase == "won")
         return chart_of(run, self.playhead, overview, lesson)
+
+
+def _has_boxes(run: Run) -> bool:
+    return bool((table := table_of(run)) and table.boxes)
+
+
+def _is_big(run: Run) -> bool:
+    return run.trace.world.machine.processes > _CROWD and bool(run.trace.world.setup.rounds and table_of(run))
 
 
 def _progress(run: Run, index: int) -> Progress | None:
