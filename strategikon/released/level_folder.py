@@ -52,6 +52,7 @@ class ChapterTables(Table):
     curious: tuple[Id, ...] = Field((), max_length=100, description="The IDs of the optional levels.")
     exercises: tuple[Id, ...] = Field((), max_length=100, description="The IDs of optional worksheets.")
     closing: ClosingTables | None = Field(None, description="A table below the summary.")
+    retired: dict[Id, Id] = Field(default_factory=dict, description="Unlisted levels, with their successors.")
 
 
 def load_folder(path: str | os.PathLike[str]) -> Pack:
@@ -93,9 +94,10 @@ def _chapters(folder: Path) -> Iterator[Chapter]:
         chapter_file = inner / CHAPTER_FILE
         if inner.is_dir() and chapter_file.is_file():
             tables = tables_of(ChapterTables, read_source(chapter_file))
-            sources = in_order(inner, tables.order)
+            retired = {inner / f"{old}.toml": new for old, new in tables.retired.items()}
+            sources = tuple(each for each in in_order(inner, tables.order) if each not in retired)
             exercises = frozenset(tables.exercises)
             curious = exercises.union(tables.curious)
             closing = Closing.of(tables.closing.model_dump()) if tables.closing else None
             texts = tables.title, tables.slides, tables.summary
-            yield Chapter(tables.number, *texts, sources, curious, closing, exercises)
+            yield Chapter(tables.number, *texts, sources, curious, closing, exercises, tuple(retired.items()))

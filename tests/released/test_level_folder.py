@@ -90,6 +90,7 @@ def test_a_chapter_can_end_with_a_table(folder: Path) -> None:
 def test_the_shipped_chapters_are_well_formed() -> None:
     with as_file(files("levels") / "campaign") as folder:
         checked = load_folder(folder)
+        assert checked.level("urn").id == "urn"
     for light, chapter in zip(shipped().chapters, checked.chapters, strict=True):
         assert (light.number, light.title, light.slides, light.summary) == (
             chapter.number,

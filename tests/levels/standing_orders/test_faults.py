@@ -81,6 +81,14 @@ def test_the_rule_says_who_starts_only_after_earlier_letters(name, restriction):
     assert "".join(re.findall(r"[A-Z][^.]* starts\.", NIGHTS[name].rule)) == restriction
 
 
+def test_nights_of_a_level_that_state_the_same_rule_have_the_same_enemy():
+    """“One traitor” is anybody in tonight's cast, and `first` only chooses which run is shown."""
+    enemies = {}
+    for name, night in NIGHTS.items():
+        faults = night.faults.model_dump(exclude={"first", "suspects"})
+        assert enemies.setdefault((name.rpartition("-")[0], night.rule), faults) == faults, name
+
+
 def test_the_rule_includes_that_of_a_case():
     assert all("Baro is stuck" in NIGHTS[f"flight-computers-{number}"].rule for number in (2, 3, 4))
 
