@@ -157,3 +157,31 @@ def test_the_rule_says_which_lies_are_tried() -> None:
 
 def test_the_round_is_among_the_names():
     assert "round" in dict(dict(sections(PAGE))["Names you can use"])
+
+
+def test_a_search_that_uses_up_its_work_is_undecided(monkeypatch):
+    """The list of votes grows with every lie."""
+    monkeypatch.setattr("engine.standing_orders.search.rounds.typed_search.is_exhausted", is_exhausted_early)
+    found = rule(PAGE, KEEPS_A_LIST).verdict
+    assert (found.holds, found.error) == (None, None)
+    assert "“votes” took" in found.grew
+
+
+def is_exhausted_early(world):
+    return world.machine.meter.used > 2_000
+
+
+KEEPS_A_LIST = """
+commander, on start():
+    if order == "attack": send(LIEUTENANTS, ORDER)
+lieutenant, memory:
+    votes = []
+lieutenant, on ORDER():
+    if sender == Anna and round == 1:
+        votes.append(sender)
+        send(OTHERS, NOTE)
+lieutenant, on NOTE():
+    if sender != Anna: votes.append(sender)
+lieutenant, on dawn():
+    attack() if len(set(votes)) >= 2 else retreat()
+"""

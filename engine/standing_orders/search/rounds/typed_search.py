@@ -62,8 +62,9 @@ def verdict_in_rounds(setups: Sequence[Setup], orders: Orders, limits: SearchLim
                 raise LimitError
 
     for exact in (False, True):
-        searches, earlier = [_Search(world, exact, spend) for world in worlds], states
+        earlier = states
         try:
+            searches = [_Search(world, exact, spend) for world in worlds]
             failure = _failure(searches, simplest=exact)
         except LimitError:
             grew = largest_variable(max(worlds, key=lambda each: len(each.met)))
