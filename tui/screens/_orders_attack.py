@@ -221,6 +221,7 @@ class Attacking(OrdersMode):
             elif kind and here is not None:
                 nothing = {"crash": f"Nobody can {run.night.words.crash}", "capture": "Nothing can be captured"}
                 self._detour = f"{nothing.get(kind, 'Nothing can be delayed')} in step {here + 1}. "
+                self._detour += f"You use step {step + 1} instead. " * (kind == "capture")
             self._select(run.places[step])
             self._attack(kind)
         elif captured:

@@ -116,6 +116,16 @@ async def attack(you, id, number):
     await you.press("enter")
 
 
+async def test_a_capture_in_another_step_says_which(tmp_path):
+    async with player(tmp_path) as you:
+        await attack(you, "march-at-dawn", 5)
+        await you.press("up*9 x")
+        captured = [each.kind for each in you.match.run.now.trace.moves].index("capture")
+        assert you.sentence.startswith(
+            f"Nothing can be captured in step 1. You use step {captured + 1} instead."
+        )
+
+
 async def test_capturing_a_captured_letter_keeps_it_captured(tmp_path):
     async with player(tmp_path) as you:
         await attack(you, "march-at-dawn", 5)
