@@ -99,6 +99,7 @@ CAUSES = {
     "road-wrong-holds-outlive-a-refusal": r"still counts S\d's OK .* changed rank from \d to \d\.$",
     "road-wrong-stale-votes": r"south\. In step \d+, \w+ acts on ACCEPTED \d, which answers [^.]*\.$",
     "road-wrong-reports-outlive-a-refusal": r"one answer to ASK \d: reps also counts S\d's REPORT [^.]*\.$",
+    "road-wrong-proposes-again": r"uses one number twice",
     "road-wrong-marches-when-tired": r"calls march\(\w+\) on reading NO",
     "road-wrong-old-report-after-refusal": r"which answers the ASK \d of step \d+, although rank is now",
     "road-wrong-no-new-ballot": r"Anna gets PROMISE 1 0 None from S1, S2 and S3\. Steps \d+ to \d+ repeat",

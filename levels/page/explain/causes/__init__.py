@@ -29,8 +29,8 @@ def causes(story: Story, crash: Callable[[Scene], str]) -> list[Cause]:
     reversals = list(islice(own_doing, 1))
     miscounts = list(islice(counts.stale_counts(story), 1))
     stale = list(islice(chain(faults.stale_letters(story), miscounts), 1))
-    if lone := list(islice(counts.lone_answers(story), 1)):
-        stale = stale or lone
+    lone = [] if decisions.has_shared_number(story) else list(islice(counts.lone_answers(story), 1))
+    stale = stale or lone
     if lone or (miscounts and stale == miscounts and story.deeds(miscounts[0].step)):
         conflicts = []  # After a false quorum, the others are right to replace their value.
     facts = [*reversals, *crashes[:1], *stale]

@@ -43,10 +43,10 @@ def lone_answers(story: Story) -> Iterator[Cause]:
         ]
         if any(story.words(request) == story.words(_request(each) or letter) for each, letter in others):
             continue
-        for (other, letter), (name, value) in product(
-            others, story.variables(step.process, step.after).items()
-        ):
-            if all(contains(value, _sender(story, each)) for each in (step, other)):
+        now = story.variables(step.process, step.after)
+        for (other, letter), name in product(others, now):
+            senders = (_sender(story, each) for each in (step, other))
+            if _added(story, other, name) and all(contains(now[name], each) for each in senders):
                 yield Cause(
                     step,
                     f"In step {step.number}, {story.names[step.process]} {_act(story, step)} after only one"
