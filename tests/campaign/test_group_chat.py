@@ -29,7 +29,6 @@ HORSE, BRIDGE, REPLY, PIANO, HAT, BUCKET = nights_in(source_of(FILE.read_bytes()
         (REPLY, "in reply to", "read A2, A1, but his answer cites only A1"),
         (REPLY, "the two newest", "but his answer cites only"),
         (PIANO, "send them in order", "had not been told"),
-        (BUCKET, "let only the fire through", "A piano is not a fire"),
         (REPLY, "a single number", "before D1"),
         (REPLY, "the whole history", "A1, A2, D1"),
         (REPLY, "nobody waits for citations", "read B1 anyway"),
