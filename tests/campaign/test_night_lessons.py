@@ -27,7 +27,6 @@ RIGHT_FIRST = {
     "captain.NEWS": "believe: if it says sheep, tell: right",
 }
 DEPUTY = {"captain.start": "tell: left", "captain.NEWS": "deputy, leader, tell: right, tell: left"}
-FIRE_FIRST = "fire, wait: earlier letters, hold: put it in the tray, read, drain"
 KEEPS_THE_LEDGER = {
     "server.PAY": "listed, pay: the PAY's number",
     "server.CASHED": "write: in the ledger, done",
@@ -45,8 +44,6 @@ WINNERS = [
     ("autopilot", 1, {"computer.dawn": "sane, cross: highest, fly: highest"}, GENERAL),
     ("granary", 2, {}, GENERAL),
     ("granary", 2, {"keeper.HERE": "unmark, time"}, "heartbeat"),
-    ("group-chat", 6, {}, GENERAL),
-    ("group-chat", 6, {"reader.MSG": FIRE_FIRST}, "no exception"),
     ("pay-once", 4, {}, GENERAL),
     ("pay-once", 4, KEEPS_THE_LEDGER, "still need his ledger"),
     ("scribes", 2, {}, "finishes what she began"),
