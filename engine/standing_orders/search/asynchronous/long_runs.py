@@ -17,7 +17,7 @@ OUTAGE: Final = 200
 DUEL: Final = 1_500
 """The steps of a duel. Rivals who raise their ballots only when refused get to about 100."""
 ATTEMPTS: Final = 20
-"""How many attempts of a duel searches start from. Ballots that go up by ten pass 100 in that time."""
+"""The attempts that `later_attempts` covers. That is enough for ballots that rise by ten to pass 100."""
 
 
 def long_runs(steps: Steps, runs: int = RUNS, seed: int = 0) -> Iterator[tuple[list[Act], Locals]]:
