@@ -51,7 +51,10 @@ def size_of(value: Any) -> int:
     """The number of items, nested ones included. A value's parts are always small, so this is quick."""
     kind = type(value)  # Several times as fast as `isinstance` with a union.
     if kind is tuple or kind is frozenset:
-        return 1 + sum(map(size_of, value))
+        size = 1
+        for item in value:  # Most items are words, and a call for each would double the time.
+            size += 1 + len(item) // 16 if type(item) is str else size_of(item)
+        return size
     if kind is FrozenDict:
         return 1 + sum(map(size_of, value.items()))
     return 1 + len(value) // 16 if kind is str else 1

@@ -137,5 +137,7 @@ def test_no_attack_on_the_marble_can_spare_a_round(spared):
 @pytest.mark.soak
 @pytest.mark.parametrize("traitors", [("Caesar", "Decius"), ("Felix", "Lucius")])
 def test_the_solution_also_holds_against_traitors_who_are_not_suspects(traitors):
-    setups = [replace(each, enemy=replace(each.enemy, traitors=traitors)) for each in GOSSIP.setups[:2]]
+    setups = [
+        replace(each, enemy=replace(each.enemy, traitors=traitors), narrow=()) for each in GOSSIP.setups[:2]
+    ]
     assert verdict(setups, GOSSIP.solution).holds

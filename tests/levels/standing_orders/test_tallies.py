@@ -33,6 +33,7 @@ def small(traitors, *, on_time=True, **changes):
         goals=tuple(each for each in setup.goals if each.id == "split"),
         enemy=replace(setup.enemy, traitors=traitors, victims=(), **{} if on_time else {"lies": 3}),
         targets=setup.targets if on_time else {},
+        narrow=(),
         **changes,
     )
 
