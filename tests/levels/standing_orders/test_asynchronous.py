@@ -66,6 +66,7 @@ def compared(night, reductions, count):
     return outcomes
 
 
+@pytest.mark.timeout(3600)  # The plain search takes about ten minutes for paymaster-7.
 @pytest.mark.sample(every=9)
 @pytest.mark.parametrize("count", [12, soak(400)])
 @pytest.mark.parametrize("night", NIGHTS)
