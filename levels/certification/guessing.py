@@ -34,7 +34,8 @@ def first_try_won(position: Position) -> bool | None:
     if position.status != "playing":
         return position.status != "lost"
     task = position.turns.model
-    return False if position.score.wrong_checks or (isinstance(task, Task) and task.is_revised) else None
+    is_over = isinstance(task, Task) and task.ends_try(position.run.now)
+    return False if position.score.wrong_checks or is_over else None
 
 
 def random_win_rate(game: LevelGame, number: int, games: int, limits: SearchLimits) -> float:

@@ -246,6 +246,10 @@ class Task(Transitions[C]):
         """Whether the last dispatch, which did not end the task, counts as a wrong answer."""
         return self.hands_in
 
+    def ends_try(self, now: C) -> bool:
+        """Whether a random player, who has not won yet, has used up their one try."""
+        return self.is_revised
+
     def unfinished(self, now: C, drafts: Mapping[int, str]) -> str:
         """What to do next, if drafts with a hidden conflict are not a failed try but only half of one."""
         return ""

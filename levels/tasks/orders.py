@@ -43,6 +43,8 @@ from levels.standing_orders.verdicts import Verdicts, verdicts_of
 RUN: Final = "run"
 """The first option: the enemy searches every run. An attacking player gives up with it, and sees how."""
 
+_TRICKS_IN_A_TRY: Final = 12
+
 _NO_SOLUTION: Final = Explanation("no solution", "This file has no solution that wins the night.")
 
 
@@ -208,6 +210,12 @@ class StandingOrders(Task[OrdersState]):
 
     def sentence(self) -> str:
         return self.night.goal
+
+    def ends_try(self, now: OrdersState) -> bool:
+        """A try is one attack, or one verdict on edited orders."""
+        if now.phase == "attacking" and now.trace:
+            return now.trace.tricks >= _TRICKS_IN_A_TRY or now.news == "untouched"
+        return now.news in ("refuted", "unknown") and now.orders != self.initial().orders
 
     def judge(self, now: OrdersState, over: bool) -> Judgement:
         if now.phase != "won":

@@ -1,12 +1,13 @@
 """`check` and `pack` say how guessable a level is, and keep their exit codes."""
 
 import json
+from dataclasses import replace
 from itertools import product
 
 import pytest
 
 from engine.oracle.question import DEFAULT_LIMITS
-from levels.certification.guessing import random_win_rate
+from levels.certification.guessing import random_win_rate, stage_start
 from levels.certification.limits import Limits
 from levels.format.campaign import FOLDER, shipped
 from levels.session.level_game import LevelGame
@@ -64,3 +65,12 @@ def test_the_main_path_is_hard_to_guess(id):
     found = guessability(shipped().level(id), Limits())
     assert found.share <= 0.05
     assert not found.first_option_wins[-1]
+
+
+def test_a_try_at_orders_ends_with_the_first_verdict_on_an_edit():
+    start = stage_start(LevelGame(shipped().level("pay-once")), 0, DEFAULT_LIMITS)
+    task, now = start.turns.model, start.run.now
+    refuted = replace(now, phase="writing", news="refuted")
+    edit = next(each for each in task.actions(refuted) if each)
+    assert not task.ends_try(refuted)
+    assert task.ends_try(replace(refuted, orders=edit.applied_to(now.orders)))
