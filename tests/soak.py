@@ -33,7 +33,7 @@ def apply_sample(cases: list[pytest.Item]) -> None:
 
 
 SAMPLE_LEVELS = (
-    "last-word",
+    "the-last-word",
     "chain-of-worlds",
     "the-three-tents",
     "retreat-to-be-safe",

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 FOLDER: Final = Path(__file__).parents[1] / "campaign"
 
-FIRST_LESSON: Final[tuple[str, ...]] = ("last-word", "dead-or-slow", "the-three-tents", "the-urn")
+FIRST_LESSON: Final[tuple[str, ...]] = ("the-last-word", "dead-or-slow", "the-three-tents", "the-urn")
 """The IDs of the levels of the first lesson, in order."""
 
 SCRIPTED_LESSON: Final = ("last-word", "chain-of-worlds", "three-tents", "the-fourth-general", "seal-and-wax")

@@ -127,9 +127,10 @@ def dropped_only_reports(end):
 
 
 CLAIMS = [
-    Claim("last-word", 1, WON, "Narses slept", why("Narses stays")),
-    Claim("last-word", 1, LOST, "if he had never seen it", lambda end: not end.moves),
-    Claim("last-word", 2, WON, "you held his answer", lambda end: events(end, "captured")[0].process == 1),
+    Claim("the-last-word", 1, WON, "Narses slept", why("Narses stays")),
+    Claim("the-last-word", 1, LOST, "if he had never seen it", lambda end: not end.moves),
+    Claim("the-last-word", 2, WON, "you held his answer", lambda end: events(end, "captured")[0].process == 1),
+    Claim("the-last-word", 4, WON, "Narses charged alone", why("Belisarius stays")),
     Claim("the-pedlar", 1, WON, "You never promised to stop at one", lambda end: len(end.moves) > 1),
     Claim("the-pedlar", 1, LOST, "leave just one general short", same_decision),
     Claim("the-pedlar", 2, WON, "only losses in one direction", captured_from_both),
@@ -224,7 +225,7 @@ NARROWED = {
     ("all-the-kings", 2): {"most": 3},
     ("echo-ready", 2): {"most": 3},
 }
-QUICK = ("last-word", "one-may-fall", "secure", "the-choir", "the-crier")
+QUICK = ("the-last-word", "one-may-fall", "secure", "the-choir", "the-crier")
 
 
 @cache

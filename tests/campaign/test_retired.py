@@ -28,7 +28,10 @@ def test_scripts_keep_the_numbers_of_retired_levels():
 
 def test_a_retired_level_that_had_a_number_keeps_it_for_scripts():
     people, scripts = ([card.id for card in numbered_cards(PACK, each)[0]] for each in (False, True))
-    assert scripts == [id.replace("the-three-tents", "three-tents") for id in people] != people
+    assert scripts == [
+        {"the-last-word": "last-word", "the-three-tents": "three-tents"}.get(id, id) for id in people
+    ]
+    assert scripts != people
 
 
 def test_a_chapter_stays_complete():

@@ -34,7 +34,7 @@ from tui.view.tasks.arguments import CaseScene, CaseView
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
 SMALLEST, SMALL, LARGE = (60, 20), (80, 24), (120, 36)
-STARS = {"last-word": 3, "chain-of-worlds": 3, "the-three-tents": 2, "retreat-to-be-safe": 1}
+STARS = {"the-last-word": 3, "chain-of-worlds": 3, "the-three-tents": 2, "retreat-to-be-safe": 1}
 
 
 class Shot:
@@ -142,7 +142,7 @@ SHOTS = {
     "page-finale": Shot(blank_page("treaty", treaty.TWO_PHASE), "f2", "enter", "x"),
     "prediction": Shot(board("last-word", 1, states.asked), "down"),
     "result-stage": Shot(board("last-word", 1, solved)),
-    "result-level": Shot(board("last-word", 3, solved)),
+    "result-level": Shot(board("the-last-word", 4, solved)),
     "result-stars": Shot(WON, "space", "space"),
     "result-last-page": Shot(WON, "end"),
     "earlier-briefing": Shot(states.briefing(earlier_level("three-all"))),

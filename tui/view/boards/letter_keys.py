@@ -75,7 +75,8 @@ def _gate(fates: Sequence[Choice]) -> list[KeyAction]:
         ("delay", [choice.offers(Delay)[:1] for choice in fates]),
     ):
         if takes[0] and all(take == takes[0] for take in takes):
-            words = kind + " all" * (kind == "capture" and len(fates[0].subject.path) > 1)
+            copies = len(fates[0].subject.path)
+            words = kind + " all" * (copies > 1 and takes[0][0].action == Capture(copies))
             label = takes[0][0].label
             keys.append(
                 KeyAction(FAULT_KEYS[kind], label, words, immediate=at_once, completes=True, formerly="x")

@@ -268,3 +268,13 @@ def test_a_plan_with_two_threads_shows_which_letter_answers_which(size) -> None:
         ["1 at the gate", "3 planned"],
         ["2 at the gate", "4-5 planned"],
     ]
+
+
+def test_a_partial_capture_is_not_called_all_and_not_drawn_as_a_letter_number() -> None:
+    session = at_stage("the-last-word", 4)
+    for move in (Draft(1, "capture"), GO, *PASS):
+        session.play(move)
+    assert [key.words for key in board_of(session).letters if key.key == "x"] == ["capture"]
+    session.play(Draft(0, session.snapshot.batch[0].labels[-1]))
+    session.play(GO)
+    assert "10-11 one arrived" in picture(board_of(session).scene, 80, 17)

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 
+from levels.phrases import number_word
 from tui.view.panels.lines import fit
 from tui.view.scenes.hills.letters import GATE, UNSENT, LetterGroup
 from tui.view.scenes.sketch import Sketch
@@ -42,7 +43,8 @@ def paint(sheet: Sketch, top: int, rows: list[Thread], camps: Sequence[str], ton
         sheet.write(x, top, fit(f"to {camps[1 - column % 2]}", size - 1, sheet.glyphs), "muted")
         for y, row in enumerate(rows, top + 1):
             if letter := row.get(column):
-                fate = f"{letter.arrived} arrived" if 0 < letter.arrived < letter.copies else letter.state
+                partly = 0 < letter.arrived < letter.copies
+                fate = f"{number_word(letter.arrived)} arrived" if partly else letter.state
                 tone = tones.get(letter.state, "muted") + " bold" * (letter.state == GATE)
                 sheet.write(x, y, letter.name, f"{tones.get(letter.state, 'plain')} bold")
                 sheet.write(x + len(letter.name) + 1, y, "planned" if fate == UNSENT else fate, tone)
