@@ -82,6 +82,11 @@ class OrderedInput(App[None]):
         self._overtaken = 0
         return any(isinstance(each, events.Key) for each in dropped)
 
+    def discard_waiting_keys(self) -> None:
+        self._arrived = deque(
+            each for each in self._arrived if not isinstance(each, events.Key) or each.key in _SYSTEM_KEYS
+        )
+
     async def _handle_if_idle(self) -> None:
         if monotonic() >= self._busy_until:
             await self._handle_next()

@@ -45,6 +45,13 @@ class MoveSender:
             then()
 
         def show(step: Step) -> None:
+            if (
+                kind == "dispatch"
+                and screen._stage_over
+                and screen.match.level
+                and screen.match.level.has_nights
+            ):
+                screen._worker.discard_typed_ahead()  # An impatient enter would skip the lesson.
             screen._films.play(start, kind, arrive)
 
         prepare = screen.view.layout_precomputer()

@@ -283,6 +283,12 @@ class Worker:
         self._discard_keys()
         self._end_job()
 
+    def discard_typed_ahead(self) -> None:
+        """Drop the keys that waited for the job that has just ended."""
+        self.typed_ahead = False
+        if self._input is not None:
+            self._input.discard_waiting_keys()
+
     def _end_job(self) -> None:
         self._job, self._queue = None, []
         self._notices.remove_outdated()

@@ -128,6 +128,14 @@ async def test_a_night_is_won_by_one_burst_however_slow_the_moves_are(
         assert you.match.status == "between"
 
 
+async def test_enter_typed_during_the_winning_search_does_not_skip_the_lesson(tmp_path: Path) -> None:
+    async with typist(tmp_path, start="paymaster") as you:
+        await you.type(f"{NIGHTS[0]} enter enter")
+        while any(you.app.waiting_keys()):
+            await you.type("")
+        assert (you.match.status, you.screen.result.page) == ("between", 0)
+
+
 async def test_keys_wait_for_a_level_to_load(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     loaded, compute = Event(), Session.compute_step
     monkeypatch.setattr(Session, "compute_step", lambda *a, **k: loaded.wait(20) and compute(*a, **k))
