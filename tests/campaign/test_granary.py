@@ -176,3 +176,11 @@ def test_an_attack_that_nearly_works_gets_a_comment(night, letters, comment):
     trace = attacked(night, letters)
     assert not trace.failure
     assert comment in explain(night, trace).cause
+
+
+@pytest.mark.parametrize(("block", "card"), [("captain.COUNT", "write"), ("captain.KEY", "read")])
+def test_a_doubled_line_is_named_and_marked(block, card):
+    at = Block(*block.split("."))
+    found = explain(LOCK, LOCK.verdict(LOCK.solution | {at: LOCK.solution[at] * 2}).attack)
+    assert f"{card.upper()} goes out twice" in found.cause
+    assert (found.block, found.line) == (at, 1)

@@ -141,3 +141,22 @@ def test_the_solution_also_holds_against_traitors_who_are_not_suspects(traitors)
         replace(each, enemy=replace(each.enemy, traitors=traitors), narrow=()) for each in GOSSIP.setups[:2]
     ]
     assert verdict(setups, GOSSIP.solution).holds
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize(
+    ("event", "at", "enough", "cause"),
+    [
+        ("NOTE", 1, "3+", "The couriers have resigned"),
+        ("NOTE", 1, "4+", "took one witness for a crowd"),
+        ("GOSSIP", 1, "3+", "counted it more than once"),
+        ("dawn", 0, "3+", "the same file voted again"),
+    ],
+)
+def test_a_doubled_line_is_explained(event, at, enough, cause):
+    total, decide = GOSSIP.solution[dawn := Block("lieutenant", "dawn")]
+    total = total._replace(setting=GOSSIP.cards["sum-up"].settings.index(enough))
+    orders = GOSSIP.solution | {dawn: (total, decide)}
+    lines = orders[block := Block("lieutenant", event)]
+    attack = GOSSIP.verdict(orders | {block: (*lines[: at + 1], *lines[at:])}).attack
+    assert cause in diagnose(GOSSIP, attack).cause

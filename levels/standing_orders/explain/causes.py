@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
+from engine.events import Send
 from engine.grammar import join_names, upper
 from engine.standing_orders.search.asynchronous.steps import replaced
 from engine.standing_orders.setup import DAWN, RESTART, START, TIMER, Block
@@ -31,9 +32,9 @@ def facts_of(night: Night, trace: Trace) -> list[Fact]:
         return []
     run = _Facts(night, trace)
     if trace.world.setup.rounds:
-        return [*run.crashes(), *run.lies(), *run.losses()][:MAX_FACTS] or list(run.calm())
+        return [*run.doubled_line(), *run.crashes(), *run.lies(), *run.losses()][:MAX_FACTS] or list(run.calm())
     delays = list(run.late_letters()) or run.early_timeouts()
-    tricks = [*run.crashes(), *run.lies(), *delays, *run.losses()]
+    tricks = [*run.doubled_line(), *run.crashes(), *run.lies(), *delays, *run.losses()]
     ending = list(run.breaking_line() if trace.ending == "violation" else run.refusal())
     return [*tricks[: MAX_FACTS - len(ending)], *ending] or list(run.calm())
 
@@ -73,6 +74,24 @@ class _Facts:
             return f"when {self._from(self._arrivals[step])} arrives"
         timeout = f"when the {self._night.words.timer} runs out"
         return {START: "at the start", RESTART: "on waking up", DAWN: "at dawn", TIMER: timeout}[reaction.event]
+
+    def doubled_line(self) -> Iterator[Fact]:
+        """The first line that repeats a letter of its step. If letters can be lost, that is no mistake."""
+        enemy = self._trace.world.enemy
+        if self._night.typed or enemy.captures or enemy.asynchronous:
+            return
+        for step, reaction in enumerate(self._reactions):
+            if reaction is None:
+                continue
+            ran = reaction.until(self._trace.moves[step].crash).lines
+            sends = [[each for each in line.commands if isinstance(each, Send)] for line in ran]
+            lines = list(zip(self._lines(step), sends, strict=False))
+            for at, (text, sent) in enumerate(lines):
+                if sent and (text, sent) in lines[:at]:
+                    who, times = self._name(reaction.process), _times(lines.count((text, sent)))
+                    result = f"so {sent[0].payload.kind} goes out{times}"
+                    yield Fact(step, f"{upper(who)} runs {text}{times} in one block, {result}.", at)
+                    return
 
     # The enemy's tricks.
 
