@@ -95,3 +95,13 @@ def test_a_win_says_what_the_search_covers_beyond_its_bound():
     session = at_stage("chain-of-seals", 4)
     win(session)
     assert "with up to 2 lies, and in random runs with more" in ending(session.step).headline
+
+
+@pytest.mark.soak
+def test_the_last_win_shows_a_letter_passed_on_in_the_last_round():
+    [run] = victory_runs(VARUS, VARUS.solution, VARUS.verdict(VARUS.wrong["Rome's line"]).attack)
+    steps = (step.fields for step in steps_of(run))
+    assert [(step["round"], len(step["seals"])) for step in steps if step["event"] == "ORDER"] == [
+        (3, 3),
+        (4, 4),
+    ]

@@ -11,6 +11,7 @@ from engine.standing_orders.world.trace import Trace, play
 from engine.standing_orders.world.transitions import World
 from levels.format.orders.night import Night
 from levels.stage.job_limits import run_search
+from levels.standing_orders.journeys import journeys_of, reactions_of
 from levels.standing_orders.tricks import possible_part, powers_used
 
 _QUICK: Final = SearchLimits(states=200)
@@ -44,7 +45,13 @@ def _hardest_run(night: Night, orders: Orders, last_attack: Trace | None) -> Tra
         if attack:
             world = World(attack.world.setup, orders)
             runs.append(play(world, possible_part(world, attack.moves)))
-    return max(runs, key=_kinds_of_tricks)
+    # Of two equally hard runs, one in which no loyal process writes has less to show.
+    return max(runs, key=lambda run: (_kinds_of_tricks(run), _has_loyal_letters(run)))
+
+
+def _has_loyal_letters(trace: Trace) -> bool:
+    letters = journeys_of(trace, reactions_of(trace))
+    return any(each.envelope.sender not in trace.world.traitors for each in letters)
 
 
 def _kinds_of_tricks(trace: Trace) -> tuple[bool, ...]:
