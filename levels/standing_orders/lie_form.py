@@ -1,5 +1,6 @@
 """Lets the attacking player put a lie together part by part, instead of finding it in a long list."""
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
@@ -57,6 +58,8 @@ class LieForm:
                 seen.setdefault((tuple(values.values())[:at], key), set()).add(value)
         self._open = {key for (_, key), values in seen.items() if len(values) > 1}
         """The parts that are not always decided by those above."""
+        self._kinds = Counter(to for to, _ in {(each[_TO], each[_LETTER]) for each in self.lies.values()})
+        """How many kinds of letter each receiver takes."""
         self.height = max(len(self._open & values.keys()) for values in self.lies.values()) + bool(self._copies)
         """The most rows that any lie has."""
 
@@ -103,7 +106,9 @@ class LieForm:
             key, at = keys[at], at + 1
             values = sorted({self.lies[each][key] for each in left}, key=self._rank)
             untold = {self.lies[each][key] for each in left if not self._is_spent(each)}
-            first = next((each for each in values if each in untold), values[0])
+            fresh = [each for each in values if each in untold] or values
+            # Start with a receiver who can stay while the player looks through the letters.
+            first = max(fresh, key=self._kinds.__getitem__) if key == _TO else fresh[0]
             value = wanted[key] if key in wanted and wanted[key] in values else first
             left = [each for each in left if self.lies[each][key] == value]
             if key in self._open and (not copy or key in (_FROM, _TO)):

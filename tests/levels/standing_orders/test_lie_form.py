@@ -28,3 +28,12 @@ def test_the_rows_lead_to_every_lie_whatever_the_order_of_the_moves(id):
     form, reversed_form = LieForm(night, trace, lies), LieForm(night, trace, lies[::-1])
     assert {form.text(each) for each in reachable(form, {})} == set(map(form.text, lies))
     assert form.fill({})[1] == reversed_form.fill({})[1]
+
+
+def test_the_receiver_stays_while_the_player_looks_through_the_letters():
+    night = shipped().level("open-sesame").stages[-1].task.night
+    trace = play(World(night.setups[0], night.solution))
+    lies = [each for each in tricks(trace) if each.kind == "lie"]
+    form = LieForm(night, trace, [each for each in lies if each.at == lies[-1].at], resend=True)
+    resend = form.fill({})[1][0]
+    assert {form.lies[form.fill({resend.key: each})[0]]["To"] for each in resend.values} == {"Janus"}
