@@ -374,8 +374,8 @@ _OPENING = (
     ("enter", 3.5),
     ("i", 2.5),
     # The proof: one faint just before a coin, and one just after.
-    ("enter enter k 3", 3.0),
-    ("down down down down k 5", 4.5),
+    ("enter enter k 2", 3.0),
+    ("down down down down k 3", 4.5),
     # Both entries go on a draft page, but a faint leaves half a draft, so the clerk tears it up on waking.
     ("enter down space down space a down down down down enter", 2.0),
     ("enter", 4.0),

@@ -25,7 +25,13 @@ from tui.screens.card_menu import CrashMenu, Gap
 from tui.screens.lie_dialog import LieDialog
 from tui.screens.menu import Menu
 from tui.view.panels.lines import wrap
-from tui.view.scenes.orders.attack_words import crash_after_sending, crash_text, landing_text, letter_text
+from tui.view.scenes.orders.attack_words import (
+    crash_after_sending,
+    crash_keys,
+    crash_text,
+    landing_text,
+    letter_text,
+)
 from tui.view.scenes.orders.run import OUTCOME
 from tui.widgets.status import StatusLine
 
@@ -218,15 +224,19 @@ class Attacking(OrdersMode):
             step = min(steps, key=lambda each: (abs(each - start), -each))
             if here in captured:
                 self._detour = "That letter is already captured, so you take a later one. "
+            elif kind == "capture" and here is not None:
+                name = letter_text(run, letter) if (letter := run.journey_ending(step)) else "the letter"
+                self._detour = (
+                    f"Step {here + 1} had nothing to capture, so you took {name} in step {step + 1}. "
+                )
             elif kind and here is not None:
-                nothing = {"crash": f"Nobody can {run.night.words.crash}", "capture": "Nothing can be captured"}
-                self._detour = f"{nothing.get(kind, 'Nothing can be delayed')} in step {here + 1}. "
-                self._detour += f"You use step {step + 1} instead. " * (kind == "capture")
+                nothing = f"Nobody can {run.night.words.crash}" if kind == "crash" else "Nothing can be delayed"
+                self._detour = f"{nothing} in step {here + 1}. "
             self._select(run.places[step])
             self._attack(kind)
         elif captured:
-            letter = "That letter" if here == first else f"The letter in step {first + 1}"
-            text = f"{letter} is already captured, and no later one can be. {{undo}} takes back your last move."
+            name = "That letter" if here == first else f"The letter in step {first + 1}"
+            text = f"{name} is already captured, and no later one can be. {{undo}} takes back your last move."
             self._screen.say(KeyText(text), "gold")
         elif kind:
             others = " No other step allows it either." * (kind != "delay")
@@ -266,16 +276,17 @@ class Attacking(OrdersMode):
         assert reaction is not None
         texts = [crash_text(run, block, each) for each in tricks]
         places = [(int(each.move.crash or 0), f"{night.words.crashes} here") for each in tricks]
-        cursor = suggested or 0
+        cursor, keys = suggested or 0, crash_keys(tricks)
         if waiting := crash_before(trace, step, self._actions):
             cursor += suggested is not None
-            tricks = [waiting, *tricks]
+            tricks, keys = [waiting, *tricks], f"w{keys}"
             texts.insert(0, f"While waiting, right after step {waiting.at + 1}")
             places.insert(0, (0, f"{night.words.crashes} before this"))
         letter = run.journey_ending(step)
         if letter and letter.envelope.sender != reaction.process and self._sender_crashes:
             texts.append(f"The sender, {run.name(letter.envelope.sender)}, {night.words.crashes} instead…")
             places.append((0, ""))
+            keys += "s"
         title = f"{self._detour}Step {step + 1}: when does {run.name(reaction.process)} {night.words.crash}?"
         gap = Gap(night.headings[block], [night.text(each) for each in trace.world.orders[block]], 0, False)
 
@@ -285,7 +296,7 @@ class Attacking(OrdersMode):
             elif at is not None:
                 self._play(tricks[at])
 
-        self._screen.app.push_screen(CrashMenu(title, gap, texts, places, cursor), choose)
+        self._screen.app.push_screen(CrashMenu(title, gap, texts, places, cursor, keys), choose)
 
     def _offer(self, tricks: Sequence[Trick], kind: str) -> None:
         """A menu of tricks that are not lies."""

@@ -58,13 +58,16 @@ class BlockMenu(Dialog[int | None]):
     ]
     GAP_IS_LINE: ClassVar[bool] = True
 
-    def __init__(self, title: str, gap: Gap, options: Sequence[str], verb: str, uncovered: int) -> None:
+    def __init__(
+        self, title: str, gap: Gap, options: Sequence[str], verb: str, uncovered: int, shortcuts: str = ""
+    ) -> None:
         super().__init__()
         self._title, self.options = title, tuple(options)
         self.gap, self.cursor, self._uncovered = gap, 0, uncovered
-        self._shortcuts = _SHORTCUTS[: len(options)]
+        self._shortcuts = shortcuts or _SHORTCUTS[: len(options)]
+        kinds = ("".join(filter(kind, self._shortcuts)) for kind in (str.isdigit, str.isalpha))
         keys = " ".join(
-            f"{e[0]}-{e[-1]}" if e[1:] else e for e in (self._shortcuts[:9], self._shortcuts[9:]) if e
+            f"{e[0]}-{e[-1]}" if e[1:] and e in f"0{_SHORTCUTS}" else " ".join(e) for e in kinds if e
         )
         self.KEYS: tuple[tuple[str, str], ...] = (("enter", verb), ("↑↓", "choose"), ("esc", "cancel"))
         self._direct = keys, verb
@@ -236,9 +239,15 @@ class CrashMenu(BlockMenu):
     GAP_IS_LINE = False
 
     def __init__(
-        self, title: str, gap: Gap, options: Sequence[str], places: Sequence[tuple[int, str]], cursor: int = 0
+        self,
+        title: str,
+        gap: Gap,
+        options: Sequence[str],
+        places: Sequence[tuple[int, str]],
+        cursor: int = 0,
+        shortcuts: str = "",
     ) -> None:
-        super().__init__(title, gap, options, "do it", uncovered=1)
+        super().__init__(title, gap, options, "do it", 1, shortcuts)
         self._places, self.cursor, gap.at = places, cursor, places[cursor][0]
 
     def _in_gap(self, option: int, width: int) -> list[InkLine]:

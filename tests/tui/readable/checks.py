@@ -86,7 +86,7 @@ def misdirected(view: PanelView) -> Iterator[str]:
                 [(spot.x + spot.width / 2) * dx + spot.y * dy for spot in spots if spot.at == each]
                 for each in (at, target)
             )
-            if dx and target and at[1] and isinstance(view.scene, OrdersScene) and not view.scene.steps_in_rows:
+            if dx and target and at[1] and isinstance(view.scene, OrdersScene) and not view.scene.boxes:
                 # While a run is watched, left and right go back and forth in time.
                 here, there = [at[0] * dx], [target[0] * dx]
             if here and there and sum(there) / len(there) <= sum(here) / len(here):

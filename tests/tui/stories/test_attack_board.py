@@ -121,9 +121,26 @@ async def test_a_capture_in_another_step_says_which(tmp_path):
         await attack(you, "march-at-dawn", 5)
         await you.press("up*9 x")
         captured = [each.kind for each in you.match.run.now.trace.moves].index("capture")
-        assert you.sentence.startswith(
-            f"Nothing can be captured in step 1. You use step {captured + 1} instead."
-        )
+        assert you.sentence.startswith("Step 1 had nothing to capture, so you took ")
+        assert f" in step {captured + 1}." in you.sentence
+
+
+async def test_right_and_left_step_past_the_end_of_a_row(tmp_path):
+    async with player(tmp_path) as you:
+        await attack(you, "watchtowers", 3)
+        await you.press("right")
+        assert you.says("Step 6: ")
+        await you.press("left left")
+        assert you.says("Step 4: ")
+
+
+async def test_a_digit_in_the_menu_of_crashes_is_the_number_of_a_line(tmp_path):
+    async with player(tmp_path) as you:
+        await attack(you, "watchtowers", 3)
+        await you.press("k")
+        assert you.screen.options[0].startswith("While waiting")
+        await you.press("2")
+        assert you.match.run.now.trace.moves[4].crash == 2
 
 
 async def test_capturing_a_captured_letter_keeps_it_captured(tmp_path):

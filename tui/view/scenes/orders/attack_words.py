@@ -1,6 +1,7 @@
 """Short texts for the attacker: the moments of a crash, and where a delayed letter lands."""
 
 from collections.abc import Sequence
+from typing import Final
 
 from engine.events import Send
 from engine.grammar import join_names, upper
@@ -9,6 +10,8 @@ from engine.standing_orders.world.state import Cut
 from levels.standing_orders.journeys import Journey
 from levels.standing_orders.tricks import Trick
 from tui.view.scenes.orders.run import Run
+
+_CUT_KEYS: Final = "abcdefgimnoprtuvxyz"
 
 
 def crash_text(run: Run, block: Block, trick: Trick) -> str:
@@ -23,6 +26,12 @@ def crash_text(run: Run, block: Block, trick: Trick) -> str:
     if crash:
         return f"After “{run.night.text(lines[crash - 1])}”"
     return "On opening the letter, which is lost" if run.journey_ending(trick.at) else "Before line 1"
+
+
+def crash_keys(crashes: Sequence[Trick]) -> str:
+    """A key for each crash. A digit means “after this line” in every step, and a letter is within a line."""
+    letters, moments = iter(_CUT_KEYS), (each.move.crash for each in crashes)
+    return "".join(next(letters, " ") if isinstance(e, Cut) or (e or 0) > 9 else str(e) for e in moments)
 
 
 def crash_after_sending(run: Run, letter: Journey, crashes: Sequence[Trick]) -> int:

@@ -119,7 +119,7 @@ class OrdersScene(Scene):
 
     @property
     def steps_in_rows(self) -> bool:
-        """Whether left and right choose among the steps in a row of the chart."""
+        """Whether a row of the chart has several steps, so that left and right go by steps."""
         rows = rows_of(self.run) if self.run and self.now.phase == "attacking" else ()
         return any(len(row.steps) > 1 for row in rows)
 
@@ -137,8 +137,10 @@ class OrdersScene(Scene):
             *steps, result = self.run.places
             if cursor == result:
                 return steps[-1] if steps and dy < 0 else None
-            here = self.run.places[self.run.frames[cursor[0]].step]
-            return self._chart(self.run, False).step(here, dx, dy) or (result if dy > 0 else None)
+            step = self.run.frames[cursor[0]].step
+            if dx:
+                return steps[step + dx] if 0 <= step + dx < len(steps) else None
+            return self._chart(self.run, False).step(steps[step], 0, dy) or (result if dy > 0 else None)
         if self.run and cursor[1] == WATCHING:
             places = [at for at in self.choices() if at[1] == WATCHING]
         else:
