@@ -45,6 +45,7 @@ RUN: Final = "run"
 
 _TRICKS_IN_A_TRY: Final = 12
 
+_TRIES_BEFORE_SUGGESTION: Final = 3
 _NO_SOLUTION: Final = Explanation("no solution", "This file has no solution that wins the night.")
 
 
@@ -66,7 +67,8 @@ class OrdersState:
     """`trace` is the run on the board: the player's attack, or the last one that succeeded.
 
     `news` says what the last move led to, if it was not just an edit or a trick. `error` is a mistake in
-    the level's code that it ran into. `failed` has the goals that the player has seen fail tonight.
+    the level's code that it ran into. `failed` has the goals that the player has seen fail tonight, and
+    `beaten` the orders that have failed in a night that ends with a claim.
     """
 
     phase: Phase
@@ -75,6 +77,7 @@ class OrdersState:
     news: Literal["", "refuted", "broken", "untouched", "unknown", "unbreakable"] = ""
     error: str = ""
     failed: frozenset[str] = frozenset()
+    beaten: frozenset[Orders] = frozenset()
 
 
 class StandingOrders(Task[OrdersState]):
@@ -172,10 +175,17 @@ class StandingOrders(Task[OrdersState]):
 
     def _failed(self, now: OrdersState, trace: Trace, news: Literal["refuted", "broken"]) -> OrdersState:
         assert trace.failure is not None
-        return OrdersState("writing", now.orders, trace, news, failed=now.failed | {trace.failure.goal})
+        failed, beaten = now.failed | {trace.failure.goal}, now.beaten | {now.orders}
+        return OrdersState(
+            "writing", now.orders, trace, news, "", failed, beaten if self.night.claim else now.beaten
+        )
 
     def may_claim(self, now: OrdersState) -> bool:
         return now.phase == "writing" and self.night.claim and bool(now.failed)
+
+    def suggests_claim(self, now: OrdersState) -> bool:
+        """The suggestion gives the night away, so the player first gets time to suspect it."""
+        return self.may_claim(now) and len(now.beaten) >= _TRIES_BEFORE_SUGGESTION
 
     def why_no_claim(self) -> str:
         if not self.night.impossible:

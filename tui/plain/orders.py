@@ -56,7 +56,7 @@ class OrdersCommands:
         others = ", ".join(_PAGES if self._night.typed else _ALWAYS) + f", {_DARE} (a friend)" * may_dare(
             self._position
         )
-        others = f"{CLAIM.label} (no orders can hold), " * self._task.may_claim(self._now) + others
+        others = f"{CLAIM.label} (no orders can hold), " * self._task.suggests_claim(self._now) + others
         return _COMMANDS.get(self._now.phase, "") + "copy N, " * copies + "lie N, " * lies + others
 
     def knows(self, answer: str) -> bool:

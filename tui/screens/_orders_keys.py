@@ -70,7 +70,7 @@ class OrdersKeys(OrdersMode):
     def _labels(self) -> dict[str, str]:
         """Command id -> label, for the commands that do something here. The most important come first."""
         labels = self._mode.labels() if self._screen.takes_moves else {}
-        if labels and self._task.may_claim(self._scene.now):
+        if labels and self._task.suggests_claim(self._scene.now):
             return {"act": labels["act"], "no-orders": BY_ID["no-orders"].words} | labels
         return labels
 
@@ -112,6 +112,7 @@ class OrdersKeys(OrdersMode):
     def inactive(self, usual: set[str]) -> set[str]:
         """The unavailable commands, given those of an ordinary board."""
         useful = set(self._labels())
+        useful |= {"no-orders"} if self._task.may_claim(self._scene.now) else set()
         useful |= {"dare"} if may_dare(self._screen.match.step.position) else set()
         return (usual | _OWN | {"dare", *["go-live"] * bool(self._task.why_not_live())}) - useful
 

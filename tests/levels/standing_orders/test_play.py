@@ -125,10 +125,10 @@ def test_an_attack_that_has_not_worked_yet_gets_a_comment(stage, trick, comment)
 def test_a_failure_says_when_the_new_power_was_not_needed():
     session = at_stage("paymaster", 4)
     make(session, "run", "run")
-    assert "new trick" not in board_of(session).scene.cause
+    assert "earlier night" not in board_of(session).scene.cause
     make(session, "change server.PAY 1 compare:0", "add server.PAY 1 listed:0", "add server.PAY 3 write:0")
     make(session, "delete client.DONE 1 stale:2", "run")
-    assert board_of(session).scene.cause.endswith("The city did not even need a new trick.")
+    assert board_of(session).scene.cause.endswith("This attack was already allowed on an earlier night.")
 
 
 @pytest.mark.soak
@@ -231,3 +231,12 @@ def test_the_whole_level_is_won_by_its_solutions():
     session = at_stage("paymaster", 1)
     win(session)
     assert all(star.earned for star in session.stars)
+
+
+def test_the_claim_is_suggested_only_after_three_different_orders_have_failed():
+    session = at_stage("pay-once", 1)
+    for edit in ("run", "delete server.PAY 1 listed:0", "delete server.PAY 1 pay:0"):
+        assert "Can any orders hold?" not in board_of(session).scene.cause
+        make(session, edit, "run")
+        assert session.turns.model.may_claim(session.run.now)
+    assert "Can any orders hold?" in board_of(session).scene.cause

@@ -137,7 +137,7 @@ def _cause(run: Run) -> str:
         # A traitor's silence is a move too, although it uses no power.
         note = f"{enemy} did not have to do anything." * (not any(each.enemy.traitors for each in night.setups))
     elif any(could_make(each.enemy, run.trace) for each in night.earlier if _differs_in_powers(each, setup)):
-        note = f"{enemy} did not even need a new trick."
+        note = "This attack was already allowed on an earlier night."
     return f"{run.explanation.cause or run.explanation.consequence} {note}".strip()
 
 
@@ -152,7 +152,7 @@ def _situation(setup: Setup) -> object:
 
 
 def _with_ending(text: str, task: StandingOrders, now: OrdersState) -> str:
-    if task.may_claim(now):
+    if task.suggests_claim(now):
         return KeyText(f"{template(text)} Can any orders hold? If you think not, press {{no-orders}}.")
     return text if task.night.claim else text + _ending(task, now)
 
