@@ -89,9 +89,9 @@ def test_a_failure_says_what_happened(night, design, cause):
 def test_the_table_shows_each_file_with_its_lies_and_what_it_counted_as():
     attack = GOSSIP.verdict(GOSSIP.wrong["two slips are enough"]).attack
     assert {
-        "Lucius / File on Felix: Marcus (a lie) Nero (a lie) → vote",
-        "Lucius / At dawn: 4 votes: attack",
-        "Decius / At dawn: 0 votes: retreat",
+        "Decius / File on Felix: Marcus (a lie) Nero (a lie) → vote",
+        "Decius / At dawn: 4 votes: attack",
+        "Felix / At dawn: 0 votes: retreat",
     } <= set(outcome_table(GOSSIP, attack).sentences())
 
 
