@@ -11,6 +11,7 @@ from engine.standing_orders.world.trace import play
 from levels.io.toml_source import source_of
 from levels.standing_orders.explain.diagnosis import diagnose, steps_of
 from levels.standing_orders.explain.victory import victory_runs
+from levels.standing_orders.outcome_table import outcome_table
 from levels.standing_orders.tricks import tricks
 from tests.levels.standing_orders.examples import nights_in, random_orders
 from tests.soak import soak
@@ -41,6 +42,7 @@ HORSE, BRIDGE, REPLY, PIANO, HAT, BUCKET = nights_in(source_of(FILE.read_bytes()
         (PIANO, "write to everybody", "had no say"),
         (PIANO, "skip the writer", "nobody sent it back to Anna"),
         (BUCKET, "let urgent letters through", "jumped the queue"),
+        (BUCKET, "skip the gap", "Nobody told Anna"),
         (BUCKET, "ask once", "was lost too"),
         (BUCKET, "a new number", "came as #3"),
         (BUCKET, "two numbers", "under another number"),
@@ -49,6 +51,30 @@ HORSE, BRIDGE, REPLY, PIANO, HAT, BUCKET = nights_in(source_of(FILE.read_bytes()
 )
 def test_a_mistake_is_told_its_cause(night, design, cause):
     assert cause in diagnose(night, night.verdict(night.wrong[design]).attack).cause
+
+
+@pytest.mark.parametrize(
+    ("night", "design", "heading", "cells"),
+    [
+        (HORSE, "if instead of while", "His tray", ["Mount!", "Mount!, Charge!", "Charge!"]),
+        (BRIDGE, "", "Guard's chat", ["Bruno: No!", "Anna: Burn the bridge?", "Bruno: Yes!"]),
+        (REPLY, "trust the order of arrival", "His slate", ["A2", "A1"]),
+        (REPLY, "trust the order of arrival", "Guard's chat", ["A1 Burn?", "B1 Yes!", "(A2 unread)"]),
+        (PIANO, "send them in order", "Bruno", ["B1 Left! A1 Right!", "Left!", "Right!"]),
+        (BUCKET, "ask once", "Bruno", ["#2 FIRE!", "#1", "#1 Nice hat, the ASK", "#2 FIRE! needs #1"]),
+    ],
+    ids=["horse", "bridge", "slate", "unread", "piano", "bucket"],
+)
+def test_a_failure_shows_the_chats_side_by_side(night, design, heading, cells):
+    table = outcome_table(night, night.verdict(night.wrong.get(design, night.solution)).attack)
+    assert [each.split(": ", 1)[1] for each in table.sentences() if each.startswith(heading)] == cells
+
+
+def test_the_third_night_leaves_only_the_slate_to_invent():
+    opening = REPLY.opening(HORSE.solution)
+    assert [block for block in REPLY.open if opening[block] != REPLY.solution[block]] == [
+        Block("replier", "MSG")
+    ]
 
 
 def test_letters_that_cross_split_the_movers_with_nothing_left_on_the_road():
@@ -132,6 +158,7 @@ def test_the_diagnoses_of_random_orders_are_true(night, count):
     rng = Random(count)
     for orders in dict.fromkeys(random_orders(night, rng) for _ in range(count)):
         if attack := night.verdict(orders).attack:
+            assert outcome_table(night, attack)
             cause = diagnose(night, attack).cause
             for pattern, is_true in claims(attack).items():
                 assert not (found := re.search(pattern, cause)) or is_true(*found.groups()), (cause, orders)

@@ -53,7 +53,7 @@ def runs(level):
             for _ in range(3):
                 possible = list(tricks(trace))
                 trace = rng.choice(possible).applied_to(trace) if possible else trace
-        found.append(Run(night, trace))
+        found.append(Run(replace(night, table=None), trace))  # A table would replace the chart.
     return found
 
 
