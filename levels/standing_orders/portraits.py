@@ -29,7 +29,7 @@ def portraits(night: Night, cast: Mapping[str, str], names: Mapping[str, Any]) -
     for process, role in cast.items():
         portrait = Portrait(night.name(process), process)
         if process in names["traitors"]:
-            portrait = portrait._replace(notes=("traitor",))
+            portrait = portrait._replace(notes=(night.words.traitor,))
         elif night.typed:
             portrait = portrait._replace(notes=_typed_notes(night.typed.program, role, names[process].fields))
         elif role in by_role:

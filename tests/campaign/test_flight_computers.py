@@ -12,6 +12,7 @@ from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import diagnose
 from levels.standing_orders.explain.victory import victory_runs
+from levels.standing_orders.outcome_table import outcome_table
 from levels.standing_orders.portraits import portraits
 from levels.standing_orders.tricks import tricks
 from tui.view.scenes.orders.diagram import rows_of
@@ -104,8 +105,9 @@ def test_the_update_overflows_only_if_each_reading_fits_and_their_sum_does_not()
 
 def test_the_hand_stays_small_and_the_last_night_keeps_the_players_exchange():
     assert max(len(night.hand) for night in (ALTIMETERS, WIRE, COFFEE, UPDATE)) <= 10
-    heights = Block("computer", "HEIGHT")
-    orders = COFFEE.solution | {heights: (Line("once", 0), Line("deadline", 0), *COFFEE.solution[heights][2:])}
+    orders = COFFEE.solution | {
+        Block("computer", "HEIGHT"): (Line("deadline", 0), Line("pass-on", 0), Line("tray", 0))
+    }
     assert UPDATE.opening(orders) == orders
 
 
@@ -132,3 +134,15 @@ def test_a_copy_for_the_broken_computer_is_drawn_in_the_round_in_which_it_arrive
     rows = rows_of(Run(COFFEE, play(World(COFFEE.setups[0], COFFEE.solution))))
     texts = [row.event.text for row in rows]
     assert texts.index("end of round 1") < texts.index("COPY 530")
+
+
+def test_the_table_follows_a_false_copy_from_the_gremlin_to_the_vote():
+    trace = attacked(COFFEE, COFFEE.wrong["the average"], "COPY 0 to Ada")
+    assert list(outcome_table(COFFEE, trace).sentences())[:4] == [
+        "Ada / From Radar: 530",
+        "Ada / Copies: 530 0 (a lie)",
+        "Ada / Tray gives: 353",
+        "Ada / Flies by: 400",
+    ]
+    people = portraits(COFFEE, trace.world.setup.cast, trace.world.view(trace.states[-1]))
+    assert [each.notes for each in people if each.name == "Cy"] == [("gremlin",)]

@@ -105,7 +105,7 @@ def _traitors(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
     if len(suspects) == most:
         who = _names(suspects, words, "and")
     elif len(suspects) == len(setup.cast):
-        who = f"{_number(most)} traitor{'s' * (most > 1)}"
+        who = f"{_number(most)} {words.traitor}{'s' * (most > 1)}"
     else:
         who = f"{_number(most)} of " * (most > 1) + _names(suspects, words, "and" if most > 1 else "or")
     if isinstance(faults.lies, int):
@@ -209,7 +209,8 @@ def _traitor_details(faults: FaultsTable, night: Night) -> Iterator[str]:
     written = (
         join_words(list(own), "or") + f" as a {role}" * (len(kinds) > 1) for role, own in kinds.items() if own
     )
-    yield f"A traitor may stay silent, or write {join_names(list(written))}. His letters arrive at once."
+    traitor = night.words.traitor
+    yield f"A {traitor} may stay silent, or write {join_names(list(written))}. His letters arrive at once."
     if faults.on_time:
         yield f"On time means {join_names([f'{kind} in round {at}' for kind, at in faults.on_time.items()])}."
     fields = {name: code for own in kinds.values() for each in own.values() for name, code in each.items()}

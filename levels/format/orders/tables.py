@@ -170,6 +170,7 @@ class Words(Table):
     """`[words]`: the story's vocabulary."""
 
     enemy: Label = Field("the enemy", description="What the enemy is called.")
+    traitor: Label = Field("traitor", description="What a traitor is called.")
     timer: Label = Field("timer", description="What a timer is called.")
     time: Label = Field("minutes", description="The unit of time, if a night has a clock.")
     crash: Label = Field("crash", description="The verb for a crash.")
