@@ -17,7 +17,7 @@ QUICK = (
     "treaty-wrong-signs-then-writes",
     "first-page-right-textbook",
     "first-page-wrong-no-memory",
-    "council-wrong-obeys",
+    "council-wrong-own-witness",
     "archive-wrong-reads-one",
 )
 UNDECIDED = [name for name in NAMES if "-undecided-" in name]

@@ -8,17 +8,18 @@ from typing import NamedTuple
 import pytest
 
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.search.rounds.forgery import FORGERY_DETAILS, FORGERY_RULE
-from levels.format.campaign import shipped
-from levels.format.page.page import page_of
+from engine.standing_orders.search.rounds.bags import bag_places
+from engine.standing_orders.search.rounds.forgery import FORGERY_DETAILS, FORGERY_RULE, situations
+from engine.standing_orders.search.rounds.typed_search import verdict_in_rounds
 from levels.page.briefing import proof, sections
 from levels.page.certify import summary
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.finale import finale_run
-from levels.page.rulings import rule
+from levels.page.rulings import read, rule
+from tests.levels.page.samples import NAMES, page_for, text_of
 
-PAGE = page_of(shipped().level("council"))
+PAGE = page_for("oral")
 ORAL, SILENT = PAGE.solutions
 LIEUTENANTS = ("Bruno", "Carla", "Dora")
 LIES = tuple(product(("ORDER", "NOTE"), ("attack", "retreat", None, 7)))
@@ -137,6 +138,45 @@ def test_a_search_that_cannot_end_is_no_win() -> None:
     assert "nags" in found.grew
 
 
+@pytest.mark.parametrize(
+    ("use", "is_bag"),
+    [
+        ("votes.count(1) > len(votes)", True),
+        ("1 in votes or len(set(votes))", True),
+        ("sum(1 for each in votes if each)", True),
+        ("votes[0]", False),
+        ("votes == [1, 2]", False),
+        ("[each for each in votes][0]", False),
+        ("len([1 for each in votes if seen.pop()])", False),
+        ("max(votes, key=lambda each: votes.count(each))", False),
+    ],
+)
+def test_a_list_is_sorted_only_if_its_order_is_never_read(use: str, is_bag: bool) -> None:
+    text = "lieutenant, memory:\n    votes = []\n    seen = [1]\nlieutenant, on NOTE(word):\n"
+    setup = read(PAGE, f"{text}    votes.append(word)\n    if {use}: attack()").within(PAGE.scored)
+    place = list(setup.roles["lieutenant"].variables).index("votes")
+    assert (place in bag_places(setup, "lieutenant")) is is_bag
+
+
+RELAY_EVERY_LIE = ("oral-right-decides-early", "oral-right-silence")
+"""Only the proof can end for these."""
+COMPARED = [each for each in NAMES if each.startswith(("oral", "council-wrong"))]
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("name", [each for each in COMPARED if each not in RELAY_EVERY_LIE])
+def test_the_proof_agrees_with_the_search_for_an_attack(name: str, monkeypatch) -> None:
+    """Each decides alone, so that the small search for an attack cannot hide a false proof."""
+    page, search = page_for(name), "engine.standing_orders.search.rounds.typed_search"
+    program = read(page, text_of(name))
+    setups, limits = situations(program, page.weathers[-1].setups), SearchLimits()
+    with monkeypatch.context() as patch:
+        patch.setattr(f"{search}.BUDGETS", ())
+        is_proven = verdict_in_rounds(setups, program.orders, SearchLimits()).holds
+    monkeypatch.setattr(f"{search}.Proof.holds", lambda *_: False)
+    assert bool(is_proven) is verdict_in_rounds(setups, program.orders, limits).holds is ("-right-" in name)
+
+
 def test_a_flood_of_letters_is_no_win() -> None:
     flood = "lieutenant, on start():\n    for n in range(60): send(OTHERS, HI, n)\n"
     flood += "lieutenant, on HI(n):\n    pass\n"
@@ -159,9 +199,18 @@ def test_the_round_is_among_the_names():
     assert "round" in dict(dict(sections(PAGE))["Names you can use"])
 
 
+@pytest.mark.soak
+def test_a_list_that_grows_with_every_lie_is_reported_early():
+    found = rule(PAGE, KEEPS_A_LIST).verdict
+    assert found.holds is None
+    assert "“votes” took" in found.grew
+    assert found.states < 20_000
+
+
 def test_a_search_that_uses_up_its_work_is_undecided(monkeypatch):
     """The list of votes grows with every lie."""
-    monkeypatch.setattr("engine.standing_orders.search.rounds.typed_search.is_exhausted", is_exhausted_early)
+    for module in ("typed_search", "proof"):
+        monkeypatch.setattr(f"engine.standing_orders.search.rounds.{module}.is_exhausted", is_exhausted_early)
     found = rule(PAGE, KEEPS_A_LIST).verdict
     assert (found.holds, found.error) == (None, None)
     assert "“votes” took" in found.grew

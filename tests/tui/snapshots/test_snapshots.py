@@ -138,7 +138,7 @@ SHOTS = {
     "page-run-smallest": Shot(blank_page("treaty", treaty.COUNTS_COPIES), "f2", size=SMALLEST, ascii=True),
     "page-puzzle": Shot(typed_puzzle("treaty-wrong-votes-then-writes"), "enter", "down", "k"),
     "page-victory": Shot(blank_page("treaty", treaty.TWO_PHASE), "f2"),
-    "page-finale-away": Shot(blank_page("council", text_of("council-right-oral-messages")), "f2", "enter"),
+    "page-finale-away": Shot(blank_page("council", text_of("council-right-two-urns")), "f2", "enter"),
     "page-finale": Shot(blank_page("treaty", treaty.TWO_PHASE), "f2", "enter", "x"),
     "prediction": Shot(board("last-word", 1, states.asked), "down"),
     "result-stage": Shot(board("last-word", 1, solved)),

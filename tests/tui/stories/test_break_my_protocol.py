@@ -18,7 +18,7 @@ from tests.tui.stories.test_plain import typed
 from tui.screens._orders_attack import REORDER
 from tui.screens.lie_dialog import LieDialog
 
-WRONG = [each for each in NAMES if "-wrong-" in each and not each.startswith("road")]
+WRONG = [each for each in NAMES if "-wrong-" in each and not each.startswith(("road", "oral"))]
 WRONG += ["road-wrong-waits-for-all", "road-wrong-promise-in-memory"]
 
 

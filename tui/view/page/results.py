@@ -41,7 +41,8 @@ def headline(ruling: Ruling) -> tuple[str, Tone]:
     if verdict.attack and (narrator := narrator_of(ruling)):
         return f"{title}: {narrator.consequence}", "lie"
     grew = f" {upper(verdict.grew)}." if verdict.grew else ""
-    return f"{title}: undecided, as there are too many runs to try.{grew} Try storing less state.", "gold"
+    less = "less of what a traitor sends, in a set if you can" if ruling.page.file.page.rounds else "less state"
+    return f"{title}: undecided, as there are too many runs to try.{grew} Try storing {less}.", "gold"
 
 
 def victory(ruling: Ruling) -> str:

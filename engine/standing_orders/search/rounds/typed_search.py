@@ -1,18 +1,20 @@
 """Searches every run of a typed protocol in rounds, with any number of lies.
 
-What a process sends in a round arrives in the next, so each process is explored alone, and only the results are
-combined. Goals are read only at dawn.
+As in `proof`, each process is explored alone, and only the results are combined. Goals are read only at dawn.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
 from functools import cache
-from itertools import chain, islice, product, takewhile
+from itertools import chain, product, takewhile
 from typing import Final, NamedTuple
 
 from engine.oracle.question import SearchLimits
 from engine.standing_orders.search.asynchronous.card_search import LimitError
 from engine.standing_orders.search.giving_up import is_exhausted, largest_variable
 from engine.standing_orders.search.rounds.forgery import is_complete
+from engine.standing_orders.search.rounds.proof import Proof
 from engine.standing_orders.search.verdicts import Verdict, gc_paused
 from engine.standing_orders.setup import DAWN, START, Letter, Orders, Setup
 from engine.standing_orders.world.replay import carried_out
@@ -22,6 +24,10 @@ from engine.standing_orders.world.transitions import World
 
 BUDGETS: Final = (0, 1, 2, 4, 8, 16, 32)
 """How many lies each process is told in each round. The search goes on until a further lie changes nothing."""
+
+_FIRST_SHARE: Final = 50
+_LAST_SHARE: Final = 25
+"""What the limit in states is divided by: before the proof, and after one that gives up."""
 
 _BELL: Final = Move("bell")
 _LIE: Final = 10_000
@@ -46,46 +52,69 @@ _Layer = dict[tuple[int, Letters], _Way]
 """States within a round, each with the letters sent so far."""
 
 
-@gc_paused()
-def verdict_in_rounds(setups: Sequence[Setup], orders: Orders, limits: SearchLimits) -> Verdict:
-    """Undecided if the lies lead to ever more states, or to letters that are not among the `forged` ones.
+class _Counter:
+    """Counts the states of all stages. Each stage has a limit of its own."""
 
-    A process that relays every lie can send any number of letters. So the first search does not count equal
-    letters, and lets each arrive any number of times. That can only prove; an attack needs the exact search.
-    """
-    worlds, states, grew = [World(setup, orders) for setup in setups], 0, ""
+    def __init__(self, limits: SearchLimits) -> None:
+        self.states, self._given, self._limits = 0, limits, limits
 
-    def spend(count: int) -> None:
-        nonlocal states
+    def begin(self, share: int = 1) -> None:
+        self._limits = replace(self._given, states=self.states + self._given.states // share)
+
+    def spend(self, count: int) -> None:
         for _ in range(count):
-            if limits.should_stop((states := states + 1) - earlier):
+            self.states += 1
+            if self._limits.should_stop(self.states):
                 raise LimitError
 
-    for exact in (False, True):
-        earlier = states
-        try:
-            searches = [_Search(world, exact, spend) for world in worlds]
-            failure = _failure(searches, simplest=exact)
-        except LimitError:
-            grew = largest_variable(max(worlds, key=lambda each: len(each.met)))
-            continue
-        if failure and exact:
-            attack = _replayed(*failure)
-            return Verdict(False, states, attack) if attack.failure else Verdict(None, states)
-        if not failure:
-            sent = (letter for each in searches if each.world.traitors for letter in each.letters)
-            if is_complete(setups[0].forged, sent):
-                return Verdict(True, states)
-            return Verdict(None, states, grew="a traitor has too many different letters to choose from")
-    return Verdict(None, states, grew=grew)
+
+@gc_paused()
+def verdict_in_rounds(setups: Sequence[Setup], orders: Orders, limits: SearchLimits) -> Verdict:
+    """Undecided if the lies lead to too many states, or to letters that are not among the `forged` ones.
+
+    A `Proof` cannot show an attack, and cannot end if lies make a variable grow. So a small search for an
+    attack with few lies comes before it, and a larger one follows if it fails.
+    """
+    counter, proofs = _Counter(limits), dict[tuple[str, ...], Proof]()
+    searches = [_Search(World(setup, orders), counter.spend) for setup in setups]
+
+    def is_proven(setup: Setup) -> bool:
+        if (traitors := setup.enemy.traitors) not in proofs:
+            proofs[traitors] = Proof(World(setup, orders), counter.spend)
+        return proofs[traitors].holds(World(setup, orders, whole=proofs[traitors].world))
+
+    def won(done: Iterable[Proof | _Search]) -> Verdict:
+        sent = (letter for each in done if each.world.traitors for letter in each.letters)
+        if is_complete(setups[0].forged, sent):
+            return Verdict(True, counter.states)
+        return Verdict(None, counter.states, grew="a traitor has too many different letters to choose from")
+
+    def searched(budgets: Sequence[int], share: int) -> Verdict:
+        counter.begin(share)
+        if not (failure := _failure(searches, budgets)):
+            return won(searches)
+        attack = _replayed(*failure)
+        return Verdict(False, counter.states, attack) if attack.failure else Verdict(None, counter.states)
+
+    with suppress(LimitError):
+        return searched(BUDGETS[:2], _FIRST_SHARE)
+    share = _LAST_SHARE
+    with suppress(LimitError):
+        counter.begin()
+        if all(map(is_proven, setups)):
+            return won(proofs.values())
+        share = 1
+    with suppress(LimitError):
+        return searched(BUDGETS, share)
+    worlds = (*(each.world for each in searches), *(each.world for each in proofs.values()))
+    return Verdict(None, counter.states, grew=largest_variable(max(worlds, key=lambda each: len(each.met))))
 
 
-def _failure(searches: "Sequence[_Search]", simplest: bool) -> tuple[World, Sequence[_Way]] | None:
-    """Raises `LimitError`."""
-    for budget in BUDGETS:
+def _failure(searches: "Sequence[_Search]", budgets: Sequence[int]) -> tuple[World, Sequence[_Way]] | None:
+    """The simplest one. Raises `LimitError`, also if more lies could lead further."""
+    for budget in budgets:
         failures = ((each.world, ways) for each in searches for ways in each.failures(budget))
-        wanted = islice(failures, None if simplest else 1)
-        if failure := min(wanted, key=lambda each: sum(way.cost for way in each[1]), default=None):
+        if failure := min(failures, key=lambda each: sum(way.cost for way in each[1]), default=None):
             return failure
         if not (searches := [each for each in searches if each.is_cut]):
             return None
@@ -99,6 +128,10 @@ def _replayed(world: World, ways: Sequence[_Way]) -> Trace:
     return play(world, carried_out(world, plan))
 
 
+def _sorted(letters: Iterable[int]) -> Letters:
+    return tuple(sorted(letters))
+
+
 class _Search:
     """One choice of traitors and inputs.
 
@@ -107,8 +140,8 @@ class _Search:
         is_cut: whether the budget has kept the last search from a state.
     """
 
-    def __init__(self, world: World, exact: bool, spend: Callable[[int], None]) -> None:
-        self.world, self._exact, self._spend = world, exact, spend
+    def __init__(self, world: World, spend: Callable[[int], None]) -> None:
+        self.world, self._spend = world, spend
         self.letters, self.is_cut = set[Letter](), False
         self._step = cache(self._step_of)
         start = world.initial()
@@ -130,9 +163,6 @@ class _Search:
         self.letters.update(world.envelope(each).letter for each in sent)
         return after, sent
 
-    def _sorted(self, letters: Letters) -> Letters:
-        return tuple(sorted(letters if self._exact else set(letters)))
-
     def _for(self, process: int, letters: Letters) -> Letters:
         return tuple(each for each in letters if self.world.envelope(each).receiver == process)
 
@@ -150,7 +180,7 @@ class _Search:
                 groups = (ends_of(p, starts, self._for(p, road), round_).items() for p, starts in own)
                 for choice in product(*groups):
                     self._spend(1)
-                    sent = self._sorted(tuple(chain.from_iterable(letters for letters, _ in choice)))
+                    sent = _sorted(chain.from_iterable(letters for letters, _ in choice))
                     yield from onward([ends for _, ends in choice], sent, round_ + 1)
                 return
             for ends in product(*ways):
@@ -159,7 +189,7 @@ class _Search:
                 if world.violation(end) or world.unmet(end):
                     yield [way for _, way in ends]
 
-        return onward([((start.locals[p], _Way()),) for p in self._loyal], self._sorted(start.road), 1)
+        return onward([((start.locals[p], _Way()),) for p in self._loyal], _sorted(start.road), 1)
 
     def _ends_of(self, process: int, starts: _Ways, inbox: Letters, round_: int) -> dict[Letters, _Ways]:
         """How a process can end a round, by the letters that it has sent. The last round ends with dawn."""
@@ -173,12 +203,12 @@ class _Search:
 
     def _reached_by(self, process: int, starts: _Ways, read: Letters, round_: int) -> list[_Layer]:
         """Where these letters lead, in any order and mixed with lies. Each layer takes one lie more."""
-        lies, seen = self._lies[process] + read * (not self._exact), set[tuple[int, Letters]]()
+        lies, seen = self._lies[process], set[tuple[int, Letters]]()
 
         def following(layer: _Layer, kind: Kind, letter: int, price: int) -> Iterator[_Reached]:
             for (here, sent), (cost, plan) in layer.items():
                 after, more = self._step(process, here, letter, round_)
-                if (key := (after, self._sorted(sent + more) if more else sent)) not in seen:
+                if (key := (after, _sorted(sent + more) if more else sent)) not in seen:
                     yield key, _Way(cost + price, (*plan, Move(kind, letter)))
 
         fewer = {letter: read[:at] + read[at + 1 :] for at, letter in enumerate(read)}

@@ -46,7 +46,7 @@ def test_any_other_change_does(old, new):
 
 
 @pytest.mark.parametrize(
-    "name", ["first-page-right-textbook", "treaty-right-all-to-all", "council-right-paths"]
+    "name", ["first-page-right-textbook", "treaty-right-all-to-all", "council-right-two-urns"]
 )
 def test_the_starter_and_short_solutions_are_too_small(name):
     page = page_for(name)

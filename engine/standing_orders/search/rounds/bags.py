@@ -1,0 +1,33 @@
+"""Finds the lists whose order a typed protocol never reads. Keeping them sorted merges many states."""
+
+import ast
+from collections.abc import Iterator
+
+from engine.standing_orders.parse.expressions import has_effect
+from engine.standing_orders.parse.syntax import Invoke
+from engine.standing_orders.setup import ERROR, Setup
+
+
+def bag_places(setup: Setup, role_id: str) -> tuple[int, ...]:
+    """The places of the player's variables that are only appended to, counted and searched."""
+    role = setup.roles[role_id]
+    codes = [*role.variables.values(), *(code for own in setup.cards.values() for code in own)]
+    nodes = [node for code in codes for node in code.nodes]
+    harmless = {each for node in nodes for each in _unordered(node)}
+    ordered = {each.id for each in nodes if isinstance(each, ast.Name) and each not in harmless}
+    ordered.update((ERROR, *role.knows, *role.deeds))  # Goals can read these.
+    return tuple(at for at, name in enumerate(role.variables) if name not in ordered)
+
+
+def _unordered(node: ast.AST) -> Iterator[ast.AST]:
+    """The operands of a node that it treats alike in any order."""
+    match node:
+        case ast.Call(ast.Attribute(items, "append" | "count")) | ast.AugAssign(items, ast.Add()):
+            yield items
+        case ast.Compare(_, [ast.In() | ast.NotIn()], [items]):
+            yield items
+        case ast.Call(ast.Name("len" | "set" | "sum"), [ast.ListComp() | ast.GeneratorExp() as items]):
+            if not any(isinstance(each, Invoke) or has_effect(each) for each in ast.walk(items)):
+                yield from (each.iter for each in items.generators)
+        case ast.Call(ast.Name("len" | "set" | "sum"), [items]):
+            yield items
