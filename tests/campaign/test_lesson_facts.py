@@ -89,14 +89,14 @@ def test_only_losing_the_last_letter_splits_the_armies(number: int) -> None:
 
 
 def test_the_last_three_letters_of_the_cunning_plan_are_decoys() -> None:
-    at = playing("the-last-word", 2)
+    at = playing("last-word", 2)
     ends = [walked(at, Script.of(capture=[taken])).now.decisions for taken in range(1, 7)]
     assert ends == [*[(RETREAT, RETREAT)] * 2, (ATTACK, RETREAT), *[(ATTACK, ATTACK)] * 3]
-    assert predicted("the-last-word") == "Narses", "with two letters"
+    assert predicted("last-word") == "Narses", "with two letters"
 
 
 def test_only_one_pair_of_captures_beats_the_spare_copies() -> None:
-    at = playing("the-last-word", 3)
+    at = playing("the-last-word", 2)
     tries = [taken for count in (0, 1, 2) for taken in combinations(range(1, 12), count)]
     ends = {taken: walked(at, Script.of(capture=taken)).now.decisions for taken in tries}
     assert {taken: end for taken, end in ends.items() if end[0] != end[1]} == {(3, 7): (RETREAT, ATTACK)}

@@ -130,7 +130,7 @@ CLAIMS = [
     Claim("the-last-word", 1, WON, "Narses slept", why("Narses stays")),
     Claim("the-last-word", 1, LOST, "if he had never seen it", lambda end: not end.moves),
     Claim("the-last-word", 2, WON, "you held his answer", lambda end: events(end, "captured")[0].process == 1),
-    Claim("the-last-word", 4, WON, "Narses charged alone", why("Belisarius stays")),
+    Claim("the-last-word", 3, WON, "Narses charged alone", why("Belisarius stays")),
     Claim("the-pedlar", 1, WON, "You never promised to stop at one", lambda end: len(end.moves) > 1),
     Claim("the-pedlar", 1, LOST, "leave just one general short", same_decision),
     Claim("the-pedlar", 2, WON, "only losses in one direction", captured_from_both),

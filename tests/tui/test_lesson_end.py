@@ -20,7 +20,7 @@ from tui.view.game_board import board_of
 ALL_BUT_THE_LAST = dict.fromkeys(FIRST_LESSON[:-1], 3)
 
 ALL_BUT_A_SHORT_ONE = {id: 3 for id in FIRST_LESSON if id != "the-last-word"}
-WIN_THE_SHORT_ONE = "x\nskip\nc\nx\nc\nc\nx\n1\n3\n6\nconfirm\n2\nconfirm\n"
+WIN_THE_SHORT_ONE = "x\nc\nx\n1\n3\n6\nconfirm\n2\nconfirm\n"
 
 pytestmark = pytest.mark.usefixtures("unpainted", "ordered_keys")
 
@@ -80,7 +80,8 @@ def test_plain_mode_prints_the_summary_after_the_last_level() -> None:
 @pytest.mark.soak
 def test_plain_campaign_prints_the_summary_once() -> None:
     out, home, pack = io.StringIO(), MemoryHome(ALL_BUT_A_SHORT_ONE), shipped()
-    number = [card.id for card in numbered_cards(pack)[0]].index("the-last-word") + 1
+    listed, newer = numbered_cards(pack, scripted=True)
+    number = len(listed) + 4 + [card.id for card in newer].index("the-last-word")  # After three other entries.
     typed = f"{number}\n{WIN_THE_SHORT_ONE}" * 2
     with pytest.raises(Ended):
         campaign(PlainGame(io.StringIO(typed), out, opening.Refused, home=home), opening, home, pack, "")

@@ -142,7 +142,7 @@ SHOTS = {
     "page-finale": Shot(blank_page("treaty", treaty.TWO_PHASE), "f2", "enter", "x"),
     "prediction": Shot(board("last-word", 1, states.asked), "down"),
     "result-stage": Shot(board("last-word", 1, solved)),
-    "result-level": Shot(board("the-last-word", 4, solved)),
+    "result-level": Shot(board("the-last-word", 3, solved)),
     "result-stars": Shot(WON, "space", "space"),
     "result-last-page": Shot(WON, "end"),
     "earlier-briefing": Shot(states.briefing(earlier_level("three-all"))),

@@ -271,7 +271,7 @@ def test_a_plan_with_two_threads_shows_which_letter_answers_which(size) -> None:
 
 
 def test_a_partial_capture_is_not_called_all_and_not_drawn_as_a_letter_number() -> None:
-    session = at_stage("the-last-word", 4)
+    session = at_stage("the-last-word", 3)
     for move in (Draft(1, "capture"), GO, *PASS):
         session.play(move)
     assert [key.words for key in board_of(session).letters if key.key == "x"] == ["capture"]
