@@ -76,9 +76,9 @@ class _Facts:
         return {START: "at the start", RESTART: "on waking up", DAWN: "at dawn", TIMER: timeout}[reaction.event]
 
     def doubled_line(self) -> Iterator[Fact]:
-        """The first line that repeats a letter of its step. If letters can be lost, that is no mistake."""
-        enemy = self._trace.world.enemy
-        if self._night.typed or enemy.captures or enemy.asynchronous:
+        """The first line that repeats a letter of its step. Against a few losses, that is no mistake."""
+        world = self._trace.world
+        if self._night.typed or world.enemy.captures or world.enemy.asynchronous:
             return
         for step, reaction in enumerate(self._reactions):
             if reaction is None:
@@ -87,7 +87,7 @@ class _Facts:
             sends = [[each for each in line.commands if isinstance(each, Send)] for line in ran]
             lines = list(zip(self._lines(step), sends, strict=False))
             for at, (text, sent) in enumerate(lines):
-                if sent and (text, sent) in lines[:at]:
+                if (text, sent) in lines[:at] and any(each.receiver not in world.traitors for each in sent):
                     who, times = self._name(reaction.process), _times(lines.count((text, sent)))
                     result = f"so {sent[0].payload.kind} goes out{times}"
                     yield Fact(step, f"{upper(who)} runs {text}{times} in one block, {result}.", at)

@@ -12,7 +12,7 @@ from engine.grammar import full_stop
 from engine.standing_orders.parse.syntax import Code, CodeError
 from engine.standing_orders.run.interpreter import Meter, Record, evaluate, fill
 from engine.standing_orders.run.machine import machine_of
-from engine.standing_orders.setup import ERROR, Block, Line
+from engine.standing_orders.setup import ERROR, START, Block, Line
 from engine.standing_orders.world.goals import JAM
 from engine.standing_orders.world.trace import IDLE, Trace, play
 from engine.standing_orders.world.transitions import World
@@ -185,9 +185,11 @@ def alters_run(trace: Trace, block: Block, at: int) -> bool:
 
 
 def _result(world: World, trace: Trace) -> object:
-    """The failure, the letters sent and what the goals see at the end, if these moves are made."""
-    run = play(world, possible_part(world, trace.moves))
-    lines = (line for each in reactions_of(run) if each for line in each.lines)
+    """The failure, the letters sent in time to arrive, and what the goals see at the end, after these moves."""
+    run, rounds = play(world, possible_part(world, trace.moves)), world.setup.rounds
+    steps = zip(reactions_of(run), run.states, strict=False)
+    in_time = (each for each, state in steps if each and (each.event == START or not 0 < rounds <= state.round))
+    lines = (line for each in in_time for line in each.lines)
     sent = [each for line in lines for each in line.commands if isinstance(each, Send)]
     ends = enumerate(world.variables(run.states[-1]))
     seen = [[own[at] for at in world.visible_places(process)] for process, own in ends]
