@@ -90,7 +90,7 @@ def test_a_held_message_arrives_later_and_keeps_those_behind_it_on_a_fifo_link(p
     clock = clock_for(protocol, **SAFE[protocol])
     moment, held = clock.start(), 0
     for step in range(120):
-        if moment.now.wire and step % 7 == 0:
+        if moment.now.wire and step % 2 == 0:
             serial = moment.now.wire[0].serial
             before, held = moment.flights[serial].end, held + 1
             moment = poke(clock, moment, Poke("hold", serial))
