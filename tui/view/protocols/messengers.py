@@ -62,7 +62,9 @@ class MessengersPresenter(Presenter):
             elif needed:
                 enough = next(got[:n] for n, total in enumerate(totals, 1) if total >= needed)
                 singly = all(letter.copies == 1 for letter in got)
-                clauses.append(f"{sight.name(p)} got {titles(enough) if singly else plural(count, 'letter')}")
+                verb = "needed only" if singly and enough != got else "got"
+                what = titles(enough) if singly else plural(count, "letter")
+                clauses.append(f"{sight.name(p)} {verb} {what}")
                 deciding.append(enough[-1])
         if all(self.machine.marches) and sight.model.inputs[0] == ATTACK and not any(g.arrived for g in groups):
             clauses = ["Neither general got a letter"]

@@ -1,6 +1,6 @@
 """The two generals' scene: each letter passes the city gate, where it can be captured."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
@@ -79,9 +79,7 @@ class Gate(Scene):
         waiting = [] if self.riding else self.waiting
         resting = waiting or self.marked or [letter for letter in self.letters if letter.state == CAPTURED]
         cards = self.riding or [(letter, letter.fraction_travelled) for letter in resting]
-        heads = [f" {letter.title} to {self.camps[1 - letter.sender].name} " for letter, _ in cards]
-        texts = [*heads, *(letter.words for letter, _ in cards)]
-        size = min(34, max([16, *(cell_len(text) + 2 for text in texts)])) | 1
+        heads, size = self._headings([letter for letter, _ in cards], sheet.width)
         centres = sheet.spread(len(cards), size + 6)
         reach = max(0, sheet.width - 2 - len(centres) * (size + 6))
         for index, x in centres.items():
@@ -107,6 +105,17 @@ class Gate(Scene):
                 sheet.stamp(x + size // 2 + 2, y, arrow, f"{tone} bold")
         return [cards[index][0] for index in centres]
 
+    def _headings(self, cards: Sequence[LetterGroup], width: int) -> tuple[list[str], int]:
+        """The heading of each card, and their width. The word “letter” is left out if they would not fit."""
+        for names in ([each.title for each in cards], [each.name for each in cards]):
+            receivers = (self.camps[1 - each.sender].name for each in cards)
+            heads = [f" {name} to {receiver} " for name, receiver in zip(names, receivers, strict=True)]
+            texts = [*heads, *(each.words for each in cards)]
+            size = min(34, max([16, *(cell_len(text) + 2 for text in texts)])) | 1
+            if len(cards) * (size + 6) <= width:
+                break
+        return heads, size
+
     def _draw_lists(self, sheet: Sketch, y: int, drawn: set[str]) -> None:
         """List the other letters by their fate, on a line for each receiver. The earlier letter comes first."""
         senders = dict.fromkeys(letter.sender for letter in self.letters if letter.name not in drawn)
@@ -130,8 +139,9 @@ class Gate(Scene):
         return {(index, 0): row for index, row in enumerate(self.rows)}
 
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        """The letters wait in one row, which may be wider than the screen."""
-        return (cursor[0] + dx, 0) if dx and 0 <= cursor[0] + dx < len(self.rows) else None
+        """The letters wait in one row, but the plan lists them one below the other."""
+        at = cursor[0] + (dx or dy)
+        return (at, 0) if 0 <= at < len(self.rows) else None
 
     def detail_pane(self, cursor: Place | None) -> Body:
         if cursor is None or not self.waiting:
