@@ -43,7 +43,7 @@ def problems_of(page: Page, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[P
     if not winners:
         return
     for measure, record in file.records.best.items():
-        best = min((each.scores[measure] for each in winners if each.scores), default=None)
+        best = min((each.scores[measure] for each in winners if measure in each.scores), default=None)
         if best != record:
             remedy = "add a [[protocol]] that needs no timeout" if best is None else f"write {best}"
             yield Problem(("records", "best", measure), f"no protocol has this as the best score: {remedy}")

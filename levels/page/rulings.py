@@ -13,7 +13,7 @@ from engine.standing_orders.parse.outline import MAX_CHARACTERS
 from engine.standing_orders.parse.program import Program, program_of
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.run.interpreter import Record, evaluate
-from engine.standing_orders.search.calm_runs import Cost, calm_run, cost_of
+from engine.standing_orders.search.calm_runs import Cost, calm_run, cost_of, keeps_sending
 from engine.standing_orders.search.rounds.forgery import situations
 from engine.standing_orders.search.verdict_data import from_data, to_data
 from engine.standing_orders.search.verdicts import Verdict
@@ -63,6 +63,7 @@ class Ruling:
     cost: Cost | None = None
     name: NameTable | None = None
     setups: tuple[Setup, ...] = ()
+    keeps_sending: bool = False
 
     @property
     def weather(self) -> Weather:
@@ -76,8 +77,9 @@ class Ruling:
 
     @property
     def scores(self) -> dict[str, int]:
-        """For the measures that have a record."""
-        return {each: self.cost.scores[each] for each in self.best} if self.cost else {}
+        """For the measures that have a record. Letters cannot be counted if it `keeps_sending`."""
+        measures = (each for each in self.best if not (each == "letters" and self.keeps_sending))
+        return {each: self.cost.scores[each] for each in measures} if self.cost else {}
 
     @property
     def records(self) -> frozenset[str]:
@@ -223,4 +225,4 @@ def _with_cost(ruling: Ruling, program: Program) -> Ruling:
     letters = tuple(Record("letter", each._asdict()) for each in cost.letters)
     names = {**page.scored.constants, "hours": cost.hours, "letters": letters, "writers": cost.writers}
     name = next((table for code, table in page.names if evaluate(code, names)), None)
-    return replace(ruling, calm=calm, cost=cost, name=name)
+    return replace(ruling, calm=calm, cost=cost, name=name, keeps_sending=keeps_sending(calm))

@@ -77,6 +77,17 @@ def board_run(world: World, given: Sequence[Move] = ()) -> Trace:
     return run if longer.failure else longer
 
 
+def keeps_sending(run: Trace) -> bool:
+    """Whether letters still go out long after the end of a calm run, if it is left to go on."""
+    world, state, last_letter = run.world, run.states[-1], 0
+    for step in range(2 * MAX_LETTERS):
+        if world.violation(state) or (move := calm_move(world, state)) is None:
+            return False
+        state = world.after(state, move)
+        last_letter = step if state.road else last_letter
+    return last_letter > MAX_LETTERS
+
+
 def cost_of(run: Trace) -> Cost | None:
     """A letter takes an hour, or none if it is to oneself. None if the run needs a timer, or never ends."""
     world, machine = run.world, run.world.machine

@@ -63,3 +63,10 @@ def test_a_failure_is_shown_in_the_mildest_weather(name, weather):
     ruling = rule(PAGE, tidied(text_of(name)))
     assert ruling.weather.title == weather
     assert ruling.verdict.attack.world.enemy == ruling.weather.setups[0].enemy
+
+
+def test_letters_that_never_stop_get_no_score():
+    page = page_for("first-page")
+    endless, batching = (rule(page, text) for text in page.solutions)
+    assert (endless.scores, endless.name.title) == ({"hours": 2}, "Pipelining")
+    assert batching.scores == {"letters": 2, "hours": 2}

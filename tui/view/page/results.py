@@ -70,6 +70,8 @@ def open_records(page: Page, now: PageState) -> str:
 def score_note(ruling: Ruling) -> str:
     """How the scores compare with the records."""
     best = ruling.best
+    if ruling.keeps_sending and "letters" in best:
+        return "Its letters get no score: long after the work is done, it is still sending them."
     if not ruling.scores:
         return "It has no score, because its calm run waits for a timeout or never ends."
     if beaten := {name: score for name, score in ruling.scores.items() if score < best[name]}:
