@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from itertools import compress
 from typing import Final, NamedTuple
 
@@ -356,12 +355,6 @@ def is_within(used: Enemy, allowed: Enemy) -> bool:
     captures = allowed.captures is None or (used.captures is not None and used.captures <= allowed.captures)
     timing = () if allowed.asynchronous else ("delays", "holds", "reorders", "asynchronous")
     return captures and all(getattr(used, key) <= getattr(allowed, key) for key in (*timing, "crashes", "lies"))
-
-
-def could_make(enemy: Enemy, trace: Trace) -> bool:
-    """Whether another enemy could make a run. It also needs the right victims, and the right moments."""
-    world = World(replace(trace.world.setup, enemy=enemy), trace.world.orders)
-    return is_within(powers_used(trace), enemy) and tuple(possible_part(world, trace.moves)) == trace.moves
 
 
 def enemy_texts(night: Night) -> list[str]:

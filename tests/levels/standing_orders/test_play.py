@@ -122,15 +122,6 @@ def test_an_attack_that_has_not_worked_yet_gets_a_comment(stage, trick, comment)
     assert comment in explain(session.turns.model.night, session.run.now.trace).cause
 
 
-def test_a_failure_says_when_the_new_power_was_not_needed():
-    session = at_stage("paymaster", 4)
-    make(session, "run", "run")
-    assert "earlier night" not in board_of(session).scene.cause
-    make(session, "change server.PAY 1 compare:0", "add server.PAY 1 listed:0", "add server.PAY 3 write:0")
-    make(session, "delete client.DONE 1 stale:2", "run")
-    assert board_of(session).scene.cause.endswith("This attack was already allowed on an earlier night.")
-
-
 @pytest.mark.soak
 @pytest.mark.parametrize("count", [2, soak(6), soak(300)])
 def test_a_level_with_broken_code_is_refused_or_can_be_played_without_a_crash(count):

@@ -8,7 +8,7 @@ from string import ascii_lowercase
 from typing import Final
 
 from engine.grammar import join_names, upper
-from engine.standing_orders.setup import ANY, TIMER, Block, Enemy, Orders, Setup
+from engine.standing_orders.setup import ANY, TIMER, Block, Enemy, Orders
 from levels.format.orders.faults import details_of
 from levels.format.orders.night import MAX_LINES, Night
 from levels.key_text import KeyText, template
@@ -17,7 +17,7 @@ from levels.stage.snapshot import Snapshot
 from levels.standing_orders.explain.diagnosis import explain
 from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.journeys import Journey
-from levels.standing_orders.tricks import could_make, enemy_texts, is_within, powers_used
+from levels.standing_orders.tricks import enemy_texts, powers_used
 from levels.tasks.orders import OrdersState, StandingOrders
 from tui.view.board import Board, Panel
 from tui.view.boards import goal
@@ -131,24 +131,11 @@ def build_scene(snapshot: Snapshot, task: StandingOrders) -> OrdersScene:
 def _cause(run: Run) -> str:
     """Why a run fails. The picture's caption has the consequence."""
     assert run.explanation is not None
-    night, used, setup = run.night, powers_used(run.trace), run.trace.world.setup
-    enemy, note = upper(night.words.enemy), ""
-    if used == Enemy():
-        # A traitor's silence is a move too, although it uses no power.
-        note = f"{enemy} did not have to do anything." * (not any(each.enemy.traitors for each in night.setups))
-    elif any(could_make(each.enemy, run.trace) for each in night.earlier if _differs_in_powers(each, setup)):
-        note = "This attack was already allowed on an earlier night."
+    # A traitor's silence is a move too, although it uses no power.
+    has_traitors = any(each.enemy.traitors for each in run.night.setups)
+    is_idle = powers_used(run.trace) == Enemy() and not has_traitors
+    note = f"{upper(run.night.words.enemy)} did not have to do anything." * is_idle
     return f"{run.explanation.cause or run.explanation.consequence} {note}".strip()
-
-
-def _differs_in_powers(earlier: Setup, tonight: Setup) -> bool:
-    """Whether tonight's enemy has a new power, in a situation that is otherwise the same."""
-    return _situation(earlier) == _situation(tonight) and not is_within(tonight.enemy, earlier.enemy)
-
-
-def _situation(setup: Setup) -> object:
-    targets = {trick: code.source for trick, code in setup.targets.items()}
-    return setup.cast, setup.latecomers, setup.rounds, setup.enemy.traitors, targets
 
 
 def _with_ending(text: str, task: StandingOrders, now: OrdersState) -> str:

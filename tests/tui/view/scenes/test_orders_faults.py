@@ -10,7 +10,7 @@ from engine.standing_orders.world.trace import play
 from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.tricks import could_make, powers_used, tricks
+from levels.standing_orders.tricks import powers_used, tricks
 from levels.tasks.orders import OrdersState, StandingOrders
 from tests.levels.standing_orders.examples import against
 from tui.view.orders_file.run_text import run_text
@@ -40,15 +40,6 @@ def test_an_attack_begins_at_a_step_with_the_trick_that_the_night_is_about(level
     scene = attacking(night, trace := calm_run(night))
     step = scene.run.frames[scene.start()[0]].step
     assert kind in {each.move.kind for each in tricks(trace) if each.at == step}
-
-
-def test_a_new_victim_is_not_one_of_last_nights_tricks():
-    night = night_of("scribes", 3)
-    [earlier], calm, verdicts = night.earlier, calm_run(night), {}
-    for trick in (each for each in tricks(calm) if each.kind == "crash"):
-        victim = calm.world.machine.names[calm.world.actor(calm.states[trick.at], trick.move)]
-        verdicts.setdefault(victim, could_make(earlier.enemy, trick.applied_to(calm)))
-    assert verdicts == {"S1": False, "S2": False, "S3": True}
 
 
 def test_starting_a_latecomer_while_letters_are_on_the_road_counts_as_interfering():
