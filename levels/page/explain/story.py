@@ -142,8 +142,10 @@ class Story:
         return scene
 
     def _source(self, envelope: Envelope) -> Sent:
-        """Of equal letters, the newest one that has not arrived yet, or else the newest."""
-        equal = [each for each in reversed(self._letters) if each.envelope == envelope]
+        """Of equal letters, prefer those still on their way: in calm weather the oldest, else the newest."""
+        world = self.trace.world
+        is_calm = not (world.enemy.asynchronous or world.setup.rounds)
+        equal = [each for each in self._letters[:: 1 if is_calm else -1] if each.envelope == envelope]
         return min(equal, key=lambda each: bool(each.arrivals), default=Sent(envelope, None))
 
     def _mark_losses(self) -> None:

@@ -86,6 +86,9 @@ def test_the_finale_asks_for_a_worse_moment_until_the_victim_has_signed():
 
 
 CAUSES = {
+    "first-page-wrong-by-shop": r"cake is never paid for.* \(step 2\), but not for PAY baker 5 \(step 3\)",
+    "first-page-wrong-by-contents": r"paid for one.* \(step 2\), but not for the second PAY baker 3 \(step 3\)",
+    "first-page-wrong-one-receipt": r"round his shop\. With no further faults, Anna gets RECEIPT",
     "treaty-wrong-aborts-in-doubt": r"restarts and overwrites state = prepared on disk with abort",
     "treaty-wrong-late-prepare": r"answers the PREPARE of step \d+, from before Anna's last restart",
     "treaty-wrong-cancels-on-deciding": r"is not sent again: \w+ calls cancel_timer\(\) in step",
@@ -117,10 +120,15 @@ def sample_narrator(name):
 
 @pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
-    "name", soak_except(CAUSES, *(each for each in CAUSES if "treaty" in each), "road-wrong-no-new-ballot")
+    "name", soak_except(CAUSES, *(each for each in CAUSES if "road" not in each), "road-wrong-no-new-ballot")
 )
 def test_a_classic_mistake_is_named(name):
     assert re.search(CAUSES[name], sample_narrator(name).text)
+
+
+def test_equal_letters_keep_their_order_in_calm_weather():
+    steps = sample_narrator("first-page-wrong-by-contents").story.steps
+    assert [each.letter.scene.number for each in steps[3:5]] == [2, 3]
 
 
 @pytest.mark.soak

@@ -17,6 +17,7 @@ QUICK = (
     "treaty-wrong-signs-then-writes",
     "first-page-right-textbook",
     "first-page-wrong-no-memory",
+    "first-page-wrong-by-contents",
     "council-wrong-own-witness",
     "archive-wrong-reads-one",
 )

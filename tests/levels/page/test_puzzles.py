@@ -51,12 +51,16 @@ def test_a_puzzle_has_no_comment_solution_or_hint():
 
 
 def test_a_run_that_never_finishes_wins():
-    text = STARTER.replace("    pass ", "    n += 1\n    start_timer() ") + "customer, memory:\n    n = 0\n"
+    text = STARTER.replace("    pass", "    n += 1\n    start_timer()") + "customer, memory:\n    n = 0\n"
     assert "cut" in {run.ending for run in endings(text)[1]}
 
 
 def test_a_run_in_which_the_code_stops_wins():
-    night, runs = endings(STARTER.replace("    pay(shop", "    amount = [amount][shop in paid]\n    pay(shop"))
+    night, runs = endings(
+        STARTER.replace("    pay(shop", "    mood += 1\n    assert mood < 3\n    pay(shop").replace(
+            '"bored"', "0"
+        )
+    )
     assert any("Bank's code stops at line" in explain(night, run).consequence for run in runs)
 
 
@@ -92,7 +96,7 @@ def test_a_forged_code_is_refused(packed, why):
     [
         ('weather = "Storm"', 'weather = "Calm"', "weather with faults"),
         ("situation = ", "situation = 9", "a number up to 4"),
-        ("paid.add", "payd.add", "of this protocol"),
+        ("tick_off(shop)", "tick_of(shop)", "of this protocol"),
     ],
 )
 def test_a_mistake_in_a_puzzles_file_is_reported(old, new, why):

@@ -80,6 +80,6 @@ async def test_a_failing_run_offers_the_dare(tmp_path: Path, monkeypatch: pytest
 def test_both_friends_play_in_plain_mode(tmp_path: Path) -> None:
     line = line_in(typed(tmp_path, "first-page", lines="run\ndare\nquit\n"), "BREAKIT")
     told = typed(tmp_path / "bob", line, lines="story\nattack\nlive\ncapture 2\nquit\n")
-    for text in ("on PAY(shop, amount):", "BAKER = 3", "cannot run in the live", "attack works with 1 trick"):
+    for text in ("on PAY(shop, amount):", "BILLS = ", "cannot run in the live", "attack works with 1 trick"):
         assert text in " ".join(told.split())
     assert "Anna runs this first" not in told

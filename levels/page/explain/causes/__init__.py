@@ -22,7 +22,8 @@ def causes(story: Story, crash: Callable[[Scene], str]) -> list[Cause]:
     if story.mistake or story.trace.failure.goal == JAM:
         return crashes[:1]
     if not story.is_violation:
-        facts = [*islice(waiting.stalls(story), 2), *islice(faults.stale_letters(story), 1)]
+        facts = list(islice(waiting.ignored_requests(story), 1))
+        facts = facts or [*islice(waiting.stalls(story), 2), *islice(faults.stale_letters(story), 1)]
         return [*facts, *crashes][:MAX_CAUSES]
     conflicts = list(islice(decisions.conflicts(story), 2))
     own_doing = chain(decisions.key_tests(story), decisions.changes_of_mind(story), faults.reversals(story))

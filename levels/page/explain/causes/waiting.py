@@ -1,7 +1,7 @@
 """Explains why a run makes no progress."""
 
 from collections.abc import Callable, Iterator
-from itertools import chain, islice
+from itertools import chain, combinations, islice
 
 from engine.events import RestartTimer, Send
 from engine.grammar import join_names
@@ -21,6 +21,23 @@ def stalls(story: Story) -> Iterator[Cause]:
         yield from islice(chain(_losses(story, _route), _losses(story, _envelope)), 1)
     if not is_quiet:
         yield from _unanswered(story, reads, calm)
+
+
+def ignored_requests(story: Story) -> Iterator[Cause]:
+    """Two letters of one kind leave together, and only the first to arrive ever leads to a deed."""
+    reads = [(step, step.letter) for step in story.steps if step.letter and step.letter.scene]
+    for (first, one), (second, other) in combinations(reads, 2):
+        if one is other or one.scene is not other.scene or _route(one) != _route(other) or second.crashed:
+            continue
+        equal = (step for step, each in reads if each.envelope == other.envelope and step is not first)
+        if story.deeds(first) and not any(map(story.deeds, equal)):
+            done = f"calls {join_names(story.deeds(first))} for {story.words(one)} (step {first.number})"
+            second_one = (
+                f"the second {story.words(other)}" if one.envelope == other.envelope else story.words(other)
+            )
+            yield Cause(
+                second, f"{story.names[first.process]} {done}, but not for {second_one} (step {second.number})."
+            )
 
 
 def has_final_loss(story: Story) -> bool:
