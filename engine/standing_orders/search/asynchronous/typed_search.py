@@ -145,7 +145,7 @@ class Storm(AsynchronousSearch):
         """It finds a protocol that gives up or turns unsafe at high ballots. A slow recovery is no failure."""
         for acts, locals in duels(self._free):
             self._spend(len(acts))
-            if self.fails(locals, (Outcome.FAILS,)):
+            if self.fails(locals, _STUCK) or self._is_livelocked(locals):
                 return acts
             for seed in range(AFTER_A_DUEL):
                 more, is_broken = exchange(self._free, seed, locals)
@@ -153,6 +153,12 @@ class Storm(AsynchronousSearch):
                 if is_broken:
                     return acts + more
         return None
+
+    def _is_livelocked(self, locals: Locals) -> bool:
+        """Whether a calm run ends in a flood of the same few letters. A slow recovery keeps making new ones."""
+        calm = self._calm_after_state(locals)
+        earlier, last = calm[: -MAX_LETTERS // 2], calm[-MAX_LETTERS // 2 :]
+        return bool(earlier) and set(last) <= {each for each in earlier if each.event != TIMER}
 
     def late_attack(self) -> list[Act] | None:
         """Safety alone, with bounds of one, after each bounded process has lost its first few attempts.
@@ -271,7 +277,11 @@ class Storm(AsynchronousSearch):
         return len(acts) + len(self._calm_after(acts))
 
     def _calm_after(self, acts: list[Act]) -> list[Act]:
-        locals, calm = performed(self._free, acts)[1], list[Act]()
+        return self._calm_after_state(performed(self._free, acts)[1])
+
+    def _calm_after_state(self, locals: Locals) -> list[Act]:
+        """The acts of a calm run that fails, if there is one."""
+        calm = list[Act]()
         if not self._free.violation(locals) and (found := self._stuck(locals, _UNFINISHED)):
             self._progress.outcome(locals, found[0], calm)
         return calm
