@@ -112,7 +112,7 @@ VERDICTS = {
     "chain-of-worlds": [("impossible", None)],
     "retreat-to-be-safe": [("winnable", 1), ("winnable", None)],
     "three-tents": [("winnable", None)] * 3,
-    "the-three-tents": [("winnable", None), ("winnable", 1), ("winnable", 1)],
+    "the-three-tents": [("winnable", None), ("winnable", 1), ("winnable", 3)],
     "crashed-or-slow": [("impossible", None), ("winnable", None)],
     "the-fourth-general": [("impossible", None)],
     "who-lied": [("winnable", None)] * 3,

@@ -71,6 +71,20 @@ def sent_no_retreat(end):
     return not any("retreat" in move.lower() for move in end.moves)
 
 
+def letters_of_the_traitor(end, round_):
+    sent = (e for e in events(end, "sent") if e.process in end.run.now.traitors and e.round == round_)
+    return {entry.peer: entry.payload.order for entry in sent}
+
+
+def voted_attack_to_one(end):
+    return [*letters_of_the_traitor(end, 1).values()].count("attack") == 1
+
+
+def spoiled_primus(end):
+    same = letters_of_the_traitor(end, 1) == {0: "attack", 1: "attack"}
+    return same and letters_of_the_traitor(end, 2).get(1) != "attack"
+
+
 def crashed_between_two_letters(end):
     return end.run.now.crashed == (2,) and sum(e.process == 2 for e in events(end, "sent")) == 1
 
@@ -139,8 +153,8 @@ CLAIMS = [
     Claim("acting-on-the-ack", 1, WON, "alone on only 0.385%", why("alone on 0.385%")),
     Claim("acting-on-the-ack", 1, WON, "A fourth receipt", plan("3", "4")),
     Claim("three-tents", 2, LOST, "give the other answer", lambda e: len(set(e.run.now.decided)) == 1),
-    Claim("the-three-tents", 2, WON, "ran away from a perfectly good order", why("though the loyal commander")),
-    Claim("the-three-tents", 3, WON, "Caesar sends him in alone", lambda e: e.run.now.decisions[1] == "attack"),
+    Claim("the-three-tents", 2, WON, "its neighbours different things", voted_attack_to_one),
+    Claim("the-three-tents", 3, WON, "You told both the same, and spoiled Primus's vote", spoiled_primus),
     Claim("retreat-to-be-safe", 1, WON, "One false note caused a tie", why("though the loyal commander")),
     Claim("twin-worlds", 1, WON, "C had told you RETREAT", plan("retreat")),
     Claim("twin-worlds", 2, WON, "one order from C and the opposite from L2", plan("retreat")),

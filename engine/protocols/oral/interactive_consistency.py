@@ -3,6 +3,7 @@
 It runs one OM(m) with each process as the commander. Each process decides the majority of the vector.
 """
 
+from dataclasses import replace
 from typing import Any
 
 from engine.ballot import Ballot
@@ -10,7 +11,7 @@ from engine.configuration import Configuration
 from engine.events import Command, Decide, Event, RoundEnd, Start
 from engine.model import Model
 from engine.orders import Order, majority
-from engine.properties import Property, Verdict
+from engine.properties import Property, Verdict, split
 from engine.protocol_spec import (
     CAPTURES,
     CRASHES,
@@ -77,6 +78,7 @@ class InteractiveConsistency(RelayingMachine):
                 "all loyal vectors contain the true orders of all loyal generals",
                 "a loyal vector contains a wrong order for a loyal general",
             ),
+            replace(split(range(self.processes)), promised=False),
         )
 
     def ballots(self, process: int, state: Any) -> tuple[Ballot, ...]:
@@ -143,5 +145,6 @@ INTERACTIVE_CONSISTENCY = Protocol(
     "inputs",
     ("traitor", "network"),
     "Pease, Shostak, Lamport 1980",
+    ("agreement", "validity", "split"),
     symmetric_from=0,
 )

@@ -144,6 +144,20 @@ def check_computers(cause, run, tent):
         assert set(told.values()) == {"ATTACK" in cause}
 
 
+def check_vectors(cause, run, tent):
+    others = {0, 1, 2} - {tent}
+    reports = {p: [*run.votes(tent, (p,)).values()] for p in others}
+    assert f"{run.decisions[tent]} together" in cause
+    if "conflicting" in cause:
+        (voter,) = run.named(cause.split("reports on")[1].replace("your", "you"))
+        assert sorted(reports[voter]) == ["attack", "retreat"]
+    else:
+        assert all(len(set(each)) == 1 for each in reports.values())
+        votes = [run.model.inputs[tent], *(each[0] for each in reports.values())]
+        won = votes.count(run.decisions[tent])
+        assert f"{NUMBERS[won]} to {NUMBERS[3 - won]}" in cause
+
+
 def losses(level, stage, tries):
     """The sessions of those random tries that lose. Some change few letters, and some change all."""
     session = LevelSession(campaign.shipped().level(level))
@@ -170,6 +184,7 @@ def losses(level, stage, tries):
 @pytest.mark.parametrize(
     ("level", "stage", "check"),
     [
+        ("the-three-tents", 3, check_vectors),
         ("the-fourth-general", 1, check_votes),
         ("seven-tents", 1, check_votes),
         ("ask-them-twice", 1, check_votes),
@@ -177,6 +192,7 @@ def losses(level, stage, tries):
         ("all-the-kings", 1, check_kings),
         ("echo-ready", 1, check_broadcast),
         ("four-computers", 1, check_computers),
+        soak("the-three-tents", 2, check_vectors),
         soak("retreat-to-be-safe", 1, check_votes),
         soak("seven-tents", 3, check_votes),
         soak("another-round", 1, check_votes),

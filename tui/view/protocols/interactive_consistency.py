@@ -1,0 +1,58 @@
+"""Interactive consistency: each tent checks the reports on every vote, and then counts the votes."""
+
+from engine.ballot import Ballot
+from levels.phrases import shown
+from tui.view.protocols.base import Presenter
+from tui.view.scenes.ring.accounts.base import Account, Cause, score, tally
+from tui.view.scenes.ring.picture import CAMP_WIDTH, Caption, wording_for
+
+
+class VectorAccount(Account):
+    def evidence(self, process: int) -> tuple[Caption, ...]:
+        return self.by_sender(enumerate(self._vector(process)))
+
+    def reason(self, process: int) -> Caption:
+        if not (votes := self._vector(process)):
+            return ()
+        return (f"{tally(votes)}, so {self.sight.pronoun}", tally(votes).replace(" ", ""))
+
+    def cross_check(self, process: int) -> str:
+        ballot = self._tie(process)
+        if ballot is None:
+            return ""
+        voter = ballot.about[0]
+        reports = zip((voter if p == process else p for p in ballot.voters), ballot.votes, strict=True)
+        lines = (wording_for(each, CAMP_WIDTH - 1) for each in self.by_sender(reports))
+        title = f"{self.label(process)} checks {self._whose(self.label(voter))} vote:"
+        return "\n".join((title, *lines, f"tie, counts as {shown(ballot.result)}"))
+
+    def cause(self) -> Cause | None:
+        if not self.united or not all(map(self._vector, self.followers)):
+            return None
+        process = min(self.followers, key=lambda p: self._tie(p) is None)
+        start = f"The loyal generals {self.does(process, many=True)} together. {self.names(process)}"
+        if ballot := self._tie(process):
+            whose = self._whose(self.names(ballot.about[0]))
+            what = f"has conflicting reports on {whose} vote, so he counts it as {shown(ballot.result)}"
+        else:
+            order = self.now.decisions[process]
+            what = f"counts {score(self._vector(process), order)} for {shown(order)}"
+        return Cause(process, f"{start} {what}.")
+
+    def _vector(self, process: int) -> tuple[str, ...]:
+        """The vote that a tent counts for each general; empty until it has decided."""
+        return self.machine.vector(process, self.now.states[process]) if self.now.decisions[process] else ()
+
+    def _tie(self, process: int) -> Ballot | None:
+        """A vote whose reports are tied; the player's if there are several."""
+        ballots = self.sight.ballots(process) if self._vector(process) else ()
+        tied = (ballot for ballot in ballots if ballot.tie and len(ballot.about) == 1)
+        return min(tied, key=lambda ballot: ballot.about[0] not in self.sight.seats, default=None)
+
+    @staticmethod
+    def _whose(name: str) -> str:
+        return "your" if name == "you" else f"{name}'s"
+
+
+class InteractiveConsistencyPresenter(Presenter):
+    account = VectorAccount
