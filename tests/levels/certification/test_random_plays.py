@@ -62,8 +62,9 @@ def two_rounds() -> Level:
 @pytest.mark.soak
 @pytest.mark.parametrize("id", [id for id in shipped().ids if id != "rule-forge"])
 def test_a_correct_level_has_no_findings(id: str) -> None:
-    # In scribes, each new set of winning orders takes ten seconds.
-    assert faults(shipped().level(id), 6 if id == "scribes" else 60) == []
+    level = shipped().level(id)
+    # With standing orders, the oracle needs several verdicts for each new position.
+    assert faults(level, 6 if level.has_nights else 60) == []
 
 
 def test_a_rule_level_has_no_findings() -> None:
