@@ -40,7 +40,7 @@ SAMPLE = (
 
 FAILED_RUNS = {
     **dict.fromkeys([("urn", 3), ("urn", 4)], 2),
-    **dict.fromkeys([("the-urn", 3), ("the-urn", 4), ("watchtowers", 5), ("watchtowers", 6)], 1),
+    **dict.fromkeys([("the-urn", 3), ("the-urn", 4)], 1),
     **{("pay-once", night): 1 for night in (1, 2, 3, 4)},
 }
 """An impossible night needs one defeat or two, and those tries still count in the next."""

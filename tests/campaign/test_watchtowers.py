@@ -2,21 +2,26 @@
 
 from dataclasses import replace
 from itertools import combinations, product
+from pathlib import Path
 
 import pytest
 
+import levels
+from engine.standing_orders.search.calm_runs import board_run
 from engine.standing_orders.search.verdicts import verdict
 from engine.standing_orders.setup import Block, Line
+from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
+from levels.format.load import loads
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain.diagnosis import diagnose, explain, steps_of
-from levels.standing_orders.explain.victory import victory_runs
+from levels.standing_orders.explain.diagnosis import diagnose, steps_of
+from levels.standing_orders.tricks import tricks
 from tests.campaign.lazy_player import lazy_wins
 from tests.soak import soak
 from tui.view.scenes.orders.run import Run
 
 LEVEL = shipped().level("watchtowers")
-FOG, ARCHER, ARROWS, WINTER, BOTH, FUNERAL = nights_of(LEVEL)
+FOG, ARCHER, ARROWS, WINTER, COMMITTEE = nights_of(LEVEL)
 SHEEP_WIN = "believe: if it says sheep, tell"
 DEPUTY = "leader, deputy, tell"  # A rotating coordinator.
 EARLY = "believe: if it says wolves, tell, wait, act"
@@ -74,12 +79,6 @@ def test_the_majority_includes_a_letter_at_which_the_captain_stopped():
     assert FOG.verdict(on_news(FOG, "wait, majority, act")).holds
 
 
-def test_a_failure_without_a_fall_says_so():
-    attack = BOTH.verdict(BOTH.solution | {Block("captain", "start"): ()}).attack
-    assert attack.failure.goal not in BOTH.impossible
-    assert "The archer did not even" in explain(BOTH, attack).text
-
-
 @pytest.mark.soak
 def test_a_letter_that_keeps_the_promised_time_is_not_late():
     night = nights_of(LEVEL)[3]
@@ -89,10 +88,10 @@ def test_a_letter_that_keeps_the_promised_time_is_not_late():
 
 
 def test_the_orders_are_not_replaced_while_the_player_writes():
-    assert not any(night.given for night in (ARCHER, ARROWS, BOTH))
+    assert not any(night.given for night in (ARCHER, ARROWS))
     assert list(WINTER.given) == [Block("captain", "dawn")]
-    assert not any(block.event == "dawn" for night in (WINTER, BOTH) for block in night.headings)
-    assert set(FOG.hand) <= set(ARCHER.hand) <= set(ARROWS.hand) <= set(WINTER.hand) <= set(BOTH.hand)
+    assert not any(block.event == "dawn" for block in WINTER.headings)
+    assert set(FOG.hand) <= set(ARCHER.hand) <= set(ARROWS.hand) <= set(WINTER.hand)
 
 
 @pytest.mark.soak
@@ -133,18 +132,63 @@ def test_two_arrows_beat_other_orders_that_beat_one(news):
     assert ARROWS.verdict(on_news(ARROWS, news)).attack.states[-1].crashes == 2
 
 
-def seen_by(name, trace):
-    """What happens to a captain, up to and including the act."""
-    own = (step.fields for step in steps_of(trace) if step.fields["who"] == name)
-    return [
-        (step["event"], step.get("sender"), step.get("beast"), step["after"].fields["acts"])
-        for step in own
-        if not step["before"].fields["acts"]
+def committee_run(*held):
+    """The run in which the first ballot's votes between these captains are held back."""
+    trace = board_run(World(COMMITTEE.setups[0], COMMITTEE.solution))
+    for route in held:
+        holds = (each for each in tricks(trace) if each.move.kind == "hold")
+        trace = next(each for each in holds if route in each.text(COMMITTEE, trace)).applied_to(trace)
+    return trace
+
+
+@pytest.mark.parametrize("held", [(), ("Carla to Anna", "Carla to Bruno"), ("Anna to Bruno", "Anna to Carla")])
+def test_the_committee_decides_if_two_who_agree_can_talk(held):
+    trace = committee_run(*held)
+    assert not trace.failure
+    assert {step.fields["who"] for step in steps_of(trace) if step.fields["after"].fields["acts"]} == {
+        "Anna", "Bruno", "Carla",
+    }  # fmt: skip
+
+
+def test_the_stalled_committee_is_back_at_dusk_so_the_attack_can_be_repeated():
+    trace = committee_run("Anna to Bruno", "Bruno to Anna")
+    assert trace.failure.goal == "circle"
+    last = {step.fields["who"]: step.fields["after"].fields for step in steps_of(trace)}
+    assert [(each["ballot"], each["belief"], each["acts"]) for each in last.values()] == [
+        (3, each["saw"], "") for each in last.values()
     ]
+    # The held votes are for the first ballot, so they change nothing when they arrive.
+    end = trace.states[-1]
+    assert {trace.world.envelope(each).letter.values[0] for each in end.held} == {1}
 
 
-@pytest.mark.parametrize("name", ["Anna", "Bruno"])
-def test_the_survivors_cannot_tell_the_funeral_from_a_death(name):
-    dead, slow = victory_runs(FUNERAL, FUNERAL.solution, None)
-    assert (dead.states[-1].crashes, slow.states[-1].crashes) == (1, 0)
-    assert seen_by(name, dead) == seen_by(name, slow)
+@pytest.mark.soak
+def test_the_committee_never_splits_in_fog_with_an_archer():
+    """The captains are alike, so one input with a minority stands for all."""
+    text = (Path(levels.__file__).parent / "campaign/04-the-silent-general/watchtowers.toml").read_text("utf-8")
+    for old, new in {
+        'LAST_BALLOT = "9"': 'LAST_BALLOT = "2"',
+        'goals = ["circle"]': 'goals = ["split"]',
+        'late = 2, order = "sent"': 'order = "any", crashes = 1, restarts = false',
+        'never = "{each.acts for each in captains if each.alive}': 'never = "{each.acts for each in voters}',
+    }.items():
+        assert text.count(old) == 1
+        text = text.replace(old, new)
+    night = nights_of(loads(text))[-1]
+    assert night.verdict(night.solution).holds
+
+
+def test_the_committees_rule_never_splits_in_any_number_of_ballots():
+    """Without the engine: in each ballot, a captain gets the vote of either other one, or never gets any."""
+    todo = [(beliefs, frozenset()) for beliefs in product(("wolves", "sheep"), repeat=3)]
+    seen = set(todo)
+    while todo:
+        votes, acts = todo.pop()
+        assert len(acts) < 2
+        for heard in product(*((None, *votes[:at], *votes[at + 1 :]) for at in range(3))):
+            pairs = list(zip(votes, heard, strict=True))
+            beliefs = tuple(other if own and other != own else None for own, other in pairs)
+            after = beliefs, acts | {own for own, other in pairs if own and own == other}
+            if after not in seen:
+                seen.add(after)
+                todo.append(after)
