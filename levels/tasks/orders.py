@@ -180,19 +180,24 @@ class StandingOrders(Task[OrdersState]):
             "writing", now.orders, trace, news, "", failed, beaten if self.night.claim else now.beaten
         )
 
+    def offers_claim(self, now: OrdersState) -> bool:
+        """Whether the key is shown. Nights that can be won show it too, so that it gives nothing away."""
+        return now.phase == "writing" and self.night.level_has_claim and bool(now.failed)
+
     def may_claim(self, now: OrdersState) -> bool:
-        return now.phase == "writing" and self.night.claim and bool(now.failed)
+        return self.night.claim and self.offers_claim(now)
 
     def suggests_claim(self, now: OrdersState) -> bool:
         """The suggestion gives the night away, so the player first gets time to suspect it."""
         return self.may_claim(now) and len(now.beaten) >= _TRIES_BEFORE_SUGGESTION
 
-    def why_no_claim(self) -> str:
-        if not self.night.impossible:
-            return "Do not give up: tonight can be won."
-        if not self.night.claim:
-            return f"Tonight ends only after your orders have led to {join_names(self.night.failure_labels)}."
-        return "Too early to say: your orders have not failed yet."
+    def why_no_claim(self, now: OrdersState) -> str:
+        night = self.night
+        if night.impossible and not night.claim:
+            return f"Tonight ends only after your orders have led to {join_names(night.failure_labels)}."
+        if night.level_has_claim and not (now.failed or night.attack_wins):
+            return "Too early to say: your orders have not failed yet."
+        return "Do not give up: tonight can be won."
 
     def why_no_file(self) -> str:
         """Why the orders cannot be saved as a file; "" if they can."""

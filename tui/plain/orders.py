@@ -56,11 +56,11 @@ class OrdersCommands:
         others = ", ".join(_PAGES if self._night.typed else _ALWAYS) + f", {_DARE} (a friend)" * may_dare(
             self._position
         )
-        others = f"{CLAIM.label} (no orders can hold), " * self._task.suggests_claim(self._now) + others
+        others = f"{CLAIM.label} (no orders can hold), " * self._task.offers_claim(self._now) + others
         return _COMMANDS.get(self._now.phase, "") + "copy N, " * copies + "lie N, " * lies + others
 
     def knows(self, answer: str) -> bool:
-        claims = self._night.claim and answer in (CLAIM.label, "i")
+        claims = self._night.level_has_claim and answer in (CLAIM.label, "i")
         return claims or answer.partition(" ")[0] in (*_EDITS, *_TRICKS, *_ALWAYS, _DARE)
 
     def label(self, answer: str) -> str | None:
@@ -72,7 +72,7 @@ class OrdersCommands:
             return None
         if word in (CLAIM.label, "i"):
             if not self._task.may_claim(self._now):
-                raise Refused(self._task.why_no_claim())
+                raise Refused(self._task.why_no_claim(self._now))
             return CLAIM.label
         if self._now.phase != ("writing" if word in _EDITS else "attacking"):
             raise Refused(f"You cannot {word} now. Type: {board_of(self._position).act}, or {self.words}.")

@@ -25,7 +25,6 @@ from tui.screens._orders_mode import OrdersMode
 from tui.screens.dialogs import Notice
 from tui.screens.friend import ToFriend
 from tui.screens.worker import Wait
-from tui.view.ending import NOT_YET
 from tui.view.panels.glyphs import spell
 from tui.view.panels.prose import Prose
 from tui.view.scenes.orders.scene import TOOLS
@@ -62,15 +61,10 @@ class OrdersKeys(OrdersMode):
     def wait(self) -> Wait:
         return Wait(f"{upper(self._scene.night.words.enemy)} is trying every run", "input", has_count=False)
 
-    @property
-    def rejection(self) -> str:
-        """The label of a failed try. Where no orders can hold, “not yet” would be a false promise."""
-        return "Beaten" if self._scene.night.impossible else NOT_YET
-
     def _labels(self) -> dict[str, str]:
         """Command id -> label, for the commands that do something here. The most important come first."""
         labels = self._mode.labels() if self._screen.takes_moves else {}
-        if labels and self._task.suggests_claim(self._scene.now):
+        if labels and self._task.offers_claim(self._scene.now):
             return {"act": labels["act"], "no-orders": BY_ID["no-orders"].words} | labels
         return labels
 
@@ -86,9 +80,12 @@ class OrdersKeys(OrdersMode):
             # A narrow footer has no room for both, so “line by line” waits for the first step back.
             own = {id: text for id, text in own.items() if id != "right" or screen.size.width >= _WIDE}
             own["dare"] = BY_ID["dare"].words
-        if self._line and not run and "cycle" in own and screen.size.width < _WIDE:
+        narrow, claims = screen.size.width < _WIDE, "no-orders" in own
+        if narrow and self._line and (claims or not run) and "cycle" in own:
             # “Change” needs the room, and every block ends with “add a line”.
             own.pop("add-line", "")
+        if narrow and claims and not self._line:
+            own["act"] = "edit"  # This leaves room for the hint.
         others = {
             "hint": "hint",
             "undo": "undo",
@@ -112,7 +109,6 @@ class OrdersKeys(OrdersMode):
     def inactive(self, usual: set[str]) -> set[str]:
         """The unavailable commands, given those of an ordinary board."""
         useful = set(self._labels())
-        useful |= {"no-orders"} if self._task.may_claim(self._scene.now) else set()
         useful |= {"dare"} if may_dare(self._screen.match.step.position) else set()
         return (usual | _OWN | {"dare", *["go-live"] * bool(self._task.why_not_live())}) - useful
 
@@ -189,7 +185,7 @@ class OrdersKeys(OrdersMode):
         if self._screen.covered:
             return "Close this page first, with {leave}."
         if id == "no-orders":
-            return "" if self._task.may_claim(scene.now) else self._task.why_no_claim()
+            return "" if self._task.may_claim(scene.now) else self._task.why_no_claim(scene.now)
         if id == "hand-over" and scene.night.attack_wins:
             return "Tonight, the attack is up to you. Press {hint} for a hint."
         if id == "hand-over":

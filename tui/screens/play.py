@@ -98,8 +98,7 @@ class PlayScreen(BoardScreen):
     def _verdict(self) -> str:
         """The label of the divider after a try."""
         position = self.match.step.position
-        rejection = position.rejected and (self._orders.rejection if self._orders else NOT_YET)
-        title = self.result.ending.title if self.result else rejection or ""
+        title = self.result.ending.title if self.result else NOT_YET if position.rejected else ""
         return f"{title}: you have tried this before" if title and position.repeated else title
 
     def _update_prediction(self) -> None:

@@ -151,6 +151,7 @@ class Night:
         claim: whether an `impossible` night ends with the player's claim, and not after each goal has failed.
         keep: whether the closed blocks keep the player's lines, although they are `given`.
         table: sums up a run, in place of its chart.
+        level_has_claim: whether any night of the level has `claim`.
     """
 
     number: int
@@ -187,6 +188,7 @@ class Night:
     claim: bool = False
     keep: bool = False
     table: Outcome | None = None
+    level_has_claim: bool = False
 
     @property
     def all_setups(self) -> tuple[Setup, ...]:

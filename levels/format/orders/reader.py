@@ -180,6 +180,7 @@ class _Reader:
                     known(id_, table.goals, "goal", (*path, "impossible")) for id_ in table.impossible
                 ),
                 claim=table.claim,
+                level_has_claim=any(each.claim for each in file.night),
                 failure_labels=tuple(file.goals[id_].label or f"“{id_}”" for id_ in table.impossible),
                 shows=tuple(
                     defined.goal(known(id_, file.goals, "goal", (*path, "shows"))) for id_ in table.shows

@@ -11,7 +11,9 @@ from levels.player_data.transcript import read_transcript
 from levels.session import moves
 from levels.session.opening import replay
 from levels.standing_orders.verdicts import verdicts_of
+from tests.campaign.plain_player import opened
 from tests.tui.stories.player import player
+from tui.screens.play import PlayScreen
 from tui.view.scenes.orders.listing import place_of
 
 CLERK = Block("server", "PAY")
@@ -265,3 +267,21 @@ async def test_escape_in_the_menu_of_settings_goes_back_to_the_cards(tmp_path):
         assert "Read the whole tray" in you.shown()
         await you.press("escape")
         assert (you.match.run.picks, "Night 1" in you.shown()) == ((), True)
+
+
+@pytest.mark.parametrize(
+    ("id", "shown", "answer"),
+    [("the-urn", True, "Do not give up"), ("pay-once", True, ""), ("dead-or-slow", False, "Do not give up")],
+)
+async def test_a_failure_does_not_reveal_whether_the_night_can_be_won(tmp_path, id, shown, answer):
+    async with player(tmp_path) as you:
+        await you.app.push_screen(PlayScreen(opened(id, 1 if shown else 4)))
+        await you.press("i")
+        assert you.says("Too early to say") is shown
+        assert not you.says("i impossible")
+        await you.press("enter")
+        assert you.says("Not yet")
+        assert you.says("h hint")
+        assert you.says("i impossible") is shown
+        await you.press("i")
+        assert you.says(answer) if answer else you.match.status == "between"
