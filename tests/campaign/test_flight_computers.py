@@ -146,3 +146,22 @@ def test_the_table_follows_a_false_copy_from_the_gremlin_to_the_vote():
     ]
     people = portraits(COFFEE, trace.world.setup.cast, trace.world.view(trace.states[-1]))
     assert [each.notes for each in people if each.name == "Cy"] == [("gremlin",)]
+
+
+def test_rounding_is_blamed_for_a_disagreement_that_it_did_not_prevent():
+    assert "rounded" in diagnose(WIRE, WIRE.verdict(WIRE.wrong["rounding"]).attack).cause
+
+
+@pytest.mark.parametrize(
+    ("dawn", "copies", "cause"),
+    [
+        (["settle: lowest"], (550, 480), "it took the lowest, 480"),
+        (["trim: highest", "settle: lowest"], (550, 480), "it took the lowest, 480"),
+        (["trim: highest", "settle: highest"], (550, 700), "got more than one say"),
+    ],
+)
+def test_a_second_copy_is_blamed_only_if_it_mattered(dawn, copies, cause):
+    orders = at_dawn(COFFEE, *dawn, "cross: highest", "fly: highest")
+    orders |= {Block("computer", "COPY"): (Line("tray"),)}
+    trace = attacked(COFFEE, orders, *(f"COPY {feet} to Ada" for feet in copies))
+    assert cause in diagnose(COFFEE, trace).cause

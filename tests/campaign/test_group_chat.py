@@ -25,6 +25,7 @@ HORSE, BRIDGE, REPLY, PIANO, HAT, BUCKET = nights_in(source_of(FILE.read_bytes()
     ("night", "design", "cause"),
     [
         (HORSE, "drop early letters", "threw it away"),
+        (HORSE, "empty the tray", "A3 was in the tray, still waiting for A2"),
         (HORSE, "wait for the first", "A3 arrived before A2"),
         (HORSE, "if instead of while", "still lying in the tray"),
         (REPLY, "in reply to", "read A2, A1, but his answer cites only A1"),

@@ -109,3 +109,8 @@ def test_the_expert_stops_a_plain_reflection_but_not_one_by_way_of_the_other_gat
         trace = with_lie(EXPERT, trace, lie)
         assert bool(trace.failure) is wins
         assert comment in diagnose(EXPERT, trace).cause
+
+
+def test_a_letter_with_no_number_is_said_to_have_none():
+    orders = COPYIST.solution | {Block("commander", "start"): (Line("order", 2),)}
+    assert "It has no number" in diagnose(COPYIST, COPYIST.verdict(orders).attack).cause

@@ -57,3 +57,8 @@ def test_a_draft_may_also_be_torn_up_before_the_next_one(cards):
     lines = tuple(Line(each, int(each in ("write", "pay"))) for each in ("listed", *cards, "done"))
     holds = DRAFT.verdict(DRAFT.solution | {PAY: lines, RESTART: ()}).holds
     assert holds == (cards[::3] == ("tear", "commit"))
+
+
+def test_orders_that_never_send_done_are_told_so():
+    attack = CHEQUE.verdict(CHEQUE.solution | {Block("server", "CASHED"): ()}).attack
+    assert "CASHED 1 reaches the clerk, but nobody ever sends DONE 1" in explain(CHEQUE, attack).cause

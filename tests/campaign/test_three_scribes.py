@@ -12,6 +12,7 @@ from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import diagnose, steps_of
 from levels.standing_orders.explain.victory import victory_runs
+from levels.standing_orders.outcome_table import outcome_table
 from levels.standing_orders.tricks import Trick
 from tests.levels.standing_orders.examples import random_orders
 from tests.soak import soak
@@ -134,3 +135,27 @@ def test_the_duel_begins_with_every_line_but_those_for_resending():
 )
 def test_other_acceptors_can_win_the_duel_although_they_cannot_be_edited(blocks):
     assert DUEL.verdict(design(DUEL, **blocks)).holds
+
+
+def test_the_table_of_a_failure_has_what_each_scribe_did_in_order():
+    attack = RANKS.verdict(RANKS.wrong["first reported"]).attack
+    table = outcome_table(RANKS, attack)
+    assert [each[5:] for each in table.sentences() if each.startswith("S2")] == [
+        "Anna: ASK #1: blank",
+        "Anna: NORTH #1: lost",
+        "Bruno: ASK #2: blank",
+        "Bruno: SOUTH #2: writes it",
+        "Carla: ASK #3: SOUTH #2",
+        "Carla: NORTH #3: writes it",
+        "Bruno goes SOUTH: HOLDS SOUTH",
+        "Carla goes NORTH: HOLDS NORTH",
+    ]
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("night", NIGHTS[1:], ids=lambda night: night.title)
+def test_every_classic_mistake_has_a_table_that_fits_a_small_screen(night):
+    for name, orders in night.wrong.items():
+        attack = night.verdict(orders).attack
+        table = outcome_table(night, attack)
+        assert len(table.rows) <= 12 if table else attack.failure.goal == "shared", name

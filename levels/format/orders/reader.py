@@ -165,6 +165,7 @@ class _Reader:
                 calm, table, paths, defined.people, defined.constants, self._reads(cards)
             ).setups()
             rule = rule_of(table.faults, setups, file.words) if table.faults else table.rule or ""
+            inherited = last.table if last and table.same_table else None
             night = Night(
                 number=at + 1,
                 title=table.title,
@@ -192,7 +193,7 @@ class _Reader:
                 new=frozenset(table.new if last else ()),
                 given=given,
                 keep=table.keep,
-                table=defined.outcome(table.table, (*path, "table")) if table.table else None,
+                table=defined.outcome(table.table, (*path, "table")) if table.table else inherited,
                 setups=setups,
                 earlier=last.setups if last else (),
                 consequences=consequences,

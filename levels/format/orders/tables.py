@@ -363,6 +363,9 @@ class NightTable(Table):
         description="Goals that winning orders may still fail. The win shows such a run, or the ends of all.",
     )
     table: OutcomeTable | None = Field(None, description="A [table](#tables) that sums up tonight's runs.")
+    same_table: bool = Field(
+        False, description="Whether a night with no `table` uses that of the night before."
+    )
     cast: Cast | None = Field(
         None, description="Each process with its role. Processes are used in alphabetical order."
     )

@@ -203,7 +203,7 @@ def test_a_win_keeps_the_letters_that_its_lesson_mentions():
 @cache
 def failure(level, number, design):
     night = nights_of(shipped().level(level))[number - 1]
-    return Run(night, night.verdict(night.wrong[design]).attack)
+    return Run(replace(night, table=None), night.verdict(night.wrong[design]).attack)
 
 
 @pytest.mark.parametrize(
