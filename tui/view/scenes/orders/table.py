@@ -83,7 +83,11 @@ def _pieces(cell: Cell, width: int, boxes: bool) -> list[_Piece]:
         for each in cell.boxes * boxes
     ]
     marks = [each for each in cell.marks if not (each.is_lie and pieces)]
-    pieces += [_Piece(e.text + _LIE * e.is_lie, "lie bold" if e.is_lie else "plain", e.step) for e in marks]
+    pieces += [
+        _Piece(part, "lie bold" if each.is_lie else "plain", each.step)
+        for each in marks
+        for part in wrap(each.text + _LIE * each.is_lie, width)
+    ]
     return pieces + [_Piece(each, "gold bold") for each in (wrap(cell.says, width) if cell.says else ())]
 
 
