@@ -139,9 +139,8 @@ class Gate(Scene):
         return {(index, 0): row for index, row in enumerate(self.rows)}
 
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        """The letters wait in one row, but the plan lists them one below the other."""
-        at = cursor[0] + (dx or dy)
-        return (at, 0) if 0 <= at < len(self.rows) else None
+        """The letters wait in one row, which may be wider than the screen."""
+        return (cursor[0] + dx, 0) if dx and 0 <= cursor[0] + dx < len(self.rows) else None
 
     def detail_pane(self, cursor: Place | None) -> Body:
         if cursor is None or not self.waiting:
