@@ -82,7 +82,7 @@ def keeps_sending(run: Trace) -> bool:
     world, state, last_letter = run.world, run.states[-1], 0
     for step in range(2 * MAX_LETTERS):
         if world.violation(state) or (move := calm_move(world, state)) is None:
-            return False
+            return bool(state.road)  # A flood jams it.
         state = world.after(state, move)
         last_letter = step if state.road else last_letter
     return last_letter > MAX_LETTERS
