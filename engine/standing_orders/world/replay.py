@@ -34,4 +34,6 @@ def lifted(attack: Trace, world: World) -> Trace:
     again = play(world, moves)
     if not again.failure or not attack.failure or again.failure.goal != attack.failure.goal:
         return attack
+    if attack.ending == "violation" and len(again.moves) > len(moves):
+        return attack  # The whole world's goal allows more, and is broken only later.
     return replace(attack, world=world, moves=moves, states=again.states[: len(moves) + 1])
