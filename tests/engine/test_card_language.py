@@ -108,7 +108,7 @@ def test_damaged_code_runs_or_raises_a_code_error(count):
         ("t = (t, t)\n" * 40, "a value grows beyond"),
         ("n = [1 " + "for a in t " * 16 + "if False]", "too much work"),
         ("n = " + "-" * 100 + "1", "nested more than"),
-        ("n = 1 + " + "-" * 500 + "1", "nested more than|write it more simply"),
+        ("n = 1 + " + "-" * 500 + "1", "write it more simply"),
         ("n = " + "(" * 900 + ")" * 900, "write this line as in Python"),
         ("n = 1\n" * 1000, "at most 2,000 characters"),
         ("n = '\\x1b[2J'", "printable characters"),
