@@ -38,13 +38,22 @@ def sections(page: Page) -> tuple[Section, ...]:
         Section("The weathers", tuple(_weathers(page))),
         Section("Names you can use", tuple(_names(page))),
         Section("The language", tuple(_language(page))),
-        Section("The records", (("", scoring), *records)),
+        Section("The records", (("", scoring), *records, *(("", each) for each in zero_note(page)))),
         Section("What a win proves", tuple(("", each) for each in proof(page))),
     )
 
 
+def zero_note(page: Page) -> Iterator[str]:
+    """Explains a record of no letters at all."""
+    if page.records.get("letters") == 0:
+        when = page.file.records.when_scored
+        yield f"0 letters is no misprint. Letters count only {when}: in other runs, send as many as you like."
+
+
 def _names(page: Page) -> Iterator[tuple[str, str]]:
     file, several = page.file, len(page.file.roles) > 1
+    if file.page.rounds:
+        yield "round", "1 for letters sent at the start; answers arrive a round later"
     for id_, role in file.roles.items():
         cast = [name for name, own in file.page.cast.items() if own == id_]
         whose = f"({id_}) " if several else ""
@@ -55,8 +64,6 @@ def _names(page: Page) -> Iterator[tuple[str, str]]:
             (f"{name}({', '.join(each.fields)})", whose + each.means) for name, each in role.deeds.items()
         )
     yield from ((name, brief(page.scored.constants[name])) for name in file.page.constants)
-    if file.page.rounds:
-        yield "round", "1 for the letters sent at the start; an answer arrives one round later"
 
 
 def _weathers(page: Page) -> Iterator[tuple[str, str]]:

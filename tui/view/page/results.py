@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from engine.grammar import full_stop, quantity, upper
 from levels.format.page.page import Page
-from levels.page.briefing import Section, bounds
+from levels.page.briefing import Section, bounds, zero_note
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.rulings import Ruling, tidied
@@ -76,6 +76,8 @@ def score_note(ruling: Ruling) -> str:
         return "It has no score, because its calm run waits for a timeout or never ends."
     if beaten := {name: score for name, score in ruling.scores.items() if score < best[name]}:
         return f"With {amounts(beaten)}, it beats the best protocol that the level's author knows."
+    if ruling.scores.get("letters") and (note := next(zero_note(ruling.page), "")):
+        return note
     if ruling.calm and ruling.calm.states[-1].timers:
         return f"A {ruling.page.file.words.timer} is still running at the end. What it sends is not counted."
     return ""
@@ -107,7 +109,8 @@ def score_table(ruling: Ruling, winners: Sequence[Ruling], width: int, glyphs: G
 def section_lines(section: Section, width: int, glyphs: Glyphs) -> Iterator[InkLine]:
     """The terms form a column if there is room. Otherwise each has its text below it."""
     column = max(len(term) for term, _ in section.items) + 2
-    yield ((section.title, "gold bold"),)
+    if section.title:
+        yield ((section.title, "gold bold"),)
     for term, text in section.items:
         is_beside = bool(term) and column <= width * 2 // 5
         indent = column if is_beside else 2 * bool(term)
