@@ -97,15 +97,26 @@ class RunScreen(GameScreen, ClosesOnce[None]):
             (glyphs.star, "a deed"),
             (glyphs.cross, "a crash, after which the process restarts"),
             (glyphs.dagger, "the process stops for good"),
+            (glyphs.dot * 3, "steps that run the same lines as earlier ones; left and right go into them"),
         ]
 
     def do_up(self) -> None:
-        self._move(-1)
+        self._skip(-1)
 
     def do_down(self) -> None:
-        self._move(1)
+        self._skip(1)
 
-    do_left, do_right = do_up, do_down
+    def _skip(self, way: int) -> None:
+        """Move by one step, or over a closed fold."""
+        now = self.scene.number
+        closed = (each for each in self.narrator.folds if now + way in each and now not in each)
+        self._move(way * (1 + len(next(closed, ()))))
+
+    def do_left(self) -> None:
+        self._move(-1)
+
+    def do_right(self) -> None:
+        self._move(1)
 
     def action_far(self, way: int) -> None:
         self._move(way * END_DISTANCE)
@@ -125,7 +136,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
             self._move(self._steps_at[offset.y] - self._step)
 
     def do_describe(self) -> None:
-        lines = [*steps(self.narrator), "", self.narrator.text]
+        lines = [*steps(self.narrator, folded=True), "", self.narrator.text]
         self.app.push_screen(Notice("The run in words", lines).add_class("-wide"))
 
     def do_edit_here(self) -> None:

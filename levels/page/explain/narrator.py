@@ -12,6 +12,7 @@ from engine.standing_orders.values import brief
 from engine.standing_orders.world.goals import JAM
 from levels.format.page.page import Page
 from levels.page.explain.causes import causes
+from levels.page.explain.folds import LONG_RUN, folds
 from levels.page.explain.story import CALM, DEATH, ROUND, Scene, Sent, Story
 
 _MAX_FORGOTTEN = 3
@@ -22,6 +23,8 @@ class Narrator:
         self.story, self.words, self._page = story, page.file.words, page
         self._steps = story.steps
         self._causes = causes(story, self.crash)
+        self.folds = folds(story, self._mentioned) if len(self._steps) > LONG_RUN else []
+        """The numbers of the steps that can be left out."""
 
     # One step.
 
@@ -141,9 +144,8 @@ class Narrator:
             return (
                 f"No letter is on the road and no {self.words.timer} is running, so nothing more will happen."
             )
-        if trace.ending == "loop":
-            start = trace.states.index(trace.states[-1])
-            first, last = next(each for each in self._steps if each.at >= start), self._steps[-1]
+        if loop := self.story.loop:
+            first, last = loop[0], loop[-1]
             if first is last:
                 return f"Step {last.number} repeats forever."
             link = "and" if last.number == first.number + 1 else "to"
@@ -160,6 +162,13 @@ class Narrator:
     @property
     def text(self) -> str:
         return f"{upper(self.consequence)} {self.cause}".strip()
+
+    @property
+    def _mentioned(self) -> set[int]:
+        """The numbers of the steps that the explanation refers to."""
+        mentions = re.findall(r"[Ss]teps? (\d+)(?: (?:and|to) (\d+))?", self.cause)
+        named = {int(number) for pair in mentions for number in pair if number}
+        return {*named, self.decisive.number}
 
     @property
     def decisive(self) -> Scene:

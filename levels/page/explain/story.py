@@ -156,6 +156,14 @@ class Story:
             is_dead = letter.envelope.receiver in self.trace.states[-1].down
             letter.lost = not (self.is_violation or letter.arrivals) and (letter.scene.at <= calm or is_dead)
 
+    @property
+    def loop(self) -> list[Scene]:
+        """The steps that repeat forever, if any."""
+        if self.trace.ending != "loop":
+            return []
+        start = self.trace.states.index(self.trace.states[-1])
+        return [each for each in self.steps if each.at >= start]
+
     def role(self, process: int) -> Role:
         return self.program.roles[self.machine.role_ids[process]]
 

@@ -13,6 +13,7 @@ from tests.levels.page import treaty
 from tests.levels.page.samples import NAMES, page_for, text_of
 from tests.soak import soak_except
 from tui.view.page import run
+from tui.view.page.report import steps
 from tui.view.page.results import narrator_of, victory
 from tui.view.panels.glyphs import ASCII, UNICODE
 from tui.view.panels.lines import plain, width_of
@@ -105,6 +106,10 @@ CAUSES = {
     "road-wrong-proposes-again": r"uses one number twice",
     "road-wrong-marches-when-tired": r"calls march\(\w+\) on reading NO",
     "road-wrong-old-report-after-refusal": r"which answers the ASK \d of step \d+, although rank is now",
+    "road-wrong-old-report": r"acts on REPORT 1 0 '', which answers the ASK 1 of step 1",
+    "road-wrong-ballots-have-a-ceiling": r"Anna answers one NO 8 with 3 letters \(ASK 7\)",
+    "road-wrong-ballots-wrap": r"marches\. From step [^.]* S1 reads PREPARE \d+ with promised = \d+\. Steps",
+    "road-wrong-deaf-to-high-ranks": r"marches\. From step [^.]* S1 reads ASK 4 with noted = 99\.",
     "road-wrong-no-new-ballot": r"Anna gets PROMISE 1 0 None from S1, S2 and S3\. Steps \d+ to \d+ repeat",
 }
 
@@ -124,6 +129,27 @@ def sample_narrator(name):
 )
 def test_a_classic_mistake_is_named(name):
     assert re.search(CAUSES[name], sample_narrator(name).text)
+
+
+def test_a_long_run_folds_only_what_it_has_shown_before():
+    text = "on start():\n    send(OTHERS, ECHO)\non ECHO():\n    send(OTHERS, ECHO)\n"
+    told = narrator_of(rule(treaty.PAGE, text))
+    fold = told.folds[-1]
+    assert told.decisive.number not in fold
+    assert f"Steps {fold[0]} to {fold[-1]} run the same lines" in "".join(steps(told, folded=True))
+    assert f"{len(fold)} more steps like those above" in drawn(told, fold[-1])
+    assert f"{UNICODE.cursor}{fold[0]:>3} " in drawn(told, fold[0] - 1)
+
+
+def drawn(told, step):
+    return "\n".join(map(plain, run.draw(told, step, run.explanation(told), 78, 21, UNICODE).lines))
+
+
+def test_the_faces_show_the_traitor_and_who_is_harmed():
+    page = page_for("council")
+    told = narrator_of(rule(page, tidied(page.file.page.starter)))
+    assert "(O_O)" not in drawn(told, 0)
+    assert re.search(r"\(-_o\) Anna +traitor.*\(O_O\) Dora", drawn(told, told.decisive.number - 1), re.S)
 
 
 def test_equal_letters_keep_their_order_in_calm_weather():
@@ -177,7 +203,9 @@ def test_a_jam_is_not_blamed_on_letters_that_it_cuts_off():
     text = "on start():\n    send(OTHERS, ECHO)\non ECHO():\n    send(OTHERS, ECHO)\n"
     told = narrator_of(rule(treaty.PAGE, text))
     assert "jammed" in told.consequence
-    assert told.cause == ""
+    assert re.fullmatch(
+        r"In step \d+, \w+ answers one ECHO with 2 letters \(ECHO\)\. That .* times\.", told.cause
+    )
 
 
 def test_a_long_line_of_code_is_broken_between_names():

@@ -57,11 +57,17 @@ class Chart:
 
     def rows(self) -> Iterator[Row]:
         rule, away = self._glyphs.rule, self._story.trace.world.setup.away
+        folds = [each for each in self._narrator.folds if self._selected.number not in each]
         gone = {process for process, name in enumerate(self._story.names) if name in away}
         for scene in self._story.scenes:
             if scene.process < 0:
                 text = "calm from here on" if scene.event == CALM else f"round {scene.round}"
                 yield Row(scene, ((f"{' ' * _MARGIN}{rule * (self._width - 1)} {text}", "muted"),))
+                continue
+            if fold := next((each for each in folds if scene.number in each), None):
+                if scene.number == fold[0]:
+                    text = f"{len(fold)} more steps like those above"
+                    yield Row(scene, ((f"{' ' * _MARGIN}{self._glyphs.dot * 3} {text}", "gold"),))
                 continue
             for at, (marks, label) in enumerate(self._parts(scene)):
                 margin = self._number(scene) if at == 0 else (" " * _MARGIN, "plain")
@@ -72,7 +78,7 @@ class Chart:
     def _number(self, scene: Scene) -> Span:
         cursor = self._glyphs.cursor if scene is self._selected else " "
         is_highlighted = scene is self._selected or scene in self._linked
-        return f"{cursor}{scene.number:>3} ", "gold bold" if is_highlighted else "muted"
+        return f"{cursor}{scene.number:>3}".ljust(_MARGIN), "gold bold" if is_highlighted else "muted"
 
     def _lanes_with(self, marks: list[tuple[int, str, str]], gone: set[int]) -> InkLine:
         canvas = Canvas(self._width, 1)

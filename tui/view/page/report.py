@@ -8,10 +8,14 @@ from levels.page.rulings import Ruling
 from tui.view.page.results import amounts, headline, narrator_of, score_note, tried
 
 
-def steps(narrator: Narrator) -> Iterator[str]:
+def steps(narrator: Narrator, folded: bool = False) -> Iterator[str]:
     for scene in narrator.story.scenes:
         number = f"{scene.number}." if scene.number else ""
-        yield f"{number:>4} {narrator.sentence(scene)}"
+        fold = next((each for each in narrator.folds if scene.number in each), None) if folded else None
+        if fold is None:
+            yield f"{number:>4} {narrator.sentence(scene)}"
+        elif scene.number == fold[0]:
+            yield f"     Steps {fold[0]} to {fold[-1]} run the same lines as earlier steps."
 
 
 def paragraphs(ruling: Ruling) -> Iterator[str]:
@@ -19,7 +23,11 @@ def paragraphs(ruling: Ruling) -> Iterator[str]:
     if not ruling.mistake:
         yield from (f"{each.title}: holds." for each in ruling.page.weathers[: ruling.passed])
     if ruling.verdict.attack and (narrator := narrator_of(ruling)):
-        yield from (f"{ruling.weather.title}: fails. {ruling.weather.rule}", *steps(narrator), narrator.text)
+        yield from (
+            f"{ruling.weather.title}: fails. {ruling.weather.rule}",
+            *steps(narrator, folded=True),
+            narrator.text,
+        )
         return
     yield headline(ruling)[0]
     if ruling.verdict.holds:

@@ -5,6 +5,8 @@ from collections.abc import Iterator, Sequence
 from itertools import zip_longest
 from typing import Final, NamedTuple
 
+from engine.standing_orders.run.interpreter import Record
+from engine.standing_orders.run.machine import Variables
 from engine.standing_orders.setup import ERROR, Block
 from engine.standing_orders.values import brief
 from levels.page.explain.narrator import Narrator
@@ -108,7 +110,10 @@ def _variables(narrator: Narrator, scene: Scene, processes: Sequence[int], width
     """Values that the step changed are highlighted."""
     story, indent = narrator.story, max(map(cell_len, narrator.story.names)) + 2
     states, world = story.states(story.scenes.index(scene)), story.trace.world
-    for process in (p for p in processes if p not in world.traitors and story.names[p] not in world.setup.away):
+    for process in (p for p in processes if story.names[p] not in world.setup.away):
+        if process in world.traitors:
+            yield ("(-_o) ", "lie bold"), (story.names[process].ljust(indent), "lie"), ("traitor", "lie")
+            continue
         is_acting, now = process == scene.process, story.variables(process, states[process])
         before = story.variables(process, scene.before) if is_acting else now
         values = (
@@ -122,8 +127,21 @@ def _variables(narrator: Narrator, scene: Scene, processes: Sequence[int], width
         name = story.names[process].ljust(indent), "plain bold" if is_acting else "muted"
         is_dead = any(each.event == DEATH for each in story.steps[: scene.number] if each.process == process)
         max_lines = 2 if is_acting or width >= _ROOMY else 1
-        line = name, ("dead  " * is_dead, "lie"), *deeds, *values
-        yield from list(_wrapped(line, width, indent))[:max_lines]
+        face, tone = ("(x_x)", "lie") if is_dead else _face(narrator, scene, process, states[process])
+        line = (f"{face} ", f"{tone} bold"), name, ("dead  " * is_dead, "lie"), *deeds, *values
+        yield from list(_wrapped(line, width, len(face) + 1 + indent))[:max_lines]
+
+
+def _face(narrator: Narrator, scene: Scene, process: int, values: Variables) -> tuple[str, str]:
+    """A living process's face, and its tone. Those whom a failure concerns are aghast from its cause on."""
+    story, failure = narrator.story, narrator.story.trace.failure
+    if scene.crashed and process == scene.process:
+        return "(x_x)", "lie"
+    if failure and scene.number >= narrator.decisive.number:
+        item = failure.item
+        if item.name == story.names[process] if isinstance(item, Record) else story.role(process).deeds:
+            return "(O_O)", "lie"
+    return ("(^_^)", "loyal") if story.deeds_in(process, values) else ("(o_o)", "muted")
 
 
 def code_beside(narrator: Narrator, scene: Scene, width: int, height: int, glyphs: Glyphs) -> list[InkLine]:

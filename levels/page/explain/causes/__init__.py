@@ -19,11 +19,14 @@ def causes(story: Story, crash: Callable[[Scene], str]) -> list[Cause]:
     if story.trace.world.setup.rounds:
         return list(faults.lies(story))
     crashes = list(faults.crashes(story, crash))
-    if story.mistake or story.trace.failure.goal == JAM:
+    if story.mistake:
         return crashes[:1]
+    if story.trace.failure.goal == JAM:
+        return [*waiting.floods(story), *crashes[:1]]
     if not story.is_violation:
         facts = list(islice(waiting.ignored_requests(story), 1))
-        facts = facts or [*islice(waiting.stalls(story), 2), *islice(faults.stale_letters(story), 1)]
+        late = (each for each in faults.stale_letters(story) if not waiting.is_superseded(story, each.step))
+        facts = facts or [*islice(waiting.stalls(story), 2), *islice(late, 1)]
         return [*facts, *crashes][:MAX_CAUSES]
     conflicts = list(islice(decisions.conflicts(story), 2))
     own_doing = chain(decisions.key_tests(story), decisions.changes_of_mind(story), faults.reversals(story))

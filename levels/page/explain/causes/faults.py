@@ -38,8 +38,11 @@ def crashes(story: Story, crash: Callable[[Scene], str]) -> Iterator[Cause]:
 
 
 def stale_letters(story: Story) -> Iterator[Cause]:
-    """Letters that take effect although they are copies, or answer an earlier attempt."""
-    for step in reversed(story.steps):
+    """Letters that take effect although they are copies, or answer an earlier attempt.
+
+    Those whose news is out of date come first. Another late letter is often as good as a fresh one.
+    """
+    for step in sorted(story.steps, key=lambda each: (not _is_outdated(story, each), -each.number)):
         if not (step.letter and step.letter.scene and any(each.assigned for each in step.lines)):
             continue
         who, words, own = story.names[step.process], story.words(step.letter), story.earlier(step)
@@ -50,6 +53,13 @@ def stale_letters(story: Story) -> Iterator[Cause]:
             sender = story.names[step.letter.envelope.sender]
             twice = f"{sender}'s {words} twice, in steps {equal[-1].number} and {step.number}"
             yield Cause(step, f"{who} reads {twice}, and acts on the duplicate.")
+
+
+def _is_outdated(story: Story, step: Scene) -> bool:
+    """Whether a step reads a letter whose sender has changed a variable since sending it."""
+    sending = step.letter and step.letter.scene
+    since = story.steps[sending.number : step.number - 1] if sending else []
+    return any(each.before != each.after for each in since if sending and each.process == sending.process)
 
 
 def _earlier_attempt(story: Story, step: Scene) -> str:
@@ -70,7 +80,18 @@ def _earlier_attempt(story: Story, step: Scene) -> str:
         has_changed = type(was) is int and was in numbers and now.get(name, was) != was
         if has_changed and any(_resends(each, request, now[name]) for each in since[1:]):
             return f"{asked}, although {name} is now {brief(now[name])}"
+    for each in reversed(since[1:]):
+        if any(letter.envelope == request.envelope for letter in each.sent) and _empties(story, each):
+            return f"{asked}, from before {who} started again in step {each.number}"
     return ""
+
+
+def _empties(story: Story, step: Scene) -> bool:
+    """Whether a step throws away what a process has collected."""
+    before, after = (story.variables(step.process, each) for each in (step.before, step.after))
+    return any(
+        old and not after[name] for name, old in before.items() if isinstance(old, dict | frozenset | tuple)
+    )
 
 
 def _resends(step: Scene, request: Sent, number: object) -> bool:

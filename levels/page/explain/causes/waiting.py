@@ -1,11 +1,14 @@
 """Explains why a run makes no progress."""
 
+import re
+from collections import defaultdict
 from collections.abc import Callable, Iterator
 from itertools import chain, combinations, islice
 
 from engine.events import RestartTimer, Send
 from engine.grammar import join_names
 from engine.standing_orders.run.interpreter import Record
+from engine.standing_orders.values import brief
 from levels.page.explain.causes.faults import Cause
 from levels.page.explain.story import CALM, Scene, Sent, Story
 
@@ -13,14 +16,38 @@ from levels.page.explain.story import CALM, Scene, Sent, Story
 def stalls(story: Story) -> Iterator[Cause]:
     """A lost letter is blamed only if the waiting process gets no answers after the last fault."""
     calm = next((each.at for each in story.scenes if each.event == CALM), -1)
+    if story.loop and story.trace.world.setup.bounds:  # What went before the loop only held up other attempts.
+        calm = story.loop[0].at - 1
     reads = [(step, step.letter) for step in story.steps if step.at > calm and step.letter]
     is_quiet = story.trace.ending == "quiet"
     if not is_quiet and (answers := list(_answers(story, reads))):
         yield from answers
     else:
-        yield from islice(chain(_losses(story, _route), _losses(story, _envelope)), 1)
+        versions = (each for each in _losses(story, _envelope) if not is_superseded(story, each.step))
+        yield from islice(chain(_losses(story, _route), versions), 1)
     if not is_quiet:
         yield from _unanswered(story, reads, calm)
+
+
+def is_superseded(story: Story, step: Scene) -> bool:
+    """Whether a process that makes numbered attempts sends more letters later, and never gives up."""
+    role, trace = story.machine.role_ids[step.process], story.trace
+    later = (each for each in story.loop or story.steps[step.number :] if each.process == step.process)
+    is_retrying = role in trace.world.setup.bounds and trace.ending != "quiet"
+    return is_retrying and step not in story.loop and any(each.sent for each in later)
+
+
+def floods(story: Story) -> Iterator[Cause]:
+    """The most frequent of the reactions that answer one letter with several."""
+    reactions = defaultdict[tuple[int, str, tuple[str, ...]], list[Scene]](list)
+    for step in story.steps:
+        if step.letter and len(step.sent) > 1:
+            reactions[step.process, story.words(step.letter), tuple(map(story.words, step.sent))].append(step)
+    if reactions:
+        (process, read, sent), steps = max(reactions.items(), key=lambda each: len(each[1]))
+        what = f"answers one {read} with {len(sent)} letters ({join_names(list(dict.fromkeys(sent)))})"
+        again = f" That happens {len(steps)} times." * (len(steps) > 1)
+        yield Cause(steps[0], f"In step {steps[0].number}, {story.names[process]} {what}.{again}")
 
 
 def ignored_requests(story: Story) -> Iterator[Cause]:
@@ -122,4 +149,15 @@ def _unanswered(story: Story, reads: list[tuple[Scene, Sent]], calm: int) -> Ite
         silent = (s.process for s, each in ignored if (each.sender, each.letter.kind) == (sender, letter.kind))
         names = join_names([story.names[each] for each in dict.fromkeys(silent)]).replace(" and ", " or ")
         what = f"{story.names[sender]}'s {letter.kind}"
-        yield Cause(step, f"From step {step.number} on, {what} gets no answer from {names}.")
+        yield Cause(step, f"From step {step.number} on, {what} gets no answer from {names}{_why(story, step)}.")
+
+
+def _why(story: Story, step: Scene) -> str:
+    """The letter that a step ignores, beside the numbers that the lines of that step read."""
+    assert step.letter is not None
+    source = story.program.text.split("\n")
+    read = {name for each in step.lines for name in re.findall(r"\w+", source[each.line - 1].partition("#")[0])}
+    own = story.variables(step.process, step.before)
+    numbers = [f"{name} = {brief(value)}" for name, value in own.items() if name in read and type(value) is int]
+    who = story.names[step.process]
+    return f": {who} reads {story.words(step.letter)} with {join_names(numbers)}" if numbers else ""
