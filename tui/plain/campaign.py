@@ -27,6 +27,7 @@ from levels.war_room import open_war_room, ready_made
 from tui.matches import Matches
 from tui.plain.game import PlainGame
 from tui.plain.present import pick_and_present
+from tui.view.campaign import path_end
 from tui.view.campaign.cards import chapter_name, exam_card, main_path, numbered_cards, title_of
 from tui.view.campaign.chapter_end import chapter_won, heading_of, summary_rows
 from tui.view.campaign.homework import heading, homework_of, score_summary
@@ -202,6 +203,19 @@ def _play(game: PlainGame, match: Session, home: Home, pack: Pack, begun: bool =
         _print_chapter_end(game, home, pack, match.level.id)
         if not pack.title and is_summary_due(packs.FIRST_LESSON, home, match.level.id):
             _print_lesson_end(game, home, pack, packs.FIRST_LESSON)
+        if path_end.is_ending_due(pack, home, match.level.id):
+            _print_path_end(game, home, pack)
+
+
+def _print_path_end(game: PlainGame, home: Home, pack: Pack) -> None:
+    path_end.mark_ending_shown(pack, home)
+    progress = home.progress()
+    game.line()
+    game.line(path_end.TITLE)
+    game.say(f"{path_end.farewell(pack, progress)} {path_end.tally(pack, progress)}")
+    for stars, name in path_end.achievements(pack, progress):
+        game.line(f"{name}: {stars} of 3 stars" if stars else f"{name}: not won yet")
+    game.say(path_end.still_to_play(pack, progress))
 
 
 def _print_chapter_end(game: PlainGame, home: Home, pack: Pack, won: str) -> None:

@@ -17,10 +17,12 @@ from tui.screens.campaign_list import recommended
 from tui.screens.chapter_end import ChapterEnd
 from tui.screens.friend import ToFriend
 from tui.screens.lesson_end import LessonEnd
+from tui.screens.path_end import PathEnd
 from tui.screens.worker import Wait
 from tui.view.campaign.cards import card_of, title_of
 from tui.view.campaign.chapter_end import chapter_won
 from tui.view.campaign.lesson_end import is_summary_due, mark_shown
+from tui.view.campaign.path_end import is_ending_due
 from tui.view.ending import ending
 from tui.view.panels.lines import Tone
 from tui.view.panels.prose import Prose
@@ -261,6 +263,8 @@ class Result:
                 self._screen._send(moves.NextStage())
         elif self._status == "lost" and not self._once:
             self.try_again()
+        elif self._status == "won" and level and is_ending_due(game.pack, game.home, level.id):
+            game.push_screen(PathEnd(), lambda _: self._leave())
         elif self._next and level and (chapter := chapter_won(game.pack, game.home, level.id)):
             window = ChapterEnd(chapter, game.home.progress(), level.id, game.ascii)
             game.push_screen(window, lambda chosen: self._leave(chosen or self._next))

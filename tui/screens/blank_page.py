@@ -30,8 +30,10 @@ from tui.screens.dialogs import Notice
 from tui.screens.menu import Menu
 from tui.screens.page_dialogs import Briefing, Next, Victory, sections_text
 from tui.screens.page_run import FailureScreen, FinaleScreen, RunScreen
+from tui.screens.path_end import PathEnd
 from tui.screens.worker import Wait, Worker
 from tui.view.campaign.cards import card_of, main_path
+from tui.view.campaign.path_end import is_ending_due
 from tui.view.page.results import amounts, headline, open_records, saved_texts, title_line
 from tui.view.panels.lines import InkLine, Tone
 from tui.widgets.clickable_footer import KeyLine
@@ -208,7 +210,12 @@ class PageScreen(GameScreen):
             self._show_run(FailureScreen(self._level, last, last.verdict.attack))
         else:
             self.game.finished.add(self._level.id)
-            self.app.push_screen(Victory(self.match, last, self._is_finale_due), partial(self._go_on, last))
+            victory = Victory(self.match, last, self._is_finale_due, self._ends_path)
+            self.app.push_screen(victory, partial(self._go_on, last))
+
+    @property
+    def _ends_path(self) -> bool:
+        return is_ending_due(self.game.pack, self.game.home, self._level.id)
 
     def _show_run(self, screen: RunScreen, otherwise: Callable[[], None] = lambda: None) -> None:
         """If the text has changed since the run, its line numbers no longer apply."""
@@ -231,6 +238,8 @@ class PageScreen(GameScreen):
         elif wanted == "finale":
             self._is_finale_due = False
             self._worker.start(partial(finale_run, ruling), partial(self._show_finale, ruling), Wait())
+        elif wanted == "onward" and self._ends_path:
+            self.app.push_screen(PathEnd(), lambda _: self.do_leave())
         elif wanted == "onward":
             game = self.game
             following = recommended(game.pack, game.home.progress(), game.lesson, self._level.id)

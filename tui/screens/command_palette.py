@@ -14,8 +14,10 @@ from tui.input.keymap import BY_ID, shown
 from tui.screens.base import GameScreen
 from tui.screens.campaign import CampaignScreen
 from tui.screens.lesson_end import LessonEnd
+from tui.screens.path_end import PathEnd
 from tui.screens.window import ClosesOnce
-from tui.view.campaign.cards import exam_card
+from tui.view.campaign import path_end
+from tui.view.campaign.cards import exam_card, main_path
 from tui.view.campaign.lesson_end import TITLE, lesson_won
 
 if TYPE_CHECKING:
@@ -30,6 +32,7 @@ class Commands(Provider):
     async def startup(self) -> None:
         game = cast("StrategikonApp", self.app)
         self._lesson_won = lesson_won(game.lesson, game.home)
+        self._has_ended = bool(game.pack.exams) and game.home.progress().won(main_path(game.pack)[-1])
 
     def _entries(self) -> Iterator[tuple[str, str, IgnoreReturnCallbackType]]:
         """Yield (title, help, callback) for each entry."""
@@ -49,6 +52,8 @@ class Commands(Provider):
         if self._lesson_won:
             show = partial(game.push_screen, LessonEnd(game.pack, game.lesson))
             yield TITLE, "Your stars, and what each level proved.", show
+        if self._has_ended:
+            yield path_end.TITLE, "Your stars, and what you worked out.", lambda: game.push_screen(PathEnd())
         exam = exam_card(game.pack)
         if exam is not None:
             yield exam.title, "Ten questions on the lecture, different each time.", game.open_exam

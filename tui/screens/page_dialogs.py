@@ -71,6 +71,8 @@ class Briefing(Reading[int]):
         self._tab = (self._tab + by) % len(_TABS)
         name, part = list(_TABS.items())[self._tab]
         shown = list(sections(page_of(self._level))[part])
+        if name == "Task":  # The tab says so already, and a small screen needs the line.
+            shown[0] = shown[0]._replace(title="")
         if name == "Language":
             shown.append(_EDITING)
         tabs = ((f" {each} ", "$gold bold reverse" if each == name else "$muted") for each in _TABS)
@@ -83,7 +85,7 @@ class Briefing(Reading[int]):
 
 
 class Victory(Reading[Next]):
-    """Returns what the player wants next. Enter leads to the finale if `is_finale_due`."""
+    """Returns what the player wants next. Enter leads to the finale if that is due, or else to the ending."""
 
     BINDINGS = [
         ("enter", "first", "continue"),
@@ -93,15 +95,23 @@ class Victory(Reading[Next]):
         ("n", "dismiss('onward')", "next level"),
     ]
 
-    def __init__(self, match: Session, ruling: Ruling, is_finale_due: bool) -> None:
+    def __init__(self, match: Session, ruling: Ruling, is_finale_due: bool, ends_path: bool = False) -> None:
         super().__init__()
         self._match, self._ruling, self._finale = match, ruling, ruling.page.file.finale
         self._is_finale_due = is_finale_due and self._finale is not None
         edit = "edit" if all(each.earned for each in match.stars) else "chase the records"
-        keys = [("enter", "finale"), ("e", edit)] if self._is_finale_due else [("enter", edit)]
+        self._first: Next = "finale" if self._is_finale_due else "onward" if ends_path else "edit"
+        keys = {
+            "finale": [("enter", "finale"), ("e", edit)],
+            "onward": [("enter", "the ending"), ("e", edit)],
+            "edit": [("enter", edit)],
+        }[self._first]
         if self._finale and not self._is_finale_due:
             keys.append(("f", "finale"))
-        self.KEYS = (*keys, ("c", "calm run"), ("n", "next level"))
+        keys.append(("c", "calm run"))
+        if self._first != "onward":
+            keys.append(("n", "the ending" if ends_path else "next level"))
+        self.KEYS = tuple(keys)
         self.add_class("-sheet")
 
     def compose(self) -> ComposeResult:
@@ -136,7 +146,7 @@ class Victory(Reading[Next]):
             yield from ((), *text(self._finale.story, "gold bold"))
 
     def action_first(self) -> None:
-        self.dismiss("finale" if self._is_finale_due else "edit")
+        self.dismiss(self._first)
 
     def action_finale(self) -> None:
         if self._finale:

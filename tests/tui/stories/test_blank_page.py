@@ -7,6 +7,7 @@ from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.player_data.home import Home
 from tests.levels.page.ids import PAGES
+from tests.levels.page.samples import text_of
 from tests.levels.page.treaty import ALL_TO_ALL, DIVIDES_BY_ZERO, NO_DISK, STARTER, TWO_PHASE
 from tests.soak import soak_except
 from tests.tui.stories.player import player
@@ -232,3 +233,17 @@ async def test_the_solutions_of_each_page_earn_three_stars(id, tmp_path):
             await run(you, text)
             assert "Your protocol holds" in screen_text(you)
         assert you.home.progress().stars(id) == 3
+
+
+@pytest.mark.soak
+async def test_the_last_level_leads_to_the_ending(tmp_path):
+    async with player(tmp_path, start="road") as you:
+        await you.press("enter")
+        await run(you, text_of("road-right-paxos"))
+        await you.press("enter escape")
+        assert "enter the ending" in screen_text(you)
+        await you.press("enter")
+        assert "Consensus, from a blank page" in screen_text(you)
+        assert "press f for a code" in screen_text(you)
+        await you.press("escape")
+        assert isinstance(you.screen, CampaignScreen)

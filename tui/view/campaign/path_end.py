@@ -1,0 +1,88 @@
+"""The end of the main path: what the player has worked out, by its real names, and what is left to do."""
+
+from typing import TYPE_CHECKING, Final
+
+from levels.phrases import plural
+from tui.view.campaign.cards import main_path, title_of
+from tui.view.campaign.lesson_end import best_stars
+
+if TYPE_CHECKING:
+    from levels.format.campaign import Pack
+    from levels.player_data.home import Home
+    from levels.player_data.progress import Progress
+
+TITLE: Final = "The end of the road"
+
+SHOWN_SETTING: Final = "path-end"
+"""The setting that records that the ending was shown with every level won."""
+
+REAL_NAMES: Final = {
+    "the-last-word": "The Two Generals Problem",
+    "dead-or-slow": "Failure detectors",
+    "the-three-tents": "The three-generals proof",
+    "the-urn": "Byzantine agreement",
+    "march-at-dawn": "Retransmission",
+    "first-page": "Exactly-once delivery",
+    "two-traitors": "The oral messages algorithm",
+    "council": "Interactive consistency",
+    "watchtowers": "Flooding consensus and FLP",
+    "chain-of-seals": "Dolev-Strong broadcast",
+    "flight-computers": "Redundancy with voting",
+    "open-sesame": "Challenge and response",
+    "pay-once": "Transactions, idempotency keys",
+    "treaty": "Atomic commit",
+    "group-chat": "Ordered multicast",
+    "granary-key": "Leases and fencing tokens",
+    "three-scribes": "Paxos",
+    "road": "Consensus, from a blank page",
+}
+"""Each must be true of every way to win its level."""
+
+
+def unwon(pack: "Pack", progress: "Progress") -> list[str]:
+    """The levels of the main path that are left."""
+    return [id for id in main_path(pack) if not best_stars(id, progress)]
+
+
+def is_ending_due(pack: "Pack", home: "Home", won: str) -> bool:
+    """The ending follows the campaign's last level, and also the win that fills the last gap before it."""
+    main = main_path(pack)
+    if not pack.exams or won not in main:
+        return False
+    return won == main[-1] or not (
+        home.settings.get(home.personal(SHOWN_SETTING)) or unwon(pack, home.progress())
+    )
+
+
+def mark_ending_shown(pack: "Pack", home: "Home") -> None:
+    if not unwon(pack, home.progress()):
+        home.save_settings({**home.settings, home.personal(SHOWN_SETTING): True})
+
+
+def farewell(pack: "Pack", progress: "Progress") -> str:
+    """The enemy's last words."""
+    if left := unwon(pack, progress):
+        return f"“I still hold {plural(len(left), 'level')},” says the enemy."
+    return "“I resign,” writes the enemy. The letter is lost."
+
+
+def achievements(pack: "Pack", progress: "Progress") -> list[tuple[int, str]]:
+    """The stars and the real name of each level. One that is not won has its title, which spoils nothing."""
+    stars = {id: best_stars(id, progress) for id in main_path(pack)}
+    return [(n, REAL_NAMES[id] if n and id in REAL_NAMES else title_of(pack, id)) for id, n in stars.items()]
+
+
+def tally(pack: "Pack", progress: "Progress") -> str:
+    main = main_path(pack)
+    stars = f"{sum(best_stars(id, progress) for id in main)} of {3 * len(main)} stars"
+    return f"You earned {stars}. Your discoveries, by their real names:"
+
+
+def still_to_play(pack: "Pack", progress: "Progress") -> str:
+    optional = [id for id in {*pack.ids} - {*main_path(pack)} if not progress.won(id)]
+    more = f", or try the optional levels and exercises ({len(optional)} to go)" if optional else ""
+    return f"Next, take the exam{more}."
+
+
+def dare(key: str) -> str:
+    return f"Dare a friend: hide a bug in a protocol of yours, run it, and press {key} for a code to send."
