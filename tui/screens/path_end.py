@@ -39,7 +39,8 @@ class PathEnd(Notice):
         game = self.game
         pack, progress = game.pack, game.home.progress()
         if self.app.size.height >= _TALL:
-            yield from (*map(coloured, landscape(game.ascii, cells)), "")
+            yield from map(coloured, landscape(game.ascii, cells))
+            yield ""
         farewell = spell(path_end.farewell(pack, progress), game.glyphs)
         yield Content.assemble(("(^_^) (^_^) ", "$holds bold"), ("(-_o) ", "$gold bold"), farewell)
         yield from ("", Content.styled(path_end.tally(pack, progress), "$gold"))
