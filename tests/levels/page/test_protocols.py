@@ -1,9 +1,13 @@
 """Every sample protocol gets the verdict in its name, and every failing run is a real one."""
 
+import re
+
 import pytest
 
 from engine.oracle.question import SearchLimits
 from engine.standing_orders.parse.syntax import MAX_SIZE
+from engine.standing_orders.search.asynchronous import typed_search
+from engine.standing_orders.search.weathers import judge
 from levels.page.certify import summary
 from levels.page.rulings import rule, tidied
 from tests.levels.page.samples import NAMES, page_for, text_of
@@ -20,7 +24,9 @@ QUICK = (
     "first-page-wrong-by-contents",
     "council-wrong-own-witness",
     "archive-wrong-reads-one",
+    "same-page-wrong-causal-only",
 )
+SMALL = [name for name in NAMES if re.match("(first-page|treaty|same-page)-(right|wrong)", name)]
 UNDECIDED = [name for name in NAMES if "-undecided-" in name]
 
 
@@ -41,6 +47,15 @@ def test_a_sample_gets_the_verdict_in_its_name(name):
     assert ruling.verdict.holds is ("-right-" in name), summary(ruling)
     if not ruling.verdict.holds:
         assert_is_real(ruling.verdict.attack)
+
+
+@pytest.mark.parametrize("name", soak_except(SMALL, "first-page-right-textbook"))
+def test_the_search_with_all_reductions_agrees_with_the_small_one(name, monkeypatch):
+    ruling = rule(page_for(name), tidied(text_of(name)))
+    monkeypatch.setattr(typed_search, "SMALL_SEARCH", 0)
+    weathers = [[ruling.program.within(each) for each in weather.setups] for weather in ruling.page.weathers]
+    passed, verdict = judge(weathers, ruling.program.orders, SearchLimits())
+    assert (passed, verdict.holds) == (ruling.passed, ruling.verdict.holds)
 
 
 @pytest.mark.parametrize("name", soak_except(UNDECIDED))

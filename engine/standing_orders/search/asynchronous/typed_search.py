@@ -52,6 +52,8 @@ PAUSE: Final = 3
 """After a calm run that is given up, a random run takes this many phases before the next. Those are costly."""
 WITHOUT_GRAPH: Final = 20_000
 """The states that are left for a search if one process alone has too many. Such a search rarely ends."""
+SMALL_SEARCH: Final = 1_000
+"""The limit in states on a first search without the local graph, which can be far larger than all real runs."""
 ROUGH_WORK: Final = 10_000
 """The most acts that rough shrinking replays. Only a failure of dozens of steps needs more."""
 FIRST_PROBE: Final = 2_500
@@ -62,6 +64,10 @@ PROBE_RUNS: Final = 100
 
 class _FoundError(Exception):
     """Ends a search, with the acts of a short run that fails."""
+
+
+class _TooLargeError(Exception):
+    """Ends a small search."""
 
 
 class _Path(NamedTuple):
@@ -200,10 +206,24 @@ class Storm(AsynchronousSearch):
         if ones and (acts := self._search(Steps(self._world, ones), merges=False)) is not None:
             return acts
         if not ones:
+            with suppress(_TooLargeError):
+                return self._small_search()
             return self._search(self._free, merges=True)
         with suppress(ConflictError):
             return self._search(Steps(self._world, self._world.setup.bounds, optimistic=True), merges=True)
         return self._search(self._bounded, merges=True)
+
+    def _small_search(self) -> list[Act] | None:
+        end = self.visited + SMALL_SEARCH
+
+        def spend(work: int) -> None:
+            self._spend(work)
+            if self.visited > end:
+                raise _TooLargeError
+
+        safety = Safety(self._free, spend, ALL - {"relevance", "symmetry"})
+        broken = safety.violation()
+        return broken.run() if broken else self._unfinished(safety, self._free, merges=False)
 
     def _search(
         self, steps: Steps, merges: bool, checks_progress: bool = True, probes: bool = True
