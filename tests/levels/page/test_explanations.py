@@ -36,6 +36,12 @@ def test_a_failure_is_explained_by_its_cause(name):
     assert re.search(FAILURES[name], narrator(name).text)
 
 
+def test_a_letter_that_is_overtaken_is_named():
+    name = "same-page-wrong-shows-on-arrival"
+    told = narrator_of(rule(page_for(name), tidied(text_of(name))))
+    assert re.search(r"LINE 1 '.+' reaches \w+, but LINE 0 '.+', which Carla sent earlier, has not", told.text)
+
+
 @pytest.mark.parametrize("name", [*FAILURES, "TWO_PHASE"])
 def test_the_steps_that_are_shown_make_a_complete_run(name):
     story = narrator(name).story

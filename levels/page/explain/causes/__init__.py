@@ -40,5 +40,5 @@ def causes(story: Story, crash: Callable[[Scene], str]) -> list[Cause]:
     facts = [*reversals, *crashes[:1], *stale]
     deeds = list(decisions.unlike_deeds(story))
     if not (reversals or stale or conflicts or deeds):
-        deeds += decisions.deeds(story)
+        deeds += list(islice(faults.overtakings(story), 1)) or decisions.deeds(story)
     return [*facts, *conflicts, *deeds, *crashes[1:]][:MAX_CAUSES]

@@ -100,6 +100,22 @@ def _resends(step: Scene, request: Sent, number: object) -> bool:
     return any(each.kind == request.envelope.letter.kind and number in each.values for each in letters)
 
 
+def overtakings(story: Story) -> Iterator[Cause]:
+    """The last step reads a letter before one of the same kind that was sent to it earlier."""
+    last = story.steps[-1]
+    if not (last.letter and last.letter.scene):
+        return
+    earlier = [each for step in story.steps if step in last.letter.scene.past for each in step.sent]
+    read = [step.letter.envelope for step in (*story.earlier(last), last) if step.letter]
+    for letter in reversed(earlier[: earlier.index(last.letter)]):
+        envelope = letter.envelope
+        is_alike = (envelope.receiver, envelope.letter.kind) == (last.process, last.event)
+        if is_alike and envelope.letter not in (each.letter for each in read):
+            arrival = f"{story.words(last.letter)} reaches {story.names[last.process]}"
+            overtaken = f"{story.words(letter)}, which {story.names[envelope.sender]} sent earlier"
+            yield Cause(last, f"In step {last.number}, {arrival}, but {overtaken}, has not.")
+
+
 def reversals(story: Story) -> Iterator[Cause]:
     """A restart that overwrites the disk, or after which a process contradicts its own letter."""
     for step in story.steps:
