@@ -14,7 +14,7 @@ ROAD = [id for chapter in shipped().chapters for id in chapter.names if id not i
 @pytest.mark.parametrize(
     ("left", "words"),
     [
-        ("group-chat", "Next up: The group chat."),
+        ("same-page", "Next up: On the same page."),
         ("", "You have won the whole main path! Next (optional): Five evenings"),
     ],
 )

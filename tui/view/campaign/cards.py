@@ -50,6 +50,7 @@ UNNUMBERED = (
     "archive",
     "two-traitors",
     "dead-or-slow",
+    "same-page",
 )
 """Levels that are newer than plain mode's menus. They come last there, since scripts rely on the numbers."""
 

@@ -31,8 +31,8 @@ REAL_NAMES: Final = {
     "open-sesame": "Challenge and response",
     "pay-once": "Transactions, idempotency keys",
     "treaty": "Atomic commit",
-    "group-chat": "Ordered multicast",
     "granary-key": "Leases and fencing tokens",
+    "same-page": "Total-order broadcast",
     "three-scribes": "Paxos",
     "road": "Consensus, from a blank page",
 }
