@@ -98,7 +98,7 @@ def test_the_back_gate_opens_only_if_it_asks_first():
 
 
 @pytest.mark.soak
-def test_the_expert_stops_a_plain_reflection_but_not_one_by_way_of_the_other_gate():
+def test_the_expert_stops_a_reflection_but_not_an_answer_from_the_other_gate():
     trace = play(EXPERT.verdict(EXPERT.solution).attack.world)
     for lie, wins, comment in (
         ("OPEN 1 (CS) to Janus", False, "who else could"),
