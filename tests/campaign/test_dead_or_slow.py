@@ -7,6 +7,7 @@ from engine.standing_orders.setup import Block, Line
 from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
+from levels.standing_orders.explain.diagnosis import diagnose
 from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.tricks import kept_held, tricks
 
@@ -52,3 +53,8 @@ def test_no_hourglass_wins_without_a_heartbeat():
         start, timer = (Line("ask"), Line("glass", glass)), (Line(card),)
         orders = asked | {Block("heir", "start"): start, Block("heir", "timer"): timer}
         assert CONTRACT.verdict(orders).holds is False
+
+
+def test_claudius_has_two_tempting_cards_and_each_fails_in_its_own_way():
+    for design, cause in (("three riders", "no faster than one"), ("his own obituary", "his own death")):
+        assert cause in diagnose(CONTRACT, CONTRACT.verdict(CONTRACT.wrong[design]).attack).cause

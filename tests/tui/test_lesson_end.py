@@ -25,9 +25,9 @@ WIN_THE_SHORT_ONE = "x\nc\nx\n1\n3\n6\nconfirm\n2\nconfirm\n"
 pytestmark = pytest.mark.usefixtures("unpainted", "ordered_keys")
 
 
-def won() -> LevelSession:
-    """The last level of the lesson, just won."""
-    match = LevelSession(shipped().level(FIRST_LESSON[-1]))
+def won(id: str = FIRST_LESSON[-1]) -> LevelSession:
+    """A level of the lesson, just won."""
+    match = LevelSession(shipped().level(id))
     follow(match)
     assert match.status == "won"
     board_of(match)  # In the game, the worker builds it.
@@ -53,6 +53,16 @@ async def test_summary_appears_once_after_the_last_debrief(key, leads_to, monkey
         await app.workers.wait_for_complete()
         await pilot.pause()
         assert isinstance(app.screen, leads_to)
+
+
+async def test_no_chapter_summary_interrupts_the_lesson() -> None:
+    async with studio((80, 24), home=MemoryHome(ALL_BUT_THE_LAST)) as there:
+        there.app.show_board(won("the-three-tents"))
+        await there.pilot.pause()
+        await there.pilot.press("enter")
+        await there.settled()
+        assert isinstance(there.app.screen, PlayScreen)
+        assert there.app.screen.match.level.id == "the-urn"
 
 
 @pytest.mark.soak

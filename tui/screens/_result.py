@@ -265,6 +265,8 @@ class Result:
             self.try_again()
         elif self._status == "won" and level and is_ending_due(game.pack, game.home, level.id):
             game.push_screen(PathEnd(), lambda _: self._leave())
+        elif level and {level.id, self._next} <= set(game.lesson):
+            self._leave(self._next)  # A chapter's summary would give away the rest of the lesson.
         elif self._next and level and (chapter := chapter_won(game.pack, game.home, level.id)):
             window = ChapterEnd(chapter, game.home.progress(), level.id, game.ascii)
             game.push_screen(window, lambda chosen: self._leave(chosen or self._next))
