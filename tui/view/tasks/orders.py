@@ -166,7 +166,7 @@ def _story(task: StandingOrders, now: OrdersState, run: Run | None) -> str:
         return KeyText(f"{story} Press {{act}} to attack{' first' * (not night.attack_wins)}.")
     if now.phase == "attacking":
         if run and powers_used(run.trace) != Enemy():
-            return explain(night, run.trace).cause or f"{night.attack} So far, the run ends well."
+            return explain(night, run.trace).cause or f"That has not worked yet. {night.attack}"
         if run and (table := table_of(run)) and table.boxes:
             return KeyText(f"{night.attack} {{pointing}}Each box is a lie: {{act}} tells it, or takes it back.")
         return KeyText(f"{night.attack} {{pointing}}Select a step of this run, and interfere.")

@@ -11,7 +11,7 @@ from levels.format.orders.night import Night
 from levels.phrases import count
 from levels.standing_orders.outcome_table import Box
 from levels.standing_orders.tricks import main_steps
-from levels.tasks.orders import OrdersState
+from levels.tasks.orders import OrdersState, Phase
 from tui.view.panels.body import Body, RenderContext, Row
 from tui.view.panels.drawing import Drawing, Spot
 from tui.view.panels.glyphs import spell
@@ -278,7 +278,7 @@ class OrdersScene(Scene):
 
         The bystanders and the block that is running are to the right of `split`.
         """
-        text, style = _caption(run, index, self.now.phase == "won")
+        text, style = _caption(run, index, self.now.phase)
         step = run.frames[index].step if index < len(run.frames) else None
         if outcome and step is not None:
             where = "table" if table_of(run) else "picture"
@@ -390,7 +390,8 @@ def _progress(run: Run, index: int) -> Progress | None:
     return Progress(block, len(ran), bool(ran) and ran[-1].stopped, bool(lines) and not crashed, crashed)
 
 
-def _caption(run: Run, index: int, won: bool) -> tuple[str, str]:
+def _caption(run: Run, index: int, phase: Phase) -> tuple[str, str]:
+    won = phase == "won"
     if index < len(run.frames):
         step = run.frames[index].step
         return f"Step {step + 1}: {run.sentence(step)}", "plain"
@@ -398,7 +399,7 @@ def _caption(run: Run, index: int, won: bool) -> tuple[str, str]:
         return run.explanation.consequence, "gold bold" if won else "lie bold"
     if run.trace.ending == "cut":
         return "This run goes on and on.", "muted"
-    if run.night.attack_wins:
+    if run.night.attack_wins or phase == "attacking":
         return "The attack fails.", "muted"
     if not won or run.night.impossible:
         return "This run ends well.", "loyal bold"
