@@ -68,7 +68,7 @@ class OrdersState:
 
     `news` says what the last move led to, if it was not just an edit or a trick. `error` is a mistake in
     the level's code that it ran into. `failed` has the goals that the player has seen fail tonight, and
-    `beaten` the orders that have failed in a night that ends with a claim.
+    `beaten` the orders that have failed, in a level that has a claim.
     """
 
     phase: Phase
@@ -177,7 +177,7 @@ class StandingOrders(Task[OrdersState]):
         assert trace.failure is not None
         failed, beaten = now.failed | {trace.failure.goal}, now.beaten | {now.orders}
         return OrdersState(
-            "writing", now.orders, trace, news, "", failed, beaten if self.night.claim else now.beaten
+            "writing", now.orders, trace, news, "", failed, beaten if self.night.level_has_claim else now.beaten
         )
 
     def offers_claim(self, now: OrdersState) -> bool:
@@ -185,7 +185,12 @@ class StandingOrders(Task[OrdersState]):
         return now.phase == "writing" and self.night.level_has_claim and bool(now.failed)
 
     def may_claim(self, now: OrdersState) -> bool:
-        return self.night.claim and self.offers_claim(now)
+        return self.night.claim and self.offers_claim(now) and self._has_tried(now)
+
+    def _has_tried(self, now: OrdersState) -> bool:
+        """A claim is earned by escaping one failure only to meet another, or by failing again and again."""
+        seen_all = self.night.claim and not self.still_to_fail(now)
+        return seen_all or len(now.failed) > 1 or len(now.beaten) >= _TRIES_BEFORE_SUGGESTION
 
     def suggests_claim(self, now: OrdersState) -> bool:
         """The suggestion gives the night away, so the player first gets time to suspect it."""
@@ -197,6 +202,8 @@ class StandingOrders(Task[OrdersState]):
             return f"Tonight ends only after your orders have led to {join_names(night.failure_labels)}."
         if night.level_has_claim and not (now.failed or night.attack_wins):
             return "Too early to say: your orders have not failed yet."
+        if self.offers_claim(now) and not self._has_tried(now):
+            return "Too early to say: other orders might avoid this failure. Try some, and then claim again."
         return "Do not give up: tonight can be won."
 
     def why_no_file(self) -> str:

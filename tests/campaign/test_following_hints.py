@@ -40,10 +40,10 @@ SAMPLE = (
 
 FAILED_RUNS = {
     **dict.fromkeys([("urn", 3), ("urn", 4)], 2),
-    **dict.fromkeys([("the-urn", 3), ("the-urn", 4)], 1),
-    **{("pay-once", night): 1 for night in (1, 2, 3, 4)},
+    **dict.fromkeys([("the-urn", 3), ("the-urn", 4)], 2),
+    **{("pay-once", night): 2 for night in (1, 2, 3, 4)},
 }
-"""An impossible night needs one defeat or two, and those tries still count in the next."""
+"""An impossible night needs two defeats, and those tries still count in the next."""
 
 SEND = r"Submit|send them|show them|strike\.|end the day|change the leader|Go on to|[Hh]onest"
 PHRASES = {

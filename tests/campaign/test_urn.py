@@ -109,9 +109,11 @@ def test_the_urn_never_takes_a_line_from_the_player():
     assert THREE.opening(CHEAT.solution) == CHEAT.solution
 
 
-def test_the_impossible_night_ends_with_a_claim_after_one_defeat_and_gives_the_orders_back():
+def test_the_impossible_night_ends_with_a_claim_after_both_kinds_of_defeat_and_gives_the_orders_back():
     task = StandingOrders(THREE, CHEAT.solution)
     now = task.initial()
+    assert CLAIM not in task.actions(now)
+    now, _ = task.advance(now, 0)
     assert CLAIM not in task.actions(now)
     now, _ = task.advance(replace(now, orders=THREE.wrong["obey Caesar"]), 0)
     now, _ = task.advance(now, task.actions(now).index(CLAIM))

@@ -356,7 +356,7 @@ class NightTable(Table):
     claim: bool = Field(
         False,
         description="With `impossible`: whether the player ends the night by [claiming](#impossible-nights) "
-        "that no orders can hold, instead of having to see each of those goals fail.",
+        "that no orders can hold, instead of with a run after each of those goals has failed.",
     )
     shows: Annotated[Ids, Field(max_length=3)] = Field(
         (),

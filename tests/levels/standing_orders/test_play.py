@@ -229,5 +229,5 @@ def test_the_claim_is_suggested_only_after_three_different_orders_have_failed():
     for edit in ("run", "delete server.PAY 1 listed:0", "delete server.PAY 1 pay:0"):
         assert "Can any orders hold?" not in board_of(session).scene.cause
         make(session, edit, "run")
-        assert session.turns.model.may_claim(session.run.now)
+    assert session.turns.model.may_claim(session.run.now)
     assert "Can any orders hold?" in board_of(session).scene.cause

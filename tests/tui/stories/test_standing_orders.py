@@ -108,7 +108,7 @@ async def test_undo_takes_back_one_edit_and_a_resumed_game_keeps_the_players_own
         assert own == ["flagged", "pay", "done", "flag"]
         await you.press("x u")
         assert cards(you) == own
-        await you.press("escape enter")
+        await you.press("escape enter enter")
         assert (you.match.stage, cards(you)) == (1, own)
 
 
@@ -271,7 +271,7 @@ async def test_escape_in_the_menu_of_settings_goes_back_to_the_cards(tmp_path):
 
 @pytest.mark.parametrize(
     ("id", "shown", "answer"),
-    [("the-urn", True, "Do not give up"), ("pay-once", True, ""), ("dead-or-slow", False, "Do not give up")],
+    [("the-urn", True, "Try some"), ("pay-once", True, "Try some"), ("dead-or-slow", False, "Do not give up")],
 )
 async def test_a_failure_does_not_reveal_whether_the_night_can_be_won(tmp_path, id, shown, answer):
     async with player(tmp_path) as you:
@@ -284,4 +284,7 @@ async def test_a_failure_does_not_reveal_whether_the_night_can_be_won(tmp_path, 
         assert you.says("h hint")
         assert you.says("i impossible") is shown
         await you.press("i")
-        assert you.says(answer) if answer else you.match.status == "between"
+        assert you.says(answer)
+        if id == "pay-once":
+            await you.press("enter down s enter i")
+            assert you.match.status == "between"
