@@ -18,7 +18,7 @@ DEFAULT_KEYS: Final[Mapping[str, str]] = {
     "left-right": "left and right", "next-panel": "tab", "hand-in": "e", "help": "?", "leave": "esc",
     "pause": "space", "request": "w", "crash": "x", "timeout": "o", "split": "p", "drop": "m", "heal": "h",
     "hold": "z", "line-up": "w", "line-down": "s", "replace-line": "=", "up": "up", "last-run": "r",
-    "add-line": "a",
+    "add-line": "a", "add-above": "A",
     "code": "c",
 }  # fmt: skip
 """The commands that a text can name, with their default keys."""

@@ -370,7 +370,7 @@ _OPENING = (
     ("", 2.5),
     # A faint pays the rider twice. With the two lines swapped, it leaves him unpaid, and no orders can hold.
     ("enter", 3.5),
-    ("enter s", 1.2),
+    ("enter down s", 1.2),
     ("enter", 3.5),
     ("i", 2.5),
     # The proof: one faint just before a coin, and one just after.

@@ -363,7 +363,8 @@ COMMANDS: tuple[Command, ...] = (
              "Goes to the end of the next branch of the history.", "Time"),
     # Standing orders.
     _orders("add-line", "a", "insert", "Insert a line",
-            "Inserts a line below the selected one. Its menu lists all of tonight's cards."),
+            "Inserts a line below the selected one. A card has the same number in every block."),
+    _orders("add-above", "A", "insert above", "Insert a line above", "Inserts a line above the selected one."),
     _orders("remove", "x delete", "delete", "Delete the line, or capture the letter",
             "Deletes the selected line. When you attack, it captures the letter, or takes back the lie."),
     _orders("line-up", "w shift+up", "move up", "Move the line up",

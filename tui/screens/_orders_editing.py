@@ -1,22 +1,23 @@
 """The keys with which you edit and run your standing orders."""
 
 from collections.abc import Callable
-from itertools import groupby
+from itertools import groupby, takewhile
 from typing import Final
 
-from engine.standing_orders.setup import Line
+from engine.standing_orders.setup import Line, Orders
 from levels.format.orders.night import MAX_LINES
 from levels.key_text import KeyText
 from levels.standing_orders.edits import Edit, move_out, next_setting
 from levels.tasks.orders import Action
 from tui.input.keymap import BY_ID
 from tui.screens._orders_mode import OrdersMode
-from tui.screens.card_menu import CardMenu, Gap, card_text
+from tui.screens.card_menu import CardMenu, Gap, card_keys, card_text
 from tui.view.panels.lines import Place
 from tui.view.scenes.orders.listing import place_of
 
 EDITS: Final = {
     "add-line": "add",
+    "add-above": "add",
     "remove": "delete",
     "cycle": "change",
     "line-up": "up",
@@ -36,21 +37,12 @@ _NO_EDIT: Final = {
 
 class Editing(OrdersMode):
     _just_skipped = False
-    _just_closed = False
     _left_at: tuple[int, Place] | None = None
     """The stage, and the line that the cursor was on when the player last left the orders for a run."""
 
     def note_command(self, id: str) -> None:
         """Called before every command of the screen, since one press too many must do no harm."""
         self._just_skipped &= id == "cycle"
-        self._just_closed &= id == "leave"
-
-    def prevents_leaving(self) -> bool:
-        """Right after esc has closed a menu or a page, one more press only says that the next will leave."""
-        warns, self._just_closed = self._just_closed and not self._view.opened, bool(self._view.opened)
-        if warns:
-            self._screen.say(KeyText("Press {leave} again to leave the level."), "gold")
-        return warns
 
     @property
     def at_end_of_block(self) -> bool:
@@ -93,11 +85,11 @@ class Editing(OrdersMode):
             self._make(None)
 
     def _note_line(self) -> None:
-        """A player who has neither edited nor moved yet has no line to come back to."""
+        """A player who begins the night with an attack has no line to come back to, unless they chose one."""
         scene, stage, cursor = self._scene, self._screen.match.stage, self._view.stage.cursor
-        edited = scene.now.orders != self._task.initial().orders
         if self._line and cursor:
-            self._left_at = (stage, cursor) if edited or cursor != scene.first_line else None
+            chosen = scene.now.phase == "writing" or cursor != scene.first_line
+            self._left_at = (stage, cursor) if chosen else None
 
     def _switch_view(self) -> None:
         """Show the run, or go back to the line that the player left."""
@@ -114,10 +106,10 @@ class Editing(OrdersMode):
             self._skip_to_end()
         elif id == "last-run" or self._line is None:
             self._switch_view()
-            if id == "add-line":  # The other keys would change a line that the player has not seen yet.
-                self._edit("add")
+            if EDITS.get(id) == "add":  # The other keys would change a line that the player has not seen yet.
+                self._edit(id)
         else:
-            self._edit("add" if id == "cycle" and self.at_end_of_block else EDITS[id])
+            self._edit("add-line" if id == "cycle" and self.at_end_of_block else id)
 
     def _skip_to_end(self) -> None:
         """Space never leaves a run, so no press that was meant for its animation can reach a line."""
@@ -128,14 +120,14 @@ class Editing(OrdersMode):
             self._screen.say(KeyText("In a run, {cycle} only skips to the end. {Act} leaves the run."), "gold")
         self._just_skipped = True
 
-    def _edit(self, kind: str) -> None:
-        edits = self._edits(kind)
+    def _edit(self, id: str) -> None:
+        edits = self._edits(kind := EDITS[id])
         if not edits:
             self._screen.say(_NO_EDIT[kind], "gold")
         elif kind == "change":
             self._make(next_setting(edits, self._scene.now.orders))
         elif kind == "add":
-            self._choose_card(edits[0].at + (not self.at_end_of_block))
+            self._choose_card(edits[0].at + (id == "add-line" and not self.at_end_of_block))
         elif kind == "replace":
             self._choose_card(edits[0].at, edits[0])
         else:
@@ -152,16 +144,13 @@ class Editing(OrdersMode):
 
         texts = [card_text(night.cards[own[0].card]) for own in cards]
         usable = {line.card for each in night.open for line in night.offered(each)}
-        hand = dict.fromkeys(card_text(night.cards[id]) for id in night.hand if id in usable)
+        hand = list(dict.fromkeys(card_text(night.cards[id]) for id in night.hand if id in usable))
         title = "Choose a card"
         if others := [text for text in hand if text not in texts]:  # Two roles may have cards that read alike.
             title += f" ({len(others)} more for other blocks)"
 
         def ask(menu: CardMenu, then: Callable[[int], None], back: Callable[[], None]) -> None:
             self._screen.app.push_screen(menu, lambda n: back() if n is None else then(n))
-
-        def close() -> None:
-            self._just_closed = True
 
         def add(line: Line) -> None:
             self._make(*first, Edit("add", block, gap.at, line))
@@ -174,9 +163,17 @@ class Editing(OrdersMode):
                 ask(menu, lambda n: add(own[n]), choose_card)
 
         def choose_card() -> None:
-            ask(CardMenu(title, gap, texts, below), choose_setting, close)
+            ask(CardMenu(title, gap, texts, below, card_keys(texts, hand)), choose_setting, lambda: None)
 
         choose_card()
+
+    def select_change(self, before: Orders) -> None:
+        """After an undo, select the first line that differs."""
+        night, orders = self._scene.night, self._scene.now.orders
+        block = next((each for each in night.open if orders[each] != before[each]), None)
+        if block and self._scene.now.phase == "writing":
+            same = takewhile(lambda pair: pair[0] == pair[1], zip(orders[block], before[block], strict=False))
+            self._select(place_of(night, block, len(list(same))))
 
     def _follow(self, action: Action) -> None:
         """Keep the cursor on the line that was edited."""

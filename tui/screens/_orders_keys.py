@@ -22,6 +22,7 @@ from tui.screens._orders_boxes import Switching
 from tui.screens._orders_code import CodeNotice
 from tui.screens._orders_editing import EDITS, Editing
 from tui.screens._orders_mode import OrdersMode
+from tui.screens.confirm import Confirm
 from tui.screens.dialogs import Notice
 from tui.screens.friend import ToFriend
 from tui.screens.worker import Wait
@@ -35,6 +36,7 @@ if TYPE_CHECKING:
 
 _STYLES: Final = {"muted": "$muted", "network": "$network bold", "gold": "$gold"}
 _OWN: Final = frozenset((*EDITS, *TRICKS, "last-run", "hand-over", "no-orders"))
+_IN_SCENE: Final = (*TOOLS, "add-above")
 _WIDE: Final = 100
 
 
@@ -73,8 +75,8 @@ class OrdersKeys(OrdersMode):
         if screen._films.playing:
             return [(ANY_KEY, "skip (no key edits the orders during a run)")]
         own = {"leave": "close"} if screen.covered else self._labels()
-        # The scene has the keys that move a line, and enter also leaves the run.
-        own = {id: text for id, text in own.items() if id not in TOOLS and (id != "last-run" or self._line)}
+        # The scene has the keys that move a line or add one above, and enter also leaves the run.
+        own = {id: text for id, text in own.items() if id not in _IN_SCENE and (id != "last-run" or self._line)}
         run = self._scene.run
         if "dare" not in idle and run and self._view.stage.cursor == run.places[-1] and not screen.covered:
             # A narrow footer has no room for both, so “line by line” waits for the first step back.
@@ -118,8 +120,6 @@ class OrdersKeys(OrdersMode):
         """Run a command. Returns False if the screen should handle it instead."""
         screen = self._screen
         self._editing.note_command(id)
-        if id == "leave":
-            return self._editing.prevents_leaving()
         if id == "code":
             self._show_code()
         elif id == "save-orders" and (why := self._task.why_no_file()):
@@ -147,6 +147,16 @@ class OrdersKeys(OrdersMode):
             self._mode.run(id)
         return True
 
+    def asks_before_leaving(self) -> bool:
+        """Esc also closes menus and pages, so no number of presses may leave a level that is not over."""
+        screen = self._screen
+        if self._view.opened or screen._worker.wait.text or screen.match.over:
+            return False
+        text = "Your game is saved after every move."
+        question = Confirm("Leave this level?", text, yes="leave", no="keep playing")
+        screen.app.push_screen(question, lambda yes: screen.do_leave() if yes else None)
+        return True
+
     def _hand_over(self) -> None:
         """Give up the attack. One that the player is only invited to has to begin first."""
         done = self._screen._drafting.as_one_edit(partial(self._follow, None))
@@ -162,7 +172,13 @@ class OrdersKeys(OrdersMode):
         else:
             self._send(None, give_up)
 
-    def undo_past_runs(self) -> moves.Move | None:
+    def undo_past_runs(self) -> bool:
+        """Undo the last edit and select it, if runs have followed. Returns whether there was one."""
+        if move := self._before_last_edit():
+            self._screen._send(move, partial(self._editing.select_change, self._scene.now.orders))
+        return move is not None
+
+    def _before_last_edit(self) -> moves.Move | None:
         """A run changes no line, so undo takes back the edit before it. None if there is no such edit."""
         node, now = self._screen.match.step.position.node, self._scene.now
         if now.phase != "writing":

@@ -44,6 +44,11 @@ def card_text(card: Card) -> str:
     return card.text.replace("[…]", f"[{' | '.join(card.settings)}]")
 
 
+def card_keys(cards: Sequence[str], hand: Sequence[str]) -> str:
+    """A card's key is its place in the night's `hand`, so it is the same in every block."""
+    return "".join(_SHORTCUTS[at] if at < len(_SHORTCUTS) else " " for at in map(hand.index, cards))
+
+
 class BlockMenu(Dialog[int | None]):
     """The block is on the left, with a mark in its `gap`. Each option has a key of its own.
 
@@ -66,11 +71,12 @@ class BlockMenu(Dialog[int | None]):
         self.gap, self.cursor, self._uncovered = gap, 0, uncovered
         self._shortcuts = shortcuts or _SHORTCUTS[: len(options)]
         kinds = ("".join(filter(kind, self._shortcuts)) for kind in (str.isdigit, str.isalpha))
-        keys = " ".join(
-            f"{e[0]}-{e[-1]}" if e[1:] and e in f"0{_SHORTCUTS}" else " ".join(e) for e in kinds if e
-        )
+        keys = " ".join(map(self._span, filter(None, kinds)))
         self.KEYS: tuple[tuple[str, str], ...] = (("enter", verb), ("↑↓", "choose"), ("esc", "cancel"))
         self._direct = keys, verb
+
+    def _span(self, keys: str) -> str:
+        return f"{keys[0]}-{keys[-1]}" if keys[1:] and keys in f"0{_SHORTCUTS}" else " ".join(keys)
 
     @abstractmethod
     def _in_gap(self, option: int, width: int) -> list[InkLine]:
@@ -206,14 +212,20 @@ class CardMenu(BlockMenu):
 
     BINDINGS = [("left", "shift(-1)", "move up"), ("right", "shift(1)", "move down")]
 
-    def __init__(self, title: str, gap: Gap, options: Sequence[str], uncovered: int) -> None:
-        super().__init__(title, gap, options, "add" if gap.movable else "replace", uncovered)
+    def __init__(
+        self, title: str, gap: Gap, options: Sequence[str], uncovered: int, shortcuts: str = ""
+    ) -> None:
+        super().__init__(title, gap, options, "add" if gap.movable else "replace", uncovered, shortcuts)
         self._shifts: dict[str, int] = {}
         if gap.movable and gap.lines:
             up, down = map(self.game.keyring.key, ("line-up", "line-down"))
             self._shifts = {key: by for key, by in ((up, -1), (down, 1)) if key not in self._shortcuts}
             keys = ((key, "move up" if by < 0 else "move down") for key, by in self._shifts.items())
             self.KEYS = (*self.KEYS[:-1], *keys, self.KEYS[-1])
+
+    def _span(self, keys: str) -> str:
+        """The frame has no room to list them all."""
+        return f"{keys[0]}-{keys[-1]}" if keys[1:] else keys
 
     def _in_gap(self, option: int, width: int) -> list[InkLine]:
         head = ((f"+{self.gap.at + 1:>2} ", "gold bold"),)

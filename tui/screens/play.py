@@ -272,6 +272,8 @@ class PlayScreen(BoardScreen):
         return edits and self._drafting.pending is not None and not self._worker.queued
 
     def _run_command(self, id: str) -> None:
+        if id == "leave" and self._orders and not self._predicting and self._orders.asks_before_leaving():
+            return
         if any(each and each.run(id) for each in (self.result or self._predicting, self._orders)):
             return
         if not id.startswith("panel-") and self._drafting.stop_typing() and id in ("act", "leave"):
@@ -305,12 +307,12 @@ class PlayScreen(BoardScreen):
 
     def _travel(self, move: moves.Move, kind: MoveKind) -> None:
         block = None if self.match.refusal(kind) else self._drafting.block_undo_move(back=kind == "undo")
-        if self._orders and kind == "undo" and not self.match.refusal(kind):
-            block = block or self._orders.undo_past_runs()
-        if block is None:
-            super()._travel(move, kind)
-        else:
+        if block is not None:
             self._send(block)
+        elif self.match.refusal(kind) or not (
+            self._orders and kind == "undo" and self._orders.undo_past_runs()
+        ):
+            super()._travel(move, kind)
 
     def do_act(self) -> None:
         if self.result is not None and self.result.run("act"):

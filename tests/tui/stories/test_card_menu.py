@@ -29,6 +29,29 @@ async def test_one_key_adds_a_card_and_w_puts_it_above_the_selected_line(tmp_pat
         assert chosen == [15]
 
 
+async def test_a_card_has_one_key_in_every_block_and_the_cursor_stays_where_it_was(tmp_path):
+    async with player(tmp_path, start="the-urn") as you:
+        start, dawn = you.panel.cursor, Block("lieutenant", "dawn")
+        await you.press("enter enter")
+        assert you.panel.cursor == start, "although the run blames another block"
+        await you.press("right")
+        line = you.panel.cursor
+        assert you.says("a below, A above")
+        await you.press("A 1 6")
+        assert [each.card for each in you.match.run.now.orders[dawn]] == ["unanimous", "obey"]
+        await you.press("left enter u")
+        assert (you.panel.cursor, len(you.match.run.now.orders[dawn])) == (line, 1)
+
+
+async def test_escape_alone_never_leaves_the_level(tmp_path):
+    async with player(tmp_path, start="the-urn") as you:
+        screen = you.screen
+        await you.press("a escape*5")
+        assert you.screen is screen
+        await you.press("escape enter")
+        assert screen not in you.app.screen_stack
+
+
 @pytest.mark.soak
 async def test_the_menu_of_crashes_shows_the_moment_in_the_block(tmp_path):
     async with player(tmp_path, start="paymaster") as you:
