@@ -208,3 +208,12 @@ async def test_many_reorderings_share_one_entry(tmp_path):
         assert len(you.screen.options) < 10
         await you.press("down " * you.screen.options.index(REORDER) + "enter")
         assert all(each.endswith("arrive next") for each in you.screen.options)
+
+
+async def test_an_attack_that_breaks_nothing_does_not_read_like_a_success(tmp_path):
+    async with player(tmp_path) as you:
+        await attack(you, "open-sesame", 2)
+        await you.press("enter enter")
+        assert you.says("That has not worked yet.")
+        await you.press("down*20")
+        assert you.says("The attack fails.")
