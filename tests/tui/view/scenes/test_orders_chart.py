@@ -154,6 +154,7 @@ def test_letters_leave_in_the_order_sent_and_before_what_their_sender_does_next(
         rows, first, fates = rows_of(run), {}, {}
         for y, (_, event) in enumerate(rows):
             assert len(event.targets) <= 1
+            first |= {end.letter: y for end in event.sources if end.letter}  # A broadcast leaves.
             for end in event.targets:
                 assert (event.sources[0].fate == "waiting") == (
                     end.letter in first or run.journeys[end.letter - 1].is_copy
@@ -218,6 +219,12 @@ def test_a_long_run_shows_the_evidence_for_its_diagnosis(level, number, design, 
     text = text_of(drawing := drawn(failure(level, number, design), SIZES[0]))
     assert [each for each in evidence if each not in text] == []
     assert len(drawing.lines) == SIZES[0][1]
+
+
+def test_a_broadcast_leaves_in_one_row():
+    night = nights_of(shipped().level("watchtowers"))[-1]
+    texts = [each.event.text for each in rows_of(Run(night, play(World(night.setups[0], night.solution))))]
+    assert texts[:4] == ["begins", "sends VOTE 1 sheep", "VOTE 1 sheep", "sends VOTE 1 wolves"]
 
 
 def test_one_line_says_what_is_hidden_and_how_to_see_it():

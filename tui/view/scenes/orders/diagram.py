@@ -1,13 +1,13 @@
 """Turns a run into the rows of a sequence chart.
 
 Each letter is an arrow of its own, in the step in which it arrives. If that would put it below something that
-its sender did later, it also gets a row in which it leaves.
+its sender did later, it also gets a row in which it leaves. The letters of a broadcast share that row.
 """
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import lru_cache
-from itertools import cycle
+from itertools import cycle, groupby
 from typing import Final, NamedTuple
 
 from engine.standing_orders.setup import START
@@ -50,9 +50,7 @@ def chart_of(run: Run, playhead: float | None, overview: bool, lesson: str = "")
     events = tuple(replace(e, pinned=e.pinned or at in essential) for at, e in enumerate(chart.events))
 
     def rows_with(letters: Iterable[int]) -> list[int]:
-        return [
-            at for letter in letters for at, e in enumerate(events) for end in e.targets if end.letter == letter
-        ]
+        return [at for each in letters for at, e in enumerate(events) for end in e.ends if end.letter == each]
 
     named = rows_with([*sorted(letters_under_way(run, lesson)), *copied_letters(run)])
     leaving = rows_with(end.letter for at in sorted(essential) for end in events[at].targets)
@@ -148,7 +146,19 @@ class _Events:
         return [each for each in self._unsent if each in found and each is not letter]
 
     def _leaving(self, letters: list[Journey], step: int) -> Iterator[Event]:
-        """The rows in which letters leave, with their fate if it is settled by this step."""
+        """The rows in which letters leave. A broadcast needs no arrows here, if they are all drawn below."""
+        for _, group in groupby(letters, lambda each: (each.sent, each.envelope.letter)):
+            first, *others = same = list(group)
+            if others and all(each.ended is not None or each.held is not None for each in same):
+                self._unsent = [each for each in self._unsent if each not in same]
+                ends = tuple(End(first.envelope.sender, letter=each.number) for each in same)
+                text, tone = self._run.words(first.envelope), self._colours[first.envelope.letter.kind]
+                yield Event("action", f"sends {text}", ends, tone=tone, steps=0)
+            else:
+                yield from self._arrows(same, step)
+
+    def _arrows(self, letters: list[Journey], step: int) -> Iterator[Event]:
+        """A row for each letter that leaves, with its fate if that is settled by this step."""
         for each in letters:
             receiver, fate = each.envelope.receiver, self._run.fate_text(each)
             if self._missed.get(each.number, step + 1) > step:
