@@ -13,7 +13,7 @@ from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import diagnose
 from levels.standing_orders.lie_form import LieForm
-from levels.standing_orders.outcome_table import outcome_table
+from levels.standing_orders.outcome_table import box_towards, outcome_table
 from levels.standing_orders.tricks import tricks
 from tests.soak import soak
 
@@ -98,7 +98,7 @@ def test_the_table_shows_each_file_with_its_lies_and_what_it_counted_as():
 def test_every_box_is_a_lie_that_somebody_counts():
     calm = play(World(MARBLE.setups[0], MARBLE.solution))
     boxes = outcome_table(MARBLE, calm).boxes
-    assert len({each.switch.envelope for each in boxes}) == len(boxes) == 44
+    assert len({each.switch.envelope for each in boxes}) == len(boxes) == 12
     for box in boxes:
         trick = box.switch.trick
         before = calm.states[trick.at]
@@ -108,8 +108,8 @@ def test_every_box_is_a_lie_that_somebody_counts():
 @pytest.mark.parametrize(
     ("lies", "comment"),
     [
-        (["Nero writes to Felix"], "Felix got a private NOTE from Nero, and told the whole camp"),
-        ([f"{each} gossips to Felix: “Lucius" for each in ("Marcus", "Nero")], "needs more witnesses"),
+        (["Marcus writes to Felix"], "Felix got a private NOTE from Marcus, and told the whole camp"),
+        (["Nero gossips to Felix"], "needs more witnesses"),
     ],
 )
 def test_the_old_tricks_fail_against_the_marble(lies, comment):
@@ -119,8 +119,20 @@ def test_the_old_tricks_fail_against_the_marble(lies, comment):
 
 
 def test_three_traitors_split_the_army_with_a_lie_in_every_round():
-    lies = "Nero writes to Decius", "Nero writes to Felix", "Marcus gossips to Gaius: “Nero"
+    lies = "Marcus writes to Decius", "Marcus writes to Felix", "Nero gossips to Gaius"
     assert switched(MARBLE, MARBLE.solution, *ORDERS, *lies).failure.goal == "split"
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("votes", ["3+", "4+"])
+def test_the_hints_lead_to_a_win_although_only_some_lies_have_a_box(votes):
+    total, decide = MARBLE.solution[dawn := Block("lieutenant", "dawn")]
+    decide = decide._replace(setting=MARBLE.cards["decide"].settings.index(votes))
+    orders = MARBLE.solution | {dawn: (total, decide)}
+    attack, trace = MARBLE.verdict(orders).attack, switched(MARBLE, orders)
+    while box := box_towards(MARBLE, attack, trace):
+        trace = box.switch.trick.applied_to(trace)
+    assert trace.failure
 
 
 @pytest.mark.soak
