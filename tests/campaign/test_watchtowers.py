@@ -15,6 +15,7 @@ from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import diagnose, steps_of
+from levels.standing_orders.outcome_table import outcome_table
 from levels.standing_orders.tricks import tricks
 from tests.campaign.lazy_player import lazy_wins
 from tests.soak import soak
@@ -160,6 +161,22 @@ def test_the_stalled_committee_is_back_at_dusk_so_the_attack_can_be_repeated():
     # The held votes are for the first ballot, so they change nothing when they arrive.
     end = trace.states[-1]
     assert {trace.world.envelope(each).letter.values[0] for each in end.held} == {1}
+
+
+def test_the_table_shows_the_circle():
+    table = outcome_table(COMMITTEE, committee_run("Anna to Bruno", "Bruno to Anna"))
+    assert [" ".join(each.split()[2:]) for each in table.sentences() if each.startswith("Anna")] == [
+        "Ballot 1: sheep", "hears: Carla: wolves", "Ballot 2: wolves", "hears: Carla: sheep", "Ballot 3: sheep",
+    ]  # fmt: skip
+
+
+def test_one_arrow_also_stalls_the_committee_as_the_last_lesson_admits():
+    setup = COMMITTEE.setups[0]
+    enemy = replace(ARCHER.setups[0].enemy, reorders=False)
+    trace = board_run(World(replace(setup, enemy=enemy), COMMITTEE.solution))
+    falls = (each for each in tricks(trace) if (each.at, each.move.crash) == (0, 0))
+    *_, last = steps_of(next(falls).applied_to(trace))
+    assert (last.fields["after"].fields["ballot"] > 8, last.fields["after"].fields["acts"]) == (True, "")
 
 
 @pytest.mark.soak
