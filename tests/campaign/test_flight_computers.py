@@ -83,7 +83,8 @@ def test_the_solution_flies_by_the_median_of_the_altimeters_and_of_the_tray():
         (ALTIMETERS, "exact majority", "differ a little"),
         (WIRE, "every copy is a reading", "got more than one say"),
         (WIRE, "ignore Radar", "Baro was stuck"),
-        (COFFEE, "the average", "held 0, 530, 530, and it took 353"),
+        (COFFEE, "the average", "Cy told Ada “0”, and Ada split the difference: 353"),
+        (COFFEE, "trust only my own height", "threw out an honest COPY"),
         (COFFEE, "Cy votes twice", "one COPY after another"),
         (UPDATE, "the update", "all of 400, 600, 32000, crossed out or not"),
         (UPDATE, "reboot", "crashed again"),
@@ -124,10 +125,20 @@ def test_a_lie_is_not_offered_where_it_would_only_replace_itself():
     assert all(each.applied_to(trace).moves != trace.moves for each in tricks(trace))
 
 
-def test_a_reading_that_counts_twice_is_in_the_picture():
+def test_a_reading_that_counts_twice_is_in_the_table():
     trace = attacked(WIRE, WIRE.wrong["every copy is a reading"], " 5000 to Ada", " 5000 to Bea")
-    people = portraits(WIRE, trace.world.setup.cast, trace.world.view(trace.states[-1]))
-    assert [each.notes[0] for each in people if each.name == "Ada"] == ["400 600 5000×2"]
+    assert "Ada / Readings: 400, 600, 5000, 5000" in outcome_table(WIRE, trace).sentences()
+
+
+def test_the_first_table_shows_whose_reading_was_crossed_out():
+    trace = attacked(ALTIMETERS, ALTIMETERS.wrong["drop the outlier"], " 700 to Ada")
+    shown = set(outcome_table(ALTIMETERS, trace).sentences())
+    assert {"Baro / At dawn: crossed out", "Radar / Tells Ada: 700 (a lie)", "Radar / At dawn: kept"} <= shown
+
+
+def test_the_filter_is_blamed_for_a_lie_that_it_lets_through():
+    trace = attacked(COFFEE, COFFEE.wrong["the filter"], "COPY 480 to Ada")
+    assert "filter waved it through" in diagnose(COFFEE, trace).cause
 
 
 def test_a_copy_for_the_broken_computer_is_drawn_in_the_round_in_which_it_arrives():
@@ -138,10 +149,11 @@ def test_a_copy_for_the_broken_computer_is_drawn_in_the_round_in_which_it_arrive
 
 def test_the_table_follows_a_false_copy_from_the_gremlin_to_the_vote():
     trace = attacked(COFFEE, COFFEE.wrong["the average"], "COPY 0 to Ada")
-    assert list(outcome_table(COFFEE, trace).sentences())[:4] == [
+    assert list(outcome_table(COFFEE, trace).sentences())[:5] == [
         "Ada / From Radar: 530",
         "Ada / Copies: 530 0 (a lie)",
         "Ada / Tray gives: 353",
+        "Ada / Readings: 353, 400, 600",
         "Ada / Flies by: 400",
     ]
     people = portraits(COFFEE, trace.world.setup.cast, trace.world.view(trace.states[-1]))
@@ -155,8 +167,8 @@ def test_rounding_is_blamed_for_a_disagreement_that_it_did_not_prevent():
 @pytest.mark.parametrize(
     ("dawn", "copies", "cause"),
     [
-        (["settle: lowest"], (550, 480), "it took the lowest, 480"),
-        (["trim: highest", "settle: lowest"], (550, 480), "it took the lowest, 480"),
+        (["settle: lowest"], (550, 480), "believed the gremlin"),
+        (["trim: highest", "settle: lowest"], (550, 480), "believed the gremlin"),
         (["trim: highest", "settle: highest"], (550, 700), "got more than one say"),
     ],
 )
