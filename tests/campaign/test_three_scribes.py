@@ -159,3 +159,9 @@ def test_every_classic_mistake_has_a_table_that_fits_a_small_screen(night):
         attack = night.verdict(orders).attack
         table = outcome_table(night, attack)
         assert len(table.rows) <= 12 if table else attack.failure.goal == "shared", name
+
+
+@pytest.mark.soak
+def test_the_table_shows_the_lost_ask_and_the_old_answers_that_stood_in_for_it():
+    table = outcome_table(PAXOS, PAXOS.verdict(PAXOS.wrong["count an old promise"]).attack)
+    assert {"S1 / Anna: ASK #3: lost", "S1 / Anna relied on: answer to ASK #1"} <= set(table.sentences())
