@@ -48,7 +48,8 @@ def portraits(night: Night, cast: Mapping[str, str], names: Mapping[str, Any]) -
 def _typed_notes(program: Program, role: str, values: Mapping[str, Any]) -> tuple[str, ...]:
     """A process's deeds, its inputs, and its own variables."""
     own = program.roles[role]
-    shown = (*(name for name in own.knows if name in own.inputs), *program.variables[role])
+    inputs = (name for name in own.knows if name in own.inputs and values[name] is not None)
+    shown = (*inputs, *program.variables[role])
     return *calls_in(own, values), *(f"{name}={brief(values[name])}" for name in shown)
 
 

@@ -36,6 +36,15 @@ def test_a_failure_is_explained_by_its_cause(name):
     assert re.search(FAILURES[name], narrator(name).text)
 
 
+@pytest.mark.parametrize(
+    ("name", "words"), [("fifo-only", "sees the answer “Yes!” before"), ("causal-only", "piano")]
+)
+@pytest.mark.sample(every=2)
+def test_same_page_breaks_causal_order_before_total_order(name, words):
+    name = f"same-page-wrong-{name}"
+    assert words in narrator_of(rule(page_for(name), tidied(text_of(name)))).consequence
+
+
 def test_a_letter_that_is_overtaken_is_named():
     name = "same-page-wrong-shows-on-arrival"
     told = narrator_of(rule(page_for(name), tidied(text_of(name))))

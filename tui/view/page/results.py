@@ -73,7 +73,7 @@ def score_note(ruling: Ruling) -> str:
     if ruling.keeps_sending and "letters" in best:
         return "Its letters get no score: long after the work is done, it is still sending them."
     if not ruling.scores:
-        return "It has no score, because its calm run waits for a timeout or never ends."
+        return "It has no score, because even in calm weather it needs a timeout to finish, or never stops."
     if beaten := {name: score for name, score in ruling.scores.items() if score < best[name]}:
         return f"With {amounts(beaten)}, it beats the best protocol that the level's author knows."
     if ruling.scores.get("letters") and (note := next(zero_note(ruling.page), "")):

@@ -112,12 +112,11 @@ def conflicts(story: Story) -> Iterator[Cause]:
 
 
 def _choices(story: Story, step: Scene) -> Iterator[Any]:
-    """The arguments of a step's deeds that take exactly one."""
+    """The arguments of a step's deeds that take exactly one. A deed that is counted is no choice."""
     deeds = story.role(step.process).deeds
+    choices = {name for name, deed in deeds.items() if len(deed.fields) == 1 and not deed.counted}
     for line in step.lines:
-        yield from (
-            calls[-1] for name, calls in line.assigned.items() if name in deeds and len(deeds[name].fields) == 1
-        )
+        yield from (calls[-1] for name, calls in line.assigned.items() if name in choices)
 
 
 def contains(value: Any, wanted: Any) -> bool:
