@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 class Commands(Provider):
     """Provides the current screen's commands and the pack's levels."""
 
-    _lesson_won = False
+    _lesson_won = _has_ended = False
 
     async def startup(self) -> None:
         game = cast("StrategikonApp", self.app)

@@ -87,7 +87,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         return [("up down", "step"), *super().footer_keys()]
 
     def signs(self) -> list[tuple[str, str]]:
-        glyphs = self.game.glyphs
+        glyphs, sideways = self.game.glyphs, " and ".join(map(self.game.keyring.key, ("left", "right")))
         return [
             (glyphs.bullet, "a step of this process: one handler runs"),
             (glyphs.rule + glyphs.right, "the letter that it reads, from its sender"),
@@ -97,7 +97,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
             (glyphs.star, "a deed"),
             (glyphs.cross, "a crash, after which the process restarts"),
             (glyphs.dagger, "the process stops for good"),
-            (glyphs.dot * 3, "steps that run the same lines as earlier ones; left and right go into them"),
+            (glyphs.dot * 3, f"steps that run the same lines as earlier ones; {sideways} go into them"),
         ]
 
     def do_up(self) -> None:

@@ -25,6 +25,8 @@ def test_any_shipped_level_can_be_used_as_a_template() -> None:
         assert (new.bet, new.text, new.hints) == (old.bet, old.text, old.hints)
         if old.has_nights:  # Nights hold compiled code, so they are compared as written.
             assert (new.play_digest, new.data["night"]) == (old.play_digest, old.data["night"])
+        elif old.is_page:
+            assert (new.play_digest, new.data["page"]) == (old.play_digest, old.data["page"])
         else:
             assert new.stages == old.stages
         assert (new.id, new.title, new.twin) == (f"like-{old.id}", f"Like {old.id.replace('-', ' ')}", None)

@@ -94,10 +94,10 @@ async def test_records_add_up_over_protocols_and_visits(tmp_path):
         await run(you, f"# Shouting\n{ALL_TO_ALL}")
         assert you.home.progress().stars("treaty") == 3
         await you.press("c")
-        assert "This run is scored: 6 letters, 1 hour, 3 writes" in screen_text(you)
+        assert "This run is scored: 1 hour, 3 writes" in screen_text(you)  # Its letters never stop.
         await you.press("escape escape")
         await you.strike("ctrl+o")
-        assert you.screen.options[0].startswith("Shouting: 6 letters")
+        assert you.screen.options[0].startswith("Shouting: 1 hour")
         await you.press("down enter")
         assert you.screen.editor.text == TWO_PHASE
 
@@ -158,7 +158,7 @@ async def test_a_mistake_is_marked_at_its_line_until_it_is_fixed(tmp_path):
         ("    if a:\n        return", ["enter", "x"], "    if a:\n        return\n    x"),
         ("    if a: b", ["enter", *"else:"], "    if a: b\n    else:"),
         ("    a = 1  # b:", ["enter", "enter", "x"], "    a = 1  # b:\n\n    x"),
-        ("\tb\x1b[31m\r\n", [], "    b[31m\n"),
+        ("\tb\x1b[31m\r\n", [], "    b\n"),
     ],
 )
 @pytest.mark.sample(every=6)
