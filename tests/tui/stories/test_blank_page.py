@@ -231,7 +231,7 @@ async def test_the_solutions_of_each_page_earn_three_stars(id, tmp_path):
         for text in page_of(shipped().level(id)).solutions:
             await you.press("escape")
             await run(you, text)
-            assert "Your protocol holds" in screen_text(you)
+            assert f"Your protocol {'survived every run' if id == 'road' else 'holds'}" in screen_text(you)
         assert you.home.progress().stars(id) == 3
 
 
