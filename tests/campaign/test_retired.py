@@ -56,6 +56,13 @@ async def test_a_saved_game_resumes_from_the_entry_of_the_successor(tmp_path):
         assert you.match.level.id == "paymaster"
 
 
+async def test_leaving_it_selects_the_successor(tmp_path):
+    async with player(tmp_path) as you:
+        await you.play("three-tents")
+        await you.press("escape")
+        assert you.screen.road.card.id == "the-three-tents"
+
+
 async def test_its_stars_are_shown_under_the_successor(tmp_path, monkeypatch):
     monkeypatch.setattr("levels.player_data.home.Home.progress", lambda *_: Progress(_stars={"urn": 2}))
     async with player(tmp_path) as you:

@@ -72,7 +72,8 @@ class CampaignScreen(GameScreen):
     def _select_initial_level(self) -> None:
         """Select the requested level, or else the unfinished one, or else the next to play."""
         ids = self.road.ids
-        for id in (self._wanted, self._overview.latest, self._overview.next):
+        wanted = self.game.pack.successors.get(self._wanted, self._wanted)
+        for id in (wanted, self._overview.latest, self._overview.next):
             if id in ids:
                 self.road.cursor = ids.index(id)
                 break
