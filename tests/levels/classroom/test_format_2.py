@@ -162,7 +162,7 @@ def test_the_report_counts_lost_attempts(capsys):
             lost.play(moves.Dispatch())
     win_stages(attempt("the-fourth-general"))
     graded(capsys, course=[*COURSE, "--html", "report.html"])
-    assert "in the submitted games: 4." in Path("report.html").read_text("utf-8")
+    assert "Median number of tries: 4." in Path("report.html").read_text("utf-8")
 
 
 def test_a_friends_moves_do_not_win(capsys):

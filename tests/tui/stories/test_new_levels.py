@@ -13,7 +13,7 @@ from tui.view.campaign.new_levels import SEEN_SETTING
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("start", [soak(None), "last-word"])
+@pytest.mark.parametrize("start", [soak(None), "the-last-word"])
 async def test_nothing_is_new_after_the_first_level(tmp_path: Path, start: str | None) -> None:
     async with player(tmp_path, start=start) as newcomer:
         await newcomer.press("" if start else "enter")
@@ -21,11 +21,11 @@ async def test_nothing_is_new_after_the_first_level(tmp_path: Path, start: str |
         await newcomer.onwards()
         await newcomer.press("enter x enter")
         await newcomer.onwards()
-        await newcomer.press("enter enter x enter")
+        await newcomer.press("right right x enter right x enter")
         assert newcomer.stars == 3
         await newcomer.press("enter")
         assert "new" not in newcomer.shown().split()
-        await newcomer.press("escape")
+        await newcomer.press("escape enter")  # The next level has orders, so it asks before leaving.
         assert isinstance(newcomer.screen, CampaignScreen)
         assert "new" not in newcomer.shown().split()
 
@@ -41,21 +41,21 @@ async def test_levels_added_by_an_update_are_marked_new_once(tmp_path: Path) -> 
 @pytest.mark.soak
 async def test_an_unfinished_next_level_is_resumed(tmp_path: Path) -> None:
     async with player(tmp_path) as somebody:
-        await somebody.play("three-tents")
+        await somebody.play("dead-or-slow")
+        assert not somebody.says("held 0 of 1")
         await somebody.press("enter")
-        await somebody.onwards()
-        assert somebody.says("your letters disagree")
-        await somebody.press("escape")
-        await somebody.play("last-word")
+        assert somebody.says("held 0 of 1")
+        await somebody.press("escape enter")
+        await somebody.play("the-last-word")
         await somebody.press("x enter")
         await somebody.onwards()
         await somebody.press("enter x enter")
         await somebody.onwards()
-        await somebody.press("enter enter x enter enter")
+        await somebody.press("right right x enter right x enter enter")
         assert isinstance(somebody.screen, CampaignScreen)
-        assert f"{shipped().level('three-tents').title} is unfinished" in somebody.sentence
+        assert f"{shipped().level('dead-or-slow').title} is unfinished" in somebody.sentence
         await somebody.press("enter")
-        assert somebody.says("your letters disagree")
+        assert somebody.says("held 0 of 1")
 
 
 @pytest.mark.soak

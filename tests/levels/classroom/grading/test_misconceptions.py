@@ -135,17 +135,17 @@ def test_an_ordinary_mistake_needs_no_full_search(monkeypatch):
 
 
 class Slow(Grader):
-    def _analysis(self, play, moves, tries):
+    def _analysis(self, play, moves, tries, errors):
         analyzed = tries.analyzed
 
-        def slowly():
+        def slowly(errors):
             until = monotonic() + 4
             while monotonic() < until:
                 pass
-            return analyzed()
+            return analyzed(errors)
 
         tries.analyzed = slowly
-        return super()._analysis(play, moves, tries)
+        return super()._analysis(play, moves, tries, errors)
 
 
 @pytest.mark.soak
