@@ -48,7 +48,7 @@ class OrdersMode:
     @property
     def _hand_over_label(self) -> dict[str, str]:
         """The player may leave the attack to the enemy, unless it is all that the night is about."""
-        label = "skip" if self._attacking else "skip the attack"  # An attack needs the room for its own keys.
+        label = "skip" if self._attacking else "skip attack"  # An attack needs the room for its own keys.
         return {} if self._scene.night.attack_wins else {"hand-over": label}
 
     def _make(self, action: Action, *rest: Action) -> None:
