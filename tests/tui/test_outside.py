@@ -113,11 +113,7 @@ async def test_stale_game_does_not_hide_the_others(
 @pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("given", "id"),
-    [
-        ({"start": "lies"}, "lies"),
-        ({"level": PACK.level("lies")}, "lies"),
-        ({"start": "lesson"}, "the-last-word"),
-    ],
+    [({"start": "lies"}, "lies"), ({"level": PACK.level("lies")}, "lies"), ({"start": "lesson"}, "last-word")],
 )
 async def test_unfinished_level_is_offered(
     small_app: Make, tmp_path: Path, given: dict[str, Any], id: str

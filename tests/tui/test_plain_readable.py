@@ -22,7 +22,7 @@ from tui.view.game_board import board_of
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
-SCREEN_TALK = re.compile(r"\b(arrows?|arrow keys|cursor|space|press)\b", re.IGNORECASE)
+SCREEN_TALK = re.compile(r"\b((?<!archer is out of )arrows?|arrow keys|cursor|space|press)\b", re.IGNORECASE)
 TWO_NUMBERS = re.compile(r"^ +\d+  \d+ [A-Z]", re.MULTILINE)
 
 

@@ -32,7 +32,10 @@ def answer(home: Home, day: date, wrong: int = 0) -> LevelSession:
 def test_a_year_of_days_has_every_kind_of_question_and_every_short_level() -> None:
     days = [MONDAY + timedelta(n) for n in range(84)]
     levels = {short_level(day) for day in days} - {""}
-    assert levels == set(WEEKEND_LEVELS) <= set(shipped().ids)
+    # A retired level keeps its days, so that every release gives the same level.
+    assert levels == set(WEEKEND_LEVELS) <= {*shipped().ids, *shipped().successors}
+    for day in filter(short_level, days):
+        assert shipped().level(today_id(day)).title == shipped().level(short_level(day)).title
     questions = [Today(day).questions[0] for day in days if not short_level(day)]
     assert len(questions) == 60
     assert len({question.title.rstrip("0123456789") for question in questions}) >= len(KINDS)
