@@ -101,7 +101,7 @@ async def test_the_animated_opening_shows_orders_being_broken_and_repaired() -> 
         "".join(t for g in groups if g.get("opacity") == seen for t in g.itertext()) for seen in "10"
     )
     assert "Send PAY for the waiting rider" in first
-    for text in ("2 coins", "Remember that I have paid", "Your orders hold!"):
+    for text in ("2 coins", "Tear up the draft page", "Your orders hold!"):
         assert text in later
         assert text not in first
 
