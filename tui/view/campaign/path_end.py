@@ -22,7 +22,7 @@ REAL_NAMES: Final = {
     "the-three-tents": "The three-generals proof",
     "the-urn": "Byzantine agreement",
     "march-at-dawn": "Retransmission",
-    "first-page": "Exactly-once delivery",
+    "first-page": "Exactly-once processing",
     "two-traitors": "The oral messages algorithm",
     "council": "Interactive consistency",
     "watchtowers": "Flooding consensus and FLP",
