@@ -236,6 +236,19 @@ def test_a_duel_reaches_the_high_ballots_of_generals_who_wait_to_be_refused(limi
     assert (Storm(world, SearchLimits(), 0).duel_attack() is not None) == is_wrong
 
 
+@pytest.mark.parametrize(
+    ("name", "attack"),
+    [
+        ("road-wrong-ballots-collide-after-refusals", Storm.duel_attack),
+        soak("road-wrong-ballots-as-text", Storm.text_attack),
+    ],
+)
+def test_a_duel_can_begin_before_a_general_who_skips_the_first_phase_gets_a_road_chosen(name, attack):
+    page = page_for(name)
+    program = read(page, text_of(name))
+    assert attack(Storm(World(program.within(page.weathers[1].setups[0]), program.orders), SearchLimits(), 0))
+
+
 @pytest.mark.soak
 @pytest.mark.parametrize(
     ("key", "is_wrong"), [("str(n)", True), ('f"{n}"', True), ("(len(str(n)), str(n))", False)]

@@ -1,6 +1,7 @@
 """Seeded random runs that go far beyond the bounds of the search. They refute "give up after 40 tries"."""
 
 from collections.abc import Iterator
+from itertools import product
 from operator import itemgetter
 from random import Random
 from typing import Final
@@ -40,12 +41,14 @@ def long_runs(steps: Steps, runs: int = RUNS, seed: int = 0) -> Iterator[tuple[l
 
 
 def duels(steps: Steps) -> Iterator[tuple[list[Act], Locals]]:
-    """For each kind of letter, a run that loses only those. Rivals who never finish reach high ballots."""
-    for kind in steps.world.setup.letters:
-        run = _Run(steps)
-        for _ in range(DUEL):
-            run.take_turn(kind)
-        yield run.acts, run.locals
+    """The end of each duel. Rivals who never finish reach high ballots, or stop at one that they share."""
+    ends = set[Locals]()
+    for run, muted in _openings(steps):
+        for _ in run.duel(muted):
+            pass
+        if run.locals not in ends:
+            ends.add(run.locals)
+            yield run.acts, run.locals
 
 
 def later_attempts(steps: Steps) -> list[tuple[list[Act], Locals]]:
@@ -54,26 +57,37 @@ def later_attempts(steps: Steps) -> list[tuple[list[Act], Locals]]:
     It is the duel that has got least far: with the most timers running, and the fewest kinds of letter.
     """
     found = []
-    for muted in steps.world.setup.letters:
-        run, sent, moments = _Run(steps), set[Letter](), list[tuple[list[Act], Locals]]()
-        for _ in range(DUEL):
-            sent.update(run.unread())
-            run.take_turn(muted)
+    for run, muted in _openings(steps):
+        sent, moments = set(run.unread()), list[tuple[list[Act], Locals]]()
+        for _ in run.duel(muted):
             if not sent.issuperset(run.unread()) and run.acts[-1].event == TIMER:
                 moments.append((list(run.acts), run.locals))
             if len(moments) == ATTEMPTS:
                 found.append(((-len(run.waiting()), len({each.kind for each in sent})), moments))
                 break
+            sent.update(run.unread())
     return min(found, key=itemgetter(0))[1] if found else []
+
+
+def _openings(steps: Steps) -> Iterator[tuple["_Run", str]]:
+    """A new run and the kind of letter that it loses. First letters of several kinds also arrive in reverse.
+
+    A rival who skips a phase at first would otherwise get a value chosen before the duel begins.
+    """
+    orders = (False, True) if len({each.kind for each in _Run(steps).unread()}) > 1 else (False,)
+    for is_reversed, muted in product(orders, steps.world.setup.letters):
+        yield _Run(steps, is_reversed), muted
 
 
 class _Run:
     """It takes no more steps after a violation, and never stops before a start or a restart."""
 
-    def __init__(self, steps: Steps) -> None:
+    def __init__(self, steps: Steps, is_reversed: bool = False) -> None:
         self._steps, self.locals, self.acts = steps, steps.initial, list[Act]()
         self._fresh, self._old, self._timed_out = list[int](), list[int](), -1
         self._catch_up()
+        if is_reversed:
+            self._fresh.reverse()
 
     def _take(self, act: Act) -> None:
         steps = self._steps
@@ -101,7 +115,15 @@ class _Run:
                 self._take(Act(process, TIMER))
         self._fresh.clear()
 
-    def take_turn(self, muted: str) -> None:
+    def duel(self, muted: str) -> Iterator[None]:
+        """Yields after each turn. It ends early once it goes round in a circle."""
+        seen = set[object]()
+        while len(seen) < DUEL and (now := (self.locals, self._timed_out, *self._fresh)) not in seen:
+            seen.add(now)
+            self._take_turn(muted)
+            yield
+
+    def _take_turn(self, muted: str) -> None:
         """Deliver the oldest letter that is not `muted`. Without one, the next timer runs out."""
         steps = self._steps
         self._fresh = [each for each in self._fresh if steps.world.envelope(each).letter.kind != muted]

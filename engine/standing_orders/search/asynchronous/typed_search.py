@@ -1,6 +1,6 @@
 """The search of one situation of a typed protocol, against an asynchronous enemy."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import partial
@@ -158,7 +158,15 @@ class Storm(AsynchronousSearch):
                 self._spend(len(more))
                 if is_broken:
                     return acts + more
+            if (rest := self._unsafe_from(locals, dict.fromkeys(self._world.setup.bounds, 1))) is not None:
+                return acts + rest
         return None
+
+    def _unsafe_from(self, locals: Locals, bounds: Mapping[str, int], merges: bool = False) -> list[Act] | None:
+        """Safety alone, from a later state with an empty road. The bounds count from there."""
+        steps = Steps(self._world, bounds)
+        steps.initial = tuple(steps.number(self._free.locals[each]) for each in locals)
+        return self._search(steps, merges=merges, checks_progress=False, probes=False)
 
     def _is_livelocked(self, locals: Locals) -> bool:
         """Whether a calm run ends in a flood of the same few letters. A slow recovery keeps making new ones."""
@@ -191,9 +199,8 @@ class Storm(AsynchronousSearch):
         if not any(code.makes_text for codes in setup.cards.values() for code in codes):
             return None
         for first, locals in later_attempts(self._free):
-            steps = Steps(self._world, {**setup.bounds, self._world.machine.names[first[-1].process]: 1})
-            steps.initial = tuple(steps.number(self._free.locals[each]) for each in locals)
-            if (acts := self._search(steps, merges=True, checks_progress=False, probes=False)) is not None:
+            bounds = {**setup.bounds, self._world.machine.names[first[-1].process]: 1}
+            if (acts := self._unsafe_from(locals, bounds, merges=True)) is not None:
                 return first + acts
         return None
 
