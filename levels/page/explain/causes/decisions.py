@@ -166,17 +166,16 @@ def _replacements(story: Story, loser: Scene, old: Any, winner: Scene, new: Any)
         ):
             continue
         before, after = (story.variables(step.process, each) for each in (step.before, step.after))
-        has_replaced = any(
-            contains(before[n], old) and contains(after[n], new) and not contains(after[n], old) for n in before
-        )
-        if has_replaced and any(each in loser.past for each in story.earlier(step)):
-            was = join_names(
-                [f"{name} = {brief(value)}" for name, value in before.items() if after[name] != value]
-            )
+        changes = [
+            f"{name} from {brief(was)} to {brief(after[name])}"
+            for name, was in before.items()
+            if contains(was, old) and contains(after[name], new) and not contains(after[name], old)
+        ]
+        if changes and any(each in loser.past for each in story.earlier(step)):
             assert step.letter is not None
             yield from _proposal(story, step.letter, old)
             who, words = story.names[step.process], story.words(step.letter)
-            yield Cause(step, f"In step {step.number}, {who} reads {words} and overwrites {was}.")
+            yield Cause(step, f"In step {step.number}, {who} reads {words} and changes {join_names(changes)}.")
             return
 
 

@@ -51,8 +51,10 @@ def stale_letters(story: Story) -> Iterator[Cause]:
             yield Cause(step, f"In step {step.number}, {who} acts on {words}, which answers {attempt}.")
         elif equal and not any(each.crashed for each in own[own.index(equal[-1]) :]):
             sender = story.names[step.letter.envelope.sender]
-            twice = f"{sender}'s {words} twice, in steps {equal[-1].number} and {step.number}"
-            yield Cause(step, f"{who} reads {twice}, and acts on the duplicate.")
+            times = sum(each.letter.envelope == step.letter.envelope for each in story.steps if each.letter)
+            twice = f"twice, in steps {equal[-1].number} and {step.number}, and acts on the duplicate"
+            often = f"{times} times, and acts on the duplicate in step {step.number}"
+            yield Cause(step, f"{who} reads {sender}'s {words} {twice if times == 2 else often}.")
 
 
 def _is_outdated(story: Story, step: Scene) -> bool:

@@ -9,6 +9,7 @@ from engine.events import RestartTimer, Send
 from engine.grammar import join_names
 from engine.standing_orders.run.interpreter import Record
 from engine.standing_orders.values import brief
+from engine.standing_orders.world.state import Envelope
 from levels.page.explain.causes.faults import Cause
 from levels.page.explain.story import CALM, Scene, Sent, Story
 
@@ -105,7 +106,10 @@ def _answers(story: Story, reads: list[tuple[Scene, Sent]]) -> Iterator[Cause]:
 
 
 def _losses(story: Story, key: Callable[[Sent], object]) -> Iterator[Cause]:
-    """Lost letters for which no letter with the same `key` arrives. Those to the waiting process come first."""
+    """Lost letters for which no letter with the same `key` arrives.
+
+    Those whose contents arrive in a later letter come last. Otherwise, those to the waiting process come first.
+    """
     sent = [(step, letter) for step in story.steps for letter in step.sent]
     arrived, down = {key(each) for _, each in sent if each.arrivals}, story.trace.states[-1].down
     last = {key(each): step for step, each in sent}
@@ -116,7 +120,8 @@ def _losses(story: Story, key: Callable[[Sent], object]) -> Iterator[Cause]:
         if last[key(each)] is step
         if story.trace.ending == "quiet" or any(_is_waiting(story, end) for end in each.envelope[:2])
     ]
-    for step, (_, receiver, letter) in sorted(lost, key=lambda each: not _is_waiting(story, each[1].receiver)):
+    lost.sort(key=lambda each: (_is_made_good(story, *each), not _is_waiting(story, each[1].receiver)))
+    for step, (_, receiver, letter) in lost:
         own = [each for s, each in lost if s is step]
         letters = dict.fromkeys(story.machine.words(each.letter) for each in own if each.receiver == receiver)
         receivers = [receiver] if len(letters) > 1 else [each.receiver for each in own if each.letter == letter]
@@ -124,6 +129,25 @@ def _losses(story: Story, key: Callable[[Sent], object]) -> Iterator[Cause]:
         verb = "are" if len(letters) > 1 else "is"
         what = f"{story.names[step.process]}'s {join_names(list(letters))} to {to} (step {step.number})"
         yield Cause(step, f"{what} {verb} lost, and {verb} not sent again{_cancellation(story, step)}.")
+
+
+def _is_made_good(story: Story, sending: Scene, lost: Envelope) -> bool:
+    """Whether a later letter of the same kind makes the same journey, and carries all that this one did."""
+    later = (each.envelope for step in story.steps[sending.number :] for each in step.sent if each.arrivals)
+    return any(
+        (each[:2], each.letter.kind) == (lost[:2], lost.letter.kind)
+        and all(map(_includes, each.letter.values, lost.letter.values))
+        for each in later
+    )
+
+
+def _includes(whole: object, part: object) -> bool:
+    """Whether a value is the same as another, or a collection that has grown from it."""
+    if isinstance(whole, dict) and isinstance(part, dict):
+        return part.items() <= whole.items()
+    if isinstance(whole, tuple | frozenset) and isinstance(part, tuple | frozenset):
+        return all(each in whole for each in part)
+    return whole == part
 
 
 def _cancellation(story: Story, sending: Scene) -> str:
