@@ -34,7 +34,7 @@ from tui.screens.path_end import PathEnd
 from tui.screens.worker import Wait, Worker
 from tui.view.campaign.cards import card_of, main_path
 from tui.view.campaign.path_end import is_ending_due
-from tui.view.page.results import amounts, headline, open_records, saved_texts, title_line
+from tui.view.page.results import amounts, headline, open_records, saved_texts, title_line, victory
 from tui.view.panels.lines import InkLine, Tone
 from tui.widgets.clickable_footer import KeyLine
 from tui.widgets.code_editor import CodeEditor
@@ -114,10 +114,7 @@ class PageScreen(GameScreen):
     def _status(self, shown: Ruling | None) -> tuple[str, Tone]:
         last, run = self._now.last, self.game.keyring.key("try-protocol")
         if shown and shown.scores:
-            return (
-                f"Your protocol holds: {amounts(shown.scores)}. {open_records(self._page, self._now)}",
-                "loyal",
-            )
+            return f"{victory(shown)}: {amounts(shown.scores)}. {open_records(self._page, self._now)}", "loyal"
         if shown:
             return headline(shown)
         if last is None:

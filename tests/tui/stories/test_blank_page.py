@@ -90,7 +90,7 @@ async def test_records_add_up_over_protocols_and_visits(tmp_path):
         assert "Two-phase commit, as cheap as presumed abort" in screen_text(you)
         assert you.home.progress().stars("treaty") == 2
     async with treaty(tmp_path) as you:
-        assert you.says("Your protocol holds: 4 letters, 2 hours, 1 write")
+        assert you.says("Your protocol holds in every weather: 4 letters, 2 hours, 1 write")
         await run(you, f"# Shouting\n{ALL_TO_ALL}")
         assert you.home.progress().stars("treaty") == 3
         await you.press("c")
@@ -233,6 +233,8 @@ async def test_the_solutions_of_each_page_earn_three_stars(id, tmp_path):
             await run(you, text)
             assert f"Your protocol {'survived every run' if id == 'road' else 'holds'}" in screen_text(you)
         assert you.home.progress().stars(id) == 3
+        await you.press("escape")
+        assert you.says(f"Your protocol {'survived every run' if id == 'road' else 'holds'}")
 
 
 @pytest.mark.soak
