@@ -188,9 +188,9 @@ class StandingOrders(Task[OrdersState]):
         return self.night.claim and self.offers_claim(now) and self._has_tried(now)
 
     def _has_tried(self, now: OrdersState) -> bool:
-        """A claim is earned by escaping one failure only to meet another, or by failing again and again."""
+        """A claim is earned by seeing two goals fail, or two different orders."""
         seen_all = self.night.claim and not self.still_to_fail(now)
-        return seen_all or len(now.failed) > 1 or len(now.beaten) >= _TRIES_BEFORE_SUGGESTION
+        return seen_all or len(now.failed) > 1 or len(now.beaten) > 1
 
     def suggests_claim(self, now: OrdersState) -> bool:
         """The suggestion gives the night away, so the player first gets time to suspect it."""
@@ -246,7 +246,8 @@ class StandingOrders(Task[OrdersState]):
         if night.par and now.trace:
             return Judgement(True, _against_par(now.trace.tricks, night.par))
         if not self._wins(now.orders):
-            return Judgement(True, "your attack works" if night.attack_wins else "no orders can hold tonight")
+            broken = "you are right: " * night.claim + "any orders would fail tonight"
+            return Judgement(True, "your attack works" if night.attack_wins else broken)
         held = f"{night.words.enemy} tried {runs_text(night, now.orders)}, and your orders held"
         if night.faults and bounds_text(night, now.orders):
             held = f"your orders held in {runs_text(night, now.orders)}, and in random runs with more"

@@ -120,6 +120,18 @@ def test_the_impossible_night_ends_with_a_claim_after_both_kinds_of_defeat_and_g
     assert (now.phase, now.orders) == ("won", CHEAT.solution)
 
 
+def test_the_claim_is_accepted_once_both_tie_rules_have_failed():
+    task = StandingOrders(THREE, CHEAT.solution)
+    now = task.initial()
+    for _ in range(2):
+        now, _ = task.advance(now, 0)
+        assert not task.may_claim(now)
+    now, _ = task.advance(replace(now, orders=THREE.wrong["a tie means attack"]), 0)
+    assert now.failed == {"disobey"}
+    assert task.may_claim(now)
+    assert not task.suggests_claim(now)
+
+
 def after(night, trace, at, text):
     [trick] = (each for each in tricks(trace) if each.at == at and each.text(night, trace) == text)
     return trick.applied_to(trace)
