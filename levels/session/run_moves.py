@@ -60,12 +60,14 @@ def write(position: Position, text: str) -> Step:
 
 
 def displaced_draft(place: int, position: Position) -> moves.Move | None:
-    """If the crash or purchase at `place` is one too many, the move that takes back an earlier one."""
+    """If the crash, capture or purchase at `place` is one too many, the move that takes back an earlier one."""
     batch, model = position.batch, position.turns.model
     if isinstance(model, Task):
         other = model.displaced(position.run.now, position.drafts, place)
         return None if other is None else moves.Draft(*other)
-    if place >= len(batch) or batch[place].subject.kind != "crash" or not position.visible_snapshot.obstacle:
+    if place >= len(batch) or not (batch[place].subject.kind == "crash" or batch[place].measure == "captures"):
+        return None
+    if not position.conflict:
         return None
     others = (
         at for at, label in position.drafts.items() if at != place and label != batch[at].option(None).label

@@ -108,8 +108,12 @@ def _look_alike(position: Position, one: Entry, other: Entry) -> bool:
 
 
 def with_drafts(position: Position, number: int) -> int:
-    """The entry that adds to an earlier one the drafts that were sent from it, if it had several choices."""
+    """The entry that adds to an earlier one the drafts that were sent from it, if it had several choices.
+
+    Captures are not restored: they would leave none to try anything else with.
+    """
     start = position.tree.entry(number)
-    if len(position.turns.batch(start.run)) < 2:
+    batch = position.turns.batch(start.run)
+    if len(batch) < 2 or all(choice.measure == "captures" for choice in batch):
         return number
     return next((each.number for each in position.node.back() if each.run is start.run), number)

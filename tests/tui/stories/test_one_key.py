@@ -26,6 +26,18 @@ async def test_one_undo_reverts_a_one_key_move(tmp_path: Path) -> None:
         assert city.panel.value == "let through"
 
 
+async def test_a_capture_too_many_frees_another_and_a_new_try_has_them_all(tmp_path: Path) -> None:
+    async with player(tmp_path, start="the-last-word") as city:
+        city.skip_stage()
+        city.skip_stage()
+        await city.press("x down x down x")
+        assert board_of(city.match).header.spent == "captures left 0 of 2"
+        await city.press("enter")
+        assert city.match.status == "lost"
+        await city.press("enter")
+        assert board_of(city.match).header.spent == "captures left 2 of 2"
+
+
 @pytest.mark.soak
 async def test_a_screen_may_be_left_before_it_is_drawn(tmp_path: Path) -> None:
     async with player(tmp_path) as hasty:
