@@ -76,6 +76,12 @@ def test_a_failure_says_what_happened(night, design, cause):
     assert cause in diagnose(night, night.verdict(night.wrong[design]).attack).cause
 
 
+def test_the_captains_who_gave_in_are_the_two_who_disagree():
+    found = diagnose(ARCHER, ARCHER.verdict(on_news(ARCHER, "believe: always, tell")).attack)
+    assert found.consequence == "Anna hunts what Bruno is trying to shear."
+    assert "Bruno gave in to “sheep”, and Anna to “wolves”" in found.cause
+
+
 def test_the_majority_includes_a_letter_at_which_the_captain_stopped():
     assert FOG.verdict(on_news(FOG, "wait, majority, act")).holds
 
