@@ -185,3 +185,11 @@ def test_capturing_any_one_letter_splits_the_generals_on_just_that_roll():
     for at, move in enumerate(deliveries):
         end = world.view(play(world, [start, *deliveries[:at], move._replace(kind="capture")]).states[-1])
         assert sorted(end[name].fields["pebbles"] for name in ("Belisarius", "Narses")) == [at, at + 1]
+
+
+def test_the_second_night_is_won_with_a_run_in_which_both_armies_march():
+    [shown] = victory_runs(ANSWERS, ANSWERS.solution, ANSWERS.verdict(COPIES.solution).attack)
+    assert letters(shown).count(("NOTE", True)) == 2
+    assert all(
+        each.fields["marches"] for each in map(shown.world.view(shown.states[-1]).get, ANSWERS.setups[0].cast)
+    )

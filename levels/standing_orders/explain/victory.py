@@ -5,6 +5,7 @@ from functools import partial
 from typing import Final
 
 from engine.oracle.question import SearchLimits
+from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.search.verdicts import verdict
 from engine.standing_orders.setup import Goal, Orders
 from engine.standing_orders.world.trace import Trace, play
@@ -12,6 +13,7 @@ from engine.standing_orders.world.transitions import World
 from levels.format.orders.night import Night
 from levels.stage.job_limits import run_search
 from levels.standing_orders.journeys import journeys_of, reactions_of
+from levels.standing_orders.portraits import portraits
 from levels.standing_orders.tricks import possible_part, powers_used
 
 _QUICK: Final = SearchLimits(states=200)
@@ -45,8 +47,17 @@ def _hardest_run(night: Night, orders: Orders, last_attack: Trace | None) -> Tra
         if attack:
             world = World(attack.world.setup, orders)
             runs.append(play(world, possible_part(world, attack.moves)))
-    # Of two equally hard runs, one in which no loyal process writes has less to show.
-    return max(runs, key=lambda run: (_kinds_of_tricks(run), _has_loyal_letters(run)))
+    # Of two equally hard runs, one in which no loyal process writes has less to show, and one in which
+    # nobody is happy does not look like a win.
+    return max(runs, key=lambda run: (_kinds_of_tricks(run), _has_loyal_letters(run), _ends_well(night, run)))
+
+
+def _ends_well(night: Night, trace: Trace) -> bool:
+    world = trace.world
+    try:
+        return any(each.happy for each in portraits(night, world.setup.cast, world.view(trace.states[-1])))
+    except CodeError:
+        return False
 
 
 def _has_loyal_letters(trace: Trace) -> bool:
