@@ -163,7 +163,8 @@ class Editing(OrdersMode):
                 ask(menu, lambda n: add(own[n]), choose_card)
 
         def choose_card() -> None:
-            ask(CardMenu(title, gap, texts, below, card_keys(texts, hand)), choose_setting, lambda: None)
+            menu = CardMenu(title, gap, texts, below, card_keys(texts, hand), others)
+            ask(menu, choose_setting, lambda: None)
 
         choose_card()
 

@@ -62,6 +62,7 @@ class BlockMenu(Dialog[int | None]):
         ("shift+tab,pageup", "turn(-1)", "back"),
     ]
     GAP_IS_LINE: ClassVar[bool] = True
+    _others: Sequence[str] = ()
 
     def __init__(
         self, title: str, gap: Gap, options: Sequence[str], verb: str, uncovered: int, shortcuts: str = ""
@@ -100,7 +101,12 @@ class BlockMenu(Dialog[int | None]):
         gaps = (len(self._in_gap(each, left)) for each in range(len(self.options)))
         block = sum(map(len, self._block(left))) + max(gaps) - len(self._in_gap(self.cursor, left))
         options = sum(len(self._option(each, right)) for each in range(len(self.options)))
+        options += len(self._below(right, self._most_rows - options))
         self.query_one(Drawn).styles.height = min(self._most_rows, max(block, options))
+
+    def _below(self, width: int, height: int) -> list[InkLine]:
+        """At most `height` rows that follow the options."""
+        return []
 
     @property
     def _most_rows(self) -> int:
@@ -110,7 +116,7 @@ class BlockMenu(Dialog[int | None]):
     def _widths(self) -> tuple[int, int]:
         """The options get the width that they need, from a half to five eighths of the whole."""
         width = self.game.size.width - 2 * _FRAME - 2
-        right = max(width // 2, min(width * 5 // 8, max(map(len, self.options)) + 4))
+        right = max(width // 2, min(width * 5 // 8, max(map(len, (*self.options, *self._others))) + 4))
         return width - right, right
 
     def _hanging(self, head: InkLine, text: str, style: str, width: int) -> list[InkLine]:
@@ -166,6 +172,8 @@ class BlockMenu(Dialog[int | None]):
         rows = [row for _, row in page]
         if hidden := len(self.options) - len({at for at, _ in page}):
             rows.append(((f"    {hidden} more: press {_NEXT_PAGE}", "network bold"),))
+        else:
+            rows += self._below(self._widths[1], height - len(rows))
         block, bar = self._excerpt(left, height), (f" {self.game.glyphs.wall}", "line")
         block += [()] * (height - len(block))
         return [(*fill(own, left), bar, *row) for own, row in zip_longest(block, rows, fillvalue=())]
@@ -213,15 +221,32 @@ class CardMenu(BlockMenu):
     BINDINGS = [("left", "shift(-1)", "move up"), ("right", "shift(1)", "move down")]
 
     def __init__(
-        self, title: str, gap: Gap, options: Sequence[str], uncovered: int, shortcuts: str = ""
+        self,
+        title: str,
+        gap: Gap,
+        options: Sequence[str],
+        uncovered: int,
+        shortcuts: str = "",
+        others: Sequence[str] = (),
     ) -> None:
+        """`others` are the cards that fit only other blocks, in the order in which they were dealt."""
         super().__init__(title, gap, options, "add" if gap.movable else "replace", uncovered, shortcuts)
+        self._others = others
         self._shifts: dict[str, int] = {}
         if gap.movable and gap.lines:
             up, down = map(self.game.keyring.key, ("line-up", "line-down"))
             self._shifts = {key: by for key, by in ((up, -1), (down, 1)) if key not in self._shortcuts}
             keys = ((key, "move up" if by < 0 else "move down") for key, by in self._shifts.items())
             self.KEYS = (*self.KEYS[:-1], *keys, self.KEYS[-1])
+
+    def _below(self, width: int, height: int) -> list[InkLine]:
+        """The other blocks' cards. The oldest give way first, since the player knows them."""
+        head = ((f"  {self.game.glyphs.bullet} ", "muted"),)
+        cards = [self._hanging(head, each, "muted", width) for each in self._others]
+        while cards and sum(map(len, cards)) >= height:
+            del cards[0]
+        text = "For other blocks:" if len(cards) == len(self._others) else "For other blocks, among others:"
+        return [((f"  {text}", "muted bold"),), *(row for each in cards for row in each)] if cards else []
 
     def _span(self, keys: str) -> str:
         """The frame has no room to list them all."""

@@ -30,6 +30,10 @@ def line_at(night: Night, place: Place) -> tuple[Block, int]:
     return list(night.headings)[block], line
 
 
+def _fixed_rule(room: RenderContext) -> str:
+    return f"{room.glyphs.rule * 2} {FIXED} ".ljust(room.width, room.glyphs.rule)
+
+
 class Progress(NamedTuple):
     """How far a block has run. The last line that ran may have `stopped` it, and may be `lit`."""
 
@@ -61,9 +65,7 @@ class Listing:
         for block in (*(each for each in blocks if each not in fixed), *fixed):
             lines += [()] * (spaced and bool(lines))
             if block in fixed[:1] and not self.night.attack_wins:
-                lines.append(
-                    ((f"{room.glyphs.rule * 2} {FIXED} ".ljust(room.width, room.glyphs.rule), "muted"),)
-                )
+                lines.append(((_fixed_rule(room), "muted"),))
             for place, drawn in self._rows(block, room):
                 if place and self.editable and block in self.night.open:
                     spots += (Spot(place, len(lines) + y, 0, room.width) for y in range(len(drawn)))
@@ -88,6 +90,21 @@ class Listing:
             if at == focus or len(wider.draw(blocks, room).lines) <= room.height:
                 listing = wider
         return listing.draw(blocks, room)
+
+    def summary(self, blocks: Sequence[Block], room: RenderContext) -> Drawing:
+        """Fixed blocks with their lines run together. Those that do not fit are only counted."""
+        night, rows = self.night, list[str]()
+        for at, block in enumerate(blocks):
+            lines = ". ".join(map(night.text, self.orders[block])) or "(no orders)"
+            own = wrap(spell(f"{night.headings[block]}: {lines}", room.glyphs), room.width - 2)
+            own = [own[0], *(f"  {each}" for each in own[1:])]
+            own = own if rows else [_fixed_rule(room), *own]
+            if len(rows) + len(own) + (block != blocks[-1]) > room.height:
+                left = count(len(blocks) - at, "fixed block")
+                rows.append(KeyText(f"({left} not shown: press {{code}} to see all orders)"))
+                break
+            rows += own
+        return Drawing([((each, "muted"),) for each in rows], [])
 
     def excerpt(self, block: Block, room: RenderContext) -> Drawing:
         """As many lines of a block as fit, around the blamed one, or else the last that ran."""

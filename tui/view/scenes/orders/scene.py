@@ -226,10 +226,13 @@ class OrdersScene(Scene):
             _tools(sketch, top)
         for x, drawing in zip((1, room.width // 2 + 1), columns, strict=True):
             paste(sketch, drawing, x, top + 1)
-        if (hidden := len(set(everything) - set(blocks))) and top + 1 + height < room.height:
-            text = f"({count(hidden, 'fixed block')} not shown: press {{code}} to see all orders)"
-            sketch.stamp(1, top + 1 + height, text, "muted")
-            height += 1
+        if (hidden := [each for each in everything if each not in blocks]) and top + 1 + height < room.height:
+            spare = room.height - top - 1 - height
+            spare = 1 if self.run and spare - 2 >= _MIN_CHART_HEIGHT else spare
+            hidden.sort(key=lambda each: each not in related)
+            summary = listing.summary(hidden, replace(room, width=room.width - 2, height=spare))
+            paste(sketch, summary, 1, top + 1 + height)
+            height += len(summary.lines)
         if self.run and (spare := room.height - (y := top + 1 + height) - 1) >= _MIN_CHART_HEIGHT:
             lanes = picture.picture_in(self.run, len(self.run.frames)).lanes(room.width)
             overview = replace(self._chart(self.run), lanes=lanes, key="{last-run}" * bool(room.cursor))
