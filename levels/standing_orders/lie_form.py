@@ -18,7 +18,7 @@ _TO: Final = "To"
 
 Those of the other parts are the names of the letter's fields.
 """
-_RESEND: Final = "Resend"
+_COPY: Final = "Copy"
 """The key of the part that chooses a letter which the traitors have seen, or None to write a new one."""
 
 
@@ -46,21 +46,27 @@ class LieForm:
     """
 
     def __init__(self, night: Night, trace: Trace, lies: Sequence[Trick], *, resend: bool = False) -> None:
-        """With `resend`, the first row offers the letters that the traitors can send again."""
+        """With `resend`, the first row offers the letters that the traitors can copy, and no other row does."""
         self._night, self._trace = night, trace
         self._seen = trace.states[lies[0].at].seen
         self._copies = {lie: letter for lie in lies if resend and (letter := self._original(lie))}
+        setup = trace.world.setup
+        # The row is there before the first letter is seen, so that the form looks the same in every step.
+        can_copy = resend and not setup.rounds and any(SEALS in each for each in setup.letters.values())
+        self._has_copy_row = can_copy or bool(self._copies)
         self.lies = {lie: self._values_of(lie) for lie in lies}
         """Each lie with the values of its parts, in the order of the rows."""
         seen: dict[tuple[tuple[Any, ...], str], set[Any]] = {}
         for values in self.lies.values():
             for at, (key, value) in enumerate(values.items()):
                 seen.setdefault((tuple(values.values())[:at], key), set()).add(value)
-        self._open = {key for (_, key), values in seen.items() if len(values) > 1}
+        choices = [(above, key) for (above, key), values in seen.items() if len(values) > 1]
+        self._open = {key for _, key in choices if key in (_FROM, _TO)} | {_COPY}
+        self._open |= {key for above, key in choices if not any(isinstance(each, Letter) for each in above)}
         """The parts that are not always decided by those above."""
         self._kinds = Counter(to for to, _ in {(each[_TO], each[_LETTER]) for each in self.lies.values()})
         """How many kinds of letter each receiver takes."""
-        self.height = max(len(self._open & values.keys()) for values in self.lies.values()) + bool(self._copies)
+        self.height = max(len(self._open & values.keys()) for values in self.lies.values())
         """The most rows that any lie has."""
 
     def _letter(self, lie: Trick) -> Letter:
@@ -88,20 +94,12 @@ class LieForm:
         world = self._trace.world
         sender, receiver, letter = world.envelope(world.lies(self._trace.states[lie.at])[lie.move.subject])
         fields, names = zip(world.setup.letters[letter.kind], letter.values, strict=True), world.machine.names
-        return {_FROM: names[sender], _TO: names[receiver], _LETTER: letter.kind, **dict(fields)}
+        copy = {_COPY: self._copies.get(lie)} if self._has_copy_row else {}
+        return {**copy, _FROM: names[sender], _TO: names[receiver], _LETTER: letter.kind, **dict(fields)}
 
     def fill(self, wanted: Mapping[str, Any]) -> tuple[Trick, list[Part]]:
         """A lie and its rows. Each part has the wanted value if that is possible, or else its first new one."""
         left, parts, at = list(self.lies), list[Part](), 0
-        copy = wanted.get(_RESEND) if wanted.get(_RESEND) in self._copies.values() else None
-        if self._copies:
-            words = self._trace.world.machine.words
-            letters = sorted(set(self._copies.values()), key=lambda each: (words(each), text_of(each.values)))
-            names = ("no, write my own", *map(words, letters))
-            parts.append(Part(_RESEND, (None, *letters), names, [None, *letters].index(copy)))
-        if copy:
-            left = [lie for lie, letter in self._copies.items() if letter == copy]
-            left = [lie for lie in left if self._letter(lie) != copy] or left
         while at < len(keys := list(self.lies[left[0]])):
             key, at = keys[at], at + 1
             values = sorted({self.lies[each][key] for each in left}, key=self._rank)
@@ -109,9 +107,12 @@ class LieForm:
             fresh = [each for each in values if each in untold] or values
             # Start with a receiver who can stay while the player looks through the letters.
             first = max(fresh, key=self._kinds.__getitem__) if key == _TO else fresh[0]
+            if key == SEALS and left[0] in self._copies:
+                first = fresh[-1]  # With the traitor's seal added, as in the enemy's runs.
             value = wanted[key] if key in wanted and wanted[key] in values else first
             left = [each for each in left if self.lies[each][key] == value]
-            if key in self._open and (not copy or key in (_FROM, _TO)):
+            is_settled = left[0] in self._copies and key not in (_COPY, _FROM, _TO) and len(values) == 1
+            if key in self._open and not is_settled:
                 texts = tuple(self._text(key, each) for each in values)
                 parts.append(Part(key, tuple(values), texts, values.index(value)))
         return left[0], parts
@@ -125,6 +126,8 @@ class LieForm:
         own = dict(zip(setup.letters[self._letter(lie).kind], self._letter(lie).values, strict=True))
         if own.pop(SEALS, None) is None or self._original(lie):
             return ""
+        if self._has_copy_row and not self._seen:
+            return "There is nothing to copy yet: you have seen no sealed letter."
         for letter in self._seen:
             fields = dict(zip(setup.letters[letter.kind], letter.values, strict=True))
             if isinstance(chain := fields.pop(SEALS), tuple):
@@ -141,8 +144,13 @@ class LieForm:
         return any(map(self.missing_seals, self.lies))
 
     def _rank(self, value: Any) -> tuple[Any, ...]:
-        """Short before long, processes in the order of the chart, and an empty value last."""
+        """Short before long, processes and seen letters in the order of the chart, and an empty value last."""
         names = self._trace.world.machine.names
+        if value is None:
+            return False, -1
+        if isinstance(value, Letter):
+            since = next(at for at, state in enumerate(self._trace.states) if value in state.seen)
+            return False, 4, since, value.kind, text_of(value.values)
         if isinstance(value, tuple):
             return not value, 2, len(value), [self._rank(each) for each in value]
         if value in names:
@@ -152,8 +160,10 @@ class LieForm:
     def _text(self, key: str, value: Any) -> str:
         if key in (_FROM, _TO):
             return self._night.name(value)
+        if key == _COPY:
+            return self._trace.world.machine.words(value) if value else "no, forge one"
         if self._night.typed:
             return brief(value)
         if key == SEALS and isinstance(value, tuple):
-            return "+".join(self._night.name(text_of(each)) for each in value) or "none"
+            return "".join(text_of(each)[:1] for each in value) or "none"  # As on the chart.
         return text_of(value) or "nothing"

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from contextlib import suppress
 from functools import partial
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from engine.grammar import join_names
 from engine.standing_orders.parse.syntax import CodeError
@@ -49,7 +49,6 @@ _FEW_REORDERINGS: Final = 3
 class Attacking(OrdersMode):
     def __init__(self, screen: "PlayScreen") -> None:
         super().__init__(screen)
-        self._last_lie: dict[str, Any] = {}
         self._chosen: Trick | None = None
         """The trick that the cursor follows, if others are made along with it."""
         self._notice = ""
@@ -204,7 +203,7 @@ class Attacking(OrdersMode):
         elif not kind and (lies := self._tricks("lie")):
             others = partial(self._offer, [each for each in tricks if each not in lies], kind)
             lead = f"Round {self._round}: " if self._round else f"Before step {lies[0].at + 1}: "
-            dialog = LieDialog(LieForm(night, trace, lies, resend=True), self._last_lie, lead, others)
+            dialog = LieDialog(LieForm(night, trace, lies, resend=True), lead, others)
             self._screen.app.push_screen(dialog, lambda lie: self._play(lie) if lie else None)
         elif kind == "crash" and not night.typed and all(each.move.crash is not None for each in tricks):
             self._offer_crashes(tricks)

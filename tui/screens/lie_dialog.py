@@ -7,7 +7,7 @@ from typing import Any, Final
 from textual import events
 from textual.app import ComposeResult
 from textual.content import Content
-from textual.geometry import Offset
+from textual.geometry import Offset, Region
 from textual.widgets import Static
 
 from levels.standing_orders.lie_form import LieForm, Part
@@ -19,12 +19,14 @@ from tui.view.panels.lines import fit
 from tui.widgets.cursor import cell_of
 
 _MAX_DIGITS: Final = 8
+_MAX_LINES: Final = 3
+"""The values of a row wrap to this many lines. Numbers keep to one, since they can be typed."""
 _BUTTONS: Final = (("enter", "send"), ("tab", "other moves"), ("esc", "cancel"))
 """The keys in the bottom border, which can be clicked."""
 
 
 class LieDialog(Dialog[Trick | None]):
-    """Returns the lie. The player's choices go into `wanted`, so the next lie can start from them."""
+    """Returns the lie. It remembers nothing of the last one, so the same keys always write the same lie."""
 
     AUTO_FOCUS = None
     BINDINGS = [
@@ -41,15 +43,18 @@ class LieDialog(Dialog[Trick | None]):
         ("escape,q", "dismiss", "cancel"),
     ]
 
-    def __init__(self, form: LieForm, wanted: dict[str, Any], lead: str, others: Callable[[], None]) -> None:
+    def __init__(self, form: LieForm, lead: str, others: Callable[[], None]) -> None:
         """`lead` begins the title, and `others` offers the moves that are not lies."""
         super().__init__()
-        self.form, self._wanted, self._lead, self._others = form, wanted, lead, others
-        self.lie, self.parts = form.fill(wanted)
+        self.form, self._lead, self._others = form, lead, others
+        self._wanted: dict[str, Any] = {}
+        self.lie, self.parts = form.fill({})
+        self._extra_lines = 0
+        """The most lines that wrapping has added. The box never shrinks, which would move its rows."""
         self.row, self._typed, self._explains = 0, "", form.has_missing_seals
         self._indent = max(7, *(len(key) + 1 for values in form.lies.values() for key in values))
-        self._spots: dict[tuple[int, int], range] = {}
-        """(row, index of a value) -> the columns in which it is drawn."""
+        self._spots: dict[tuple[int, int], Region] = {}
+        """(row, index of a value) -> where it is drawn."""
         arrows = (("↑↓", "row"),) * (form.height > 1) + (("←→", "change"),) * (form.height > 0)
         digits = (("0-9", "type"),) * any(part.is_number and len(part.values) > 9 for part in self.parts)
         self.KEYS = (_BUTTONS[0], *arrows, *digits, *_BUTTONS[1:])
@@ -57,7 +62,7 @@ class LieDialog(Dialog[Trick | None]):
     @property
     def cursor_screen_offset(self) -> Offset:
         spot = self._spots.get((self.row, self.parts[self.row].chosen)) if self.parts else None
-        return cell_of(self.query_one("#parts"), spot.start if spot else 0, self.row)
+        return cell_of(self.query_one("#parts"), *(spot.offset if spot else (0, 0)))
 
     def compose(self) -> ComposeResult:
         with titled_box(""):
@@ -76,20 +81,22 @@ class LieDialog(Dialog[Trick | None]):
         box.border_title = Content(spell(self._lead + self.form.text(self.lie), glyphs))
         box.border_subtitle = keys_line(*_BUTTONS).rstrip()
         self._spots = {}
-        lines = [self._line(row, part, width) for row, part in enumerate(self.parts)]
+        lines: list[Content] = []
+        for row, part in enumerate(self.parts):
+            lines += self._lines(row, part, width, len(lines))
+        self._extra_lines = max(self._extra_lines, len(lines) - len(self.parts))
         lines = lines or [Content.styled("This is the only lie that you can send here.", "$muted")]
-        lines += [Content("")] * (self.form.height - len(lines))
+        lines += [Content("")] * (self.form.height + self._extra_lines - len(lines))
         if self._explains:
             lines.append(
                 Content.styled(spell(f"  {self.form.missing_seals(self.lie)}", glyphs), "$muted italic")
             )
         self.query_one("#parts", Static).update(Content("\n").join(lines))
 
-    def _line(self, row: int, part: Part, width: int) -> Content:
+    def _lines(self, row: int, part: Part, width: int, top: int) -> list[Content]:
         glyphs, here = self.game.glyphs, row == self.row
         indent = self._indent
         label = spell(f"{'›' if here else ' '} {part.label:<{indent}}", glyphs)
-        line = Content.styled(label, "$gold bold" if here else "$muted")
         room = width - len(label) - 2
         texts = [fit(spell(each, glyphs), room - 2, glyphs) for each in part.texts]
         note = ""
@@ -97,18 +104,24 @@ class LieDialog(Dialog[Trick | None]):
             is_exact = int(self._typed) == part.values[part.chosen]
             note = f"{'typed' if is_exact else 'the nearest to'} {self._typed}"
             room -= len(note) + 3
-        shown = _page([len(each) + 2 for each in texts], part.chosen, room)
-        line += Content.styled(spell("‹" if shown.start else " ", glyphs), "$muted")
-        for at in shown:
-            self._spots[row, at] = range(len(line), len(line) + len(texts[at]) + 2)
-            if at == part.chosen:
-                line += Content.styled(f"[{texts[at]}]", "$gold bold on $chosen" if here else "bold")
-            else:
-                line += Content.styled(f" {texts[at]} ", "$muted")
-        line += Content.styled(spell("›" if shown.stop < len(texts) else "", glyphs), "$muted")
-        if note and len(line) + len(note) + 3 <= width:
-            line += Content.styled(spell(f"   {note}", glyphs), "$muted italic")
-        return line
+        wrapped = _wrapped([len(each) + 2 for each in texts], room)
+        most = 1 if part.is_number else _MAX_LINES
+        first = next(at for at, each in enumerate(wrapped) if part.chosen in each) // most * most
+        page, lines = wrapped[first : first + most], list[Content]()
+        for shown in page:
+            line = Content.styled(" " * len(label) if lines else label, "$gold bold" if here else "$muted")
+            line += Content.styled(spell("‹" if shown.start and not lines else " ", glyphs), "$muted")
+            for at in shown:
+                self._spots[row, at] = Region(len(line), top + len(lines), len(texts[at]) + 2, 1)
+                if at == part.chosen:
+                    line += Content.styled(f"[{texts[at]}]", "$gold bold on $chosen" if here else "bold")
+                else:
+                    line += Content.styled(f" {texts[at]} ", "$muted")
+            lines.append(line)
+        lines[-1] += Content.styled(spell("›" if page[-1].stop < len(texts) else "", glyphs), "$muted")
+        if note and len(lines[-1]) + len(note) + 3 <= width:
+            lines[-1] += Content.styled(spell(f"   {note}", glyphs), "$muted italic")
+        return lines
 
     # Keys and clicks.
 
@@ -157,18 +170,17 @@ class LieDialog(Dialog[Trick | None]):
             actions = zip(ends, (self.action_send, self.action_others, self.action_close), strict=True)
             if action := next((action for end, action in actions if x < end), None):
                 action()
-        elif spot := next((at for at, columns in self._spots.items() if at[0] == y and x in columns), None):
+        elif spot := next((at for at, region in self._spots.items() if region.contains(x, y)), None):
             self.row = spot[0]
             self.action_pick(spot[1])
 
 
-def _page(widths: list[int], chosen: int, room: int) -> range:
-    """The values that are shown with the chosen one. They move only when the choice leaves them."""
-    start = used = 0
+def _wrapped(widths: list[int], room: int) -> list[range]:
+    """The indices of the values on each line."""
+    lines, start, used = list[range](), 0, 0
     for at, width in enumerate(widths):
         if used + width > room and at > start:
-            if at > chosen:
-                return range(start, at)
+            lines.append(range(start, at))
             start, used = at, 0
         used += width
-    return range(start, len(widths))
+    return [*lines, range(start, len(widths))]

@@ -38,7 +38,7 @@ def test_a_seen_letter_can_be_resent_and_a_missing_seal_is_explained():
     lie, (resend, *_) = form.fill({"text": "swordfish"})
     assert form.missing_seals(lie).startswith("Caesar's seal is unavailable")
     lie, parts = form.fill({"text": "swordfish", resend.key: resend.values[1]})
-    assert (len(parts), form.missing_seals(lie)) == (1, "")
+    assert ([each.key for each in parts], form.missing_seals(lie)) == (["Copy", "seals"], "")
     assert "(CS)" in form.text(lie), "as in the enemy's own replay"
     assert lie.applied_to(trace).failure
 
@@ -50,7 +50,7 @@ def test_a_traitor_who_must_add_his_seal_can_resend_too_and_the_receivers_row_st
     copy = next(each for each in resend.values[1:] if each.kind == "OPEN")
     assert form.text(form.fill({resend.key: copy})[0]) == "The spy sends OPEN 1 (CS) to Janus"
     for wanted in ({resend.key: copy}, *({"To": "Janus", "Letter": kind} for kind in ("ASK", "OPEN", "YES"))):
-        assert [each.key for each in form.fill(wanted)[1][:2]] == ["Resend", "To"]
+        assert [each.key for each in form.fill(wanted)[1][:2]] == ["Copy", "To"]
 
 
 def crashes_in(trace):
@@ -217,3 +217,13 @@ async def test_an_attack_that_breaks_nothing_does_not_read_like_a_success(tmp_pa
         assert you.says("That has not worked yet.")
         await you.press("down*20")
         assert you.says("The attack fails.")
+
+
+async def test_the_cards_of_other_blocks_and_the_captains_fixed_blocks_are_in_view(tmp_path):
+    async with player(tmp_path) as you:
+        await you.app.push_screen(PlayScreen(opened("granary-key", 4)))
+        await you.settled()
+        assert "When the COUNT arrives, a captain: WRITE count + 1" in you.shown()
+        await you.press("right a")
+        assert not any("Put the key's" in each for each in you.screen.options)
+        assert "Put the key's number on" in you.shown()

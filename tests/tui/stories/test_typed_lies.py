@@ -23,15 +23,15 @@ async def click(you, text):
     await you.settled()
 
 
-async def test_a_lie_is_written_below_the_chart_and_the_next_one_starts_from_it(tmp_path):
+async def test_a_lie_is_written_below_the_chart_and_the_next_one_starts_afresh(tmp_path):
     async with player(tmp_path, start="chain-of-seals") as you:
         you.skip_stage()
         await you.press("enter enter right down down right down right")
         assert you.screen.query_one(".dialog").region.y >= 17  # The chart ends above.
         assert "Titus sends ORDER retreat (CT) to Primus" in you.shown()
-        assert "[Caesar+Titus]" in you.shown()
+        assert "[CT]" in you.shown()
         await you.press("enter enter down right")
-        assert "Titus sends ORDER retreat (CT) to Sextus" in you.shown()
+        assert "Caesar sends ORDER attack (C) to Sextus" in you.shown()
         await you.press("tab")
         assert you.screen.options[-1] == "Start again"
         assert "Take back this lie" not in you.screen.options  # The next lie goes after the first.
