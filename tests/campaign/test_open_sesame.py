@@ -9,7 +9,7 @@ from engine.standing_orders.search.verdicts import verdict
 from engine.standing_orders.setup import Block, Line
 from engine.standing_orders.world.trace import play
 from levels.io.toml_source import source_of
-from levels.standing_orders.explain.diagnosis import diagnose
+from levels.standing_orders.explain.diagnosis import diagnose, steps_of
 from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.tricks import tricks
 from tests.levels.standing_orders.examples import nights_in
@@ -57,7 +57,7 @@ def test_the_word_may_be_forgotten_after_the_gate_has_opened():
 def test_a_win_shows_the_cart_getting_in(night):
     [run] = victory_runs(night, night.solution, None)
     assert run.world.view(run.states[-1])["Janus"].fields["opened"] == 1
-    assert "The fish is in." in diagnose(night, run).consequence
+    assert "The cart is in." in diagnose(night, run).consequence
 
 
 def copyist(night):
@@ -114,3 +114,8 @@ def test_the_expert_stops_a_reflection_but_not_an_answer_from_the_other_gate():
 def test_a_letter_with_no_number_is_said_to_have_none():
     orders = COPYIST.solution | {Block("commander", "start"): (Line("order", 2),)}
     assert "It has no number" in diagnose(COPYIST, COPYIST.verdict(orders).attack).cause
+
+
+def test_the_win_that_names_the_replay_attack_shows_one():
+    [run] = victory_runs(COPYIST, COPYIST.solution, None)
+    assert ("Caesar", "Spy") in [step.fields.get("seals") for step in steps_of(run)]

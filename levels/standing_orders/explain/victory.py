@@ -7,7 +7,7 @@ from typing import Final
 from engine.oracle.question import SearchLimits
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import Goal, Orders
+from engine.standing_orders.setup import SEALS, Goal, Orders
 from engine.standing_orders.world.trace import Trace, play
 from engine.standing_orders.world.transitions import World
 from levels.format.orders.night import Night
@@ -49,7 +49,15 @@ def _hardest_run(night: Night, orders: Orders, last_attack: Trace | None) -> Tra
             runs.append(play(world, possible_part(world, attack.moves)))
     # Of two equally hard runs, one in which no loyal process writes has less to show, and one in which
     # nobody is happy does not look like a win.
-    return max(runs, key=lambda run: (_kinds_of_tricks(run), _has_loyal_letters(run), _ends_well(night, run)))
+    return max(
+        runs,
+        key=lambda run: (
+            _kinds_of_tricks(run),
+            _has_loyal_letters(run),
+            _ends_well(night, run),
+            _has_replay(run),
+        ),
+    )
 
 
 def _ends_well(night: Night, trace: Trace) -> bool:
@@ -58,6 +66,15 @@ def _ends_well(night: Night, trace: Trace) -> bool:
         return any(each.happy for each in portraits(night, world.setup.cast, world.view(trace.states[-1])))
     except CodeError:
         return False
+
+
+def _has_replay(trace: Trace) -> bool:
+    """Whether a traitor reuses a loyal seal, a harder test than a forgery. In rounds, that is a relay."""
+    setup = trace.world.setup
+    letters = (each.envelope for each in journeys_of(trace, reactions_of(trace)))
+    lies = (each.letter for each in letters if each.sender in trace.world.traitors and not setup.rounds)
+    chains = (dict(zip(setup.letters[each.kind], each.values, strict=True)).get(SEALS) for each in lies)
+    return any(set(each) - set(setup.enemy.traitors) for each in chains if isinstance(each, tuple))
 
 
 def _has_loyal_letters(trace: Trace) -> bool:
