@@ -17,7 +17,7 @@ from engine.standing_orders.search.asynchronous.failing_runs import (
     shrunk,
     with_fewer_timeouts,
 )
-from engine.standing_orders.search.asynchronous.long_runs import PHASE, duels, later_attempts, long_runs
+from engine.standing_orders.search.asynchronous.long_runs import DUEL, PHASE, duels, later_attempts, long_runs
 from engine.standing_orders.search.asynchronous.progress import (
     MAX_LETTERS,
     SHOWN_TIMEOUTS,
@@ -149,6 +149,7 @@ class Storm(AsynchronousSearch):
 
     def duel_attack(self) -> list[Act] | None:
         """It finds a protocol that gives up or turns unsafe at high ballots. A slow recovery is no failure."""
+        ones = dict.fromkeys(self._world.setup.bounds, 1)
         for acts, locals in duels(self._free):
             self._spend(len(acts))
             if self.fails(locals, _STUCK) or self._is_livelocked(locals):
@@ -158,7 +159,8 @@ class Storm(AsynchronousSearch):
                 self._spend(len(more))
                 if is_broken:
                     return acts + more
-            if (rest := self._unsafe_from(locals, dict.fromkeys(self._world.setup.bounds, 1))) is not None:
+            # A duel that ends early has stalled, as when rivals share a ballot and nobody is refused.
+            if len(acts) < DUEL and (rest := self._unsafe_from(locals, ones)) is not None:
                 return acts + rest
         return None
 
