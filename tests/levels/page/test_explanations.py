@@ -5,6 +5,9 @@ import re
 import pytest
 
 from engine.events import Send
+from engine.oracle.question import SearchLimits
+from engine.standing_orders.search.weathers import judge
+from levels.page.explain.causes.waiting import stalls
 from levels.page.explain.story import Story
 from levels.page.finale import finale_run, with_death, worse_moment
 from levels.page.hints import hints_to_take
@@ -106,7 +109,6 @@ CAUSES = {
     "first-page-wrong-by-contents": r"paid for one.* \(step 2\), but not for the second PAY baker 3 \(step 3\)",
     "first-page-wrong-one-receipt": r"round his shop\. With no further faults, Anna gets RECEIPT",
     "first-page-wrong-counts-round": r"reads Anna's PAY .* 4 times, and acts on the duplicate in step 5",
-    "same-page-wrong-stops-asking": r"Bruno's POST [^(]*Pity[^(]* to Carla \(step \d+\) is lost",
     "treaty-wrong-aborts-in-doubt": r"restarts and overwrites state = prepared on disk with abort",
     "treaty-wrong-late-prepare": r"answers the PREPARE of step \d+, from before Anna's last restart",
     "treaty-wrong-cancels-on-deciding": r"is not sent again: \w+ calls cancel_timer\(\) in step",
@@ -146,6 +148,21 @@ def sample_narrator(name):
 )
 def test_a_classic_mistake_is_named(name):
     assert re.search(CAUSES[name], sample_narrator(name).text)
+
+
+def test_a_lost_letter_is_not_blamed_if_a_later_one_brings_its_contents():
+    """In one chat, Bruno misses a LOG and gets a longer one. Then his own POST is lost."""
+    page = page_for(name := "same-page-wrong-stops-asking")
+    program = rule(page, text_of(name)).program
+    chats = zip(*(map(program.within, each.setups) for each in page.weathers), strict=True)
+    verdicts = (judge([[each] for each in chat], program.orders, SearchLimits())[1] for chat in chats)
+    stories = (Story(program, each.attack) for each in verdicts if each.attack)
+    story = next(each for each in stories if lost_kinds(each) == ["LOG", "POST"])
+    assert next(stalls(story)).text.startswith("Bruno's POST")
+
+
+def lost_kinds(story):
+    return [each.envelope.letter.kind for step in story.steps for each in step.sent if each.lost]
 
 
 def test_a_long_run_folds_only_what_it_has_shown_before():
