@@ -34,6 +34,10 @@ def design(night, **blocks):
     }
 
 
+def story(night, trace):
+    return [each.partition(" / ")[2] for each in outcome_table(night, trace).sentences()]
+
+
 @pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("night", "wrong", "cause"),
@@ -109,9 +113,22 @@ def test_the_duel_rewords_no_card():
     assert all(DUEL.cards[each].texts == PAXOS.cards[each].texts for each in DUEL.hand)
 
 
-def test_the_win_of_paxos_shows_only_the_run_up_to_a_refusal():
-    [run] = victory_runs(PAXOS, PAXOS.solution, None)
-    assert len(run.moves) < 25
+@pytest.mark.parametrize(
+    ("night", "point"),
+    [
+        (QUORUM, "S1 and S2 kept NORTH."),
+        (ASKING, "Bruno's ASK: S1 showed NORTH. S2 showed a blank page."),
+        soak(RANKS, "Carla's ASK #3: S1 showed NORTH #1. S2 showed SOUTH #2."),
+        (PROMISES, "Anna's NORTH #1: S1 and S2 ignored it."),
+        (PAXOS, "So: Bruno marched SOUTH. Anna marched SOUTH."),
+        soak(DUEL, "Bruno's SOUTH #2: S1 and S2 wrote it down."),
+    ],
+)
+def test_a_win_tells_a_short_story_with_the_point_of_its_night(night, point):
+    [run] = victory_runs(night, night.solution, None)
+    lines = story(night, run)
+    assert len(lines) <= 8
+    assert any(point in each for each in lines)
 
 
 def test_the_duel_begins_with_every_line_but_those_for_resending():
@@ -139,21 +156,19 @@ def test_other_acceptors_can_win_the_duel_although_they_cannot_be_edited(blocks)
 
 def test_the_table_of_a_failure_has_what_each_scribe_did_in_order():
     attack = RANKS.verdict(RANKS.wrong["first reported"]).attack
-    table = outcome_table(RANKS, attack)
-    assert [each[5:] for each in table.sentences() if each.startswith("S2")] == [
-        "Anna: ASK #1: blank",
-        "Anna: NORTH #1: lost",
-        "Bruno: ASK #2: blank",
-        "Bruno: SOUTH #2: writes it",
-        "Carla: ASK #3: SOUTH #2",
-        "Carla: NORTH #3: writes it",
-        "Bruno goes SOUTH: HOLDS SOUTH",
-        "Carla goes NORTH: HOLDS NORTH",
+    assert story(RANKS, attack) == [
+        "Anna's ASK #1: S1 and S2 showed a blank page.",
+        "Anna's NORTH #1: S1 wrote it down. S2 and S3 missed it.",
+        "Bruno's ASK #2: S2 and S3 showed a blank page.",
+        "Bruno's SOUTH #2: S1 missed it. S2 and S3 wrote it down.",
+        "Carla's ASK #3: S1 showed NORTH #1. S2 showed SOUTH #2.",
+        "Carla's NORTH #3: S1 wrote it down. S2 and S3 wrote it over SOUTH.",
+        "So: Bruno marched SOUTH. Carla marched NORTH.",
     ]
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("night", NIGHTS[1:], ids=lambda night: night.title)
+@pytest.mark.parametrize("night", NIGHTS, ids=lambda night: night.title)
 def test_every_classic_mistake_has_a_table_that_fits_a_small_screen(night):
     for name, orders in night.wrong.items():
         attack = night.verdict(orders).attack
@@ -162,6 +177,6 @@ def test_every_classic_mistake_has_a_table_that_fits_a_small_screen(night):
 
 
 @pytest.mark.soak
-def test_the_table_shows_the_lost_ask_and_the_old_answers_that_stood_in_for_it():
-    table = outcome_table(PAXOS, PAXOS.verdict(PAXOS.wrong["count an old promise"]).attack)
-    assert {"S1 / Anna: ASK #3: lost", "S1 / Anna relied on: answer to ASK #1"} <= set(table.sentences())
+def test_the_table_shows_the_old_answers_that_a_general_counted():
+    lines = story(PAXOS, PAXOS.verdict(PAXOS.wrong["count an old promise"]).attack)
+    assert "For #3, Anna used: S2's old answer to ASK #1. S1's old answer to ASK #1." in lines

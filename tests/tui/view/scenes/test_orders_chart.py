@@ -252,7 +252,7 @@ def test_long_orders_show_every_heading_and_the_selected_block():
     [
         ("granary-key", 4, ["[refuses]", "REFUSED ─"]),
         ("granary-key", 5, ["[refuses]", "REFUSED ─"]),
-        ("three-scribes", 2, ["REPORT NORTH", "WRITE NORTH ───────"]),
+        ("three-scribes", 2, ["S1 showed NORTH. S2 showed a blank page.", "Bruno marched NORTH."]),
     ],
 )
 def test_a_win_shows_its_point_above_a_long_lesson(level, number, evidence):

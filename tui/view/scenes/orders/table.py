@@ -42,7 +42,8 @@ def draw_table(
 ) -> Drawing:
     """The headings are on a rule, and the `note` is below the rows. A film shows the marks `until` a step."""
     left = 2 + max(cell_len(label) for label, _ in table.rows)
-    size = max(4, min(_WIDEST, (room.width - left) // len(table.headings)))
+    widest = _WIDEST if len(table.headings) > 1 else room.width  # A single column holds sentences.
+    size = max(4, min(widest, (room.width - left) // len(table.headings)))
     rows = [[_laid_out(_pieces(cell, size - 2, boxes), size - 2) for cell in cells] for _, cells in table.rows]
     heights = [1 + max((piece.y for cell in row for piece in cell), default=0) for row in rows]
     notes = wrap(note, room.width - 2) if note else []
