@@ -256,7 +256,9 @@ class FinaleScreen(RunScreen):
 
     def do_edit_here(self) -> None:
         if self._has_failed:
-            lesson = Notice("Under these rules, no protocol can do better", [" ".join(self._finale.lesson.split())])
+            lesson = Notice(
+                "Under these rules, no protocol can do better", [" ".join(self._finale.lesson.split())]
+            )
             self.app.push_screen(lesson)
         else:
             key = self.game.keyring.key("stop-process")
