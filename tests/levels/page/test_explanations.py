@@ -249,3 +249,13 @@ def test_a_long_line_of_code_is_broken_between_names():
         "    ballot,",
         "    accepted_value))",
     ]
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("condition", ["b < 7", "b != 7"])
+def test_a_bug_at_a_late_ballot_gets_a_short_run_that_blames_the_write(condition):
+    name = "road-wrong-careless-from-seven"
+    told = narrator_of(rule(page_for(name), tidied(text_of(name).replace("b < 7", condition))))
+    assert len(told.story.steps) < 100
+    assert "acts on NO" not in told.text
+    assert re.search(r"reads REPORT \d+ \d+ south, and sends WRITE \d+ north", told.text)

@@ -42,6 +42,8 @@ from engine.standing_orders.world.transitions import World
 LOST_ATTEMPTS: Final = 3
 AFTER_A_DUEL: Final = 60
 """The short runs that continue each duel."""
+SHORTER_DUELS: Final = (100, 200, 400, 800)
+"""If one of them fails, they are tried after this many steps too, for a run that is easier to read."""
 BLACKOUT: Final = 100
 RECOVERY: Final = 1_000
 """The timeouts of each process in a blackout, and those that all get to recover. A back-off needs hundreds."""
@@ -151,17 +153,25 @@ class Storm(AsynchronousSearch):
         """It finds a protocol that gives up or turns unsafe at high ballots. A slow recovery is no failure."""
         ones = dict.fromkeys(self._world.setup.bounds, 1)
         for acts, locals in duels(self._free):
-            self._spend(len(acts))
-            if self.fails(locals, _STUCK) or self._is_livelocked(locals):
-                return acts
-            for seed in range(AFTER_A_DUEL):
-                more, is_broken = exchange(self._free, seed, locals)
-                self._spend(len(more))
-                if is_broken:
-                    return acts + more
+            if attack := self._continued(acts):
+                sooner = (self._continued(acts[:length]) for length in SHORTER_DUELS if length < len(acts))
+                return next(filter(None, sooner), attack)
             # A duel that ends early has stalled, as when rivals share a ballot and nobody is refused.
             if len(acts) < DUEL and (rest := self._unsafe_from(locals, ones)) is not None:
                 return acts + rest
+        return None
+
+    def _continued(self, acts: list[Act]) -> list[Act] | None:
+        """These acts, if a calm run fails after them; or else with a short run that breaks a goal."""
+        acts, locals = performed(self._free, acts)
+        self._spend(len(acts))
+        if self.fails(locals, _STUCK) or self._is_livelocked(locals):
+            return acts
+        for seed in range(AFTER_A_DUEL):
+            more, is_broken = exchange(self._free, seed, locals)
+            self._spend(len(more))
+            if is_broken:
+                return acts + more
         return None
 
     def _unsafe_from(self, locals: Locals, bounds: Mapping[str, int], merges: bool = False) -> list[Act] | None:

@@ -47,6 +47,8 @@ def stale_letters(story: Story) -> Iterator[Cause]:
             continue
         who, words, own = story.names[step.process], story.words(step.letter), story.earlier(step)
         equal = [each for each in own if each.letter and each.letter.envelope == step.letter.envelope]
+        if story.is_violation and _counts_up(story, step) and _empties(story, step):
+            continue  # It starts a new attempt, which is safe at any time.
         if attempt := _earlier_attempt(story, step):
             yield Cause(step, f"In step {step.number}, {who} acts on {words}, which answers {attempt}.")
         elif equal and not any(each.crashed for each in own[own.index(equal[-1]) :]):
@@ -86,6 +88,11 @@ def _earlier_attempt(story: Story, step: Scene) -> str:
         if any(letter.envelope == request.envelope for letter in each.sent) and _empties(story, each):
             return f"{asked}, from before {who} started again in step {each.number}"
     return ""
+
+
+def _counts_up(story: Story, step: Scene) -> bool:
+    before, after = (story.variables(step.process, each) for each in (step.before, step.after))
+    return any(type(old) is type(after[name]) is int and after[name] > old for name, old in before.items())
 
 
 def _empties(story: Story, step: Scene) -> bool:
