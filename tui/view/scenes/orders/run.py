@@ -169,7 +169,7 @@ class Run:
         else:
             text = upper(who) + "'s" * (reaction.event == TIMER) + f" {self.event_text(reaction)}"
         done = join_names([*deeds, *[words.crashes] * (move.crash is not None)])
-        subject = ", who" if journey else f", and {who}"
+        subject = ", who" if journey else f", and {who}" if reaction.event == TIMER else ", and"
         return f"{text}{subject} {done}." if done else f"{text}."
 
     def bell_text(self, step: int, round_ends: str, time_is: str) -> str:
