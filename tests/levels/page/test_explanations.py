@@ -48,6 +48,15 @@ def test_same_page_breaks_causal_order_before_total_order(name, words):
     assert words in narrator_of(rule(page_for(name), tidied(text_of(name)))).consequence
 
 
+def test_an_input_that_is_none_takes_no_room():
+    page = page_for("same-page")
+    told = narrator_of(rule(page, tidied(page.file.page.starter)))
+    text = "\n".join(map(plain, run.draw(told, 0, run.explanation(told), 118, 33, UNICODE).lines))
+    assert "question='Halt!'" in text
+    assert "=None" not in text
+    assert "under the horse" in text
+
+
 def test_a_letter_that_is_overtaken_is_named():
     name = "same-page-wrong-shows-on-arrival"
     told = narrator_of(rule(page_for(name), tidied(text_of(name))))

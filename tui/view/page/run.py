@@ -122,6 +122,7 @@ def _variables(narrator: Narrator, scene: Scene, processes: Sequence[int], width
                 "gold bold" if before[name] != value else "plain" if is_acting else "muted",
             )
             for name, value in now.items()
+            if value is not None or name not in story.role(process).inputs
         )
         deeds = ((f"{each}  ", "loyal") for each in story.deeds_in(process, states[process]))
         name = story.names[process].ljust(indent), "plain bold" if is_acting else "muted"
