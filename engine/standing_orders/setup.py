@@ -149,8 +149,9 @@ class Enemy:
 
 @dataclass(frozen=True, eq=False)
 class Narrow:
-    """A part of a whole enemy. `targets` replaces that of the `Setup`, and `constants` overrides some."""
+    """A part of the `whole` enemy. `targets` replaces that of the `Setup`, and `constants` overrides some."""
 
+    whole: Enemy
     enemy: Enemy
     targets: Mapping[str, Code]
     constants: Mapping[str, Any] = field(default_factory=dict)
@@ -220,6 +221,12 @@ class Setup:
     away: tuple[str, ...] = ()
     forged: tuple[Letter, ...] = ()
     unsealed: bool = False
+
+    def __post_init__(self) -> None:
+        """After `replace(setup, enemy=...)`, the parts of the old enemy must not decide the verdict."""
+        object.__setattr__(self, "narrow", tuple(each for each in self.narrow if each.whole == self.enemy))
+        if self.searched and self.searched.whole != self.enemy:
+            object.__setattr__(self, "searched", None)
 
     @cached_property
     def keeping_ignored(self) -> "Setup":

@@ -2,11 +2,15 @@
 
 import io
 import json
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
+from engine.standing_orders.search.verdicts import verdict
+from engine.standing_orders.setup import Block, Enemy, Line
 from levels.format.campaign import shipped
+from levels.format.orders.stages import nights_of
 from levels.player_data.home import Home
 from levels.standing_orders.text.check import check
 from levels.standing_orders.text.file import read_text
@@ -15,9 +19,9 @@ from tui.cli.entry import run
 
 HERE = Path(__file__).parent
 VERDICTS = {
-    table.with_name(name).relative_to(HERE).as_posix(): verdict
+    table.with_name(name).relative_to(HERE).as_posix(): result
     for table in sorted(HERE.glob("data-*/orders/verdicts.json"))
-    for name, verdict in json.loads(table.read_text(encoding="utf-8")).items()
+    for name, result in json.loads(table.read_text(encoding="utf-8")).items()
 }
 CORRECTED = {
     f"data-1912e0c9/orders/{night}-right.txt"
@@ -43,3 +47,22 @@ def test_a_script_still_wins_its_level(file, tmp_path, monkeypatch):
     monkeypatch.setattr("sys.stdin", io.StringIO(script.read_text(encoding="utf-8")))
     assert run(["play", script.stem, "--plain"]) == 0
     assert Home.default().progress().won(script.stem)
+
+
+def test_a_setup_with_another_enemy_faces_only_that_enemy():
+    night = nights_of(shipped().level("half-the-army"))[0]
+    assert night.verdict(night.solution).holds is False
+    assert verdict([replace(night.setups[0], enemy=Enemy(traitors=("Caesar",), lies=2))], night.solution).holds
+
+
+def test_a_stronger_enemy_is_not_held_to_the_bounds_of_the_old_one():
+    setup = nights_of(shipped().level("granary"))[-1].setups[0]
+    assert replace(setup, road=9).searched is setup.searched is not None
+    assert replace(setup, enemy=Enemy(delays=20)).searched is None
+
+
+@pytest.mark.soak
+def test_a_refused_captain_may_still_send_his_key_back():
+    night = nights_of(shipped().level("granary"))[-1]
+    polite = {Block("captain", "REFUSED"): (Line("back", 0), Line("ask", 0))}
+    assert night.verdict(night.solution | polite).holds

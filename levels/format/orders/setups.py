@@ -111,7 +111,7 @@ class Situations:
         )
         own = self._targets(_only(table), path)
         both = {k: f"({own[k].source}) and ({whole.targets[k].source})" for k in own.keys() & whole.targets}
-        return Narrow(enemy, {**whole.targets, **own, **self._targets(both, path)}, constants)
+        return Narrow(most, enemy, {**whole.targets, **own, **self._targets(both, path)}, constants)
 
     # Fault models.
 
@@ -226,7 +226,7 @@ def _searched(whole: Setup, faults: FaultsTable) -> Narrow | None:
         enemy = replace(enemy, lies=bounds["lies"])
     if enemy.delays == ANY:
         enemy = replace(enemy, delays=bounds["timeouts"], holds=0)
-    return None if enemy == whole.enemy else Narrow(enemy, whole.targets)
+    return None if enemy == whole.enemy else Narrow(whole.enemy, enemy, whole.targets)
 
 
 def _condition(scope: Collection[str], setup: Setup, path: Path) -> str | None:

@@ -37,7 +37,7 @@ def nights(level):
 
 
 def against(setup, enemy, **changes):
-    """A setup with only this enemy. A plain `replace` would leave the search with parts of the old one."""
+    """A setup with only this enemy, and no narrow parts even if it is the same as before."""
     return replace(setup, enemy=enemy, narrow=(), searched=None, **changes)
 
 
