@@ -216,7 +216,7 @@ async def test_an_attack_that_breaks_nothing_does_not_read_like_a_success(tmp_pa
         await you.press("enter enter")
         assert you.says("That has not worked yet.")
         await you.press("down*20")
-        assert you.says("The attack fails.")
+        assert you.says("So far, the attack fails.")
 
 
 async def test_the_cards_of_other_blocks_and_the_captains_fixed_blocks_are_in_view(tmp_path):

@@ -403,7 +403,7 @@ def _caption(run: Run, index: int, phase: Phase) -> tuple[str, str]:
     if run.trace.ending == "cut":
         return "This run goes on and on.", "muted"
     if run.night.attack_wins or phase == "attacking":
-        return "The attack fails.", "muted"
+        return "So far, the attack fails.", "muted"
     if not won or run.night.impossible:
         return "This run ends well.", "loyal bold"
     feat = f"survive {count(run.trace.tricks, 'trick')}" if run.trace.tricks else "are at work"
