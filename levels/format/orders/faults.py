@@ -12,7 +12,7 @@ from levels.format.orders.tables import FaultsTable, Words
 from levels.io.problems import join_words
 
 _NUMBERS = ("no", "one", "two", "three", "four", "five", "six", "seven", "eight")
-_LIES = {"any": "any number of lies", "one each": "one letter to each", "no duplicates": "each lie once"}
+_LIES = {"any": "any number of lies", "one each": "one letter per receiver", "no duplicates": "each lie once"}
 _MAX_LISTED = 8
 """The most values of a lie that are listed one by one."""
 

@@ -21,7 +21,7 @@ REAL_NAMES: Final = {
     "dead-or-slow": "Failure detectors",
     "the-three-tents": "The three-generals proof",
     "the-urn": "Byzantine agreement",
-    "march-at-dawn": "Retransmission",
+    "march-at-dawn": "Coordinated attack",
     "first-page": "Exactly-once processing",
     "two-traitors": "The oral messages algorithm",
     "council": "Interactive consistency",
