@@ -2,9 +2,13 @@
 
 import pytest
 
+from levels.certification.reference_play import follow
 from levels.format.campaign import shipped
+from levels.player_data.home import Home
 from levels.player_data.progress import Progress
+from levels.session.opening import open_match
 from tests.tui.stories.player import player
+from tui.screens.replay import ReplayScreen
 from tui.view.campaign.cards import UNNUMBERED, chapter_name, complete, main_path, numbered_cards, title_of
 
 PACK = shipped()
@@ -69,3 +73,14 @@ async def test_its_stars_are_shown_under_the_successor(tmp_path, monkeypatch):
         you.app.show_campaign("the-urn")
         await you.settled()
         assert "◆◆◇  in its earlier version" in you.shown()
+
+
+async def test_its_last_game_is_replayed_from_the_entry_of_the_successor(tmp_path):
+    follow(open_match(PACK.level("last-word"), home=Home(tmp_path)))
+    async with player(tmp_path) as you:
+        you.app.show_campaign("the-last-word")
+        await you.settled()
+        assert "replay" not in you.screen.inactive_commands()
+        you.screen.do_replay()
+        await you.settled()
+        assert isinstance(you.screen, ReplayScreen)

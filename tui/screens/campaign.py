@@ -134,7 +134,7 @@ class CampaignScreen(GameScreen):
         active = {
             "go-on": overview.saved_games,
             "anew": overview.unfinished(level.id) and not only_once(level),
-            "replay": overview.progress.tried(level.id),
+            "replay": any(map(overview.progress.tried, pack.versions(level.id))),
             "lesson": self.game.lesson,
             "present": level.id != EXAM and not is_homework,
             "summary": chapter is not None and chapter.summary and complete(chapter, overview.progress),
@@ -205,10 +205,10 @@ class CampaignScreen(GameScreen):
             self.game.start_level(id)
 
     def do_replay(self) -> None:
-        if self._overview.progress.tried(self._level().id):
+        if id := next(filter(self._overview.progress.tried, self.game.pack.versions(self._level().id)), None):
             from levels.session.move_rules import Refused
 
-            self.game.replay_last_play(self._level().id, partial(self._failed, Refused))
+            self.game.replay_last_play(id, partial(self._failed, Refused))
         else:
             self.announce("You have not played this level.", "muted")
 
