@@ -52,6 +52,11 @@ def test_each_main_mistake_is_named(night, design, cause):
     assert cause in diagnose(night, night.verdict(night.wrong[design]).attack).cause
 
 
+def test_the_first_pebble_on_a_bad_day_is_blamed():
+    orders = DIE.solution | {Block("leader", "start"): (Line("order"), Line("pebble"))}
+    assert diagnose(DIE, DIE.verdict(orders).attack).cause.startswith("At dusk, Belisarius reached for")
+
+
 def claims(trace):
     """Phrases of the diagnoses, each with whether it is true of this run."""
     seen, (leader, partner) = letters(trace), at_dawn(trace, "marches")
