@@ -60,7 +60,7 @@ def test_an_input_that_is_none_takes_no_room():
 def test_a_letter_that_is_overtaken_is_named():
     name = "same-page-wrong-shows-on-arrival"
     told = narrator_of(rule(page_for(name), tidied(text_of(name))))
-    assert re.search(r"LINE 1 '.+' reaches \w+, but LINE 0 '.+', which Carla sent earlier, has not", told.text)
+    assert re.search(r"reads LINE 1 '.+', but LINE 0 '.+', which Carla sent earlier, has not", told.text)
 
 
 @pytest.mark.parametrize("name", [*FAILURES, "TWO_PHASE"])

@@ -120,9 +120,9 @@ def overtakings(story: Story) -> Iterator[Cause]:
         envelope = letter.envelope
         is_alike = (envelope.receiver, envelope.letter.kind) == (last.process, last.event)
         if is_alike and envelope.letter not in (each.letter for each in read):
-            arrival = f"{story.words(last.letter)} reaches {story.names[last.process]}"
+            arrival = f"{story.names[last.process]} reads {story.words(last.letter)}"
             overtaken = f"{story.words(letter)}, which {story.names[envelope.sender]} sent earlier"
-            yield Cause(last, f"In step {last.number}, {arrival}, but {overtaken}, has not.")
+            yield Cause(last, f"In step {last.number}, {arrival}, but {overtaken}, has not arrived.")
 
 
 def reversals(story: Story) -> Iterator[Cause]:
