@@ -13,7 +13,7 @@ from levels.standing_orders.text.file import OrdersText
 from levels.standing_orders.text.nights import night_of
 from levels.standing_orders.text.program import IN_FILE, Program, program_of
 
-LIMITS: Final = SearchLimits(states=4 * MAX_STATES)
+LIMITS: Final = SearchLimits(states=8 * MAX_STATES)
 """Cards reset the variables that they no longer need. Free code rarely does, so it has more states."""
 
 
