@@ -90,7 +90,7 @@ def test_nights_of_a_level_that_state_the_same_rule_have_the_same_enemy():
 
 
 def test_the_rule_includes_that_of_a_case():
-    assert all("Baro is stuck" in NIGHTS[f"flight-computers-{number}"].rule for number in (2, 3, 4))
+    assert ["Carla may" in NIGHTS[f"granary-key-{number}"].rule for number in (2, 3)] == [True, False]
 
 
 @pytest.mark.soak

@@ -40,11 +40,10 @@ WRITTEN = [
 MORE = {
     "pay-once": {"RIDERS": (1, 2, 3)},
     "flight-computers-1": {"LIES": (-1, 0, 300, 399, 400, 401, 500, 599, 600, 601, 700, 50000, 50001, 99999)},
-    "flight-computers-2": {"LIES": (0, 299, 399, 500, 601, 750, 5000)},
-    "flight-computers-3": {"LIES": (0, 399, 530, 601, 5000)},
-    "flight-computers-4": {"LIES": (0, 399, 500, 601, 32000)},
+    "flight-computers-2": {"LIES": (0, 399, 500, 601), "HEALTHY": (590, 410, 480)},
+    "flight-computers-3": {"LIES": (399, 404, 450, 500, 601)},
 }
-"""Larger situations, by level or by night. The later nights in flight try fewer false heights, but new ones."""
+"""Larger situations, by level or by night. The later nights in flight try other heights."""
 TOO_LARGE = ("chain-of-seals", "three-scribes-5")
 """Orders that send needless letters can be right, but a third lie or a fifth ballot then takes gigabytes.
 

@@ -123,7 +123,7 @@ SHOTS = {
     "orders-dare": Shot(board("pay-once", 1, tried("run")), "f"),
     "orders-code": Shot(board("pay-once", 3), "c", size=LARGE),
     "orders-crowded": Shot(board("three-scribes", 2), "enter", "right", "x", "k", "end", "enter"),
-    "orders-number": Shot(board("flight-computers", 4), "enter", "enter", "5", "3", "7"),
+    "orders-number": Shot(board("flight-computers", 3), "enter", "enter", "5", "3", "7"),
     "orders-two-worlds": Shot(board("the-urn", 4, solved)),
     "orders-table": Shot(board("two-traitors", 1), "enter", "enter", "right", "enter", "down", "enter"),
     "orders-rounds": Shot(board("chain-of-seals", 3, tried("run")), "up", "up", "up"),
