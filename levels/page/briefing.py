@@ -27,7 +27,7 @@ class Section(NamedTuple):
 def sections(page: Page) -> tuple[Section, ...]:
     file, best = page.file, page.records
     records = ((quantity(score, name.removesuffix("s")), MEASURES[name]) for name, score in best.items())
-    untimed = "" if file.page.rounds else ", which must fall silent and not need a timeout"
+    untimed = "" if file.page.rounds else ", which must not need a timeout. Letters count only if they stop"
     scoring = (
         f"A winning protocol is scored in a calm run {file.records.when_scored}{untimed}. "
         "You earn one star for winning, one for matching a record, and one for matching them all. You may "
