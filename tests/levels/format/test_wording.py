@@ -102,7 +102,7 @@ SAMPLES = (
     "treaty",
     PUZZLE,
 )
-SLOW_SAMPLES = ("two-traitors", "flight-computers")
+SLOW_SAMPLES = ("two-traitors", "flight-computers", "granary-key")
 """They are too slow to win for `SAMPLES`."""
 
 
