@@ -183,7 +183,7 @@ def test_a_win_shows_the_price_of_its_protocol(at, goal):
     ("old", "new", "same"),
     [
         ("Pay the rider a coin", "Pay him", True),
-        ("One PAY {it} made", "A single PAY {it} made", True),
+        ("has been paid more than once", "got too many coins", True),
         ('"one retry" = { "client.timer" = ["ask"] }', "", True),
         ("crashes = 1", "crashes = 2", False),
         ('code = "flag = False"', 'code = "flag = not flag"', False),
