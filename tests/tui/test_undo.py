@@ -77,6 +77,19 @@ async def test_undoing_a_selection_is_reported(stage, tmp_path):
         assert someone.says(f"Undone: {title}.")
 
 
+async def test_letting_several_letters_through_is_undone_and_redone_in_one_step(tmp_path):
+    async with player(tmp_path) as someone:
+        await someone.app.push_screen(PlayScreen(opened("the-last-word", 3)))
+        start = someone.match.step.position.node
+        await someone.press("enter")
+        sent = someone.match.step.position.node
+        assert sent.dispatched
+        await someone.press("u")
+        assert someone.match.step.position.node is start
+        await someone.press("U")
+        assert someone.match.step.position.node is sent
+
+
 @pytest.mark.soak
 async def test_the_last_hint_follows_the_three_hints_of_the_level_file(tmp_path):
     async with player(tmp_path) as someone:
