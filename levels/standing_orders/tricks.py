@@ -75,17 +75,7 @@ class Trick(NamedTuple):
             return f"{verb} {letters[move.subject]}{purpose}" if verb else waiting
         who = night.name(world.machine.names[reaction.process])
         if move.crash is not None:
-            lines = world.orders[Block(world.machine.role_ids[reaction.process], reaction.event)]
-            when = "after the last line"
-            if isinstance(move.crash, Cut):
-                when = f"in line {int(move.crash)}, after {count(move.crash.letters, 'letter')}"
-            elif not move.crash and reaction.envelope:
-                when = "while opening the letter, which is then lost"
-            elif move.crash < len(reaction.lines) and night.typed:
-                when = f"before {statements_of(night.typed.program, trace, self.at)[move.crash]}"
-            elif move.crash < len(reaction.lines):
-                when = f"before line {move.crash + 1}, “{night.text(lines[move.crash])}”"
-            return f"Make {who} {night.words.crash} {when}"
+            return f"Make {who} {night.words.crash} {self.crash_moment(night, trace)}"
         if move.kind == "lie" and reaction.envelope:
             liar = night.name(world.machine.names[reaction.envelope.sender])
             return f"{upper(liar)} sends {world.machine.words(reaction.envelope.letter)} to {who}"
@@ -105,6 +95,23 @@ class Trick(NamedTuple):
                 f"Let {'the newer ' * same}{letters[move.subject]} overtake {'the older ' * same}{letters[0]}"
             )
         return f"Let {letters[0]} arrive" if move.kind == "deliver" else "Let this step happen"
+
+    def crash_moment(self, night: Night, trace: Trace) -> str:
+        """When this trick's crash comes within its step, as in "after the last line"."""
+        world, crash = trace.world, self.move.crash
+        reaction = world.reaction(trace.states[self.at], self.move)
+        assert reaction is not None
+        assert crash is not None
+        if isinstance(crash, Cut):
+            return f"in line {int(crash)}, after {count(crash.letters, 'letter')}"
+        if not crash and reaction.envelope:
+            return "while opening the letter, which is then lost"
+        if crash >= len(reaction.lines):
+            return "after the last line"
+        if night.typed:
+            return f"before {statements_of(night.typed.program, trace, self.at)[crash]}"
+        lines = world.orders[Block(world.machine.role_ids[reaction.process], reaction.event)]
+        return f"before line {crash + 1}, “{night.text(lines[crash])}”"
 
 
 def _moment(trace: Trace, at: int) -> tuple[int, int]:

@@ -6,6 +6,7 @@ from random import Random
 import pytest
 
 from levels.session.level_session import LevelSession
+from levels.session.moves import Dispatch, Draft
 from tests.campaign.plain_player import STAGES, Lines, PlainPlayer, opened
 from tests.soak import soak_except
 from tui.plain._menu import Menu
@@ -32,6 +33,17 @@ def seen(session: LevelSession) -> list[object]:
     board = board_of(session.step.position.updated(endings=(), tricks=frozenset(), tried_out=None))
     panels = [panel_lines(panel) for panel in board.panels if panel.id != "timeline"]
     return [panels, list(Menu(board).lines()), board.header]
+
+
+def test_the_board_tells_two_moments_of_a_crash_apart():
+    session = opened("pay-once", 2)
+    for label in ("run", "step 2: deliver 0, crash after 0"):
+        session.play(Draft(0, label))
+        session.play(Dispatch())
+    assert "who faints while opening the letter" in str(seen(session))
+    session.play(Draft(0, "step 2: deliver 0, crash after 1"))
+    session.play(Dispatch())
+    assert "who faints before line 2" in str(seen(session))
 
 
 def moves_and_undos(player: PlainPlayer, random: Random) -> Lines:

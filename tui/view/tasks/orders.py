@@ -17,7 +17,7 @@ from levels.stage.snapshot import Snapshot
 from levels.standing_orders.explain.diagnosis import explain
 from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.journeys import Journey
-from levels.standing_orders.tricks import enemy_texts, powers_used
+from levels.standing_orders.tricks import Trick, enemy_texts, powers_used
 from levels.tasks.orders import OrdersState, StandingOrders
 from tui.view.board import Board, Panel
 from tui.view.boards import goal
@@ -190,13 +190,16 @@ def _order_lines(night: Night, orders: Orders) -> Iterator[Line]:
 
 def step_lines(run: Run) -> Iterator[Line]:
     found = run.explanation
-    for step in range(len(run.reactions)):
+    for step, move in enumerate(run.trace.moves):
+        sentence = run.sentence(step)
+        if move.crash is not None:
+            sentence = f"{sentence.removesuffix('.')} {Trick(step, move).crash_moment(run.night, run.trace)}."
         letters = Counter(run.words(each.envelope) for each in run.sent_in(step))
         sent = ", ".join(words + f" ({copies} letters)" * (copies > 1) for words, copies in letters.items())
         mark = ""
         if found and found.step == step:
             mark = " (decisive)" if found.line is None else f" (decisive: line {found.line + 1})"
-        yield Line(f"{step + 1:>2}  {run.sentence(step)}{f' Sent: {sent}.' * bool(sent)}{mark}")
+        yield Line(f"{step + 1:>2}  {sentence}{f' Sent: {sent}.' * bool(sent)}{mark}")
     if run.explanation:
         yield Line(run.explanation.consequence, "lie")
 
