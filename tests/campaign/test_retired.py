@@ -25,8 +25,10 @@ def test_a_retired_level_is_found_only_by_its_name(old, new):
 
 def test_scripts_keep_the_numbers_of_retired_levels():
     people, scripts = ([card.id for card in numbered_cards(PACK, each)[1]] for each in (False, True))
-    assert scripts == [*UNNUMBERED, *PACK.successors.values()]
-    assert people == [PACK.versions(PACK.successors.get(id, id))[0] for id in UNNUMBERED]
+    originals = [id for id in UNNUMBERED if id not in PACK.successors.values()]
+    assert scripts == list(UNNUMBERED)
+    assert set(scripts) == {*originals, *PACK.successors.values()}
+    assert people == [PACK.versions(PACK.successors.get(id, id))[0] for id in originals]
     assert set(people) <= set(PACK.ids)
 
 

@@ -85,7 +85,7 @@ class DraftEditor:
 
     def send(self, place: int, label: str) -> None:
         """Draft an option and dispatch it with one key press, unless it is a forgery that is rejected."""
-        # At the gate this sends the undecided letters too, so the history cannot tell that it was one key press.
+        # At the gate this also sends undecided letters, so the history cannot tell that it was one key press.
         at_gate = any(letter.completes for letter in self._screen.board.letters)
         self._screen._send(
             moves.Draft(place, label),

@@ -51,6 +51,15 @@ UNNUMBERED = (
     "two-traitors",
     "dead-or-slow",
     "same-page",
+    "the-last-word",
+    "the-three-tents",
+    "the-urn",
+    "watchtowers",
+    "chain-of-seals",
+    "flight-computers",
+    "pay-once",
+    "granary-key",
+    "three-scribes",
 )
 """Levels that are newer than plain mode's menus. They come last there, since scripts rely on the numbers."""
 
@@ -65,7 +74,11 @@ def numbered_cards(pack: "Pack", scripted: bool = False) -> "tuple[list[Card], l
     A retired level gives its number to its successor, except for a script, which was written for it.
     """
     successors = pack.successors
-    ids = (*UNNUMBERED, *successors.values()) if scripted else (successors.get(id, id) for id in UNNUMBERED)
+    ids = (
+        UNNUMBERED
+        if scripted
+        else (successors.get(id, id) for id in UNNUMBERED if id not in successors.values())
+    )
     newer = [card for id in ids if pack.exams and (card := card_of(pack, id))]
     numbered = {new: card_of(pack, old) for old, new in successors.items() if old not in UNNUMBERED}
     listed = ((scripted and numbered.get(card.id)) or card for card in cards(pack))
