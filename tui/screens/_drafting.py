@@ -85,11 +85,12 @@ class DraftEditor:
 
     def send(self, place: int, label: str) -> None:
         """Draft an option and dispatch it with one key press, unless it is a forgery that is rejected."""
+        screen = self._screen
         # At the gate this also sends undecided letters, so the history cannot tell that it was one key press.
-        at_gate = any(letter.completes for letter in self._screen.board.letters)
-        self._screen._send(
+        sends_others = len(screen.match.batch) > 1 and any(letter.completes for letter in screen.board.letters)
+        screen._send(
             moves.Draft(place, label),
-            self.as_one_edit() if at_gate else lambda: None,
+            self.as_one_edit() if sends_others else lambda: None,
             kind="dispatch",
             follow_up=lambda after: None if label in after.tricks else moves.Dispatch(),
         )
