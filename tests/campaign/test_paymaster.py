@@ -62,3 +62,11 @@ def test_a_draft_may_also_be_torn_up_before_the_next_one(cards):
 def test_orders_that_never_send_done_are_told_so():
     attack = CHEQUE.verdict(CHEQUE.solution | {Block("server", "CASHED"): ()}).attack
     assert "CASHED 1 reaches the clerk, but nobody ever sends DONE 1" in explain(CHEQUE, attack).cause
+
+
+@pytest.mark.parametrize("night", [FAINT, DRAFT])
+def test_orders_that_never_pay_are_blamed_on_the_clerk(night):
+    lines = tuple(each for each in night.solution[PAY] if each.card != "pay")
+    found = explain(night, night.verdict(night.solution | {PAY: lines}).attack)
+    assert "skipped the part with the money" in found.cause
+    assert (found.block, lines[found.line].card) == (PAY, "done")
