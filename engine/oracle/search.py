@@ -91,7 +91,7 @@ def build_answer(question: Question, found: ExplorationResult[Configuration]) ->
         if found.ends is False and (found.glimpsed or not _attacks_invariant(question)):
             text = f"All {states:,} positions were searched, but some runs never end."
             return Answer("unknown", Explanation(LIMIT, text), states=states)
-        text = f"All {states:,} positions were searched, and none leads to it."
+        text = f"All {states:,} positions were searched, and none leads to the goal."
         return impossible(EXHAUSTIVE_SEARCH, text, states=states)
     text = f"Nothing cheaper exists among {states:,} positions."
     cost = reported_cost(question, found.cost)

@@ -176,7 +176,7 @@ def _single_crash(machine: FloodSet) -> tuple[Explanation, tuple[str, ...]]:
 
 
 def _explain_exhaustive_search(states: int) -> tuple[Explanation, tuple[str, ...]]:
-    text = f"All {states:,} kinds of positions that can follow were searched, and none leads to it."
+    text = f"All {states:,} kinds of positions that can follow were searched, and none leads to the goal."
     return Explanation("every behaviour covered", text), (text,)
 
 

@@ -84,7 +84,7 @@ def answer(question: Question, patience: SearchLimits = DEFAULT_LIMITS) -> Answe
             after = model.apply(now, option)
             step = _step_cost(model, now, after, isinstance(event, Expiry)) if count_steps else 1
             found.add(after, cost + step, number, option)
-    text = f"All schedules were searched, in {states:,} positions, and none leads to it."
+    text = f"All schedules were searched, in {states:,} positions, and none leads to the goal."
     return impossible(EXHAUSTIVE_SEARCH, text, states=states)
 
 
