@@ -72,7 +72,8 @@ def whoami(id: str | None, mine: bool | None, as_json: bool) -> int:
 def pack(folder: str, **options: Any) -> int:
     """Bundle a folder of levels into one file for students.
 
-    DIR contains level files and a pack.toml that sets their order, points and due date.
+    DIR contains level files and a pack.toml that sets their order, points and due date. It can also be
+    a .pack file, which is then packed again.
     """
     from tui.cli.commands.pack import write_pack
 
