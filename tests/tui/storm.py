@@ -229,6 +229,12 @@ class Storm:
             if app._exception is not None:
                 raise app._exception
             self.player.shown()
+        await self.end()
+
+    async def end(self) -> None:
+        """Leave no key behind. Unlike the real game, Pilot closes the screens while it still delivers keys."""
+        self.app.discard_waiting_keys()
+        await self.shown()
 
     def forget(self, seed: int | str) -> None:
         """A new player, with no settings and nothing on the desk of the war room."""

@@ -23,6 +23,7 @@ async def storm(seeds: range, folder: Path) -> None:
         weather = Storm(somebody, folder / "homes")
         for seed in seeds:
             await weather.run(seed)
+        await weather.end()
 
 
 def groups(runs: int, size: int) -> list[range]:
