@@ -63,7 +63,7 @@ browser: ready
 # Tests too slow for `make test`. CI runs them weekly.
 soak: STAMP = test
 soak: ready
-	SOAK=1 $(BIN)/python -m pytest -m "soak or hypothesis" -n $(JOBS) --dist worksteal $(ARGS)
+	SOAK=1 $(BIN)/python -m pytest -m "soak or hypothesis" -n $(JOBS) --dist worksteal --timeout 1800 $(ARGS)
 
 lint: STAMP = test
 lint: ready
