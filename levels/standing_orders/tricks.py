@@ -96,7 +96,7 @@ class Trick(NamedTuple):
             )
         return f"Let {letters[0]} arrive" if move.kind == "deliver" else "Let this step happen"
 
-    def crash_moment(self, night: Night, trace: Trace) -> str:
+    def crash_moment(self, night: Night, trace: Trace, *, quotes_line: bool = True) -> str:
         """When this trick's crash comes within its step, as in "after the last line"."""
         world, crash = trace.world, self.move.crash
         reaction = world.reaction(trace.states[self.at], self.move)
@@ -111,7 +111,7 @@ class Trick(NamedTuple):
         if night.typed:
             return f"before {statements_of(night.typed.program, trace, self.at)[crash]}"
         lines = world.orders[Block(world.machine.role_ids[reaction.process], reaction.event)]
-        return f"before line {crash + 1}, “{night.text(lines[crash])}”"
+        return f"before line {crash + 1}" + f", “{night.text(lines[crash])}”" * quotes_line
 
 
 def _moment(trace: Trace, at: int) -> tuple[int, int]:

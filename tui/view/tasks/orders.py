@@ -193,7 +193,8 @@ def step_lines(run: Run) -> Iterator[Line]:
     for step, move in enumerate(run.trace.moves):
         sentence = run.sentence(step)
         if move.crash is not None:
-            sentence = f"{sentence.removesuffix('.')} {Trick(step, move).crash_moment(run.night, run.trace)}."
+            when = Trick(step, move).crash_moment(run.night, run.trace, quotes_line=False)
+            sentence = f"{sentence.removesuffix('.')} {when}."
         letters = Counter(run.words(each.envelope) for each in run.sent_in(step))
         sent = ", ".join(words + f" ({copies} letters)" * (copies > 1) for words, copies in letters.items())
         mark = ""
