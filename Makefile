@@ -15,7 +15,7 @@ ARGS ?=
 # If this is set, every subprocess that a test starts recompiles the whole game.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: play quick test test-first-half test-second-half browser soak lint bench mutants snapshots pictures docs clean ready
+.PHONY: play quick test test-first-half test-second-half browser soak attack lint bench mutants snapshots pictures docs clean ready
 
 # `ready STAMP=...` creates the virtual environment, or recreates it if it is broken.
 ready:
@@ -60,10 +60,16 @@ browser: STAMP = browser
 browser: ready
 	$(BIN)/python -m pytest tests/browser $(ARGS)
 
-# Tests too slow for `make test`. CI runs them weekly.
+# Tests too slow for `make test`. CI runs them weekly. SCALE=10 gives the random tests ten times as many examples.
 soak: STAMP = test
 soak: ready
 	SOAK=1 $(BIN)/python -m pytest -m "soak or hypothesis" -n $(JOBS) --dist worksteal --timeout 1800 $(ARGS)
+
+# The exhaustive tests of one level (LEVEL=id), for when it or its search changes. All levels take hours.
+attack: STAMP = test
+attack: ready
+	$(BIN)/python -m pytest --attack=$(or $(LEVEL),all) -m attack -n $(JOBS) --dist worksteal --timeout 7200 \
+	  tests/levels tests/campaign $(ARGS)
 
 lint: STAMP = test
 lint: ready

@@ -13,7 +13,7 @@ import pytest
 from hypothesis import settings
 from hypothesis.internal.conjecture import providers
 
-from tests.soak import apply_sample, scaled
+from tests.soak import apply_sample, attacked_level, scaled
 
 # The same examples in every run, and none failed because the machine was busy.
 settings.register_profile("steady", derandomize=True, deadline=None, max_examples=scaled(100))
@@ -36,6 +36,23 @@ def pytest_pycollect_makeitem() -> Generator[None, Any, Any]:
     if isinstance(cases, list):
         apply_sample(cases)
     return cases
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--attack", metavar="LEVEL", help="run only the exhaustive tests of a level, or of `all`")
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """The cases marked `attack` take hours in all, so no other selection includes them."""
+    wanted = config.getoption("attack")
+    levels = {level for level in map(attacked_level, items) if level}
+    if wanted == "all":
+        items[:] = [item for item in items if attacked_level(item)]
+    elif wanted is None or wanted in levels:
+        items[:] = [item for item in items if attacked_level(item) == wanted]
+    else:
+        raise pytest.UsageError(f"no test attacks “{wanted}”. Choose one of: {', '.join(sorted(levels))}")
 
 
 def pytest_collection_finish() -> None:

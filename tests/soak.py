@@ -1,7 +1,7 @@
-"""Helpers that leave the expensive cases of a test to `make soak`."""
+"""Helpers that leave the expensive cases of a test to `make soak` or `make attack`."""
 
 import os
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import Any
 
 import pytest
@@ -9,7 +9,12 @@ import pytest
 
 def scaled(examples: int) -> int:
     """The number of examples for a property test: all of them in `make soak`, otherwise a third."""
-    return examples if os.environ.get("SOAK") else max(3, examples // 3)
+    return times_scale(examples) if os.environ.get("SOAK") else max(3, examples // 3)
+
+
+def times_scale(examples: int) -> int:
+    """The number of seeded random examples for a soak test. `make soak SCALE=10` runs ten times as many."""
+    return examples * int(os.environ.get("SCALE") or 1)
 
 
 def soak(*values: Any) -> Any:
@@ -24,9 +29,23 @@ def soak_except(values: Iterable[Any], *kept: Any) -> list[Any]:
     return [value if value in kept else soak(value) for value in values]
 
 
+def exhaustive(level: str | Callable[..., str], *values: Any) -> Any:
+    """One case that only `make attack` runs. `level` is an id, or a function of the case's parameters."""
+    return pytest.param(*values, marks=pytest.mark.attack(level=level))
+
+
+def attacked_level(case: pytest.Item) -> str | None:
+    """The level of a case of `make attack`; None for any other case."""
+    mark = case.get_closest_marker("attack")
+    if mark is None:
+        return None
+    level = mark.kwargs["level"]
+    return level(**case.callspec.params) if callable(level) else level
+
+
 def apply_sample(cases: list[pytest.Item]) -> None:
-    """Apply `@pytest.mark.sample(every=N)` to the cases of one test. Cases marked `soak` do not count."""
-    quick = [case for case in cases if not case.get_closest_marker("soak")]
+    """Apply `@pytest.mark.sample(every=N)` to the cases of one test. Slow cases do not count."""
+    quick = [case for case in cases if not (case.get_closest_marker("soak") or attacked_level(case))]
     for index, case in enumerate(quick):
         if (mark := case.get_closest_marker("sample")) and index % mark.kwargs["every"]:
             case.add_marker(pytest.mark.soak)

@@ -15,7 +15,7 @@ from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import explain
 from levels.standing_orders.tricks import next_delay, tricks
 from tests.levels.standing_orders.examples import against, random_orders
-from tests.soak import soak
+from tests.soak import exhaustive
 
 LOCK, LEASE, AIRTIGHT, FENCE, DUCK = NIGHTS = nights_of(shipped().level("granary-key"))
 CAPTAINS = ("Anna", "Bruno", "Carla")
@@ -124,7 +124,7 @@ def test_the_last_night_is_won_just_if_every_stale_write_and_no_other_is_refused
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("count", [5, soak(400)])
+@pytest.mark.parametrize("count", [15, exhaustive("granary-key", 400)])
 @pytest.mark.parametrize("night", STRONGER, ids=title)
 def test_random_orders_survive_a_stronger_enemy_or_get_an_explanation(night, count):
     rng = Random(night.number)

@@ -14,7 +14,7 @@ from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.outcome_table import outcome_table
 from levels.standing_orders.tricks import tricks
 from tests.levels.standing_orders.examples import nights_in, random_orders
-from tests.soak import soak
+from tests.soak import exhaustive
 
 FILE = files("levels") / "campaign/08-the-messenger-service/group-chat.toml"
 HORSE, BRIDGE, REPLY, PIANO, HAT, BUCKET = nights_in(source_of(FILE.read_bytes(), FILE.name))
@@ -153,7 +153,7 @@ def claims(trace):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("count", [8, soak(200)])
+@pytest.mark.parametrize("count", [25, exhaustive("group-chat", 200)])
 @pytest.mark.parametrize("night", [HORSE, REPLY, PIANO, BUCKET], ids=lambda night: night.title)
 def test_the_diagnoses_of_random_orders_are_true(night, count):
     rng = Random(count)

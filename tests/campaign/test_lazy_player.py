@@ -5,12 +5,12 @@ import pytest
 from levels.format.campaign import shipped
 from tests.campaign.lazy_player import lazy_wins
 from tests.levels.standing_orders.test_whole_enemy import LEVELS
-from tests.soak import soak_except
+from tests.soak import exhaustive, soak
+
+QUICK = ("march-at-dawn", "pay-once", "group-chat")
 
 
-@pytest.mark.soak
-@pytest.mark.timeout(3600)
-@pytest.mark.parametrize("id", soak_except(LEVELS, "march-at-dawn"))
+@pytest.mark.parametrize("id", [*map(soak, QUICK), *(exhaustive(id, id) for id in LEVELS)])
 def test_a_bot_that_makes_single_edits_wins_at_most_the_first_night(id):
     assert lazy_wins(shipped().level(id)).keys() <= {1}
 

@@ -15,7 +15,7 @@ from levels.io.sanitize import is_clean
 from levels.session.level_session import LevelSession
 from levels.stage.playable import PlayableStage
 from tests.earlier_levels import number_claim_pack
-from tests.soak import soak, soak_except
+from tests.soak import exhaustive, soak, soak_except
 from tui.view.campaign.cards import main_ids, main_path
 from tui.view.certification import certify
 
@@ -177,8 +177,9 @@ def test_every_level_passes_certification(id: str) -> None:
     assert certificate.stars == 3
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("id", [id for id in shipped().ids if level(id).has_nights])
+@pytest.mark.parametrize(
+    "id", [soak("pay-once"), *(exhaustive(id, id) for id in shipped().ids if level(id).has_nights)]
+)
 def test_no_two_edits_make_a_solution_shorter(id: str) -> None:
     assert certify(level(id)).findings == ()
 

@@ -16,7 +16,7 @@ from levels.standing_orders.explain.diagnosis import diagnose, steps_of
 from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.tricks import tricks
 from tests.levels.standing_orders.examples import nights_in, random_orders
-from tests.soak import soak
+from tests.soak import exhaustive
 
 FILE = files("levels") / "campaign/01-two-armies/march-at-dawn.toml"
 NIGHTS = COPIES, ANSWERS, SILENCE, HAWKS, EXPERT, DIE = nights_in(source_of(FILE.read_bytes(), FILE.name))
@@ -101,7 +101,7 @@ def earns_the_lesson(night, orders):
 
 
 @pytest.mark.sample(every=3)
-@pytest.mark.parametrize("count", [15, soak(1000)])
+@pytest.mark.parametrize("count", [15, exhaustive("march-at-dawn", 1000)])
 @pytest.mark.parametrize("night", [night for night in NIGHTS if not night.attack_wins], ids=title)
 def test_random_orders_get_a_true_diagnosis_or_earn_the_lesson(night, count):
     rng = Random(count)

@@ -15,7 +15,7 @@ from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.outcome_table import outcome_table
 from levels.standing_orders.tricks import Trick
 from tests.levels.standing_orders.examples import random_orders
-from tests.soak import soak
+from tests.soak import exhaustive, soak
 
 NIGHTS = nights_of(shipped().level("three-scribes"))
 QUORUM, ASKING, RANKS, PROMISES, PAXOS, DUEL = NIGHTS
@@ -66,7 +66,11 @@ def test_each_classic_mistake_is_explained(night, wrong, cause):
 
 @pytest.mark.soak
 @pytest.mark.parametrize(
-    ("at", "count"), [(0, 15), (1, 15), soak(1, 300), soak(2, 100), soak(3, 40), soak(4, 40), soak(5, 60)]
+    ("at", "count"),
+    [
+        *enumerate((15, 15, 8, 4, 4, 4)),
+        *(exhaustive("three-scribes", *each) for each in enumerate((300, 100, 40, 40, 60), start=1)),
+    ],
 )
 def test_every_diagnosis_runs_on_random_orders(at, count):
     night, rng = NIGHTS[at], Random(at + count)

@@ -17,7 +17,7 @@ from levels.standing_orders.explain.victory import victory_runs
 from levels.standing_orders.tricks import tricks
 from levels.tasks.orders import CLAIM, StandingOrders
 from tests.levels.standing_orders.examples import against, random_orders
-from tests.soak import soak
+from tests.soak import exhaustive
 from tui.view.scenes.orders.picture import first_picture
 
 FOUR, CHEAT, THREE, WORLDS = nights_of(shipped().level("the-urn"))
@@ -61,7 +61,7 @@ def stronger(night):
 @pytest.mark.soak
 @pytest.mark.parametrize(
     ("night", "count"),
-    [(FOUR, 10), *(soak(each, 60) for each in WINNABLE)],
+    [*((each, 10) for each in WINNABLE), *(exhaustive("the-urn", each, 60) for each in WINNABLE)],
     ids=title,
 )
 def test_random_orders_get_a_diagnosis_or_survive_a_stronger_enemy(night, count):
@@ -73,7 +73,7 @@ def test_random_orders_get_a_diagnosis_or_survive_a_stronger_enemy(night, count)
             assert verdict(list(stronger(night)), orders).holds, orders
 
 
-@pytest.mark.parametrize("count", [30, soak(1000)])
+@pytest.mark.parametrize("count", [30, exhaustive("the-urn", 1000)])
 def test_no_orders_save_three_generals_without_seals(count):
     rng = Random(count)
     failed = {THREE.verdict(random_orders(THREE, rng)).attack.failure.goal for _ in range(count)}

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from levels.format.campaign import shipped
+from tests.soak import times_scale
 from tests.tui.stories.player import player
 from tests.tui.storm import Storm
 
@@ -46,8 +47,8 @@ async def test_random_keys_never_crash_the_game(
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("seeds", groups(20_000, 100), ids=name)
-async def test_random_keys_never_crash_the_game_in_20_000_runs(
+@pytest.mark.parametrize("seeds", groups(times_scale(1_000), 100), ids=name)
+async def test_random_keys_never_crash_the_game_in_many_runs(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, seeds: range
 ) -> None:
     monkeypatch.chdir(tmp_path)

@@ -21,7 +21,7 @@ from levels.standing_orders.text.check import check
 from levels.standing_orders.text.file import text_of
 from tests.levels.standing_orders.examples import nights, random_orders
 from tests.levels.standing_orders.reference_asynchronous import AsynchronousReference, TooLargeError
-from tests.soak import soak, soak_except
+from tests.soak import exhaustive, soak_except
 from tui.view.orders_file.report import Report
 from tui.view.orders_file.run_text import run_text
 from tui.view.scenes.orders.diagram import rows_of
@@ -66,9 +66,12 @@ def compared(night, reductions, count):
     return outcomes
 
 
-@pytest.mark.timeout(3600)  # The plain search takes about ten minutes for paymaster-7.
+def level_of(night, **_):
+    return night.rpartition("-")[0]
+
+
 @pytest.mark.sample(every=9)
-@pytest.mark.parametrize("count", [12, soak(400)])
+@pytest.mark.parametrize("count", [12, exhaustive(level_of, 400)])
 @pytest.mark.parametrize("night", NIGHTS)
 def test_verdicts_agree_with_a_plain_search(night, count):
     outcomes = compared(NIGHTS[night], ALL, count)
@@ -77,7 +80,7 @@ def test_verdicts_agree_with_a_plain_search(night, count):
 
 
 @pytest.mark.sample(every=6)
-@pytest.mark.parametrize("count", [8, soak(100)])
+@pytest.mark.parametrize("count", [8, exhaustive(level_of, 100)])
 @pytest.mark.parametrize("night", soak_except(["relay-2", "relay-3", "relay-4", "paymaster-7"], "relay-4"))
 @pytest.mark.parametrize("reduction", list(REDUCTIONS)[1:])
 def test_each_reduction_is_sound_alone(reduction, night, count):

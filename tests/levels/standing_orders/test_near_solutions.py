@@ -5,6 +5,7 @@ A win is the slowest verdict, so the test attacks first, and asks for verdicts o
 
 from dataclasses import replace
 from functools import partial
+from random import Random
 
 import pytest
 
@@ -24,8 +25,8 @@ from engine.standing_orders.world.transitions import World
 from levels.standing_orders.edits import edits
 from levels.standing_orders.tricks import possible_part
 from tests.levels.standing_orders.equivalence import Trial, asynchronous_effects, promote, sliced
-from tests.levels.standing_orders.test_whole_enemy import LEVELS, NIGHTS
-from tests.soak import soak_except
+from tests.levels.standing_orders.test_whole_enemy import LEVELS, NIGHTS, level_of
+from tests.soak import exhaustive, times_scale
 
 LIMITS = SearchLimits(states=1_000_000)
 RUNS = 12
@@ -35,7 +36,7 @@ RECENT = 8
 WRITTEN = [
     name
     for name, night in NIGHTS.items()
-    if name.rpartition("-")[0] in LEVELS and not (night.attack_wins or night.impossible)
+    if level_of(name) in LEVELS and not (night.attack_wins or night.impossible)
 ]
 MORE = {
     "pay-once": {"RIDERS": (1, 2, 3)},
@@ -52,7 +53,7 @@ Here, orders survive if the random runs find no attack, nor does a search of ove
 
 
 def more(name):
-    return MORE.get(name, MORE.get(name.rpartition("-")[0], {}))
+    return MORE.get(name, MORE.get(level_of(name), {}))
 
 
 def larger(name, setup):
@@ -168,15 +169,27 @@ class Siege:
         return trial.result
 
 
-@pytest.mark.timeout(7200)
-@pytest.mark.parametrize("name", soak_except(WRITTEN))
-def test_no_winner_within_two_edits_falls_to_a_larger_enemy(name, monkeypatch):
+def besiege(name, near, monkeypatch):
     monkeypatch.setattr("engine.standing_orders.run.machine.MAX_TOTAL_WORK", 3 * 10**7)
     night = NIGHTS[name]
     siege = Siege(name, night)
     siege.attack(night.solution)
     assert siege.survivors
-    near = (second for first in neighbours(night, night.solution) for second in neighbours(night, first))
     for orders in dict.fromkeys(sliced(night.setups, each) for each in dict.fromkeys(near)):
         siege.attack(orders)
     assert siege.fallen
+
+
+@pytest.mark.parametrize("name", [exhaustive(level_of, name) for name in WRITTEN])
+def test_no_winner_within_two_edits_falls_to_a_larger_enemy(name, monkeypatch):
+    night = NIGHTS[name]
+    near = (second for first in neighbours(night, night.solution) for second in neighbours(night, first))
+    besiege(name, near, monkeypatch)
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("name", WRITTEN)
+def test_nor_does_any_in_a_sample(name, monkeypatch):
+    night, rng = NIGHTS[name], Random(name)
+    firsts = rng.choices(neighbours(night, night.solution), k=times_scale(20))
+    besiege(name, [rng.choice(neighbours(night, first)) for first in firsts], monkeypatch)

@@ -15,7 +15,7 @@ from levels.io.toml_source import source_of
 from tests.levels.standing_orders.examples import nights_in, random_orders
 from tests.levels.standing_orders.test_verdicts import compared
 from tests.released.versions import released_level
-from tests.soak import soak
+from tests.soak import exhaustive
 
 SCRIBES = nights_of(released_level("scribes", "1912e0c9"))
 POLL = """
@@ -121,9 +121,12 @@ def switch_off(monkeypatch):
 
 
 @pytest.mark.soak
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
-    ("at", "count"), [(0, 10), (1, 10), (6, 4), soak(0, 200), soak(3, 60), soak(4, 20), soak(5, 10)]
+    ("at", "count"),
+    [
+        *((0, 10), (1, 10), (3, 4), (4, 1), (6, 4)),
+        *(exhaustive("scribes", *each) for each in ((0, 200), (3, 60), (4, 20), (5, 10))),
+    ],
 )
 def test_the_simplest_attack_is_as_simple_without_them(at, count, monkeypatch):
     night, rng = SCRIBES[at], Random(at + count)

@@ -16,7 +16,7 @@ from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from tests.levels.standing_orders.examples import random_orders
-from tests.soak import soak
+from tests.soak import exhaustive
 
 NIGHT = nights_of(shipped().level("two-traitors"))[1]
 ARMY = ("Decius", "Felix", "Nero")
@@ -38,7 +38,9 @@ def small(traitors, *, on_time=True, **changes):
     )
 
 
-@pytest.mark.parametrize(("seed", "samples"), [(0, 4), *(soak(seed, 20) for seed in range(1, 4))])
+@pytest.mark.parametrize(
+    ("seed", "samples"), [(0, 4), *(exhaustive("two-traitors", seed, 20) for seed in range(1, 4))]
+)
 def test_both_searches_need_the_same_number_of_lies(seed, samples):
     rng, needed = Random(seed), set()
     for _ in range(samples):

@@ -20,7 +20,7 @@ from levels.io.toml_source import source_of
 from tests.levels.standing_orders.examples import nights, nights_in, random_orders
 from tests.levels.standing_orders.reference import Reference
 from tests.released.versions import released_level
-from tests.soak import soak
+from tests.soak import exhaustive
 
 
 def released(level):
@@ -68,7 +68,7 @@ def compared(setup, orders):
 
 
 @pytest.mark.sample(every=7)
-@pytest.mark.parametrize("count", [60, soak(600)])
+@pytest.mark.parametrize("count", [60, exhaustive("paymaster", 600)])
 @pytest.mark.parametrize("at", range(len(PAYMASTER)))
 def test_random_orders_get_the_same_verdict_from_both_methods(at, count):
     night, rng = PAYMASTER[at], Random(at + count)
@@ -77,7 +77,7 @@ def test_random_orders_get_the_same_verdict_from_both_methods(at, count):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("count", [60, soak(1000)])
+@pytest.mark.parametrize("count", [60, exhaustive("paymaster", 1000)])
 def test_so_do_random_enemies_who_also_crash_anna_or_crash_for_good(count):
     rng, results = Random(count), set()
     for _ in range(count):
@@ -96,7 +96,7 @@ def test_so_do_random_enemies_who_also_crash_anna_or_crash_for_good(count):
 
 
 @pytest.mark.sample(every=3)
-@pytest.mark.parametrize("count", [4, soak(100)])
+@pytest.mark.parametrize("count", [4, exhaustive("urn", 100)])
 @pytest.mark.parametrize("at", range(len(URN)))
 def test_so_do_rounds_with_traitors_and_seals(at, count):
     night, rng = URN[at], Random(at + count)
@@ -111,7 +111,7 @@ def test_so_do_rounds_with_traitors_and_seals(at, count):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("count", [30, soak(600)])
+@pytest.mark.parametrize("count", [30, exhaustive("paymaster", 600)])
 def test_so_do_held_letters_and_latecomers_among_timers(count):
     rng, results = Random(count), set()
     for _ in range(count):
@@ -125,9 +125,13 @@ def test_so_do_held_letters_and_latecomers_among_timers(count):
 @pytest.mark.soak
 @pytest.mark.parametrize(
     ("at", "count"),
-    [(1, 10), (2, 6), soak(0, 200), soak(1, 400), soak(2, 400), soak(3, 40), soak(5, 6), soak(6, 40)],
+    [
+        *((0, 10), (1, 10), (2, 6), (3, 4), (6, 4)),
+        *(exhaustive("scribes", *each) for each in enumerate((200, 400, 400, 40))),
+        exhaustive("scribes", 5, 6),  # The second method has no reductions, and takes minutes on this night.
+        exhaustive("scribes", 6, 40),
+    ],
 )
-@pytest.mark.timeout(1800)  # The second method has no reductions, and takes minutes on the sixth night.
 def test_so_does_paxos_with_ignored_and_spared_letters(at, count):
     night, rng = released("scribes")[at], Random(at + count)
     sample = [night.solution, *(random_orders(night, rng) for _ in range(count))]
@@ -135,7 +139,7 @@ def test_so_does_paxos_with_ignored_and_spared_letters(at, count):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("count", [2, soak(100)])
+@pytest.mark.parametrize("count", [2, exhaustive("granary", 100)])
 @pytest.mark.parametrize("night", released("granary"), ids=lambda night: night.title)
 def test_so_do_leases_with_held_letters_and_dead_holders(night, count):
     rng = Random(night.number)
@@ -143,7 +147,8 @@ def test_so_do_leases_with_held_letters_and_dead_holders(night, count):
         assert all(compared(setup, orders) for setup in night.setups) is night.verdict(orders).holds
 
 
-@pytest.mark.parametrize("count", [soak(30)])
+@pytest.mark.soak
+@pytest.mark.parametrize("count", [2, exhaustive(lambda level, **_: level, 30)])
 @pytest.mark.parametrize("level", ["march-at-dawn", "night-watch", "autopilot", "open-sesame", "group-chat"])
 def test_so_do_the_other_levels(level, count):
     for night in released(level):

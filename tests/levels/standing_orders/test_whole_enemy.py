@@ -20,7 +20,7 @@ from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import explain
 from tests.levels.standing_orders.examples import random_orders
 from tests.levels.standing_orders.reference import Reference, TooLargeError
-from tests.soak import soak, soak_except
+from tests.soak import exhaustive, soak, soak_except
 from tui.view.orders_file.run_text import run_text
 from tui.view.scenes.orders.diagram import rows_of
 from tui.view.scenes.orders.run import Run
@@ -42,6 +42,11 @@ PLAIN = [
 """The enemy without duplicates is compared in `test_tallies`, on a smaller army."""
 MOST_STATES = 3_000
 """The plain search gives up after this many."""
+
+
+def level_of(name, **_):
+    """The level of a night in `NIGHTS`. A test's other parameters are ignored."""
+    return name.rpartition("-")[0]
 
 
 def assert_is_a_failing_run(night, attack):
@@ -86,7 +91,7 @@ def within_bounds(night, rng):
     return replace(setup, enemy=enemy)
 
 
-@pytest.mark.parametrize("count", [4, soak(60)])
+@pytest.mark.parametrize("count", [4, exhaustive(level_of, 60)])
 @pytest.mark.parametrize("name", soak_except(PLAIN, "march-at-dawn-3", "urn-2", "open-sesame-2"))
 def test_each_night_agrees_with_a_plain_search(name, count):
     night, rng = NIGHTS[name], Random(count)
@@ -111,7 +116,7 @@ def random_enemy(setup, rng):
     )
 
 
-@pytest.mark.parametrize("count", [5, soak(200)])
+@pytest.mark.parametrize("count", [5, exhaustive(level_of, 200)])
 @pytest.mark.parametrize(
     "name",
     soak_except(["paymaster-2", "group-chat-4", "granary-1", "urn-1", "night-watch-4"], "urn-1"),
@@ -127,7 +132,7 @@ def test_so_do_random_fault_models(name, count):
     assert outcomes[True] or count < 10
 
 
-@pytest.mark.parametrize("count", [3, soak(120)])
+@pytest.mark.parametrize("count", [3, exhaustive("night-watch", 120)])
 @pytest.mark.parametrize("max_delay", soak_except([2, 3, 5, 10], 10))
 def test_so_does_a_clock(max_delay, count):
     night, rng, outcomes = NIGHTS["night-watch-5"], Random(count), Counter()
@@ -150,7 +155,7 @@ SWITCHES = {
 
 
 @pytest.mark.sample(every=2)
-@pytest.mark.parametrize("count", [2, soak(40)])
+@pytest.mark.parametrize("count", [2, exhaustive(level_of, 40)])
 @pytest.mark.parametrize(
     ("reduction", "name"),
     [

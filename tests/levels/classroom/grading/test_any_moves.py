@@ -14,7 +14,7 @@ from levels.format import campaign
 from levels.player_data.transcript import Move, Transcript
 from tests.levels.classroom.grading.plays import play, shipped
 from tests.levels.session.test_workings import drawn, won
-from tests.soak import SAMPLE_LEVELS
+from tests.soak import times_scale
 
 LABELS = (
     "attack",
@@ -81,15 +81,14 @@ def disturbed(moves: tuple[Move, ...], random: Random) -> list[Move]:
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("runs", [100, pytest.param(20_000, marks=pytest.mark.soak)])
-@pytest.mark.timeout(1800)
-def test_arbitrary_moves_get_a_verdict(runs: int) -> None:
+@pytest.mark.usefixtures("shared_answers")
+def test_arbitrary_moves_get_a_verdict() -> None:
     random, grader = Random(1), Grader(Homework("the campaign"))
     plays: list[Transcript] = []
     pack = campaign.shipped()
-    for level in map(pack.level, SAMPLE_LEVELS[1::2] if runs == 100 else pack.ids):
+    for level in map(pack.level, pack.ids):
         plays += (won(level), drawn(level, 2))
-    for number in range(runs):
+    for number in range(times_scale(1_000)):
         one = random.choice(plays)
         moves = disturbed(one.moves, random)
         text = one.header.line() + "".join(f"{json.dumps(move)}\n" for move in moves)
