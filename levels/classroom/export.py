@@ -20,6 +20,7 @@ from levels.player_data.students import same_student
 from levels.player_data.transcript import Transcript, TranscriptError, read_transcript, read_transcripts
 from levels.session.move_rules import Refused
 from levels.session.opening import mismatch_reason, replay
+from levels.session.saved_runs import saved_runs
 from levels.session.stars import NightWin, stars_so_far
 
 MAX_ATTEMPTS: Final = 20
@@ -222,7 +223,8 @@ def _attempt(file: Path, level: Level, home: Home | None) -> Attempt | None:
     """Replay a game; None if it is unreadable or belongs to another version of the level."""
     try:
         transcript = read_transcript(file)
-        replayed = replay(transcript, level.as_homework(), verdicts=home.verdicts if home else None)
+        verdicts, results = (home.verdicts, saved_runs(level, transcript.moves)) if home else (None, None)
+        replayed = replay(transcript, level.as_homework(), verdicts=verdicts, results=results)
     except (Refused, TranscriptError):
         return None
     won = replayed.won and replayed.whole

@@ -173,6 +173,15 @@ def mistake_in(page: Page, text: str) -> Ruling | None:
     return None
 
 
+def scores_if_won(page: Page, text: str) -> dict[str, int]:
+    """The scores that a text gets if it holds. This needs no search."""
+    try:
+        program = read(page, text)
+        return _with_cost(Ruling(page, text, program), program).scores
+    except CodeError:
+        return {}
+
+
 def rule_file(page: Page, file: str, limits: SearchLimits = DEFAULT_LIMITS) -> Ruling:
     """Raises `LevelErrors` for a mistake in the code, or `Stopped`."""
     text = read_text(file)

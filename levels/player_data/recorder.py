@@ -76,6 +76,11 @@ class Recorder:
         recorder._save()
         return transcript, recorder
 
+    @property
+    def size(self) -> int:
+        """The bytes of the transcript so far."""
+        return self._saved + len(self._pending)
+
     def write(self, move: Mapping[str, Any]) -> None:
         """Save a move; raises `ValueError` if it is invalid. A disk error only sets `warning`."""
         line = move_line(self._timed(move)).encode()

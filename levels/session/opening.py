@@ -22,9 +22,11 @@ from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from levels.session.moves import Helped, HintedBefore
 from levels.session.position import Position, Step
+from levels.session.saved_runs import Results, save_run, saved_runs
 from levels.session.session import Session
 from levels.session.stars import Score
 from levels.stage.job_limits import job_limits
+from levels.stage.known_results import assuming
 from levels.stage.turns import Stopped
 
 if TYPE_CHECKING:
@@ -157,12 +159,16 @@ def recording_session(make: Callable[[Write], C], recorder: Recorder, moves: Seq
         if replaying:
             return
         recorder.write(move)
+        if move["move"] == "dispatch":
+            save_run(session.step.position, recorder)
         if session.status in END_STATES:
             recorder.write(_end_of(session))
 
     session = make(record)
-    for move in moves:
-        session.move(move)
+    level = session.step.position.level
+    results = saved_runs(level, moves) if level and moves else None
+    for at, move in enumerate(moves):
+        _replay_move(session, at, move, results)
     replaying = False
     # Loading is finished, so the caller's `patience` no longer applies.
     session.set_default_limits(DEFAULT_LIMITS)
@@ -170,6 +176,14 @@ def recording_session(make: Callable[[Write], C], recorder: Recorder, moves: Seq
         # The game was killed before it recorded the result.
         recorder.write(_end_of(session))
     return session
+
+
+def _replay_move(session: Session, at: int, move: Record, results: Results | None) -> None:
+    if results is None:
+        session.move(move)
+        return
+    with assuming(results(at, session.step.position)):
+        session.move(move)
 
 
 EARLIER: Final = "This level has changed since you started. You are continuing the old version."
@@ -258,14 +272,16 @@ def replay(
     *,
     rough: bool = False,
     watch: Watch | None = None,
+    results: Results | None = None,
 ) -> Replayed:
     """Replay a transcript, or raise `Refused` as `level_for_transcript` does.
 
     To replay many in sequence, pass a `SharedLevelCache` as `workings`. See `with_verdicts` for `verdicts`.
     `rough` gives the same result sooner, with longer runs for failing protocols. `watch` sees each position.
+    `results` replaces the searches for the tries that it knows.
     """
     form = with_verdicts(level_for_transcript(transcript.header, level), verdicts, rough)
-    return _replay_as_played(transcript, form, workings, watch)[0]
+    return _replay_as_played(transcript, form, workings, watch, results)[0]
 
 
 def _replay_as_played(
@@ -273,6 +289,7 @@ def _replay_as_played(
     level: Level,
     workings: Callable[[Level, int], LevelCache],
     watch: Watch | None = None,
+    results: Results | None = None,
 ) -> tuple[Replayed, Level]:
     """Replay a transcript under the rules that fit it, and return the level with those rules.
 
@@ -280,7 +297,9 @@ def _replay_as_played(
     a certain kind of reference. So if the replay fails in such a stage, the other version is tried.
     """
     seed = transcript.header.seed
-    found = replay_session(transcript, LevelSession(level, seed, workings=workings(level, seed)), watch)
+    found = replay_session(
+        transcript, LevelSession(level, seed, workings=workings(level, seed)), watch, results
+    )
     while found.line and transcript.header.rules == 4:
         stage, rules = found.match.step.position.stage, list(level.stage_rules)
         if not level.stages[stage].rules_in_doubt:
@@ -294,7 +313,9 @@ def _replay_as_played(
     return found, level
 
 
-def replay_session(transcript: Transcript, match: Session, watch: Watch | None = None) -> Replayed:
+def replay_session(
+    transcript: Transcript, match: Session, watch: Watch | None = None, results: Results | None = None
+) -> Replayed:
     """Replay a transcript in a new session, and compare the results."""
     line, why, whole = 0, "", True
     scores: list[Score] = []
@@ -303,7 +324,7 @@ def replay_session(transcript: Transcript, match: Session, watch: Watch | None =
         if move["move"] == "retry" and match.status == "won":
             wins.append((_end_of(match)["stars"], match.step, tuple(scores)))
         try:
-            match.move(move)
+            _replay_move(match, number - 2, move, results)
         except Refused as refused:
             whole = False
             if not line:

@@ -8,6 +8,7 @@ from engine.standing_orders.search.verdicts import Verdict
 from engine.standing_orders.setup import Orders
 from levels.format.orders.night import Night
 from levels.stage.job_limits import run_search
+from levels.stage.known_results import known_result
 
 MAX_CACHED: Final = 256
 
@@ -19,7 +20,8 @@ class Verdicts:
 
     def __call__(self, orders: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> Verdict:
         """Raises `Stopped` if the search is cancelled through `job_limits`."""
-        return self._known.get(orders) or run_search(partial(self._search, orders), limits)
+        known: Verdict | None = known_result(orders) or self._known.get(orders)
+        return known or run_search(partial(self._search, orders), limits)
 
     def _search(self, orders: Orders, limits: SearchLimits) -> Verdict:
         """A search that was cancelled, or had other limits than a player's, is cached only if it finished."""

@@ -21,6 +21,8 @@ from levels.io.problems import Problem
 from levels.page.briefing import bounds
 from levels.page.certify import summary
 from levels.page.rulings import Ruling, fingerprint, rule, tidied
+from levels.page.saved_tries import saves_result
+from levels.stage.known_results import known_result
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Solution
 from levels.stage.task import Hint, Judgement, PendingJudgement, Standing, Task, Tier
@@ -81,6 +83,9 @@ class BlankPage(Task[PageState]):
 
     def ruling(self, text: str, limits: SearchLimits = DEFAULT_LIMITS) -> Ruling:
         """The last ruling is cached, so that `advance` finds the result of `pending_judgement`."""
+        known: Ruling | None = known_result(text)
+        if known:
+            return known
         found = self._rulings.get(text) or rule(self.page, text, limits, self._store, self._rough)
         self._rulings = {text: found}
         return found
@@ -91,7 +96,7 @@ class BlankPage(Task[PageState]):
         return PageState(tidied(self.page.file.page.starter))
 
     def with_text(self, now: PageState, text: str) -> PageState:
-        return replace(now, text=tidied(text))
+        return now if saves_result(text, now.text) else replace(now, text=tidied(text))
 
     def batch(self, configuration: PageState, owners: Collection[str] | None = None) -> tuple[Choice, ...]:
         return (_CHOICE,)

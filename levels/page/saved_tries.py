@@ -1,0 +1,107 @@
+"""Saves the failing run of a try in its transcript, and replays it. See `docs/reference/files.md`.
+
+Earlier releases reject unknown moves and keys, and an autograder may contain such a release. So the run is a
+comment: after the try, its text is written again, with one more line.
+"""
+
+import json
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any, Final
+
+from engine.standing_orders.search.calm_runs import calm_run
+from engine.standing_orders.search.rounds.forgery import situations
+from engine.standing_orders.search.verdict_data import from_data, to_data
+from engine.standing_orders.world.trace import Trace, calm_move
+from levels.format.page.page import Page
+from levels.io.sanitize import clean
+from levels.page.explain.narrator import Narrator
+from levels.page.explain.story import Story
+from levels.page.rulings import Ruling, read, tidied
+
+_COMMENT: Final = "\n# saved result: "
+
+
+@dataclass(frozen=True)
+class SavedTry:
+    """A run of a protocol, as a transcript describes it. Nothing in it is verified.
+
+    Attributes:
+        at: the index of its move.
+        result: the JSON that was saved for a failure; "" if there is none.
+        stars: the stars that the transcript claims after it; 0 if it claims no win yet.
+    """
+
+    at: int
+    text: str
+    result: str = ""
+    stars: int = 0
+
+
+def text_with_result(ruling: Ruling) -> str:
+    """The text that saves a failed or undecided try; "" for any other."""
+    if ruling.mistake or ruling.verdict.holds:
+        return ""
+    data = {**to_data(ruling.verdict, ruling.setups), "passed": ruling.passed}
+    return ruling.text + _COMMENT + json.dumps(data, separators=(",", ":"))
+
+
+def saves_result(written: str, text: str) -> bool:
+    """Whether a `write` move only adds a result to the current text."""
+    return written.startswith(text + _COMMENT) and "\n" not in written[len(text + _COMMENT) :]
+
+
+def saved_tries(page: Page, moves: Sequence[Mapping[str, Any]]) -> Iterator[SavedTry]:
+    text, last = tidied(page.file.page.starter), None
+    for at, move in enumerate(moves):
+        if move["move"] == "dispatch":
+            if last:
+                yield last
+            last = SavedTry(at, text)
+        elif move["move"] == "write" and not saves_result(move["text"], text):
+            text = tidied(move["text"])
+        elif move["move"] == "write" and last and last.at == at - 1:
+            last = replace(last, result=move["text"][len(text + _COMMENT) :])
+        elif move["move"] == "end" and last and move["won"]:
+            last = replace(last, stars=max(last.stars, move["stars"]))
+    if last:
+        yield last
+
+
+def saved_ruling(page: Page, saved: SavedTry) -> Ruling | None:
+    """The saved failure, with its run replayed. None if there is none, or the run does not fail.
+
+    It is never a win. That the protocol survives the weathers before the run's is only the file's claim.
+    """
+    if not saved.result:
+        return None
+    try:
+        return _replayed(page, saved.text, json.loads(saved.result))
+    except MemoryError:
+        raise
+    except Exception:
+        # The file can contain anything. Without its result, the try is searched as usual.
+        return None
+
+
+def _replayed(page: Page, text: str, data: Any) -> Ruling | None:
+    program = read(page, text)
+    setups = tuple(each for weather in page.weathers for each in situations(program, weather.setups))
+    verdict, passed = from_data(data, setups, program.orders), data["passed"]
+    if verdict is None or verdict.holds or verdict.error:
+        return None
+    if type(passed) is not int or not 0 <= passed < len(page.weathers):
+        return None
+    if verdict.attack and not (_fails(verdict.attack) and Narrator(page, Story(program, verdict.attack)).text):
+        return None
+    return Ruling(page, text, program, None, passed, replace(verdict, grew=clean(verdict.grew)), setups=setups)
+
+
+def _fails(run: Trace) -> bool:
+    """Work that is undone where a run stops is a failure only if it stays undone when the run goes on."""
+    world, last = run.world, run.states[-1]
+    if run.ending == "violation" or world.violation(last):
+        return run.ending == "violation" and run.failure == world.violation(last)
+    if run.ending == "quiet" and calm_move(world, last):
+        return False
+    return calm_run(world, run.moves).failure is not None

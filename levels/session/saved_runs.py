@@ -1,0 +1,47 @@
+"""Saves the failing runs on a blank page with a player's own game, and uses them when it is replayed."""
+
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any, Final
+
+from levels.format.level import Level
+from levels.player_data.recorder import Recorder
+from levels.player_data.transcript import move_error
+from levels.session.moves import Write
+from levels.session.position import Position
+from levels.stage.known_results import KnownResult
+
+MAX_BYTES: Final = 2**20
+"""A transcript of this size gets no more runs, so that they cannot make a submission too large."""
+
+Results = Callable[[int, Position], KnownResult | None]
+"""Given the index of a move and the position before it, the result of its try; None to search for it."""
+
+
+def save_run(position: Position, recorder: Recorder) -> None:
+    """Save the result of the try that has just been recorded, if it failed on a blank page."""
+    if position.level is None or not position.level.is_page or recorder.size > MAX_BYTES:
+        return
+    from levels.page.saved_tries import text_with_result
+
+    text = text_with_result(position.run.now.last)
+    record = Write(text).record
+    # A run that is too long for one move is left out.
+    if text and record and not move_error(record):
+        recorder.write(record)
+
+
+def saved_runs(level: Level, moves: Sequence[Mapping[str, Any]]) -> Results | None:
+    """Believes how many weathers a failed try survived, so marks must not rest on it."""
+    if not level.is_page:
+        return None
+    from levels.format.page.page import page_of
+    from levels.page.saved_tries import saved_ruling, saved_tries
+
+    page = page_of(level)
+    tries = {each.at: each for each in saved_tries(page, moves)}
+
+    def results(at: int, position: Position) -> KnownResult | None:
+        ruling = saved_ruling(page, tries[at]) if at in tries else None
+        return KnownResult(ruling.text, ruling) if ruling else None
+
+    return results
