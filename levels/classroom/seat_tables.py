@@ -31,7 +31,9 @@ class NotExchangeable(Exception):
 def check_exchangeable(stage: Stage) -> None:
     """Raise `NotExchangeable` unless the generals of a stage can be exchanged."""
     protocol = stage.scenario.protocol
-    if stage.task is not None and stage.task.kind in ("orders", "page"):
+    if stage.task is not None and stage.task.kind == "page":
+        raise NotExchangeable("every student writes a protocol for the same weathers")
+    if stage.task is not None and stage.task.kind == "orders":
         raise NotExchangeable("standing orders are the same for every student")
     if stage.task is not None and task_form(stage.task.kind).seat_keys is None:
         raise NotExchangeable(f"its task, “{stage.task.kind}”, would change if seats were swapped")

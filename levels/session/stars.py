@@ -121,9 +121,11 @@ def _for_answers(right: int, of: int) -> tuple[Star, ...]:
 
 def _for_records(standing: Standing) -> tuple[Star, ...]:
     held = f"you reached {standing.held} of {amount(standing.records, 'records')}"
+    if not standing.records:
+        held = "this level has no records, so a win earns every star"
     return (
         Star("the goal", True, "your protocol held in every weather"),
-        Star("a record", standing.held > 0, held),
+        Star("a record", standing.held > 0 or not standing.records, held),
         Star("every record", standing.held == standing.records, held),
     )
 

@@ -142,7 +142,9 @@ def assign(pack: str, **options: Any) -> int:
 @path_option(
     "--html", help="Also write a report showing where students got stuck and their most common mistakes."
 )
-@seconds_option(type=Seconds(0.1, 86_400), default=60.0, help="Time limit per submission, and per search. [60]")
+@seconds_option(
+    type=Seconds(0.1, 86_400), default=300.0, help="CPU time limit per attempt, and per search. [300]"
+)
 @click.option(
     "--autograder",
     type=(click.Choice(["gradescope", "classroom50"]), str),

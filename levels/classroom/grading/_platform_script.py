@@ -88,7 +88,7 @@ def write_classroom50(
             # The platform accepts only integers, and round() would turn 2.5 into 2.
             "score": int(score.points + 0.5),
             "max-score": int(score.maximum + 0.5),
-            "reason": score.reason + (f" (rounded from {score.points:g} points)" if score.points % 1 else ""),
+            "reason": _with_rounding(score),
         }
         for score in scores
     ]
@@ -114,6 +114,12 @@ def write_classroom50(
     details = textwrap.indent("\n".join([*lines, *notes]), "    ")
     _write(checkout / "release-body.md", f"### Score: {result['score']}/{result['max-score']}\n\n{details}")
     print(details.encode("ascii", "backslashreplace").decode())
+
+
+def _with_rounding(score: Score) -> str:
+    """The remark goes on the reason's first line. The others describe a failing run."""
+    first, newline, rest = score.reason.partition("\n")
+    return first + (f" (rounded from {score.points:g} points)" if score.points % 1 else "") + newline + rest
 
 
 def repository_owner(environment: Mapping[str, str]) -> str:

@@ -10,6 +10,7 @@ from levels.classroom.grading.graded import Attempt, Graded
 from levels.classroom.grading.grader import REWORDED, Grader
 from levels.classroom.grading.homework import Homework, homework_of
 from levels.classroom.grading.marks import Mark
+from levels.classroom.grading.searches import Needs
 from levels.format.level import Level
 from levels.io.file_errors import file_error
 from levels.io.sanitize import clean
@@ -43,18 +44,21 @@ class CorrectedGrader(Grader):
             for each in self.homework.earlier
         ]
 
-    def _judge_attempt(self, play: Transcript, level: Level, owners: Sequence[str]) -> Attempt:
-        current = super()._judge_attempt(play, level, owners)
+    def _judge_attempt(self, play: Transcript, level: Level, owners: Sequence[str], needs: Needs) -> Attempt:
+        current = super()._judge_attempt(play, level, owners, needs)
         found = [current]
         for version, grader in enumerate(self._earlier, 1):
             old = grader.homework.level(level.id)
             if old is not None and not (old.digest == level.digest and _is_valid(current)):
                 grader.verdicts, grader.untimed, grader.compares = self.verdicts, self.untimed, self.compares
-                attempt = grader._judge_attempt(play, old, owners)
+                grader.guard = self.guard
+                attempt = grader._judge_attempt(play, old, owners, needs)
                 found.append(replace(attempt, version=version, overruled=current.verdict))
         # Only the version with the same wording can tell whose variant was played.
         exact = [each for each in found if each.verdict != "other-level" and REWORDED not in each.remarks]
         best = max(exact or found, key=self._rank)
+        if pending := next((each for each in found if each.verdict == "pending"), None):
+            return replace(best, verdict="pending", reason=pending.reason, beaten_by=pending.beaten_by)
         if best.verdict == "edited" and best.solved and any(map(_is_valid, found)):
             # The par has changed, so the file records the stars of another version.
             best = replace(best, verdict="ok", reason=stars_text(best.stars, best.remarks))

@@ -137,6 +137,11 @@ def read_decisions(file: DecisionsFile, roster: Roster, homework: Homework) -> d
     return decisions
 
 
+def has_confirmed_case(file: DecisionsFile) -> bool:
+    words = (record["decision"].lower() for _, record in file.records())
+    return any(_SYNONYMS.get(word, word) == "confirmed" for word in words)
+
+
 def _team(text: str, roster: Roster) -> tuple[str, ...]:
     """The members of the group that a row names, as in `Owls` or `team of ada`; nobody for a student."""
     text = text.removeprefix("'")

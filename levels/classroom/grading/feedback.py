@@ -1,18 +1,23 @@
 """A feedback file for each student. It names nobody else, and leaves out the lecturer's comments."""
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
 from levels.classroom.grading._feedback_folder import update_folder
+from levels.classroom.grading.graded import Attempt, Graded
 from levels.classroom.grading.grader import UNCHECKED
 from levels.classroom.grading.homework import Homework
+from levels.classroom.grading.last_try import LastTry
 from levels.classroom.grading.marks import Mark
 from levels.classroom.grading.publishing import _first_few
 from levels.classroom.grading.results import Result
+from levels.classroom.grading.submissions import NOT_EXPORTED
+from levels.classroom.identity import same_id
 from levels.classroom.moodle_zip import feedback_zip, participant_number
 from levels.classroom.roster import Student
+from levels.format.level import Level
 from levels.io.file_errors import write_file
 from levels.io.sanitize import clean
 from levels.phrases import count, join_names
@@ -30,10 +35,12 @@ def write_feedback(
     results: Sequence[Result],
     worksheet: Mapping[str, Student],
     places: Mapping[str, str] | None = None,
+    tries: Mapping[str, str] | None = None,
 ) -> list[str]:
     """Write the files, and a zip for the students in Moodle's `worksheet`. Returns notes for the lecturer.
 
-    `places` has the end of each student's text, which depends on the rest of the class.
+    `places` has the end of each student's text, which depends on the rest of the class. Before it come
+    their `tries`, from `last_tries`.
     """
     texts = {
         each.student: "\n".join([*_lines(homework, each), ""]).encode() for each in results if each.student
@@ -43,7 +50,8 @@ def write_feedback(
         for each in results
         if each.total is None and all(row.verdict == "missing" for row in each.rows)
     ]
-    own, texts = texts, {id: text + (places or {}).get(id, "").encode() for id, text in texts.items()}
+    endings = {id: (tries or {}).get(id, "") + (places or {}).get(id, "") for id in texts}
+    own, texts = texts, {id: text + endings[id].encode() for id, text in texts.items()}
     kept = update_folder(Path(folder), texts, absent, own)
     texts |= kept
     notes = [f"{clean(folder)}: {count(len(texts), 'feedback file')}"]
@@ -66,18 +74,55 @@ def write_feedback(
     return notes
 
 
+def last_tries(
+    homework: Homework,
+    results: Sequence[Result],
+    files: Iterable[Graded],
+    steps_of: Callable[[Level, LastTry], Sequence[str]],
+) -> dict[str, str]:
+    """By ID, why the student's last try failed in each level that lacks points.
+
+    `steps_of` describes a run on cards.
+    """
+    attempts: dict[str, list[Attempt]] = {}
+    for file in files:
+        for id in (file.student, *file.teammates):
+            attempts.setdefault(same_id(id), []).extend(file.attempts)
+    texts = {}
+    for result in results:
+        tries, lines = latest_tries(attempts.get(same_id(result.student), ())), list[str]()
+        for row in result.rows if result.status != "withheld" else ():
+            level, found = homework.level(row.level) if row.level else None, tries.get(row.level)
+            if level and found and not row.decision and row.points < homework.max_points_of(row.level):
+                lines += ["", level.title, *found.lines(steps_of(level, found))]
+        texts[result.student] = "".join(f"{line}\n" for line in lines)
+    return texts
+
+
+def latest_tries(attempts: Iterable[Attempt]) -> dict[str, LastTry]:
+    """By level, the failure that ends the student's latest attempt."""
+    own = (each for each in attempts if each.counts)
+    by_time = sorted(own, key=lambda each: (each.began, each.moves, each.last_try is not None))
+    latest = {each.level: each.last_try for each in by_time}
+    return {level: found for level, found in latest.items() if found}
+
+
 def _lines(homework: Homework, result: Result) -> Iterator[str]:
     yield from (homework.title, result.label, "", f"Total: {result.text}")
-    if result.status == "withheld":
+    if result.status == "withheld" and not result.is_pending:
         return
     yield ""
     for row in result.rows:
-        if row.level:
+        if row.verdict == "pending":
+            yield f"{homework.title_of(row.level) if row.level else 'Part of your submission'}: not graded yet"
+        elif row.level:
             points = f"{row.points:g} of {homework.max_points_of(row.level):g}"
             yield f"{homework.title_of(row.level)}: {points} ({_explanation(row)})"
             yield from (f"    {night}" for night in row.nights if row.points)
         elif row.decision:
             yield f"Part of your submission was {_DECISIONS[row.decision]}."
+        elif row.reason == NOT_EXPORTED:
+            yield f"One of your files could not be graded, because {row.reason}."
         elif row.verdict != "missing":
             yield "One of your files could not be graded. Submit the file that the game exports."
 

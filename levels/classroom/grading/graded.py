@@ -6,10 +6,13 @@ from typing import Literal
 from levels.classroom.grading._owners import Source
 from levels.classroom.grading.attempt_analysis import AttemptAnalysis
 from levels.classroom.grading.edit_history import Signature
+from levels.classroom.grading.last_try import LastTry
 from levels.classroom.identity import Identifier
 from levels.session.stars import NightWin
 
-Verdict = Literal["ok", "other-student", "other-level", "edited", "unfinished", "missing", "unreadable"]
+Verdict = Literal[
+    "ok", "other-student", "other-level", "edited", "unfinished", "missing", "unreadable", "pending"
+]
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,6 +40,8 @@ class Attempt:
         scores: if it is solved, the name and value of each score of its orders or protocols.
         signatures: digests of its edits and protocols, if requested.
         analysis_error: the name of an exception that left `course` or `signatures` incomplete; "" if none.
+        beaten_by: if it is "pending", what another attempt needs to make it irrelevant; "" if none can.
+        last_try: why its last try failed, if requested. Only a file's last attempt at a level has one.
     """
 
     level: str
@@ -66,6 +71,8 @@ class Attempt:
     scores: tuple[tuple[str, int], ...] = ()
     signatures: tuple[Signature, ...] = ()
     analysis_error: str = ""
+    beaten_by: Literal["", "a win", "full marks"] = ""
+    last_try: LastTry | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,6 +92,7 @@ class Graded:
         doubt: why its owner, or one of its owners, could not be identified.
         unknown_player: an ID in its attempts that is not in the roster.
         other_pack: the pack its attempts are from, if that is not the one being graded.
+        pending: whether the `problem` is only that the time limit was reached.
     """
 
     file: str
@@ -102,3 +110,4 @@ class Graded:
     unknown_player: str = ""
     other_pack: str = ""
     submitted: str = ""
+    pending: bool = False

@@ -19,7 +19,9 @@ from levels.classroom.grading.attempt_result import with_lines_waived, with_resu
 from levels.classroom.grading.edit_history import EditHistory
 from levels.classroom.grading.failed_tries import Tries
 from levels.classroom.grading.graded import Attempt, Graded, Verdict
+from levels.classroom.grading.guard import Guard, Interrupted
 from levels.classroom.grading.homework import Homework
+from levels.classroom.grading.searches import CardSearches, Needs, PageSearches, Searches
 from levels.classroom.grading.submissions import Submission
 from levels.classroom.identity import same_id
 from levels.classroom.pack import Pack
@@ -35,7 +37,7 @@ from levels.session.homework import has_own_deal
 from levels.session.level_cache import SharedLevelCache
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
-from levels.session.opening import OTHER_NIGHTS, replay
+from levels.session.opening import OTHER_NIGHTS, level_for_transcript, replay
 from levels.session.position import Position
 from levels.session.practice import FULL_SERIES
 from levels.session.session import Session
@@ -56,6 +58,8 @@ FORMAT_2: Final = "played from a pack of format 2, and graded as such"
 
 LEFT_EARLY: Final = "it was played in the campaign, and moved on before the end of a series of cases"
 
+NOT_GRADED: Final = "not graded yet, because {}"
+
 SEED: Final = 0
 """The seed the game always uses. Any other would change the random draws."""
 
@@ -67,6 +71,14 @@ class Grader:
     losing moves.
     """
 
+    feedback = False
+    """Whether to explain the last try at each level."""
+    exact_scores = True
+    """Whether to search the protocols that may improve a score, but cannot earn a star."""
+    best_only = False
+    """Whether a win at a blank page leaves the file's attempts without one unsearched, and so "pending"."""
+    guard = Guard()
+    """Replaced in a worker process, to limit each attempt and each search."""
     verdicts: "VerdictStore | None" = None
     """Set in a worker process, to share verdicts with the others. It must never be a player's cache."""
     untimed: Callable[[], AbstractContextManager[object]] = nullcontext
@@ -84,7 +96,8 @@ class Grader:
         self._level_cache = SharedLevelCache()
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return type(self), (self.homework, self.roster, self.given, self.courses)
+        options = {"feedback": self.feedback, "exact_scores": self.exact_scores, "best_only": self.best_only}
+        return type(self), (self.homework, self.roster, self.given, self.courses), options
 
     def grade(self, hand_in: Submission) -> Graded:
         games: list[Transcript] = []
@@ -100,9 +113,7 @@ class Grader:
         else:
             owners = owners_of(hand_in.name, self.roster, players, hand_in.submitters)
         levels = [(play, self.homework.level(play.header.level)) for play in games]
-        attempts = tuple(
-            self._judge_attempt(play, level, owners.ids) for play, level in levels if level is not None
-        )
+        attempts = self._judge_all([(play, level) for play, level in levels if level is not None], owners.ids)
         download = parse_path(hand_in.name)
         unknown = [text for text in players if text and not player_id(self.roster, text)]
         return Graded(
@@ -133,14 +144,43 @@ class Grader:
             return len(owners) > 1
         return any(id in self.roster.by_id and self.roster.by_id[id].anonymous for id in owners)
 
-    def _judge_attempt(self, play: Transcript, level: Level, owners: Sequence[str]) -> Attempt:
+    def _judge_all(
+        self, plays: Sequence[tuple[Transcript, Level]], owners: Sequence[str]
+    ) -> tuple[Attempt, ...]:
+        """The attempts that claim a win go first, since they can make the others irrelevant."""
+        by_time = sorted(range(len(plays)), key=lambda number: plays[number][0].header.began)
+        latest = {plays[number][1].id: number for number in by_time}
+        attempts, won = dict[int, Attempt](), set[str]()
+        for number in sorted(range(len(plays)), key=lambda number: not _claims_win(plays[number][0])):
+            play, level = plays[number]
+            is_beaten = level.is_page and level.id in won and not _claims_win(play)
+            needs = Needs(
+                mark=not (is_beaten and self.best_only),
+                every_try=self.courses,
+                last_try=self.feedback and latest[level.id] == number,
+                scores=self.exact_scores,
+            )
+            try:
+                with self.guard.step(f"attempt {number}", level.id):
+                    attempt = self._judge_attempt(play, level, owners, needs)
+            except Interrupted as error:
+                reason = NOT_GRADED.format(error)
+                attempt = Attempt(level.id, "pending", reason, moves=len(play.moves), began=play.header.began)
+            if attempt.verdict == "pending" and is_beaten:
+                attempt = replace(attempt, beaten_by="a win")
+            if attempt.verdict == "ok" and attempt.solved:
+                won.add(level.id)
+            attempts[number] = replace(attempt, fingerprint=_fingerprint(play))
+        return tuple(attempts[number] for number in range(len(plays)))
+
+    def _judge_attempt(self, play: Transcript, level: Level, owners: Sequence[str], needs: Needs) -> Attempt:
         """Judge an attempt as the work of one of the file's owners."""
         player = player_id(self.roster, play.header.student)
         if self._unverifiable(owners) and play.header.student:
             owners = [play.header.student]
         try:
             for student in [player] if player in owners else owners or [""]:
-                attempt = self._attempt(play, level, student)
+                attempt = self._attempt(play, level, student, needs)
                 if attempt.verdict != "other-student":
                     break
         except MemoryError:
@@ -149,11 +189,9 @@ class Grader:
             # Submissions can contain anything. A bug in the game must not cost other attempts their marks.
             reason = f"the game cannot replay this attempt ({type(error).__name__})"
             attempt = Attempt(level.id, "unreadable", reason, moves=len(play.moves))
-        header = play.header
-        content = ascii((header.student, header.digest, header.seed, header.play, header.began, play.moves))
-        return replace(attempt, fingerprint=hashlib.sha256(content.encode()).hexdigest())
+        return attempt
 
-    def _attempt(self, play: Transcript, level: Level, student: str) -> Attempt:
+    def _attempt(self, play: Transcript, level: Level, student: str, needs: Needs) -> Attempt:
         header = play.header
         attempt = Attempt(
             header.level,
@@ -186,8 +224,11 @@ class Grader:
 
         try:
             form = self.homework.pack.under_own_rules(played) if header.deal and self.homework.pack else played
+            form = form.as_homework()
+            searches = self._searches(play, form, needs)
+            results = searches.result if searches else None
             replayed = replay(
-                play, form.as_homework(), self._level_cache, self.verdicts, rough=True, watch=watch
+                play, form, self._level_cache, self.verdicts, rough=True, watch=watch, results=results
             )
         except Refused as refused:
             return replace(attempt, verdict="other-level", reason=_as_clause(str(refused)))
@@ -199,6 +240,11 @@ class Grader:
         if edits:
             with self.untimed(), errors.caught():
                 attempt = replace(attempt, signatures=edits.signatures())
+        if searches and needs.last_try:
+            with errors.caught():
+                attempt = replace(attempt, last_try=searches.last_try())
+        if searches and searches.incomplete:
+            errors.first = errors.first or "a search did not finish"
         attempt = replace(attempt, analysis_error=errors.first)
         owner = player_id(self.roster, header.student)
         attempt = replace(attempt, player=header.student if owner and self.given else student)
@@ -225,6 +271,11 @@ class Grader:
         if header.seed != SEED:
             reason = f"the game plays levels with the seed {SEED}, not {header.seed}"
             return _rejected(attempt, "edited", reason)
+        if searches and searches.pending:
+            # Its points so far count. Moves that were not replayed may hold help, which costs later attempts.
+            attempt = replace(attempt, verdict="pending", reason=NOT_GRADED.format(searches.pending))
+            attempt = replace(attempt, beaten_by="full marks" if replayed.whole else "")
+            return attempt if needs.mark else replace(attempt, stage_stars=())
         if replayed.reason == FULL_SERIES and not header.pack:
             # The move was legal where it was made, so the file was not edited.
             return _with_remark(attempt, LEFT_EARLY)
@@ -237,6 +288,15 @@ class Grader:
             line = play.lines[replayed.line - 1] if play.lines else replayed.line
             return replace(attempt, verdict="edited", reason=f"line {line}: {_as_clause(replayed.reason)}")
         return attempt
+
+    def _searches(self, play: Transcript, level: Level, needs: Needs) -> Searches | None:
+        """None if the level has no protocols to search. Raises `Refused` as `replay` does."""
+        if not (level.is_page or level.has_nights):
+            return None
+        played = level_for_transcript(play.header, level)
+        if played.is_page:
+            return PageSearches(played, play.moves, needs, self.guard, self.verdicts)
+        return CardSearches(played, play.moves, needs, self.guard)
 
     def _expected(self, level: Level, student: str, named: str) -> Level:
         """The variant that a student was assigned."""
@@ -299,9 +359,9 @@ class Grader:
         self, play: Session, moves: Sequence[Move], tries: Tries | None, errors: AnalysisErrors
     ) -> AttemptAnalysis:
         assert isinstance(play, LevelSession)
-        if tries is None:
-            return analyze_attempt(play, moves)
         with self.untimed():
+            if tries is None:
+                return analyze_attempt(play, moves)
             nights = tuple(tries.analyzed(errors))
         return AttemptAnalysis(tries.wins, nights=nights, digest=play.level.play_digest)
 
@@ -318,6 +378,16 @@ def _with_format_checked(attempt: Attempt, header: Header, played: Level, pack: 
         reason = "it was played from a pack of format 2: to count it, write upgraded = true in pack.toml"
         return _rejected(attempt, "other-level", reason)
     return attempt
+
+
+def _claims_win(play: Transcript) -> bool:
+    return any(move["move"] == "end" and move["won"] for move in play.moves)
+
+
+def _fingerprint(play: Transcript) -> str:
+    header = play.header
+    content = ascii((header.student, header.digest, header.seed, header.play, header.began, play.moves))
+    return hashlib.sha256(content.encode()).hexdigest()
 
 
 def _copy_fingerprints(play: Transcript) -> Iterator[str]:

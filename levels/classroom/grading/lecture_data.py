@@ -50,7 +50,7 @@ def read_mistakes(file: str) -> list[NightMistakes]:
     """The mistakes in a report. Raises `LevelErrors`."""
     found = re.search(_TAG.format('([^"]*)').encode(), read_file(file, _MAX_BYTES))
     if found is None:
-        raise file_error(file, "this is not a report of `grade --html` with failed standing orders in it")
+        raise file_error(file, "this is not a report of `grade --html` with failed orders or protocols in it")
     try:
         data = json.loads(b64decode(found[1]))
         levels = {id: loads(text, file) for id, text in data["levels"].items()}

@@ -26,6 +26,7 @@ _VERDICT_RANK: Final[Sequence[Verdict]] = (
     "missing",
     "other-level",
     "other-student",
+    "pending",
     "edited",
     "unfinished",
     "ok",
@@ -148,7 +149,7 @@ class Marks:
         """The rows for problems with a file as a whole."""
         row = partial(Mark, graded.student, "", "", file=graded.file, source=graded.source)
         if graded.problem:
-            yield row("unreadable", graded.problem)
+            yield row("pending" if graded.pending else "unreadable", graded.problem)
         if graded.attempts:
             if graded.doubt or (self.roster is not None and not graded.student):
                 yield row("other-student", graded.doubt or "it matches nobody in the roster")
@@ -186,6 +187,15 @@ class Marks:
         by_night = rejected.wins is not None
         return stars > chosen.stars or (by_night and self.homework.points_of(rejected) > self._points(chosen))
 
+    def _is_beaten(self, pending: _Entry, chosen: _Entry) -> bool:
+        """Whether an attempt that is not graded yet cannot change the mark, whatever its result."""
+        best, beaten_by = chosen.attempt, pending.attempt.beaten_by
+        if beaten_by and self._last and pending.when < chosen.when:
+            return True
+        if not (beaten_by and best.counts and best.solved):
+            return False
+        return beaten_by == "a win" or self._points(best) == self.homework.max_points_of(best.level)
+
     # The rows.
 
     def rows(self) -> Iterator[Mark]:
@@ -210,9 +220,13 @@ class Marks:
             numbers = join_names(sorted(account.value for account in person.accounts))
             reason = f"files from the accounts {numbers} all match this student: check whose they are"
             yield Mark(person.id, name, "", "other-student", reason), None
-        for attempt, graded, *_ in entries:
-            chosen = levels[attempt.level].attempt
-            if not attempt.counts and chosen.counts and self._may_beat(attempt, chosen):
+        for entry in entries:
+            attempt, graded, chosen = entry.attempt, entry.graded, levels[entry.attempt.level].attempt
+            if attempt.verdict == "pending":
+                if chosen.verdict != "pending" and not self._is_beaten(entry, levels[attempt.level]):
+                    reason = f"an attempt at {attempt.level} is {attempt.reason}"
+                    yield Mark(person.id, name, "", "pending", reason, file=graded.file), attempt
+            elif not attempt.counts and chosen.counts and self._may_beat(attempt, chosen):
                 reason = f"an attempt at {attempt.level} was not counted: {attempt.reason}"
                 yield Mark(person.id, name, "", attempt.verdict, reason, file=graded.file), attempt
         others = [id for id in plays if id not in self.homework.expected]
@@ -294,6 +308,8 @@ def _total_help(person: _Person, attempt: Attempt) -> int:
 
 def _missing_row(person: _Person, name: str, level: str, files: Sequence[tuple[int, Mark]]) -> Mark:
     """The row for a level without an attempt. It is only missing if everything submitted could be read."""
+    if any(mark.verdict == "pending" for _, mark in files):
+        return Mark(person.id, name, level, "pending", "not graded yet")
     if any(mark.verdict == "unreadable" for _, mark in files):
         return Mark(person.id, name, level, "unreadable", "no readable attempt at this level")
     reason = "no attempt at this level was submitted" if person.entries or files else "nothing was submitted"

@@ -15,6 +15,17 @@ EXAMPLES: Final = 8
 _IN_TERMINAL: Final = 3
 _MAX_LINE: Final = 400
 
+_ABOUT_ORDERS: Final = (
+    "Failed orders, grouped by the cause of the run that breaks them. Percentages are of the students"
+    " who ran orders in that night, and a team counts as one student. A student never got past a mistake"
+    " if it was their last one in a night that they did not win."
+)
+_ABOUT_PROTOCOLS: Final = (
+    "Failed protocols, grouped by the cause of a run in the mildest weather that breaks them. Percentages are"
+    " of the students who ran a protocol in that level, and a team counts as one student. A student never got"
+    " past a mistake if it was their last one, and none of their protocols held in every weather."
+)
+
 MISTAKE_STYLE: Final = """
 .mistake { border-top: 1px solid var(--line); padding: .6rem 0; overflow-wrap: anywhere }
 .mistake p { margin: .2rem 0 }
@@ -76,18 +87,18 @@ def analysis_errors_note(files: Sequence[Graded]) -> str:
 
 
 def _undecided(night: NightMistakes) -> str:
-    return f"The search gave up on some orders by {_first_few(night.undecided)}. That does not count as a win."
+    what = "protocols" if night.level.is_page else "orders"
+    return f"The search gave up on some {what} by {_first_few(night.undecided)}. That does not count as a win."
 
 
 def mistakes_html(nights: Sequence[NightMistakes], describe: Describe, report: str) -> Iterator[str]:
     if not nights:
         return
     yield "<section><h2>Mistakes</h2>"
-    yield (
-        "<p>Failed orders, grouped by the cause of the run that breaks them. Percentages are of the students"
-        " who ran orders in that night, and a team counts as one student. A student never got past a mistake"
-        " if it was their last one in a night that they did not win.</p>"
-    )
+    if not all(night.level.is_page for night in nights):
+        yield f"<p>{_ABOUT_ORDERS}</p>"
+    if any(night.level.is_page for night in nights):
+        yield f"<p>{_ABOUT_PROTOCOLS}</p>"
     if any(night.mistakes for night in nights):
         command = _text(present_command(report))
         yield f"<p>To show the most common in a lecture, without names: <code>{command}</code></p>"
@@ -108,7 +119,8 @@ def _mistake(night: NightMistakes, each: Mistake, example: ExampleText | None, i
     if example:
         orders, run = ("\n".join(map(_text, lines)) for lines in (example.orders, example.run))
         yield f"<p>For example: {escape(clean(example.conclusion))}</p>"
-        yield f"<details{' open' * is_open}><summary>Typical orders, and their run</summary>"
+        summary = "A typical protocol, and its run" if night.level.is_page else "Typical orders, and their run"
+        yield f"<details{' open' * is_open}><summary>{summary}</summary>"
         yield f'<div class="example"><pre>{orders}</pre><pre>{run}</pre></div></details>'
     yield "</div>"
 

@@ -6,11 +6,12 @@ from pathlib import Path
 from typing import Final
 
 from levels.classroom.grading.assigned_variants import read_table
+from levels.classroom.grading.feedback import latest_tries
 from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.grader import UNCHECKED, Grader
 from levels.classroom.grading.homework import Homework, homework_of
-from levels.classroom.grading.marks import Marks
-from levels.classroom.grading.submissions import Submission, find_submissions
+from levels.classroom.grading.marks import Mark, Marks
+from levels.classroom.grading.submissions import NOT_EXPORTED, Submission, find_submissions
 from levels.classroom.grading.workers import grade_all
 from levels.io.errors import LevelErrors
 
@@ -28,6 +29,11 @@ _NO_MEMBERS: Final = (
     "The platform does not list the authors, so the autograder did not check whose attempts these are."
 )
 
+_PENDING: Final = (
+    "Some of your work is not graded yet, so this is not your final mark. Please show this message to your "
+    "lecturer, who can grade your file with `strategikon grade`."
+)
+
 _BOILERPLATE: Final = ("readme", "license", "result.json", "release-body.md")
 """Prefixes of file names that are common in a repository and are not submissions."""
 _MAX_PROBLEMS: Final = 10
@@ -37,17 +43,33 @@ def grade_submission(here: Path, submission: Path, accounts: Sequence[str]) -> t
     """Return a score for each level, and notes on the whole submission."""
     homework = homework_of(here / PACK)
     graders, notes = _graders(homework, here / TABLE, accounts)
+    for grader in graders:
+        grader.feedback, grader.exact_scores, grader.best_only = True, False, True
     files = [file for grader in graders for file in _replay(grader, submission, notes)]
     if any(file.attempts for file in files):
-        files = [file for file in files if file.attempts or file.others or ".jsonl" in file.file.lower()]
+        lacks_level = not set(homework.expected) <= {each.level for file in files for each in file.attempts}
+        files = [file for file in files if _is_export(file) or (lacks_level and file.problem == NOT_EXPORTED)]
     else:
         notes.insert(0, _NO_ATTEMPTS)
         files = [file for file in files if not Path(file.file).name.lower().startswith(_BOILERPLATE)]
+    files.sort(key=lambda file: (not _is_export(file), file.problem != NOT_EXPORTED))
     problems = list(dict.fromkeys(_problems(files)))
     notes += problems[:_MAX_PROBLEMS]
     if len(problems) > _MAX_PROBLEMS:
         notes.append(f"... and {len(problems) - _MAX_PROBLEMS} more.")
-    return list(_scores(homework, files)), list(dict.fromkeys(notes))
+    marks = Marks(homework)
+    for number, file in enumerate(files):
+        if file.attempts or file.pending:
+            # A group counts as a single student.
+            marks.add(number, replace(file, student="you"))
+    rows = list(marks.rows())
+    if pending := [row for row in rows if row.verdict == "pending"]:
+        notes[:0] = [_PENDING, *(f"{row.file}: {row.reason}" for row in pending if row.file and not row.level)]
+    return list(_scores(homework, files, rows)), list(dict.fromkeys(notes))
+
+
+def _is_export(file: Graded) -> bool:
+    return bool(file.attempts or file.others or file.pending) or ".jsonl" in file.file.lower()
 
 
 def _graders(homework: Homework, table: Path, accounts: Sequence[str]) -> tuple[list[Grader], list[str]]:
@@ -92,20 +114,17 @@ def _problems(files: Sequence[Graded]) -> Iterator[str]:
             yield f"{file.file}: the attempts in this file are not part of this homework"
 
 
-def _scores(homework: Homework, files: Sequence[Graded]) -> Iterator[_Score]:
-    """Score each level. A group counts as a single student."""
-    marks = Marks(homework)
-    for number, file in enumerate(files):
-        if file.attempts:
-            marks.add(number, replace(file, student="you"))
-    attempted = {attempt.level for file in files for attempt in file.attempts}
-    rows = {row.level: row for row in marks.rows() if row.level in attempted}
-    unreadable = sorted((file for file in files if file.problem), key=lambda file: ".jsonl" not in file.file)
+def _scores(homework: Homework, files: Sequence[Graded], marks: Sequence[Mark]) -> Iterator[_Score]:
+    rows = {row.level: row for row in marks if row.plays or row.verdict == "pending"}
+    tries = latest_tries(attempt for file in files for attempt in file.attempts)
+    unreadable = [file for file in files if file.problem]
     for level in homework.expected:
         title, maximum = homework.title_of(level), homework.max_points_of(level)
         if row := rows.get(level):
             # No autograder has the key, so that remark would mislead; the notes give the real cause.
             reason = f"{row.verdict}: {row.reason}".replace(f"; {UNCHECKED}", "")
+            if level in tries and row.points < maximum:
+                reason = "\n".join((reason, *tries[level].lines()))
             yield level, title, row.solved and row.verdict == "ok", row.points, maximum, reason
         elif unreadable:
             yield level, title, False, 0, maximum, f"unreadable: {next(_problems(unreadable))}"

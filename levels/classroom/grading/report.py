@@ -112,8 +112,8 @@ def _students(
 
 
 def _cell(mark: Mark | None) -> str:
-    if mark is not None and mark.verdict == "unreadable":
-        return '<td class="mark odd">unreadable</td>'
+    if mark is not None and mark.verdict in ("unreadable", "pending"):
+        return f'<td class="mark odd">{mark.verdict}</td>'
     if mark is None or not mark.plays:
         return '<td class="mark">–</td>'
     stars = f"{'★' * mark.stars}{'☆' * (3 - mark.stars)}" if mark.solved else "not solved"

@@ -76,7 +76,16 @@ class Result:
             return "withheld"
         if self.decisions.mark is not None:
             return "overridden"
+        if self.is_pending:
+            return "withheld"
         return "graded" if any(row.plays for row in self.rows) else "none"
+
+    @property
+    def is_pending(self) -> bool:
+        """Whether the mark waits only for work that is not graded yet."""
+        if self.decisions.mark is not None or any(row.decision == "undecided" for row in self.rows):
+            return False
+        return any(row.verdict == "pending" and row.decision != "confirmed" for row in self.rows)
 
     @property
     def dropped_cases(self) -> list[str]:
@@ -109,6 +118,8 @@ class Result:
     @property
     def text(self) -> str:
         """The total in words. Students read this too."""
+        if self.is_pending:
+            return "not graded yet"
         if self.total is None:
             return "withheld until the lecturer has reviewed it" if self.status == "withheld" else "no mark"
         parts = [f"{self.total:g} of {self.maximum:g}"]
@@ -273,7 +284,7 @@ def _cases(evidence: Sequence[tuple[Mark, Attempt | None]]) -> Iterator[Case]:
     lost_level = any(row.level and row.verdict == "unreadable" for row, _ in evidence)
     for row, attempt in evidence if everything else ():
         if attempt is not None:
-            suspect = row.verdict not in ("ok", "unfinished") or bool(row.same_as)
+            suspect = row.verdict not in ("ok", "unfinished", "pending") or bool(row.same_as)
             facts = [attempt.fingerprint, *row.same_as]
         else:
             # A stray file matters only if it may hold a level that is otherwise missing.

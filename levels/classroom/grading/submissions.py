@@ -5,6 +5,7 @@ Files are read one at a time, so a whole course needs no more memory than one su
 
 import json
 import os
+import re
 import time
 import zipfile
 import zlib
@@ -44,6 +45,13 @@ _OTHER_FORMATS: Final = {
     b"\x1f\x8b": "this is a gzip file",
 }
 _WANTED: Final = "the file to submit is the one that `strategikon export` writes"
+
+NOT_EXPORTED: Final = (
+    "this is the text of a protocol or of orders, not the export of your saved games: play it in the game, run "
+    "`strategikon export FILE` with your .assignment or .pack file, and submit the .jsonl file that it writes"
+)
+_HEADING: Final = re.compile(rb"(?m)^[ \t]*(\w+[ \t]*,[ \t]*)?(on[ \t]+\w+[ \t]*\(|(disk|memory)[ \t]*:)")
+"""The first line of a handler or of declarations, in a protocol or a file of orders."""
 
 _Submitters = dict[str, tuple[tuple[Identity, ...], str]]
 """The submitters of each folder of a Gradescope export, and the time of its submission."""
@@ -270,6 +278,9 @@ def _from_content(raw: bytes, name: str, changed: tuple[int, ...]) -> Submission
     if _is_mangled(as_utf8(raw[:MAX_HEADER]).partition(b"\n")[0]):
         # Spreadsheets strip the quotation marks, and word processors make them curly.
         return Submission(name, problem=f"a spreadsheet or word processor has changed this file: {_WANTED}")
+    start = as_utf8(raw[:MAX_HEADER])
+    if b'{"format"' not in start and _HEADING.search(start):
+        return Submission(name, problem=NOT_EXPORTED)
     return Submission(name, raw, changed)
 
 

@@ -57,7 +57,9 @@ def exceptions_summary(results: Sequence[Result], decisions: str | None) -> Iter
     ):
         if students := [each.student for each in unpenalized if each.late.source == source]:
             yield f"{text}: {_first_few(students)}"
-    if withheld := [each.student for each in results if each.status == "withheld"]:
+    if pending := [each.student or each.label for each in results if each.is_pending]:
+        yield f"{count(len(pending), 'mark')} not graded yet: {join_names(pending)}. The “pending” rows say why"
+    if withheld := [each.student for each in results if each.status == "withheld" and not each.is_pending]:
         fix = f"Decide their cases in {clean(decisions)}" if decisions else "To decide, add --decisions FILE"
         yield f"{count(len(withheld), 'mark')} withheld: {join_names(withheld)}. {fix}"
 

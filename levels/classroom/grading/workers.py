@@ -1,7 +1,8 @@
-"""Grades submissions in worker processes, with time and memory limits.
+"""Grades submissions in worker processes, with limits on CPU time and memory.
 
-A submission that exceeds a limit or crashes Python affects only its own worker. It is reported, and grading
-continues.
+Searches are limited by their work, so these limits only guard against a hang or a hostile file. They apply
+to each step: the replay of one attempt, or the search of one try. A step that exceeds a limit or crashes Python
+ends its worker. Another then grades the submission without that step, and reports what is left pending.
 
 The workers share their verdicts on standing orders through the parent, which keeps them in memory. The first
 worker that needs a verdict searches for it. Others wait for it, and leave their cores to other submissions.
@@ -10,26 +11,28 @@ worker that needs a verdict searches for it. Others wait for it, and leave their
 import gc
 import os
 import signal
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from math import inf
 from multiprocessing import get_context
 from multiprocessing.connection import Connection, wait
 from pathlib import Path
-from time import monotonic
+from threading import Thread
+from time import monotonic, process_time, sleep
 from typing import Any, Final
 
 from levels.classroom.grading.graded import Graded
-from levels.classroom.grading.grader import Grader
+from levels.classroom.grading.grader import NOT_GRADED, Grader
+from levels.classroom.grading.guard import Guard, Interrupted
 from levels.classroom.grading.submissions import Submission
 from levels.io.sanitize import clean
 
-SECONDS: Final = 60.0
+SECONDS: Final = 300.0
 MEMORY: Final = 2 * 2**30
-"""The limits for one submission. A typical one needs a few milliseconds and 100 MiB."""
+"""The CPU time for one step, and the memory of a worker. Most steps need a few milliseconds and 100 MiB."""
 SEARCH_FACTOR: Final = 10
-"""Each search of standing orders has the full time limit. A submission may use this many limits on them."""
+"""A submission may use this many time limits on each level, and as many again for the report."""
 MAX_VERDICTS: Final = 2_000
 """The parent keeps the verdicts that were used last, so that its memory does not grow with the class."""
 
@@ -39,6 +42,40 @@ _YOUNG_OBJECTS: Final = 100_000
 _START_SECONDS: Final = 120.0
 _EXIT_SECONDS: Final = 2.0
 """How long a worker may take to start, and to exit before it is killed."""
+_WALL_FACTOR: Final = 20
+"""A worker that is blocked uses no CPU time. It is stopped after this many time limits by the wall clock."""
+_NEEDS_MEMORY: Final = f"replaying it needs more than {MEMORY // 2**30} GiB of memory"
+_WATCH_SECONDS: Final = 0.05
+_OUT_OF_TIME: Final = 75
+_OUT_OF_MEMORY: Final = 76
+"""The exit codes of a worker that ends itself."""
+
+
+@dataclass(frozen=True)
+class _Job:
+    """`failed` has the steps that ended a worker, each with the reason. `used` is each account's CPU time."""
+
+    number: int
+    submission: Submission
+    seconds: float
+    failed: Mapping[str, str] = field(default_factory=dict)
+    used: Mapping[str, float] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class _Step:
+    """A worker begins or continues a step. Its `name` is "" outside any attempt. For `used`, see `_Job`."""
+
+    name: str = ""
+    account: str = ""
+    is_timed: bool = True
+    used: Mapping[str, float] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class _Failure:
+    reason: str
+    is_timeout: bool = False
 
 
 @dataclass(frozen=True)
@@ -54,13 +91,6 @@ class _Found:
     data: Any
 
 
-@dataclass(frozen=True)
-class _Clock:
-    """A worker stops its clock, or starts it again."""
-
-    runs: bool
-
-
 class _ParentStore:
     """The `VerdictStore` of a worker."""
 
@@ -74,21 +104,77 @@ class _ParentStore:
     def put(self, key: str, data: Any) -> None:
         self._pipe.send(_Found(key, data))
 
+
+class _WorkerGuard(Guard):
+    """Ends its own process when a step has used up its CPU time, and tells the parent which step is running."""
+
+    def __init__(self, pipe: Connection) -> None:
+        self._pipe = pipe
+        self._deadline = inf
+        Thread(target=self._watch, daemon=True).start()
+
+    def _watch(self) -> None:
+        while process_time() <= self._deadline:
+            sleep(_WATCH_SECONDS)
+        os._exit(_OUT_OF_TIME)
+
+    def begin(self, job: _Job) -> None:
+        self._job, self._used = job, dict(job.used)
+        self._step, self._since = _Step(), process_time()
+        self._deadline = self._since + job.seconds
+
+    def finish(self) -> None:
+        self._deadline = inf
+
+    @contextmanager
+    def step(self, name: str, account: str) -> Iterator[None]:
+        job = self._job
+        if name in job.failed:
+            raise Interrupted(job.failed[name])
+        if self._used.get(account, 0) > job.seconds * SEARCH_FACTOR:
+            took = f"the work on this level took more than {job.seconds * SEARCH_FACTOR:g} s of CPU time"
+            raise Interrupted(f"{took}: {_advice(job.seconds)}")
+        with self._running(_Step(name, account), job.seconds):
+            yield
+
     @contextmanager
     def untimed(self) -> Iterator[None]:
-        self._pipe.send(_Clock(runs=False))
+        with self._running(_Step(self._step.name, is_timed=False), inf):
+            yield
+
+    @contextmanager
+    def _running(self, step: _Step, seconds: float) -> Iterator[None]:
+        """The outer step's clock stops meanwhile."""
+        outer, left = self._step, self._deadline - process_time()
+        self._switch(step, seconds)
         try:
             yield
+        except MemoryError:
+            os._exit(_OUT_OF_MEMORY)
         finally:
-            self._pipe.send(_Clock(runs=True))
+            self._switch(outer, left)
+
+    def _switch(self, step: _Step, seconds: float) -> None:
+        now, account = process_time(), self._step.account
+        self._used[account] = self._used.get(account, 0) + now - self._since
+        self._step, self._since, self._deadline = step, now, now + seconds
+        self._pipe.send(replace(step, used=self._used))
+
+
+def _advice(seconds: float) -> str:
+    return f"run again with --seconds {min(seconds * 4, 86_400):g}"
+
+
+def _timeout(seconds: float) -> _Failure:
+    return _Failure(f"checking it took more than {seconds:g} s of CPU time: {_advice(seconds)}", True)
 
 
 class _Worker:
     """A process that grades one submission at a time.
 
-    `busy` is the current submission and its number, or None. `started` is set once the game has loaded, which
-    does not count towards the time limit. `deadline` is when the next message is due. `wants` is the key of the
-    verdict that it waits for, and `searches` that of the one that it searches for; otherwise they are "".
+    `job` is the current one, or None. `started` is set once the game has loaded. `deadline` is when the next
+    message is due, by the wall clock. `wants` is the key of the verdict that it waits for, and `searches` that
+    of the one that it searches for; otherwise they are "".
     """
 
     def __init__(self, grader: Grader, others: "list[_Worker]") -> None:
@@ -99,47 +185,46 @@ class _Worker:
         self.process = context.Process(target=_work, args=(theirs, grader, ours), daemon=True)
         self.process.start()
         theirs.close()
-        self.busy: tuple[int, Submission] | None = None
+        self.job: _Job | None = None
+        self.step = _Step()
         self.started = False
         self.deadline = 0.0
         self.wants = self.searches = ""
-        self._since = self._replay_left = self._search_left = 0.0
 
     @property
     def running(self) -> bool:
-        return self.busy is not None and not self.wants
+        return self.job is not None and not self.wants
 
-    def begin(self, number: int, submission: Submission, seconds: float) -> None:
-        self.busy = number, submission
-        self._replay_left, self._search_left = seconds, seconds * SEARCH_FACTOR
-        self.start_clock(seconds)
-        self.send(submission)
+    def begin(self, job: _Job) -> None:
+        self.job, self.step = job, _Step()
+        self.go_on()
+        self.send(job)
 
     def send(self, message: object) -> None:
         # If the worker has died, `_answer` reports it.
         with suppress(OSError):
             self.pipe.send(message)
 
-    def start_clock(self, seconds: float, searches: str = "") -> None:
-        self.wants, self.searches, self._since = "", searches, monotonic()
-        left = min(seconds, self._search_left) if searches else self._replay_left
-        self.deadline = self._since + (left if self.started else _START_SECONDS)
+    def go_on(self, searches: str = "") -> None:
+        assert self.job is not None
+        seconds = max(_START_SECONDS, self.job.seconds * _WALL_FACTOR) if self.started else _START_SECONDS
+        self.wants, self.searches = "", searches
+        self.deadline = monotonic() + seconds if self.step.is_timed else inf
 
-    def stop_clock(self, wants: str = "") -> None:
-        if self.searches:
-            self._search_left -= monotonic() - self._since
-        else:
-            self._replay_left -= monotonic() - self._since
-        self.wants, self.searches, self.deadline = wants, "", inf
+    def wait_for(self, key: str) -> None:
+        self.wants, self.searches, self.deadline = key, "", inf
 
-    def timeout_text(self, seconds: float) -> str:
+    def overdue(self) -> _Failure:
         if not self.started:
-            return f"the grading process did not start within {_START_SECONDS:g} s"
-        if not self.searches:
-            return f"replaying it took longer than {seconds:g} s"
-        if self._search_left < seconds:
-            return f"checking all of its orders took longer than {seconds * SEARCH_FACTOR:g} s"
-        return f"checking one set of its orders took longer than {seconds:g} s"
+            return _Failure(f"the grading process did not start within {_START_SECONDS:g} s: run again", True)
+        return _Failure("the grading process stopped responding: run again", True)
+
+    def without_step(self, reason: str) -> _Job:
+        """Its job, for another worker. A crash is charged like a timeout, so that the retries end."""
+        assert self.job is not None
+        job, step = self.job, self.step
+        used = {**step.used, step.account: step.used.get(step.account, 0) + job.seconds}
+        return replace(job, failed={**job.failed, step.name: reason}, used=used)
 
     def end(self, *, kill: bool = False) -> None:
         self.pipe.close()
@@ -156,72 +241,75 @@ def grade_all(
 ) -> Iterator[tuple[int, Graded]]:
     """Grade submissions, and yield each with its number as soon as it is done.
 
-    `hand_ins` is read lazily. `processes=0` means one per core, and `seconds` is the limit per submission.
-    Waiting for a verdict does not count towards it. For searches, see `SEARCH_FACTOR`.
+    `hand_ins` is read lazily. `processes=0` means one per core. `seconds` is the CPU time for each attempt, and
+    for each search. See also `SEARCH_FACTOR`.
     """
     cores = processes or os.cpu_count() or 1
     workers: list[_Worker] = []
     verdicts: dict[str, Any] = {}
-    numbered = enumerate(hand_ins)
-    more = True
+    jobs = (_Job(number, submission, seconds) for number, submission in enumerate(hand_ins))
+    retries: list[_Job] = []
     try:
         while True:
-            _reply_to_waiting(workers, verdicts, cores, seconds)
-            while more and sum(worker.running for worker in workers) < cores:
-                idle = next((worker for worker in workers if worker.busy is None), None)
+            _reply_to_waiting(workers, verdicts, cores)
+            while sum(worker.running for worker in workers) < cores:
+                idle = next((worker for worker in workers if worker.job is None), None)
                 if idle is None and len(workers) == cores * _WORKERS_PER_CORE:
                     break
-                following = next(numbered, None)
+                following = retries.pop() if retries else next(jobs, None)
                 if following is None:
-                    more = False
                     break
                 if idle is None:
                     idle = _Worker(grader, workers)
                     workers.append(idle)
-                idle.begin(*following, seconds)
-            busy = [worker for worker in workers if worker.busy is not None]
+                idle.begin(following)
+            busy = [(worker, worker.job) for worker in workers if worker.job is not None]
             if not busy:
                 return
-            left = max(0.0, min(_START_SECONDS, min(worker.deadline for worker in busy) - monotonic()))
-            ready = wait([worker.pipe for worker in busy], left)
-            for worker in busy:
-                if worker.pipe not in ready and monotonic() < worker.deadline:
+            left = max(0.0, min(_START_SECONDS, min(worker.deadline for worker, _ in busy) - monotonic()))
+            wait([worker.pipe for worker, _ in busy], left)
+            for worker, job in busy:
+                is_ready = bool(wait([worker.pipe], 0))
+                if not is_ready and monotonic() < worker.deadline:
                     continue
-                assert worker.busy is not None
-                number, submission = worker.busy
-                match _answer(worker) if worker.pipe in ready else worker.timeout_text(seconds):
+                match _answer(worker, seconds) if is_ready else worker.overdue():
                     case None:
                         worker.started = True
-                        worker.start_clock(seconds)
+                        worker.go_on()
+                    case _Step() as step:
+                        worker.step = step
+                        worker.go_on()
                     case _Wanted(key):
-                        worker.stop_clock(wants=key)
+                        worker.wait_for(key)
                     case _Found(key, data):
                         verdicts[key] = data
                         if len(verdicts) > MAX_VERDICTS:
                             del verdicts[next(iter(verdicts))]
-                        worker.stop_clock()
-                        worker.start_clock(seconds)
-                    case _Clock(runs=False):
-                        worker.stop_clock()
-                    case _Clock():
-                        worker.start_clock(seconds)
+                        worker.go_on()
                     case Graded() as graded:
-                        worker.busy = None
                         verdicts.setdefault(worker.searches, None)
-                        worker.stop_clock()
-                        yield number, graded
-                    case str(problem):
+                        worker.job, worker.searches = None, ""
+                        yield job.number, graded
+                    case _Failure() as failure:
                         verdicts.setdefault(worker.searches, None)
                         workers.remove(worker)
                         worker.end(kill=True)
-                        # The file name can still identify the student.
-                        yield number, grader.grade(replace(submission, raw=b"", problem=problem))
+                        if worker.step.name:
+                            retries.append(worker.without_step(failure.reason))
+                        else:
+                            yield job.number, _failed_file(grader, job.submission, failure)
     finally:
         for worker in workers:
-            worker.end(kill=worker.busy is not None)
+            worker.end(kill=worker.job is not None)
 
 
-def _reply_to_waiting(workers: list[_Worker], verdicts: dict[str, Any], cores: int, seconds: float) -> None:
+def _failed_file(grader: Grader, submission: Submission, failure: _Failure) -> Graded:
+    """The result if the worker failed outside any attempt. The file name can still identify the student."""
+    problem = NOT_GRADED.format(failure.reason) if failure.is_timeout else failure.reason
+    return replace(grader.grade(replace(submission, raw=b"", problem=problem)), pending=failure.is_timeout)
+
+
+def _reply_to_waiting(workers: list[_Worker], verdicts: dict[str, Any], cores: int) -> None:
     """While a core is free, give a worker its verdict, or let it search if no other is doing so.
 
     A verdict of None marks a search that never finished. Nobody waits for that one again.
@@ -230,20 +318,26 @@ def _reply_to_waiting(workers: list[_Worker], verdicts: dict[str, Any], cores: i
         if not (key := worker.wants) or sum(each.running for each in workers) >= cores:
             continue
         if key in verdicts or all(each.searches != key for each in workers):
-            worker.start_clock(seconds, searches="" if verdicts.get(key) else key)
+            worker.go_on(searches="" if verdicts.get(key) else key)
             worker.send(verdicts.get(key))
             if key in verdicts:
                 verdicts[key] = verdicts.pop(key)
 
 
-def _answer(worker: _Worker) -> Graded | _Wanted | _Found | _Clock | str | None:
-    """The worker's message, the reason why it has no result, or None if it only reports that it has started."""
+def _answer(worker: _Worker, seconds: float) -> Graded | _Wanted | _Found | _Step | _Failure | None:
+    """The worker's message, or why it has ended. None only reports that it has started."""
     try:
-        answer: Graded | _Wanted | _Found | _Clock | str | None = worker.pipe.recv()
+        answer: Graded | _Wanted | _Found | _Step | _Failure | None = worker.pipe.recv()
     except (EOFError, OSError):
-        worker.process.join(_EXIT_SECONDS)
-        failure = "crashed" if worker.started else "could not start"
-        return f"the grading process {failure} (exit code {worker.process.exitcode})"
+        worker.process.join(_START_SECONDS)
+        code = worker.process.exitcode
+        if code == _OUT_OF_TIME:
+            return _timeout(seconds)
+        if code == _OUT_OF_MEMORY:
+            return _Failure(_NEEDS_MEMORY)
+        return _Failure(
+            f"the grading process {'crashed' if worker.started else 'could not start'} (exit code {code})"
+        )
     return answer
 
 
@@ -253,27 +347,29 @@ def _work(pipe: Connection, grader: Grader, ours: list[Connection]) -> None:
         end.close()
     # Ctrl+C reaches every process in the terminal. The parent stops the workers.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
+    guard = _WorkerGuard(pipe)
     _limit_memory()
     # Searches leave many objects that live until the submission is done. Scanning them often is wasted.
     gc.freeze()
     gc.set_threshold(_YOUNG_OBJECTS, 1, 1)
-    grader.verdicts = store = _ParentStore(pipe)
-    grader.untimed = store.untimed
+    grader.verdicts, grader.guard, grader.untimed = _ParentStore(pipe), guard, guard.untimed
     with suppress(OSError):
         pipe.send(None)
     while True:
         try:
-            submission: Submission = pipe.recv()
+            job: _Job = pipe.recv()
         except (EOFError, OSError):
             return
+        guard.begin(job)
         try:
-            answer: Graded | str = grader.grade(submission)
+            answer: Graded | _Failure = grader.grade(job.submission)
         except MemoryError:
-            answer = f"replaying it needs more than {MEMORY // 2**30} GiB of memory"
+            answer = _Failure(_NEEDS_MEMORY)
         except RecursionError:
-            answer = "replaying it needs too much memory"
+            answer = _Failure("replaying it needs too much memory")
         except Exception as error:
-            answer = clean(f"the grader failed with {type(error).__name__}: {error}")
+            answer = _Failure(clean(f"the grader failed with {type(error).__name__}: {error}"))
+        guard.finish()
         try:
             pipe.send(answer)
         except OSError:

@@ -1,6 +1,7 @@
 """Says what went wrong in a run of a typed protocol. Every sentence is computed from the run."""
 
 import re
+from collections.abc import Iterator
 
 from engine.events import RestartTimer, Send
 from engine.grammar import full_stop, join_names, upper
@@ -78,6 +79,16 @@ class Narrator:
         ]
         crash = f"{self.story.names[scene.process]} {self.crash(scene)}." if scene.crashed else ""
         return " ".join(filter(None, (self.heading(scene), done and f"Then: {done}.", crash, *lost)))
+
+    def numbered_steps(self, folded: bool = False) -> Iterator[str]:
+        """The whole run as text. `folded` leaves out the steps in `folds`."""
+        for scene in self.story.scenes:
+            number = f"{scene.number}." if scene.number else ""
+            fold = next((each for each in self.folds if scene.number in each), None) if folded else None
+            if fold is None:
+                yield f"{number:>4} {self.sentence(scene)}"
+            elif scene.number == fold[0]:
+                yield f"     Steps {fold[0]} to {fold[-1]} run the same lines as earlier steps."
 
     def _nothing(self, scene: Scene) -> str:
         block = Block(self.story.machine.role_ids[scene.process], scene.event)

@@ -270,27 +270,3 @@ def test_a_worker_that_waits_for_a_verdict_leaves_its_core_to_another_submission
     monkeypatch.setattr(Searching, "released", multiprocessing.Event(), raising=False)
     found = graded([b"blocked", b"blocked", b"release"], Searching, processes=2)
     assert [each.problem for each in found] == [""] * 3
-
-
-@pytest.mark.soak
-def test_searches_have_their_own_time_limit_and_waiting_is_free(monkeypatch):
-    clock = SimpleNamespace(now=0)
-    monkeypatch.setattr(workers, "monotonic", lambda: clock.now)
-    worker = workers._Worker(Searching(Homework("all")), [])
-    try:
-        worker.started = True
-        worker.begin(0, Submission("a", b""), 60)
-        clock.now += 5
-        for _ in range(57):
-            worker.stop_clock(wants="key")
-            clock.now += 1000
-            worker.start_clock(60, searches="key")
-            clock.now += 10
-            worker.stop_clock()
-            worker.start_clock(60)
-        assert worker.deadline - clock.now == 55
-        worker.start_clock(60, searches="key")
-        assert worker.deadline - clock.now == 30
-        assert worker.timeout_text(60) == "checking all of its orders took longer than 600 s"
-    finally:
-        worker.end(kill=True)

@@ -16,9 +16,9 @@ from levels.classroom.grading.corrections import (
     earlier_homework,
     earlier_work_note,
 )
-from levels.classroom.grading.decisions import read_decisions
+from levels.classroom.grading.decisions import has_confirmed_case, read_decisions
 from levels.classroom.grading.decisions_file import DecisionsFile
-from levels.classroom.grading.feedback import write_feedback
+from levels.classroom.grading.feedback import last_tries, write_feedback
 from levels.classroom.grading.formats import formatted
 from levels.classroom.grading.grader import UNCHECKED, Grader
 from levels.classroom.grading.history import History
@@ -120,6 +120,9 @@ def grade(
 
     given = None if key is None else ByKey(homework, key)
     grader = (CorrectedGrader if earlier else Grader)(homework, students, given, courses=html is not None)
+    grader.feedback = grader.exact_scores = feedback is not None
+    # A confirmed case gives way to the student's next best attempt.
+    grader.best_only = decisions is None or not has_confirmed_case(DecisionsFile(decisions))
     marks, insights, diagnosis = Marks(homework, students, last), Insights(), Diagnosis(homework)
     misconceptions = Misconceptions(homework, students)
     done = _with_progress(grade_all(grader, find_submissions(paths), seconds=seconds), paths, err)
@@ -171,8 +174,11 @@ def grade(
 
     spreads = spreads_of(homework, results, files)
     if feedback is not None:
+        from tui.view.hall.mistakes import last_try_steps
+
+        tries = last_tries(homework, results, files, last_try_steps)
         worksheet = {} if enrollment is None else enrollment.moodle_rows(marks.accounts())
-        notes[:0] = write_feedback(feedback, homework, results, worksheet, places(spreads, files))
+        notes[:0] = write_feedback(feedback, homework, results, worksheet, places(spreads, files), tries)
     if html is not None:
         from tui.view.hall.mistakes import example_text
 

@@ -9,8 +9,11 @@ from textwrap import wrap
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.search.rounds.forgery import situations
 from engine.standing_orders.search.verdict_data import from_data
+from levels.classroom.grading.failed_tries import FailedTry
+from levels.classroom.grading.last_try import LastTry
 from levels.classroom.grading.misconceptions import Mistake, NightMistakes
 from levels.classroom.grading.mistake_report import ExampleText, place_of, shares
+from levels.format.level import Level
 from levels.format.orders.stages import nights_of
 from levels.format.page.page import page_of
 from levels.page.explain.narrator import Narrator
@@ -82,13 +85,23 @@ def example_text(night: NightMistakes, mistake: Mistake) -> ExampleText | None:
     return found[0] if (found := _replayed(night, mistake)) else None
 
 
+def last_try_steps(level: Level, found: LastTry) -> Sequence[str]:
+    """The run that breaks a student's last orders; () for a protocol, which has its own `steps`."""
+    if found.orders is None:
+        return ()
+    failed = FailedTry("", "", found.orders, found.attack)
+    text = example_text(NightMistakes(level, found.night, "", 1, ()), Mistake("", 1, 1, failed))
+    return text.run if text else ()
+
+
 def _pages(night: NightMistakes, mistake: Mistake) -> Iterator[Page]:
     """The orders come before the mistake is named, so that the audience can look for it."""
     if found := _replayed(night, mistake):
         text, film = found
         rows = (row for line in text.orders for row in wrap(line, PROSE_WIDTH, subsequent_indent=" " * 8))
-        yield Page("text", place_of(night), lines=("What goes wrong with the following orders?",))
-        yield from evidence_pages(tuple(rows), "Orders from this class")
+        what, title = ("protocol", "A protocol") if night.level.is_page else ("orders", "Orders")
+        yield Page("text", place_of(night), lines=(f"What goes wrong with the following {what}?",))
+        yield from evidence_pages(tuple(rows), f"{title} from this class")
         yield Page("text", "The run", film=film, described=tuple(text.run))
         yield Page("text", lines=(text.conclusion,))
     share = f"{mistake.students} of {night.students}"

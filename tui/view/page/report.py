@@ -9,13 +9,7 @@ from tui.view.page.results import amounts, headline, narrator_of, score_note, tr
 
 
 def steps(narrator: Narrator, folded: bool = False) -> Iterator[str]:
-    for scene in narrator.story.scenes:
-        number = f"{scene.number}." if scene.number else ""
-        fold = next((each for each in narrator.folds if scene.number in each), None) if folded else None
-        if fold is None:
-            yield f"{number:>4} {narrator.sentence(scene)}"
-        elif scene.number == fold[0]:
-            yield f"     Steps {fold[0]} to {fold[-1]} run the same lines as earlier steps."
+    return narrator.numbered_steps(folded)
 
 
 def paragraphs(ruling: Ruling) -> Iterator[str]:

@@ -50,7 +50,7 @@ def test_the_report_shows_mistakes_as_text_and_present_opens_them_without_names(
     assert 'strategikon present "my report.html"' in printed
     assert "&lt;/pre&gt;&lt;script&gt;" in page
     assert not re.search("<script|x{500}|Rao", page)
-    assert page.count("Typical orders, and their run") == 2
+    assert page.count("Typical orders, and their run") == page.count("A typical protocol, and its run") == 1
     assert not re.search(b"(?i)nila|omar", b64decode(re.search('mistakes" content="(.*?)"', page)[1]))
 
     monkeypatch.setattr("sys.stdin", StringIO("\n" * 40))
@@ -72,6 +72,12 @@ def test_present_rejects_other_pages(content, says, capsys):
     assert says in capsys.readouterr().err
 
 
+def test_a_report_on_blank_pages_speaks_of_protocols_and_weathers():
+    _, page = grade(typed("nila", COUNTS_COPIES))
+    assert "the mildest weather" in page
+    assert not re.search(r"(?i)\b(orders|night)", re.sub("<head>.*</head>", "", page, flags=re.DOTALL))
+
+
 def test_only_nobody_is_0_percent_and_only_everybody_100():
     assert [percent(each, 300) for each in (0, 1, 183, 299, 300)] == ["0%", "1%", "61%", "99%", "100%"]
 
@@ -91,8 +97,8 @@ def test_endless_and_undecided_submissions_are_reported_and_cost_only_their_own_
     files = typed("ada", endless), typed("bob", undecided, ALL_TO_ALL), typed("cy", COUNTS_COPIES, ALL_TO_ALL)
     code, page = grade(*files, options=["--seconds", "6"])
     assert code == 1
-    assert "checking one set of its orders took longer than 6 s" in page
+    assert "not graded yet, because checking it took more than 6 s of CPU time" in page
     assert "2 solved it" in page
     for text in (page, capsys.readouterr().err):
-        assert "The search gave up on some orders by bob. That does not count as a win." in text
-        assert "1 of 2 students (50%) made this mistake" in text
+        assert "The search gave up on some protocols by bob. That does not count as a win." in text
+        assert "1 of 3 students (33%) made this mistake" in text

@@ -45,7 +45,8 @@ def test_limits_apply_to_each_submission_separately():
     limited = sys.platform == "linux"
     found = graded(good, b"slow", good, b"crash", b"large" if limited else b"crash", good)
     assert [found[f"{number}.jsonl"].attempts[0].stars for number in (0, 2, 5)] == [3, 3, 3]
-    assert found["1.jsonl"].problem == "replaying it took longer than 1 s"
+    slow = "not graded yet, because checking it took more than 1 s of CPU time: run again with --seconds 4"
+    assert [(each.file, each.problem) for each in found.values() if each.pending] == [("1.jsonl", slow)]
     assert found["3.jsonl"].problem == "the grading process crashed (exit code 139)"
     if limited:
         assert found["4.jsonl"].problem == "replaying it needs more than 2 GiB of memory"

@@ -1,0 +1,271 @@
+"""Decides which tries of an attempt are searched, and gives the replay their results.
+
+Only a search on this computer can make a try count. What the file claims only saves searches: a try that it
+calls a failure may be skipped, and then counts as one.
+
+The report and the feedback want more tries than the mark does. Their results are used only if they leave the
+mark as it is, so it depends neither on the options of `grade` nor on whether those searches finish.
+"""
+
+import hashlib
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from functools import cache, partial
+from typing import TYPE_CHECKING, Final, TypeVar
+
+from engine.standing_orders.search.verdicts import Verdict
+from engine.standing_orders.setup import Orders
+from levels.classroom.grading.guard import Guard, Interrupted
+from levels.classroom.grading.last_try import LastTry, last_orders, last_protocol
+from levels.format.level import Level
+from levels.format.page.page import page_of
+from levels.page.rulings import Ruling, mistake_in, read, rule, scores_if_won
+from levels.page.saved_tries import SavedTry, saved_ruling, saved_tries
+from levels.player_data.transcript import Move
+from levels.session.position import Position
+from levels.session.stars import Score, stars
+from levels.stage.known_results import KnownResult
+from levels.stage.task import Standing
+from levels.tasks.orders import RUN, StandingOrders
+
+if TYPE_CHECKING:
+    from levels.format.verdict_store import VerdictStore
+
+T = TypeVar("T")
+
+_SKIPPED: Final = Verdict(None, 0)
+_NOT_NEEDED: Final = "it was not needed while another attempt counted: run grade again"
+_ONLY_BEFORE_A_WIN: Final = ("set", "dispatch", "undo", "redo", "goto", "restart", "hint", "hinted")
+"""The moves that are illegal once a night is won."""
+
+
+@dataclass(frozen=True)
+class Needs:
+    """What an attempt is searched for.
+
+    Attributes:
+        mark: False if a win in another attempt makes this one's points irrelevant.
+        every_try, last_try, scores: what the report or the feedback shows.
+    """
+
+    mark: bool = True
+    every_try: bool = False
+    last_try: bool = False
+    scores: bool = False
+
+
+class Searches:
+    """The searches of one attempt.
+
+    Attributes:
+        pending: why the replay may give too few points; "" if its result is certain.
+        incomplete: whether a search that only the report or the feedback wanted was interrupted.
+    """
+
+    def __init__(self, level: Level, needs: Needs, guard: Guard) -> None:
+        self._level, self._needs, self._guard = level, needs, guard
+        self.pending, self.incomplete = "", False
+
+    def result(self, at: int, position: Position) -> KnownResult | None:
+        """See `levels.session.saved_runs.Results`."""
+        raise NotImplementedError
+
+    def last_try(self) -> LastTry | None:
+        """After the replay: why the last try failed; None if it did not."""
+        raise NotImplementedError
+
+    def _guarded(self, subject: object, search: Callable[[], T], account: str = "") -> T:
+        name = hashlib.sha256(ascii((self._level.digest, subject)).encode()).hexdigest()
+        with self._guard.step(name, self._level.id + account):
+            return search()
+
+    def _optional(self, subject: object, search: Callable[[], T]) -> T | None:
+        try:
+            return self._guarded(subject, search, " report")
+        except Interrupted:
+            self.incomplete = True
+            return None
+
+
+class CardSearches(Searches):
+    """A try is skipped if the student went on editing, since a win would have ended the night."""
+
+    def __init__(self, level: Level, moves: Sequence[Move], needs: Needs, guard: Guard) -> None:
+        super().__init__(level, needs, guard)
+        self._moves = moves
+        self._last: tuple[StandingOrders, Orders] | None = None
+
+    def result(self, at: int, position: Position) -> KnownResult | None:
+        task, now = position.turns.model, position.run.now
+        is_run = self._moves[at]["move"] == "dispatch" and position.drafts.get(0, RUN) == RUN
+        if not (is_run and isinstance(task, StandingOrders)) or now.phase == "won":
+            return None
+        night, orders = task.night, now.orders
+        subject, search = _subject(task, orders), partial(task.verdicts, orders)
+        # Elsewhere, how the orders fail decides which moves are legal next.
+        only_a_win_matters = now.phase == "writing" and not (
+            night.impossible or night.claim or night.attack_wins
+        )
+        self._last = (task, orders) if only_a_win_matters else None
+        if only_a_win_matters and not self._level.predictions and self._goes_on(at):
+            found = self._optional(subject, search) if self._needs.every_try else None
+            return KnownResult(orders, found if found and not found.holds else _SKIPPED)
+        try:
+            return KnownResult(orders, self._guarded(subject, search))
+        except Interrupted as error:
+            self.pending = self.pending or str(error)
+            return KnownResult(orders, _SKIPPED)
+
+    def _goes_on(self, at: int) -> bool:
+        return at + 1 < len(self._moves) and self._moves[at + 1]["move"] in _ONLY_BEFORE_A_WIN
+
+    def last_try(self) -> LastTry | None:
+        if self._last is None:
+            return None
+        task, orders = self._last
+        found = self._optional(_subject(task, orders), partial(task.verdicts, orders))
+        return last_orders(task.night, orders, found) if found else None
+
+
+def _subject(task: StandingOrders, orders: Orders) -> object:
+    return task.night.number, sorted(orders.blocks)
+
+
+class PageSearches(Searches):
+    """Verifies the claimed wins and records first. Without a win, it looks for the most weathers."""
+
+    def __init__(
+        self, level: Level, moves: Sequence[Move], needs: Needs, guard: Guard, store: "VerdictStore | None"
+    ) -> None:
+        super().__init__(level, needs, guard)
+        self._page = page = page_of(level)
+        self._tries = list(saved_tries(page, moves))
+        self._texts = {each.at: each.text for each in self._tries}
+        self._search = cache(partial(rule, page, store=store, rough=True))
+        self._saved = cache(partial(saved_ruling, page))
+        self._mistake = cache(partial(mistake_in, page))
+        self._scores = cache(partial(scores_if_won, page))
+        self._rulings: dict[int, Ruling] = {}
+        """By the index of the move. The other tries are skipped."""
+        self._winners: dict[int, Ruling] = {}
+        self._passed = 1
+        """The most weathers that a try has survived. The first earns nothing."""
+        self._interrupted: dict[SavedTry, str] = {}
+        if needs.mark:
+            self._find_best(self._verify_claims())
+        elif any(map(self._may_improve, self._tries)):
+            self.pending = _NOT_NEEDED
+        self._add_for_display()
+
+    def result(self, at: int, position: Position) -> KnownResult | None:
+        if at not in self._texts:
+            return None
+        text = self._texts[at]
+        found = self._rulings.get(at) or self._mistake(text)
+        return KnownResult(text, found or Ruling(self._page, text, read(self._page, text), verdict=_SKIPPED))
+
+    def last_try(self) -> LastTry | None:
+        if not self._tries:
+            return None
+        last = self._tries[-1]
+        found = self._rulings.get(last.at) or self._mistake(last.text)
+        return last_protocol(found) if found else None
+
+    # The mark.
+
+    def _verify_claims(self) -> Sequence[SavedTry]:
+        """Search until the stars are those that the file claims. Returns the tries that no claim covers."""
+        covered, is_accurate = 0, True
+        for number, claim in enumerate(self._tries, 1):
+            if not claim.stars:
+                continue
+            # The newest first: the try that has just run is the one that earned a new star.
+            for each in reversed(self._tries[:number]):
+                if self._stars(claim.at) >= claim.stars:
+                    break
+                if each is claim or self._may_improve(each):
+                    self._verify(each)
+            if self._stars(claim.at) < claim.stars:
+                self.pending = self.pending or next(iter(self._interrupted.values()), "")
+            covered, is_accurate = number, is_accurate and self._stars(claim.at) == claim.stars
+        return self._tries[covered:] if is_accurate else self._tries
+
+    def _find_best(self, tries: Sequence[SavedTry]) -> None:
+        for each in sorted(tries, key=lambda each: (self._most_weathers(each), each.at), reverse=True):
+            if self._may_improve(each):
+                self._verify(each)
+        for each in tries:
+            if each in self._interrupted and self._may_improve(each):
+                self.pending = self.pending or self._interrupted[each]
+
+    def _verify(self, each: SavedTry) -> None:
+        try:
+            self._add(each, self._guarded(each.text, partial(self._search, each.text)))
+        except Interrupted as error:
+            self._interrupted[each] = str(error)
+
+    def _add(self, each: SavedTry, ruling: Ruling) -> None:
+        self._rulings[each.at], self._passed = ruling, max(self._passed, ruling.passed)
+        if ruling.verdict.holds:
+            self._winners[each.at] = ruling
+
+    def _most_weathers(self, each: SavedTry) -> int:
+        """How many weathers a try survives at best."""
+        failure = self._mistake(each.text) or self._saved(each)
+        return failure.passed if failure else len(self._page.weathers)
+
+    def _may_improve(self, each: SavedTry) -> bool:
+        """Whether searching a try can raise the mark."""
+        if each.at in self._rulings:
+            return False
+        if not self._winners:
+            return self._most_weathers(each) > self._passed
+        if self._most_weathers(each) < len(self._page.weathers):
+            return False
+        scores, best = self._scores(each.text), self._page.records
+        return not {name for name, score in scores.items() if score <= best[name]} <= self._records()
+
+    def _records(self, until: int | None = None) -> set[str]:
+        winners = (each for at, each in self._winners.items() if until is None or at <= until)
+        return {name for each in winners for name in each.records}
+
+    def _stars(self, until: int) -> int:
+        """The stars after the move with this index."""
+        if not any(at <= until for at in self._winners):
+            return 0
+        standing = Standing(1, 1, len(self._records(until)), len(self._page.records))
+        return sum(star.earned for star in stars(self._level, Score((0,), standing=standing)))
+
+    # The report and the feedback.
+
+    def _add_for_display(self) -> None:
+        for each in self._tries:
+            is_shown = self._needs.every_try or (self._needs.last_try and each is self._tries[-1])
+            if is_shown and (saved := self._saved(each)) and self._may_show(each, saved):
+                self._rulings[each.at] = saved
+            elif each.at not in self._rulings and (is_shown or self._may_have_best_score(each)):
+                found = self._optional(each.text, partial(self._search, each.text))
+                if found and self._may_show(each, found):
+                    self._add(each, found)
+
+    def _may_have_best_score(self, each: SavedTry) -> bool:
+        if not (self._needs.scores and self._stars(each.at)) or self._saved(each):
+            return False
+        known = [winner.scores for winner in self._winners.values()]
+        return any(
+            all(name not in other or score < other[name] for other in known)
+            for name, score in self._scores(each.text).items()
+        )
+
+    def _may_show(self, each: SavedTry, ruling: Ruling) -> bool:
+        """Whether the replay gives the same mark with this ruling on a try."""
+        if verified := self._rulings.get(each.at):
+            # The saved run is the one that the student saw, and usually the shorter.
+            return verified.passed == ruling.passed
+        if not ruling.verdict.holds:
+            return bool(self._winners) or not self._needs.mark or ruling.passed <= self._passed
+        before = [self._stars(other.at) for other in self._tries]
+        self._winners[each.at] = ruling
+        after = [self._stars(other.at) for other in self._tries]
+        del self._winners[each.at]
+        return before == after

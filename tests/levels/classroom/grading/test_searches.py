@@ -1,0 +1,303 @@
+"""Grading searches only the tries that can change a mark, and a search that never ends costs nothing else."""
+
+import json
+import os
+import sys
+from functools import cache
+from multiprocessing import get_start_method
+from pathlib import Path
+from threading import Event
+
+import pytest
+
+from levels.classroom.grading import searches, workers
+from levels.classroom.grading.graded import Graded
+from levels.classroom.grading.grader import Grader
+from levels.classroom.grading.guard import Interrupted
+from levels.classroom.grading.homework import Homework
+from levels.classroom.grading.platform_runs import PACK, grade_submission
+from levels.classroom.grading.submissions import NOT_EXPORTED, Submission, find_submissions
+from levels.classroom.pack import open_pack
+from levels.classroom.publishing import public_pack
+from levels.format.orders.night import Night
+from levels.format.orders.stages import nights_of
+from levels.page.rulings import rule, tidied
+from levels.page.saved_tries import text_with_result
+from levels.session.moves import Dispatch, Write
+from levels.session.stars import Score, stars
+from levels.stage.task import Standing
+from levels.standing_orders.text.writing import file_text
+from levels.standing_orders.verdicts import verdicts_of
+from tests.levels.classroom.grading.plays import shipped
+from tests.levels.classroom.grading.test_misconceptions import cards
+from tests.levels.classroom.grading.tries import submission
+from tests.levels.page.treaty import ALL_TO_ALL, COUNTS_COPIES, LEVEL, NO_DISK, PAGE, STARTER, TWO_PHASE
+from tui.cli.entry import run
+
+forks = pytest.mark.skipif(get_start_method() != "fork", reason="the workers must inherit the fake search")
+
+SLOW = STARTER + "\n# never ends"
+HOMEWORK = (
+    'format = 1\nid = "w"\ntitle = "W"\norder = ["treaty", "paymaster"]\n[points]\nsolved = 4\nper_star = 2\n'
+)
+
+
+def tried(text, stars=0):
+    """The moves of a try without a saved run, after which the file claims these stars."""
+    end = [{"move": "end", "won": True, "stars": stars}] if stars else []
+    return [Write(text).record, Dispatch().record, *end]
+
+
+@cache
+def saved_result(text):
+    return text_with_result(rule(PAGE, tidied(text), rough=True))
+
+
+def refuted(text):
+    return [*tried(text), Write(saved_result(text)).record]
+
+
+def file(*attempts, student="ada"):
+    raw = b"".join(submission(LEVEL, student, [m for each in tries for m in each]).raw for tries in attempts)
+    return Submission(f"{student}.jsonl", raw)
+
+
+@pytest.fixture
+def searched(monkeypatch):
+    """The texts that are searched in this process. The search of `SLOW` never ends."""
+    texts = []
+
+    def logged(page, text, **options):
+        texts.append(text)
+        while "never ends" in text:
+            pass
+        return rule(page, text, **options)
+
+    monkeypatch.setattr(searches, "rule", logged)
+    return texts
+
+
+@pytest.fixture
+def grade(tmp_path, monkeypatch, capsys):
+    """Runs the command, and returns its exit code and its output."""
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
+    Path("w").mkdir()
+    Path("w/pack.toml").write_text(HOMEWORK)
+
+    def graded(*files, options=()):
+        for each in files:
+            Path(each.name).write_bytes(each.raw)
+        code = run(["grade", *(each.name for each in files), "--levels", "w", *options])
+        return code, "".join(capsys.readouterr())
+
+    return graded
+
+
+def attempts(hand_in, **options):
+    grader = Grader(Homework("all"))
+    vars(grader).update(options)
+    return grader.grade(hand_in).attempts
+
+
+def test_a_claimed_win_is_the_only_try_that_is_searched(searched):
+    hand_in = file([tried(SLOW)], [tried(SLOW), tried(ALL_TO_ALL, 2), tried(SLOW, 2)])
+    first, second = attempts(hand_in, best_only=True, exact_scores=False)
+    assert (first.verdict, second.verdict, second.stars) == ("pending", "ok", 2)
+    assert searched == [tidied(ALL_TO_ALL)]
+
+
+def test_a_false_claim_earns_nothing():
+    (attempt,) = attempts(file([[*refuted(COUNTS_COPIES), {"move": "end", "won": True, "stars": 3}]]))
+    assert (attempt.verdict, attempt.solved) == ("edited", False)
+
+
+def test_a_win_counts_without_its_claim():
+    (attempt,) = attempts(file([tried(ALL_TO_ALL), tried(COUNTS_COPIES)]))
+    assert (attempt.verdict, attempt.stars) == ("ok", 2)
+
+
+@pytest.mark.soak
+def test_every_star_that_is_claimed_needs_its_records(searched):
+
+    held, tries = set(), []
+    for text in PAGE.solutions:
+        held |= rule(PAGE, tidied(text)).records
+        tries.append(tried(text, 1 + bool(held) + (len(held) == 3)))
+    assert attempts(file(tries))[0].stars == 3
+    (attempt,) = attempts(file([tried(ALL_TO_ALL, 2), tried(COUNTS_COPIES, 3)]))
+    assert (attempt.verdict, attempt.stars) == ("edited", 2)
+
+
+def test_without_a_win_only_the_best_saved_try_is_searched(searched):
+    tries = [refuted(NO_DISK), refuted(COUNTS_COPIES), refuted(NO_DISK + "\n# again")]
+    (attempt,) = attempts(file(tries), courses=True, feedback=True)
+    assert attempt.reason == "the best protocol holds in 1 of 2 weathers with faults"
+    assert searched == [tidied(NO_DISK + "\n# again")]
+    assert all(each.attack for each in attempt.course.nights[0].failed)
+    assert attempt.last_try.heading == "Your last protocol fails in the weather “Fever”."
+
+
+@pytest.mark.parametrize("courses", [False, True])
+def test_a_saved_run_cannot_claim_a_weather(courses):
+    forged = saved_result(COUNTS_COPIES).replace('"passed":1', '"passed":2')
+    assert forged != saved_result(COUNTS_COPIES)
+    (attempt,) = attempts(file([[*tried(COUNTS_COPIES), Write(forged).record]]), courses=courses)
+    assert attempt.reason == "the best protocol holds in 0 of 2 weathers with faults"
+
+
+def test_a_try_that_only_the_report_searches_leaves_the_mark_alone():
+    hand_in = file([tried(ALL_TO_ALL), tried(STARTER), tried(ALL_TO_ALL, 2)])
+    assert {(each.verdict, each.stars) for on in (False, True) for each in attempts(hand_in, courses=on)} == {
+        ("ok", 2)
+    }
+
+
+def test_a_page_without_records_gives_every_star_for_a_win():
+    assert [each.earned for each in stars(LEVEL, Score((0,), standing=Standing(2, 2, 0, 0)))] == [True] * 3
+
+
+def wrong_cards():
+    night = nights_of(shipped("paymaster"))[0]
+    return night, next(iter(night.wrong.values()))
+
+
+def test_cards_that_the_student_went_on_editing_are_not_searched(monkeypatch):
+    night, wrong = wrong_cards()
+    hand_in, log, real = cards("ada", wrong, night.solution), [], Night.verdict
+    monkeypatch.setattr(Night, "verdict", lambda *given: log.append(given[1]) or real(*given))
+    verdicts_of.cache_clear()
+    (attempt,) = attempts(hand_in)
+    assert (attempt.verdict, night.solution in log, wrong in log) == ("unfinished", True, False)
+    assert attempts(hand_in, courses=True)[0].course.nights[0].failed[0].attack
+
+
+@forks
+@pytest.mark.soak
+def test_a_search_that_never_ends_holds_up_only_what_it_could_change(grade, searched):
+    night, _ = wrong_cards()
+    ada = file([tried(SLOW)], [tried(SLOW), tried(ALL_TO_ALL, 2)])
+    bob = file([tried(ALL_TO_ALL, 2), tried(SLOW, 3)], student="bob")
+    bob = Submission(bob.name, bob.raw + cards("bob", night.solution).raw)
+    options = ["--seconds", "3", "--json", "--html", "r.html", "--feedback", "out"]
+    code, said = grade(ada, bob, options=options)
+    rows = {(row["student"], row["level"]): row for row in map(json.loads, said.splitlines()[:4])}
+    assert code == 1
+    assert [rows["ada", "treaty"][key] for key in ("verdict", "total")] == ["ok", 8]
+    assert [rows["bob", "treaty"][key] for key in ("verdict", "points", "total")] == ["pending", 8, None]
+    assert rows["bob", "treaty"]["reason"].endswith("3 s of CPU time: run again with --seconds 12")
+    assert rows["bob", "paymaster"]["verdict"] == "unfinished"
+    assert "1 mark not graded yet: bob" in said
+    assert "Total: not graded yet" in Path("out/bob.txt").read_text()
+
+
+@forks
+@pytest.mark.soak
+@pytest.mark.parametrize("failure", ["time", "crash", "memory"])
+def test_the_same_holds_for_cards(grade, monkeypatch, failure):
+    if failure == "memory" and sys.platform != "linux":
+        pytest.skip("only Linux limits the memory")
+    night, wrong = wrong_cards()
+    files, real = [cards("ada", wrong, night.solution), cards("bob", wrong)], Night.verdict
+
+    def search(night, orders, limits):
+        while orders == wrong:
+            if failure == "crash":
+                os._exit(139)
+            bytearray(2 * workers.MEMORY if failure == "memory" else 0)
+        return real(night, orders, limits)
+
+    monkeypatch.setattr(Night, "verdict", search)
+    verdicts_of.cache_clear()
+    files[1] = Submission("bob.jsonl", files[1].raw + file([tried(ALL_TO_ALL, 2)], student="bob").raw)
+    ada, bob = grade(*files, options=["--seconds", "3"])[1].split("\nbob\n")
+    assert "pending" not in ada
+    assert all(each in bob for each in ("8  ok", "0  pending: not graded yet", "Total: not graded yet"))
+
+
+@pytest.mark.soak
+def test_a_confirmed_copy_gives_way_to_an_attempt_that_was_not_needed_before(grade):
+    won = submission(LEVEL, "", tried(ALL_TO_ALL, 2)).raw.replace(
+        b'"began"', b'"play":"%s","began"' % (b"a" * 32)
+    )
+    ada = Submission("ada.jsonl", file([tried(NO_DISK)]).raw + won.replace(b'"student":""', b'"student":"ada"'))
+    bob = Submission("bob.jsonl", won.replace(b'"student":""', b'"student":"bob"'))
+    assert "2 marks withheld" in grade(ada, bob, options=["--decisions", "d.csv"])[1]
+    Path("d.csv").write_text(Path("d.csv").read_text().replace("\nada,,", "\nada,confirmed,"))
+    _, said = grade(ada, bob, options=["--decisions", "d.csv"])
+    assert "pending" not in said
+    assert "ada\n  treaty " in said
+    assert "Total: 0 of 20" in said
+
+
+class Stepping(Grader):
+    """Takes a step for each word of a submission, and lists those that were finished."""
+
+    def grade(self, hand_in):
+        done = []
+        for number, word in enumerate(hand_in.raw.decode().split()):
+            try:
+                with self.guard.step(str(number), word.partition(":")[2]):
+                    if word.startswith("crash"):
+                        os._exit(3)
+                    Event().wait(1 if word.startswith("idle") else 0)
+                done.append(word)
+            except Interrupted:
+                pass
+        return Graded(" ".join(done))
+
+
+def finished(words, seconds):
+    ((_, found),) = workers.grade_all(Stepping(Homework("all")), iter([Submission("a", words)]), 1, seconds)
+    return found.file
+
+
+@pytest.mark.soak
+def test_time_in_which_a_worker_does_not_run_is_not_counted():
+    assert finished(b"idle:a", seconds=0.3) == "idle:a"
+
+
+@pytest.mark.soak
+def test_a_hostile_file_uses_up_only_the_time_of_one_level():
+    assert finished(b"crash:a ok:a " + b"crash:a " * 500 + b"ok:a ok:b", seconds=5) == "ok:b"
+
+
+def test_feedback_shows_the_run_that_broke_the_last_try(grade):
+    _, wrong = wrong_cards()
+    ada = Submission(
+        "ada.jsonl", file([refuted(NO_DISK), refuted(COUNTS_COPIES)]).raw + cards("ada", wrong).raw
+    )
+    grade(ada, options=["--feedback", "out"])
+    page, night = Path("out/ada.txt").read_text().split("Your last ")[1:]
+    assert page.startswith("protocol fails in the weather “Storm”.\n")
+    assert "   1. " in page
+    assert night.startswith("orders for night 1 fail.\n")
+    assert "(decisive" in night
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+def test_a_protocol_or_a_file_of_orders_is_recognized(tmp_path, encoding):
+    night, _ = wrong_cards()
+    texts = STARTER, "on start():\r\n  pass", file_text(shipped("paymaster"), night, night.solution, "a.txt")
+    for number, text in enumerate(texts):
+        (tmp_path / f"{number}.jsonl").write_text(text, encoding=encoding)
+    assert [each.problem for each in find_submissions([tmp_path])] == [NOT_EXPORTED] * 3
+
+
+def test_a_student_who_submits_the_protocol_is_told_how_to_export(grade, tmp_path):
+    Path("class.csv").write_text("id\nada\n")
+    options = ["--roster", "class.csv", "--feedback", "out"]
+    _, said = grade(Submission("ada.txt", TWO_PHASE.encode()), options=options)
+    assert all("run `strategikon export FILE`" in each for each in (said, Path("out/ada.txt").read_text()))
+
+
+def test_an_autograder_says_so_too_and_shows_the_failing_run(grade, tmp_path):
+    Path(PACK).write_bytes(public_pack(open_pack("w"), for_play=False))
+    Path("in").mkdir()
+    Path("in/orders.txt").write_text(TWO_PHASE)
+    Path("in/ada.jsonl").write_bytes(file([refuted(COUNTS_COPIES)]).raw)
+    (treaty, paymaster), notes = grade_submission(tmp_path, tmp_path / "in", [])
+    assert notes == [f"in/orders.txt: {NOT_EXPORTED}"]
+    assert NOT_EXPORTED in paymaster[5]
+    assert "Your last protocol fails in the weather “Storm”." in treaty[5]
+    assert "   1. " in treaty[5]
