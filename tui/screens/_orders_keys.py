@@ -73,7 +73,7 @@ class OrdersKeys(OrdersMode):
     def footer(self) -> list[tuple[str, str]]:
         screen, keyring, idle = self._screen, self._screen.game.keyring, self._screen.inactive_commands()
         if screen._films.playing:
-            return [(ANY_KEY, "skip (no key edits the orders during a run)")]
+            return [(ANY_KEY, "skip to the end of the run")]
         own = {"leave": "close"} if screen.covered else self._labels()
         # The scene has the keys that move a line or add one above, and enter also leaves the run.
         own = {id: text for id, text in own.items() if id not in _IN_SCENE and (id != "last-run" or self._line)}
