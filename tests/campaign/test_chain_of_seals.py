@@ -29,7 +29,7 @@ def test_orders_that_beat_a_lone_traitor_carry_over_and_fall_to_his_friend(cards
 
 def test_a_lone_traitor_may_leave_his_seal_off():
     assert all(setup.unsealed for setup in WAX.setups)
-    assert "sealed or not" in WAX.rule
+    assert "with or without a seal" in WAX.rule
 
 
 def test_the_player_attacks_the_obvious_general_rule_as_caesar():
@@ -95,7 +95,7 @@ def test_the_second_win_shows_the_old_trick_fail():
 def test_a_win_says_what_the_search_covers_beyond_its_bound():
     session = at_stage("chain-of-seals", 4)
     win(session)
-    assert "with up to 2 lies, and in random runs with more" in ending(session.step).headline
+    assert "with up to 2 lies, and in random runs beyond that limit" in ending(session.step).headline
 
 
 @pytest.mark.soak

@@ -12,7 +12,6 @@ from levels.format.orders.tables import FaultsTable, Words
 from levels.io.problems import join_words
 
 _NUMBERS = ("no", "one", "two", "three", "four", "five", "six", "seven", "eight")
-_LIES = {"any": "any number of lies", "one each": "one letter per receiver", "no duplicates": "each lie once"}
 _MAX_LISTED = 8
 """The most values of a lie that are listed one by one."""
 
@@ -22,6 +21,8 @@ def rule_of(faults: FaultsTable, setups: Sequence[Setup], words: Words) -> str:
     setup = setups[0]
     parts = [*_traitors(faults, setup, words), *_letters(faults, setup, words)]
     parts += *_late_starts(faults, words), *_crashes(setup, words)
+    if limit := _lie_limit(setups):
+        parts.append(f"the search tries every run with up to {limit}")
     return " ".join(f"{upper(each)}." for each in parts) or "Every letter arrives on time."
 
 
@@ -90,8 +91,10 @@ def _crashes(setup: Setup, words: Words) -> Iterator[str]:
         yield f"{_number(enemy.crashes)} {roles.pop()}{'s' * (enemy.crashes > 1)} may {words.crash}"
         return
     who = "anybody" if len(enemy.victims) == len(setup.cast) > 1 else _names(enemy.victims, words, "or")
-    if enemy.crashes > 1:
-        yield f"{who} may {words.crash}, {enemy.crashes} times in all"
+    if enemy.crashes == len(enemy.victims) == 2 and not enemy.restarts:
+        yield f"{_names(enemy.victims, words, 'and')} may both {words.crash}"
+    elif enemy.crashes > 1:
+        yield f"{who} may {words.crash}, up to {enemy.crashes} times in total"
     else:
         yield f"{who} may {words.crash}" + (
             ", but only one" if len(enemy.victims) > 1 else " once" * enemy.restarts
@@ -109,11 +112,25 @@ def _traitors(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
     else:
         who = f"{_number(most)} of " * (most > 1) + _names(suspects, words, "and" if most > 1 else "or")
     if isinstance(faults.lies, int):
-        what = f"{_number(faults.lies)} letter{'s' * (faults.lies != 1)}"
+        what = f"send {_number(faults.lies)} letter{'s' * (faults.lies != 1)}"
+    elif faults.lies == "one each":
+        what = "send one letter per receiver"
     else:
-        what = _LIES[faults.lies]
-    what += ", sealed or not" * (faults.unsealed and setup.sealed) + ", on time" * bool(faults.on_time)
-    yield f"{who} may send {what}" + ", but no copies" * (not faults.copies)
+        what = "lie repeatedly" if faults.lies == "any" else "lie"
+    if faults.unsealed and setup.sealed:
+        what += ", with or without a seal"
+    if banned := list(_banned_lies(faults)):
+        what += f", but not {join_words(banned, 'or')}"
+    yield f"{who} may {what}"
+
+
+def _banned_lies(faults: FaultsTable) -> Iterator[str]:
+    if faults.lies == "no duplicates":
+        yield "repeat a letter"
+    if not faults.copies:
+        yield "copy a sealed letter"
+    if faults.on_time:
+        yield "write in the wrong round"
 
 
 def bounds_text(night: Night, orders: Orders | None = None) -> str:
@@ -121,16 +138,23 @@ def bounds_text(night: Night, orders: Orders | None = None) -> str:
     setup = night.setups[0]
     if setup.bounds:
         each = (
-            f"each {role} sends up to {quantity(n, 'version')} of each letter"
+            f"no {role} sends more than {quantity(n, 'different letter')} of one kind"
             for role, n in setup.bounds.items()
         )
         return f"in which {join_names(list(each))}"
     searched = next((each.searched.enemy for each in night.setups if each.searched), setup.enemy)
-    endless = any(each.enemy.lies == ANY and each.enemy.duplicates for each in night.setups)
-    limits = [quantity(searched.lies, "lie")] * endless
+    limits = [lies] if (lies := _lie_limit(night.setups)) else []
     if setup.enemy.delays == ANY and _has_timer(night) and (orders is None or _starts_timer(night, orders)):
         limits.append(quantity(searched.delays, "early timeout"))
     return f"with up to {join_names(limits)}" if limits else ""
+
+
+def _lie_limit(setups: Sequence[Setup]) -> str:
+    """As in "3 lies", if the traitors may send more than the exhaustive search tries; "" if they may not."""
+    for setup in setups:
+        if setup.searched and not setup.typed and setup.searched.enemy.lies < setup.enemy.lies:
+            return quantity(setup.searched.enemy.lies, "lie")
+    return ""
 
 
 def _has_timer(night: Night) -> bool:
@@ -175,7 +199,7 @@ def details_of(night: Night) -> Iterator[str]:
         yield f"If {words.enemy} does nothing, the orders must not wait for the {words.timer}."
     if bounds := bounds_text(night):
         runs = long_runs.RUNS if faults.asynchronous else random_runs.RUNS
-        yield f"The search covers every run {bounds}, and {runs} longer random runs."
+        yield f"The search covers every run {bounds}. Beyond that limit, it only tries {runs} random runs."
 
 
 def _road_details(faults: FaultsTable, night: Night) -> Iterator[str]:
@@ -212,7 +236,8 @@ def _traitor_details(faults: FaultsTable, night: Night) -> Iterator[str]:
     traitor = night.words.traitor
     yield f"A {traitor} may stay silent, or write {join_names(list(written))}. His letters arrive at once."
     if faults.on_time:
-        yield f"On time means {join_names([f'{kind} in round {at}' for kind, at in faults.on_time.items()])}."
+        rounds = [f"{kind} only in round {at}" for kind, at in faults.on_time.items()]
+        yield f"He may send {join_names(rounds)}."
     fields = {name: code for own in kinds.values() for each in own.values() for name, code in each.items()}
     for name, code in fields.items():
         values = items_of(evaluate(code, setup.constants))

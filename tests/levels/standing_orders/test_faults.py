@@ -59,7 +59,8 @@ def test_every_night_of_the_campaign_has_a_fault_model():
         ),
         ('max_delay = 3, timer = "current"', "Letters take up to 3 minutes."),
         ('crashes = 1, victims = ["Clerk"]', "The clerk may faint once."),
-        ("crashes = 2", "Anybody may faint, 2 times in all."),
+        ("crashes = 2", "Anybody may faint, up to 2 times in total."),
+        ("crashes = 2, restarts = false", "Anna and the clerk may both faint."),
         ("asynchronous = true", "Any letter may be lost, late or repeated."),
     ],
 )
@@ -87,6 +88,20 @@ def test_nights_of_a_level_that_state_the_same_rule_have_the_same_enemy():
     for name, night in NIGHTS.items():
         faults = night.faults.model_dump(exclude={"first", "suspects"})
         assert enemies.setdefault((name.rpartition("-")[0], night.rule), faults) == faults, name
+
+
+def test_the_rule_states_the_limit_on_lies_that_the_search_has_and_the_win_reports():
+    limited = []
+    for name, night in NIGHTS.items():
+        searched = [each.searched.enemy.lies for each in night.setups if each.searched and each.enemy.traitors]
+        if night.faults.traitors and night.faults.lies == "any":
+            limit = f"every run with up to {min(searched)} lies"
+            assert limit in night.rule, name
+            assert runs_text(night).startswith(limit), name
+            limited.append(name)
+        else:
+            assert "The search" not in night.rule, name
+    assert {"the-urn-2", "chain-of-seals-4"} <= set(limited)
 
 
 def test_the_rule_includes_that_of_a_case():
@@ -168,8 +183,9 @@ def test_a_win_without_a_timer_says_nothing_about_timers():
 def test_a_win_within_bounds_states_them():
     assert runs_text(NIGHTS["urn-2"]) == "every run with up to 4 lies"
     assert runs_text(NIGHTS["granary-5"]) == "every run with up to 8 early timeouts"
-    assert "The search covers every run with up to 4 lies, and 16 longer random runs." in details_of(
-        NIGHTS["urn-2"]
+    assert (
+        "The search covers every run with up to 4 lies. Beyond that limit, it only tries 16 random runs."
+        in details_of(NIGHTS["urn-2"])
     )
 
 

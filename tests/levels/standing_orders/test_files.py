@@ -90,7 +90,7 @@ def test_a_fault_model_that_does_not_fit_is_refused(old, new, message):
     ("faults", "rule"),
     [
         ("", "Every letter arrives on time."),
-        ('lost = "any", crashes = 2', "Any letter may be lost. Anybody may faint, 2 times in all."),
+        ('lost = "any", crashes = 2', "Any letter may be lost. Anybody may faint, up to 2 times in total."),
         (
             "asynchronous = true, crashes = 1",
             "Any letter may be lost, late or repeated. Anybody may faint, but only one.",
