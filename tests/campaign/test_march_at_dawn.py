@@ -198,3 +198,9 @@ def test_the_second_night_is_won_with_a_run_in_which_both_armies_march():
     assert all(
         each.fields["marches"] for each in map(shown.world.view(shown.states[-1]).get, ANSWERS.setups[0].cast)
     )
+
+
+def test_the_lesson_on_nacks_comes_with_a_run_that_has_one():
+    for last_attack in (None, *(SILENCE.verdict(each).attack for each in SILENCE.wrong.values())):
+        [shown] = victory_runs(SILENCE, SILENCE.solution, last_attack)
+        assert ("NOTE", False) in letters(shown)

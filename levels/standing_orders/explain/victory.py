@@ -47,13 +47,14 @@ def _hardest_run(night: Night, orders: Orders, last_attack: Trace | None) -> Tra
         if attack:
             world = World(attack.world.setup, orders)
             runs.append(play(world, possible_part(world, attack.moves)))
-    # Of two equally hard runs, one in which no loyal process writes has less to show, and one in which
-    # nobody is happy does not look like a win.
+    # Of two equally hard runs, one in which no loyal process writes has less to show. So has one that lacks a
+    # kind of letter, which the lesson may be about. One in which nobody is happy does not look like a win.
     return max(
         runs,
         key=lambda run: (
             _kinds_of_tricks(run),
             _has_loyal_letters(run),
+            _kinds_of_letters(run),
             _ends_well(night, run),
             _has_replay(run),
         ),
@@ -80,6 +81,10 @@ def _has_replay(trace: Trace) -> bool:
 def _has_loyal_letters(trace: Trace) -> bool:
     letters = journeys_of(trace, reactions_of(trace))
     return any(each.envelope.sender not in trace.world.traitors for each in letters)
+
+
+def _kinds_of_letters(trace: Trace) -> int:
+    return len({each.envelope.letter.kind for each in journeys_of(trace, reactions_of(trace))})
 
 
 def _kinds_of_tricks(trace: Trace) -> tuple[bool, ...]:
