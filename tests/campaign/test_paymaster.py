@@ -1,10 +1,12 @@
 """In each night of `pay-once` the obvious orders fail, and are told why."""
 
+from dataclasses import replace
 from itertools import permutations
 
 import pytest
 
 from engine.standing_orders.search.calm_runs import board_run
+from engine.standing_orders.search.verdicts import verdict
 from engine.standing_orders.setup import Block, Line, Orders
 from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
@@ -38,6 +40,23 @@ def test_the_first_run_pays_a_rider_twice():
 )
 def test_a_classic_mistake_is_refuted_for_its_own_reason(night, design, cause):
     assert cause in explain(night, night.verdict(night.wrong[design]).attack).cause
+
+
+@pytest.mark.parametrize(
+    ("night", "lines", "cause"),
+    [
+        (FAINT, [Line("pay"), Line("listed"), Line("write")], "before he looked in the ledger"),
+        (FAINT, [Line("pay"), Line("write")], "without looking in the ledger"),
+        (FAINT, [Line("listed"), Line("pay")], "No line writes the number"),
+        (FAINT, [Line("listed"), Line("pay"), Line("pay"), Line("write")], "ran 2 “Pay” lines"),
+        (DRAFT, [Line("listed"), Line("pay"), Line("write", 1)], "stays on the draft page"),
+    ],
+)
+def test_the_faint_is_not_blamed_if_orders_pay_twice_without_one(night, lines, cause):
+    orders = night.solution | {PAY: (*lines, Line("done")), RESTART: ()}
+    assert cause in explain(night, night.verdict(orders).attack).cause
+    no_faints = [replace(each, enemy=replace(each.enemy, crashes=0)) for each in night.setups]
+    assert verdict(no_faints, orders).attack.failure.goal == "twice"
 
 
 def test_the_auditor_is_fooled_only_by_a_faint_on_each_side_of_the_coin():
