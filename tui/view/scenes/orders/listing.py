@@ -30,8 +30,8 @@ def line_at(night: Night, place: Place) -> tuple[Block, int]:
     return list(night.headings)[block], line
 
 
-def _fixed_rule(room: RenderContext) -> str:
-    return f"{room.glyphs.rule * 2} {FIXED} ".ljust(room.width, room.glyphs.rule)
+def _fixed_rule(room: RenderContext, title: str = FIXED) -> str:
+    return f"{room.glyphs.rule * 2} {title} ".ljust(room.width, room.glyphs.rule)
 
 
 class Progress(NamedTuple):
@@ -91,14 +91,18 @@ class Listing:
                 listing = wider
         return listing.draw(blocks, room)
 
-    def summary(self, blocks: Sequence[Block], room: RenderContext) -> Drawing:
-        """Fixed blocks with their lines run together. Those that do not fit are only counted."""
+    def summary(self, blocks: Sequence[Block], room: RenderContext, *, continued: bool = False) -> Drawing:
+        """Fixed blocks with their lines run together. Those that do not fit are only counted.
+
+        They are `continued` if other fixed blocks are on the screen.
+        """
+        title = "More fixed orders" if continued else FIXED
         night, rows = self.night, list[str]()
         for at, block in enumerate(blocks):
             lines = ". ".join(map(night.text, self.orders[block])) or "(no orders)"
             own = wrap(spell(f"{night.headings[block]}: {lines}", room.glyphs), room.width - 2)
             own = [own[0], *(f"  {each}" for each in own[1:])]
-            own = own if rows else [_fixed_rule(room), *own]
+            own = own if rows else [_fixed_rule(room, title), *own]
             if len(rows) + len(own) + (block != blocks[-1]) > room.height:
                 left = count(len(blocks) - at, "fixed block")
                 rows.append(KeyText(f"({left} not shown: press {{code}} to see all orders)"))

@@ -230,7 +230,8 @@ class OrdersScene(Scene):
             spare = room.height - top - 1 - height
             spare = 1 if self.run and spare - 2 >= _MIN_CHART_HEIGHT else spare
             hidden.sort(key=lambda each: each not in related)
-            summary = listing.summary(hidden, replace(room, width=room.width - 2, height=spare))
+            below_columns = replace(room, width=room.width - 2, height=spare)
+            summary = listing.summary(hidden, below_columns, continued=len(blocks) > len(night.open))
             paste(sketch, summary, 1, top + 1 + height)
             height += len(summary.lines)
         if self.run and (spare := room.height - (y := top + 1 + height) - 1) >= _MIN_CHART_HEIGHT:
@@ -241,7 +242,17 @@ class OrdersScene(Scene):
                 whose = "these" if self.run.trace.world.orders == self.now.orders else "earlier"
                 rule(sketch, y, f"A run of {whose} orders", "muted")
                 paste(sketch, last_run, 0, y + 1)
+                height += 1 + len(last_run.lines)
+        if self.run and self.now.phase == "writing":
+            self._draw_story(sketch, room, top + 1 + height)
         return sketch.drawing()
+
+    def _draw_story(self, sketch: Sketch, room: RenderContext, first_free: int) -> None:
+        """After a run, its explanation replaces the story below the board. The story moves here if it fits."""
+        lines = wrap(spell(self.night.story, room.glyphs), room.width - 2)
+        top = room.height - len(lines)
+        if top >= first_free:
+            paste(sketch, Drawing([((each, "muted"),) for each in lines]), 1, top)
 
     def _halves(self, blocks: Sequence[Block]) -> tuple[list[Block], list[Block]]:
         """The open blocks of the first role go on the left, or half of them if it has all."""
