@@ -1,7 +1,6 @@
 """The keys with which you play the enemy, and attack standing orders."""
 
 from collections.abc import Sequence
-from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, Final
 
@@ -247,12 +246,21 @@ class Attacking(OrdersMode):
         """Make a move, keep held letters held, and keep the later tricks."""
         night, trace, after = self._scene.night, self._scene.now.trace, Sequel([], [])
         if trace and isinstance(action, Trick):
-            with suppress(CodeError):  # The move itself reports a mistake in the level.
-                after = sequel(trace, action)
+            after = self._sequel(action)
             self._chosen, self._took_back = action, action.takes_back(trace)
             lost = join_names([f"“{each.text(night, trace)}”" for each in after.lost])
-            self._notice = lost and f"No longer possible, so taken back: {lost}."
+            self._notice = (
+                lost and f"This move cancels {lost}, which is no longer possible. Undo to get it back."
+            )
         self._make(action, *after.moves)
+
+    def _sequel(self, trick: Trick) -> Sequel:
+        trace = self._scene.now.trace
+        assert trace is not None
+        try:
+            return sequel(trace, trick)
+        except CodeError:  # The move itself reports a mistake in the level.
+            return Sequel([], [])
 
     def _offer_sender_crashes(self) -> None:
         """Go to the step that sent the selected letter, and suggest the moment right after it has left."""
@@ -266,7 +274,7 @@ class Attacking(OrdersMode):
         self._offer_crashes(tricks, crash_after_sending(run, letter, tricks))
 
     def _offer_crashes(self, tricks: list[Trick], suggested: int | None = None) -> None:
-        """A menu of the moments in the selected step, which it shows in the block."""
+        """A menu of the moments in the selected step. It starts on one that keeps the player's other moves."""
         run, step = self._scene.run, tricks[0].at
         assert run is not None
         night, trace = run.night, run.trace
@@ -281,6 +289,14 @@ class Attacking(OrdersMode):
             tricks, keys = [waiting, *tricks], f"w{keys}"
             texts.insert(0, f"While waiting, right after step {waiting.at + 1}")
             places.insert(0, (0, f"{night.words.crashes} before this"))
+        harmless = []
+        for at, trick in enumerate(tricks):
+            if self._sequel(trick).lost:
+                texts[at] += " (cancels another move)"
+            else:
+                harmless.append(at)
+        if harmless and cursor not in harmless:
+            cursor = next((at for at in harmless if at > cursor), harmless[-1])
         letter = run.journey_ending(step)
         if letter and letter.envelope.sender != reaction.process and self._sender_crashes:
             texts.append(f"The sender, {run.name(letter.envelope.sender)}, {night.words.crashes} instead…")

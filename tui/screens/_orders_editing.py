@@ -145,9 +145,7 @@ class Editing(OrdersMode):
         texts = [card_text(night.cards[own[0].card]) for own in cards]
         usable = {line.card for each in night.open for line in night.offered(each)}
         hand = list(dict.fromkeys(card_text(night.cards[id]) for id in night.hand if id in usable))
-        title = "Choose a card"
-        if others := [text for text in hand if text not in texts]:  # Two roles may have cards that read alike.
-            title += f" ({len(others)} more for other blocks)"
+        others = [text for text in hand if text not in texts]  # Two roles may have cards that read alike.
 
         def ask(menu: CardMenu, then: Callable[[int], None], back: Callable[[], None]) -> None:
             self._screen.app.push_screen(menu, lambda n: back() if n is None else then(n))
@@ -163,7 +161,7 @@ class Editing(OrdersMode):
                 ask(menu, lambda n: add(own[n]), choose_card)
 
         def choose_card() -> None:
-            menu = CardMenu(title, gap, texts, below, card_keys(texts, hand), others)
+            menu = CardMenu("Choose a card", gap, texts, below, card_keys(texts, hand), others)
             ask(menu, choose_setting, lambda: None)
 
         choose_card()

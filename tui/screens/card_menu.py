@@ -49,6 +49,29 @@ def card_keys(cards: Sequence[str], hand: Sequence[str]) -> str:
     return "".join(_SHORTCUTS[at] if at < len(_SHORTCUTS) else " " for at in map(hand.index, cards))
 
 
+def _in_order(keys: str) -> str:
+    """Cards that two roles share can put the keys out of order, as in 5, 2, 3, 6. Those are numbered from 1.
+
+    That is not done if it would give one of the keys to another card.
+    """
+    numbered = _SHORTCUTS[: len(keys)]
+    if list(keys) == sorted(keys) or len(numbered) < len(keys):
+        return keys
+    clashes = any(old != new and old in numbered for old, new in zip(keys, numbered, strict=True))
+    return keys if clashes else numbered
+
+
+def _key_ranges(keys: str) -> str:
+    """As in "1 3-7 a c". A range has only keys that work."""
+    runs: list[str] = []
+    for key in sorted(keys.replace(" ", "")):
+        if runs and ord(key) == ord(runs[-1][-1]) + 1:
+            runs[-1] += key
+        else:
+            runs.append(key)
+    return " ".join(f"{run[0]}-{run[-1]}" if len(run) > 1 else run for run in runs)
+
+
 class BlockMenu(Dialog[int | None]):
     """The block is on the left, with a mark in its `gap`. Each option has a key of its own.
 
@@ -62,7 +85,6 @@ class BlockMenu(Dialog[int | None]):
         ("shift+tab,pageup", "turn(-1)", "back"),
     ]
     GAP_IS_LINE: ClassVar[bool] = True
-    _others: Sequence[str] = ()
 
     def __init__(
         self, title: str, gap: Gap, options: Sequence[str], verb: str, uncovered: int, shortcuts: str = ""
@@ -71,13 +93,8 @@ class BlockMenu(Dialog[int | None]):
         self._title, self.options = title, tuple(options)
         self.gap, self.cursor, self._uncovered = gap, 0, uncovered
         self._shortcuts = shortcuts or _SHORTCUTS[: len(options)]
-        kinds = ("".join(filter(kind, self._shortcuts)) for kind in (str.isdigit, str.isalpha))
-        keys = " ".join(map(self._span, filter(None, kinds)))
         self.KEYS: tuple[tuple[str, str], ...] = (("enter", verb), ("↑↓", "choose"), ("esc", "cancel"))
-        self._direct = keys, verb
-
-    def _span(self, keys: str) -> str:
-        return f"{keys[0]}-{keys[-1]}" if keys[1:] and keys in f"0{_SHORTCUTS}" else " ".join(keys)
+        self._direct = _key_ranges(self._shortcuts), verb
 
     @abstractmethod
     def _in_gap(self, option: int, width: int) -> list[InkLine]:
@@ -101,12 +118,7 @@ class BlockMenu(Dialog[int | None]):
         gaps = (len(self._in_gap(each, left)) for each in range(len(self.options)))
         block = sum(map(len, self._block(left))) + max(gaps) - len(self._in_gap(self.cursor, left))
         options = sum(len(self._option(each, right)) for each in range(len(self.options)))
-        options += len(self._below(right, self._most_rows - options))
         self.query_one(Drawn).styles.height = min(self._most_rows, max(block, options))
-
-    def _below(self, width: int, height: int) -> list[InkLine]:
-        """At most `height` rows that follow the options."""
-        return []
 
     @property
     def _most_rows(self) -> int:
@@ -116,7 +128,7 @@ class BlockMenu(Dialog[int | None]):
     def _widths(self) -> tuple[int, int]:
         """The options get the width that they need, from a half to five eighths of the whole."""
         width = self.game.size.width - 2 * _FRAME - 2
-        right = max(width // 2, min(width * 5 // 8, max(map(len, (*self.options, *self._others))) + 4))
+        right = max(width // 2, min(width * 5 // 8, max(map(len, self.options)) + 4))
         return width - right, right
 
     def _hanging(self, head: InkLine, text: str, style: str, width: int) -> list[InkLine]:
@@ -172,8 +184,6 @@ class BlockMenu(Dialog[int | None]):
         rows = [row for _, row in page]
         if hidden := len(self.options) - len({at for at, _ in page}):
             rows.append(((f"    {hidden} more: press {_NEXT_PAGE}", "network bold"),))
-        else:
-            rows += self._below(self._widths[1], height - len(rows))
         block, bar = self._excerpt(left, height), (f" {self.game.glyphs.wall}", "line")
         block += [()] * (height - len(block))
         return [(*fill(own, left), bar, *row) for own, row in zip_longest(block, rows, fillvalue=())]
@@ -229,28 +239,19 @@ class CardMenu(BlockMenu):
         shortcuts: str = "",
         others: Sequence[str] = (),
     ) -> None:
-        """`others` are the cards that fit only other blocks, in the order in which they were dealt."""
-        super().__init__(title, gap, options, "add" if gap.movable else "replace", uncovered, shortcuts)
-        self._others = others
+        """`others` are the cards that fit only other blocks. The title counts them."""
+        if others:
+            title += f" ({len(others)} more for other blocks)"
+        verb = "add" if gap.movable else "replace"
+        super().__init__(title, gap, options, verb, uncovered, _in_order(shortcuts))
+        self._hand_keys = list(shortcuts)
+        """These work even if the menu shows other numbers."""
         self._shifts: dict[str, int] = {}
         if gap.movable and gap.lines:
             up, down = map(self.game.keyring.key, ("line-up", "line-down"))
             self._shifts = {key: by for key, by in ((up, -1), (down, 1)) if key not in self._shortcuts}
             keys = ((key, "move up" if by < 0 else "move down") for key, by in self._shifts.items())
             self.KEYS = (*self.KEYS[:-1], *keys, self.KEYS[-1])
-
-    def _below(self, width: int, height: int) -> list[InkLine]:
-        """The other blocks' cards. The oldest give way first, since the player knows them."""
-        head = ((f"  {self.game.glyphs.bullet} ", "muted"),)
-        cards = [self._hanging(head, each, "muted", width) for each in self._others]
-        while cards and sum(map(len, cards)) >= height:
-            del cards[0]
-        text = "For other blocks:" if len(cards) == len(self._others) else "For other blocks, among others:"
-        return [((f"  {text}", "muted bold"),), *(row for each in cards for row in each)] if cards else []
-
-    def _span(self, keys: str) -> str:
-        """The frame has no room to list them all."""
-        return f"{keys[0]}-{keys[-1]}" if keys[1:] else keys
 
     def _in_gap(self, option: int, width: int) -> list[InkLine]:
         head = ((f"+{self.gap.at + 1:>2} ", "gold bold"),)
@@ -263,6 +264,9 @@ class CardMenu(BlockMenu):
         if event.character in self._shifts:
             event.stop()
             self.action_shift(self._shifts[event.character])
+        elif event.key in self._hand_keys and event.key not in self._shortcuts:
+            event.stop()
+            self.dismiss(self._hand_keys.index(event.key))
 
     def action_shift(self, step: int) -> None:
         if self.gap.movable:

@@ -43,6 +43,35 @@ async def test_a_card_has_one_key_in_every_block_and_the_cursor_stays_where_it_w
         assert (you.panel.cursor, len(you.match.run.now.orders[dawn])) == (line, 1)
 
 
+async def test_cards_are_numbered_in_order_and_their_keys_in_the_hand_still_work(tmp_path):
+    async with player(tmp_path, start="march-at-dawn") as you:
+        await you.press("right a")
+        assert all(map(you.says, ("1 Send a NOTE", "2 Decide to march", "1-3 add", "2 more for other blocks")))
+        assert not you.says("● Send an ORDER")
+        await you.press("1 a 5")
+        cards = [each.card for each in you.match.run.now.orders[Block("partner", "ORDER")]]
+        assert cards == ["join", "note", "note", "note"]
+
+        you.app.push_screen(CardMenu("Cards", Gap("A block", [], 0, True), "abcde", 6, "21789"))
+        await you.settled()
+        assert you.says("2 a"), "numbering these from 1 would change what 1 and 2 do"
+        assert you.says("1-2 7-9 add")
+
+
+async def test_the_menu_of_crashes_starts_on_a_moment_that_keeps_an_earlier_move(tmp_path):
+    async with player(tmp_path, start="dead-or-slow") as you:
+        you.skip_stage()
+        you.skip_stage()
+        await you.press("enter down k enter up k")
+        assert ["cancels another move" in each for each in you.screen.options] == [True, False]
+        await you.press("0")
+        assert you.says("This move cancels “Make Claudius choke")
+        await you.press("u")
+        assert you.match.run.now.trace.tricks == 1
+        await you.press("k enter")
+        assert you.match.status == "between"
+
+
 async def test_escape_alone_never_leaves_the_level(tmp_path):
     async with player(tmp_path, start="the-urn") as you:
         screen = you.screen
