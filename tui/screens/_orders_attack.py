@@ -249,9 +249,7 @@ class Attacking(OrdersMode):
             after = self._sequel(action)
             self._chosen, self._took_back = action, action.takes_back(trace)
             lost = join_names([f"“{each.text(night, trace)}”" for each in after.lost])
-            self._notice = (
-                lost and f"This move cancels {lost}, which is no longer possible. Undo to get it back."
-            )
+            self._notice = lost and f"This move cancels {lost}. Undo to get it back."
         self._make(action, *after.moves)
 
     def _sequel(self, trick: Trick) -> Sequel:
