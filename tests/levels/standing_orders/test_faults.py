@@ -95,9 +95,9 @@ def test_the_rule_states_the_limit_on_lies_that_the_search_has_and_the_win_repor
     for name, night in NIGHTS.items():
         searched = [each.searched.enemy.lies for each in night.setups if each.searched and each.enemy.traitors]
         if night.faults.traitors and night.faults.lies == "any":
-            limit = f"every run with up to {min(searched)} lies"
+            limit = f"up to {min(searched)} lies"
             assert limit in night.rule, name
-            assert runs_text(night).startswith(limit), name
+            assert runs_text(night).startswith(f"every run with {limit}"), name
             limited.append(name)
         else:
             assert "The search" not in night.rule, name
