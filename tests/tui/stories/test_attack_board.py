@@ -219,11 +219,13 @@ async def test_an_attack_that_breaks_nothing_does_not_read_like_a_success(tmp_pa
         assert you.says("So far, the attack fails.")
 
 
-async def test_the_cards_of_other_blocks_and_the_captains_fixed_blocks_are_in_view(tmp_path):
+async def test_the_cards_of_other_blocks_are_counted_and_the_captains_fixed_blocks_are_in_view(tmp_path):
     async with player(tmp_path) as you:
         await you.app.push_screen(PlayScreen(opened("granary-key", 4)))
         await you.settled()
         assert "When the COUNT arrives, a captain: WRITE count + 1" in you.shown()
         await you.press("right a")
-        assert not any("Put the key's" in each for each in you.screen.options)
-        assert "Put the key's number on" in you.shown()
+        assert you.says("7 more for other blocks")
+        assert not you.says("Put the key's number on")
+        await you.press("escape left a")
+        assert you.says("Put the key's number on")
