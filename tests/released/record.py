@@ -10,6 +10,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import tomllib
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
@@ -19,12 +20,16 @@ from levels.classroom.pack import open_pack
 from levels.classroom.room.room import Room
 from levels.classroom.room.saving import save
 from levels.format.campaign import shipped
+from levels.format.friend_code import parse_friend_code
+from levels.format.page.page import page_of
+from levels.page.protocol_code import code_of_text, puzzle_text
 from levels.player_data.backup import save_backup
 from levels.player_data.home import Home
 from levels.session import moves
 from levels.session.move_rules import Refused
 from levels.session.opening import open_match
 from levels.stage.solution import batch_along
+from levels.standing_orders.puzzle import NoPuzzleError
 from levels.standing_orders.text.check import check
 from levels.standing_orders.text.file import text_of
 from levels.standing_orders.text.nights import writable
@@ -38,10 +43,10 @@ from tests.levels.classroom.grading.plays import win
 from tests.levels.standing_orders.examples import SUPPER
 
 PACK = """\
-format = 2
+format = 3
 id = "week-3"
 title = "Week 3"
-order = ["seven-tents", "written-in-pencil", "the-fourth-general", "my-level", "urn", "supper"]
+order = ["seven-tents", "written-in-pencil", "the-fourth-general", "my-level", "the-urn", "supper", "treaty"]
 due = 2099-01-15T23:59:00
 time_zone = "Europe/Berlin"
 
@@ -97,7 +102,7 @@ def record_war_room(out, scratch):
             out.mkdir(exist_ok=True)
             shutil.copy(file, out / f"{protocol}.jsonl")
             outcomes[protocol] = outcome(session)
-    write_outcomes(out, outcomes)
+    write_table(out / "outcomes.json", outcomes)
 
 
 def record_clusters(out, scratch):
@@ -122,7 +127,7 @@ def record_clusters(out, scratch):
                 session.play(moves.RunTo(moment_of(session.step.position).time + 200))
         shutil.copy(next((scratch / id).glob("transcripts/*")), out / f"{id}.jsonl")
         outcomes[id] = outcome(session)
-    write_outcomes(out, outcomes)
+    write_table(out / "outcomes.json", outcomes)
 
 
 def record_orders(out):
@@ -138,8 +143,27 @@ def record_orders(out):
                 text = "".join(f"{line}\n" for line in lines if line and not line.lstrip().startswith("#"))
                 (out / file).write_text(text, encoding="utf-8")
                 verdicts[file] = [level.id, check(level, text_of(text, file)).verdict.holds]
-    lines = ",\n".join(f" {json.dumps(name)}: {json.dumps(value)}" for name, value in verdicts.items())
-    (out / "verdicts.json").write_text(f"{{\n{lines}\n}}\n", encoding="utf-8")
+    write_table(out / "verdicts.json", verdicts)
+
+
+def record_pages(out, scratch):
+    """For each blank page: a data folder with a draft and an unfinished game, and a code for a friend."""
+    home, codes = Home(scratch), {}
+    for level in (each for each in shipped().levels if each.is_page):
+        session, starter = open_match(level, home=home), page_of(level).file.page.starter
+        run_protocol(session, starter)
+        session.play(moves.Write(f"# Not run yet\n{starter}"))
+        home.draft(level.id).save(f"# A draft\n{starter}")
+        with suppress(NoPuzzleError):
+            code = code_of_text(level, starter).line
+            codes[level.id] = [code, tomllib.loads(puzzle_text(parse_friend_code(code)))["night"][0]]
+    shutil.copytree(scratch, out, ignore=shutil.ignore_patterns("verdicts"))
+    write_table(out / "codes.json", codes)
+
+
+def run_protocol(session, text):
+    session.play(moves.Write(text))
+    session.play(moves.Dispatch())
 
 
 def winning_script(level):
@@ -158,9 +182,9 @@ def winning_script(level):
     return "".join(f"{line}\n" for line in typed)
 
 
-def write_outcomes(out, outcomes):
-    lines = ",\n".join(f" {json.dumps(name)}: {json.dumps(value)}" for name, value in outcomes.items())
-    (out / "outcomes.json").write_text(f"{{\n{lines}\n}}\n", encoding="utf-8")
+def write_table(file, table):
+    lines = ",\n".join(f" {json.dumps(name)}: {json.dumps(value)}" for name, value in table.items())
+    file.write_text(f"{{\n{lines}\n}}\n", encoding="utf-8")
 
 
 def play_one_stage(session):
@@ -170,6 +194,19 @@ def play_one_stage(session):
         for place, label in enumerate(batch_along(session.playing, session.run, solution.run)):
             session.play(moves.Draft(place, label))
         session.play(moves.Dispatch())
+
+
+def play_homework(session, student):
+    """A student's copy of a blank page has no solutions, so they come from the campaign."""
+    if not session.level.is_page:
+        (play_one_stage if student == "dan" else win)(session)
+        return
+    page = page_of(shipped().level(session.level.id))
+    run_protocol(session, page.file.page.starter)
+    if student == "dan":
+        run_protocol(session, next(each.text for each in page.file.protocol if each.fails == "Fever"))
+    else:
+        run_protocol(session, page.solutions[0])
 
 
 def record_course(out, scratch):
@@ -203,8 +240,8 @@ def record_course(out, scratch):
             if student == "cleo":
                 hinted = open_match(level, student=student, home=home)
                 hinted.play(moves.Hint())
-                win(hinted)
-            (play_one_stage if student == "dan" else win)(open_match(level, student=student, home=home))
+                play_homework(hinted, student)
+            play_homework(open_match(level, student=student, home=home), student)
         run("export", f"out/{student}.assignment", "-o", f"submissions/{student}.jsonl", home=student)
     shutil.copy(out / "submissions/ada.jsonl", out / "submissions/bob.jsonl")
     grade = ["grade", "submissions", *COURSE, "--decisions", "decisions.csv", "--late-penalty", "10%"]
@@ -243,3 +280,4 @@ if __name__ == "__main__":
         record_course(folder / "course", Path(temporary, "course"))
         record_room(folder / "room.json")
         record_orders(folder / "orders")
+        record_pages(folder / "pages", Path(temporary, "pages"))
