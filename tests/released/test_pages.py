@@ -1,0 +1,40 @@
+"""The drafts, saved protocols and BREAKIT codes of each release (see `record.py`) still open."""
+
+import json
+import shutil
+import tomllib
+from pathlib import Path
+
+import pytest
+
+from levels.format.campaign import shipped
+from levels.format.friend_code import parse_friend_code
+from levels.format.page.page import page_of
+from levels.page.protocol_code import puzzle_text
+from levels.player_data.home import Home
+from levels.session.opening import resume
+from tests.soak import soak
+from tui.view.page.results import saved_texts
+
+DRAFTS = sorted(Path(__file__).parent.glob("data-*/pages/drafts/*.txt"))
+PAGES = pytest.mark.parametrize(
+    "draft",
+    [each if each.stem == "first-page" else soak(each) for each in DRAFTS],
+    ids=lambda draft: f"{draft.parents[2].name}-{draft.stem}",
+)
+
+
+@PAGES
+def test_a_draft_and_its_game_open_whole(draft, tmp_path):
+    folder = Path(shutil.copytree(draft.parents[1], tmp_path / "home"))
+    home, level = Home(folder), shipped().level(draft.stem)
+    assert home.draft(level.id).changed() == draft.read_text(encoding="utf-8")
+    game = resume(folder / f"transcripts/{level.id}-0001.jsonl", level, home)
+    assert (game.run.now.passed, game.run.now.last.verdict.holds) == (1, False)
+    assert any(text.startswith("# Not run yet\n") for text in saved_texts(page_of(level), game.step.position))
+
+
+@PAGES
+def test_a_breakit_code_gives_the_same_puzzle(draft):
+    code, puzzle = json.loads((draft.parents[1] / "codes.json").read_text(encoding="utf-8"))[draft.stem]
+    assert tomllib.loads(puzzle_text(parse_friend_code(code)))["night"] == [puzzle]
