@@ -25,6 +25,9 @@ ERROR: Final = "mistake_at"
 CRASHES: Final = "crashes"
 """Variables that the game adds to the roles of a typed protocol: the line and message of a mistake in its code,
 which is also the goal that then fails, and the number of the process's crashes, if the level reads that."""
+DEED_LOG: Final = "deed log"
+"""With rounds, another such variable: a (stage, name) pair for each deed, in order. The stage is the round, or
+0 at the start, or one more than the last round at dawn."""
 
 
 class Line(NamedTuple):

@@ -19,7 +19,7 @@ MAX_BYTES: Final = 16 * 2**10
 """The limit for one file. Most have a few hundred bytes."""
 
 _ROOT: Final = Path(__file__).parents[2]
-_SOURCES: Final = ("engine", "levels/format/orders")
+_SOURCES: Final = ("engine", "levels/format/orders", "levels/format/page")
 """The code that a verdict depends on: the search, and what turns a level file into its input."""
 
 

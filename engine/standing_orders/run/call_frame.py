@@ -129,7 +129,7 @@ class Frame:
         # Repeating a string or formatting one could fill the memory before its size is checked.
         if operator in (ast.Mult, ast.Mod) and not (isinstance(left, int) and isinstance(right, int)):
             items, times = (right, left) if type(right) is tuple else (left, right)
-            if operator is ast.Mod or type(items) is not tuple or type(times) is not int:
+            if operator is ast.Mod or type(items) is not tuple or not isinstance(times, int):
                 raise self.error("* and % work only on numbers: join tuples and strings with +")
             left, right = items, min(times, MAX_SIZE)
         self.scan(left, right)

@@ -3,12 +3,13 @@
 A handler reads few of the names that it mentions, so one run serves many states, processes and inputs.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any, Final, NamedTuple
 
 from engine.standing_orders.parse.syntax import Code
+from engine.standing_orders.run.booleans import unboxed
 from engine.standing_orders.run.call_frame import Meter, Statement
 from engine.standing_orders.run.interpreter import logged
 
@@ -53,8 +54,19 @@ class _Watched(dict[str, Any]):
     get = dict.__getitem__  # type: ignore[assignment]  # Unlike `dict.get`, it calls `__missing__`.
 
 
+class _Unboxing(_Watched):
+    """Gives the code real Booleans in place of boxed ones."""
+
+    __slots__ = ()
+
+    def __missing__(self, name: str) -> Any:
+        self[name] = value = unboxed(super().__missing__(name))
+        return value
+
+
 class _Cache:
-    def __init__(self) -> None:
+    def __init__(self, watch: Callable[[Mapping[str, Any]], _Watched]) -> None:
+        self._watch = watch
         self._trees: dict[Any, _Question | HandlerRun] = {}
         self._size = 0
 
@@ -65,7 +77,7 @@ class _Cache:
         return node if isinstance(node, HandlerRun) else self._added(code, names)
 
     def _added(self, code: Code, names: Mapping[str, Any]) -> HandlerRun:
-        log, error = logged(code, watched := _Watched(names), meter := Meter())
+        log, error = logged(code, watched := self._watch(names), meter := Meter())
         read, touched = _shared(tuple(watched.read), frozenset([*watched, *[each.command for each in log]]))
         failure = None if error is None else (error.line, str(error))
         found = HandlerRun(code, names, read, touched, log, failure, meter.used)
@@ -90,6 +102,13 @@ def _shared(read: tuple[str, ...], touched: frozenset[str]) -> tuple[tuple[str, 
     return read, touched
 
 
-_CACHE: Final = _Cache()
+_CACHE: Final = _Cache(_Watched)
+_BOXED_CACHE: Final = _Cache(_Unboxing)
 run_handler: Final = _CACHE.run
-forget_handler_runs: Final = _CACHE.clear
+run_boxed_handler: Final = _BOXED_CACHE.run
+"""For names whose Booleans are boxed. Those in the log are not."""
+
+
+def forget_handler_runs() -> None:
+    _CACHE.clear()
+    _BOXED_CACHE.clear()

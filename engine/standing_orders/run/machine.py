@@ -179,10 +179,13 @@ class OrdersMachine(Machine):
 
     def failing_items(self, goal: Goal, view: Mapping[str, Any]) -> Iterator[Any]:
         """The values of `it` for which a goal fails. A goal without `each` has the single item None."""
-        items = items_of(evaluate(goal.each, view, self.meter)) if goal.each else (None,)
+        items = items_of(self._evaluate(goal.each, view)) if goal.each else (None,)
         if goal.each and not isinstance(items, tuple):
             raise CodeError("“each” must be a tuple or a set: write it as (1, 2)", origin=goal.each.origin)
-        return (item for item in items if evaluate(goal.fails, {**view, "it": item}, self.meter))
+        return (item for item in items if self._evaluate(goal.fails, {**view, "it": item}))
+
+    def _evaluate(self, code: Code, names: Mapping[str, Any]) -> Any:
+        return evaluate(code, names, self.meter)
 
     def has_failed(self, process: int, state: Variables) -> bool:
         """Whether a process has run into a mistake in its code. That of a card is raised instead."""

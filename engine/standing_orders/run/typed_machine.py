@@ -1,16 +1,31 @@
 """Runs a typed protocol. Each statement that changes something counts as a line, so a crash can follow it."""
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from functools import cache, lru_cache
 from typing import Any, Final, NamedTuple
 
+from engine.cached import cached_property
 from engine.events import CancelTimer, Command, RestartTimer, Send
 from engine.standing_orders.parse.syntax import Action, Code, CodeError
-from engine.standing_orders.run.call_frame import Statement
-from engine.standing_orders.run.handler_cache import HandlerRun, run_handler
+from engine.standing_orders.run.booleans import boxed, unboxed
+from engine.standing_orders.run.call_frame import Meter, Statement
+from engine.standing_orders.run.counters import crash_limit, repeat_limit
+from engine.standing_orders.run.handler_cache import HandlerRun, run_boxed_handler, run_handler
 from engine.standing_orders.run.interpreter import evaluate
 from engine.standing_orders.run.machine import LineResult, OrdersMachine, Variables
-from engine.standing_orders.setup import ANY, CRASHES, ERROR, TIMER, Block, Letter, Orders, Setup
+from engine.standing_orders.setup import (
+    CRASHES,
+    DAWN,
+    DEED_LOG,
+    ERROR,
+    START,
+    TIMER,
+    Block,
+    Letter,
+    Orders,
+    Setup,
+)
 from engine.standing_orders.values import brief, items_of
 
 IN_PROTOCOL: Final = "the player's protocol"
@@ -74,28 +89,59 @@ class TypedMachine(OrdersMachine):
         self.starts: dict[tuple[int, Kept], Variables] = {}
         """The `runs` of handlers and the results of `first_values` so far: all that is known of the code."""
 
+    @cached_property
+    def makes_text(self) -> bool:
+        """Whether the protocol can tell `True` from `1`. If so, its states and letters have boxed Booleans."""
+        codes = [code for own in self.setup.cards.values() for code in own]
+        codes += (code for role in self.setup.roles.values() for code in role.variables.values())
+        return any(code.makes_text for code in codes)
+
+    def stored(self, value: Any) -> Any:
+        """A value as it is held in a state or a letter."""
+        return boxed(value) if self.makes_text else value
+
+    def _loaded(self, value: Any) -> Any:
+        return unboxed(value) if self.makes_text else value
+
+    @cached_property
+    def _repeat_limit(self) -> int:
+        return repeat_limit(self.setup)
+
+    @cached_property
+    def _crash_limit(self) -> int:
+        return crash_limit(self.setup).limit
+
     def begin(self, process: int) -> Variables:
         return self.first_values(process, ())
 
     def after_crash(self, process: int, state: Variables) -> Variables:
-        role, most = self._roles[process], 1 if self.setup.enemy.crashes == ANY else self.setup.enemy.crashes
+        role = self._roles[process]
         kept = {name: value for name, value in zip(role.variables, state, strict=True) if name in role.kept}
         if CRASHES in kept:
-            kept[CRASHES] = min(most, kept[CRASHES] + 1)
+            kept[CRASHES] = min(self._crash_limit, kept[CRASHES] + 1)
         return self.first_values(process, tuple(kept.items()))
 
     def first_values(self, process: int, kept: Kept) -> Variables:
         if (process, kept) in self.starts:
             return self.starts[process, kept]
         names, variables = {**self.setup.constants, "me": self.names[process]}, self._roles[process].variables
-        known = dict(kept)
+        known = dict(self._loaded(kept))
         for name, code in variables.items():
             try:
-                names[name] = known[name] if name in known else evaluate(code, names, self.meter)
+                names[name] = known[name] if name in known else self._evaluate(code, names)
             except CodeError as error:
                 line = int(code.origin[1]) if code.origin[:1] == (IN_PROTOCOL,) else error.line
                 raise CodeError(str(error), line, code.origin) from None
-        return self.starts.setdefault((process, kept), tuple(map(names.get, variables)))
+        return self.starts.setdefault((process, kept), self.stored(tuple(map(names.get, variables))))
+
+    def _evaluate(self, code: Code, names: Mapping[str, Any]) -> Any:
+        """The machine's total only ends a search. It must not cause an error in whatever code runs next."""
+        value = evaluate(code, names, meter := Meter())
+        self.meter.used += meter.used
+        return value
+
+    def view(self, states: Sequence[Variables], down: Sequence[int], crashes: int) -> dict[str, Any]:
+        return super().view([self._loaded(each) for each in states], down, crashes)
 
     def run_block(
         self, process: int, state: Variables, event: str, given: Mapping[str, Any]
@@ -136,8 +182,11 @@ class TypedMachine(OrdersMachine):
         code = next(iter(self.setup.cards.get(str(Block(self.role_ids[process], event)), ())), None)
         reads = code.reads if code else frozenset()
         deeds = {each.name for each in code.nodes if isinstance(each, Action)} if code else ()
-        used = {name: at for name, at in self._places[process].items() if name in (ERROR, *deeds, *reads)}
-        others = tuple(name for name in ("sender", "round") if name in reads)
+        needed = {ERROR, *deeds, *reads}
+        if self.rounds and not needed.isdisjoint(self._roles[process].deeds):
+            needed |= {DEED_LOG, "round"}
+        used = {name: at for name, at in self._places[process].items() if name in needed}
+        others = tuple(name for name in ("sender", "round") if name in needed)
         fields = (f".{name}" for name in (code.origin[2:] if code else ()))
         constants = {**self.setup.constants, "me": self.names[process]}
         return _Handler(
@@ -146,7 +195,7 @@ class TypedMachine(OrdersMachine):
             tuple(used),
             (*self.setup.letters.get(event, ()), *others),
             (*fields, *others),
-            {name: value for name, value in constants.items() if name in reads},
+            {name: self.stored(value) for name, value in constants.items() if name in reads},
         )
 
     def _run_of(self, process: int, event: str, used: tuple[Any, ...], given: tuple[Any, ...]) -> _Run:
@@ -156,13 +205,15 @@ class TypedMachine(OrdersMachine):
             return _Run()
         names = {**constants, **dict(zip(fields, given, strict=True))}
         names |= {name: value for name, value in now.items() if name in code.reads}
-        self.runs.add(run := run_handler(code, names))
+        run = run_boxed_handler(code, names) if self.makes_text else run_handler(code, names)
+        self.runs.add(run)
+        stage = {START: 0, DAWN: self.rounds + 1}.get(event, names.get("round", 0))
         self.meter.used += run.work
         effects, error = [], run.error
         try:
             for statement in run.log:
                 if statement.assigned or statement.command:
-                    effects.append(effect := self._effect(process, statement, now))
+                    effects.append(effect := self._effect(process, statement, now, stage))
                     now.update(effect.assigned)
                 else:
                     effects.append(_no_effect(statement.line))
@@ -171,17 +222,28 @@ class TypedMachine(OrdersMachine):
         effects += [Effect(error[0], {ERROR: error})] if error else []
         return _Run(effects, [each for each in effects if each.assigned or each.commands], run.touched)
 
-    def _effect(self, process: int, statement: Statement, now: Mapping[str, Any]) -> Effect:
+    def _effect(self, process: int, statement: Statement, now: Mapping[str, Any], stage: int) -> Effect:
         line, assigned, command, arguments = statement
         if command == "send":
-            return Effect(line, {}, self._commands(line, *arguments))
+            return Effect(line, {}, self._commands(line, *self.stored(arguments)))
         if command in ("start_timer", "cancel_timer"):
             return Effect(line, {}, ((RestartTimer if command == "start_timer" else CancelTimer)(TIMER),))
         if deed := self._roles[process].deeds.get(command):
             done = arguments[0] if len(arguments) == 1 else arguments
-            is_new = now[command].count(done) < 1 + deed.counted
-            return Effect(line, {command: (*now[command], done)} if is_new else {})
-        return Effect(line, {name: value for name, value in assigned.items() if now.get(name, value) != value})
+            if self._loaded(now[command]).count(done) >= (self._repeat_limit if deed.counted else 1):
+                return Effect(line, {})
+            recorded = {command: (*now[command], self.stored(done))}
+            if DEED_LOG in now:
+                recorded[DEED_LOG] = (*now[DEED_LOG], (stage, command))
+            return Effect(line, recorded)
+        values = {name: self.stored(value) for name, value in assigned.items() if name in now}
+        return Effect(line, {name: value for name, value in values.items() if now[name] != value})
+
+    def saturated_deeds(self, process: int, state: Variables) -> list[str]:
+        """The counted deeds of which a further call might not be recorded."""
+        counted = (name for name, deed in self._roles[process].deeds.items() if deed.counted)
+        calls = {name: Counter(self._loaded(state[self._places[process][name]])) for name in counted}
+        return [name for name, counts in calls.items() if self._repeat_limit in counts.values()]
 
     def _sends(self, line: int, to: Any, kind: Any, *values: Any) -> tuple[Command, ...]:
         if kind not in self.setup.letters:

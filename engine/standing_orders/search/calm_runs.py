@@ -4,7 +4,13 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from engine.events import Send
-from engine.standing_orders.search.asynchronous.progress import MAX_LETTERS, MAX_TIMEOUTS, SHOWN_TIMEOUTS
+from engine.standing_orders.search.asynchronous.progress import (
+    MAX_LETTERS,
+    MAX_TIMEOUTS,
+    PATIENCE,
+    PATIENT_STEPS,
+    SHOWN_TIMEOUTS,
+)
 from engine.standing_orders.setup import TIMER
 from engine.standing_orders.world.state import Envelope, Move, State
 from engine.standing_orders.world.trace import Ending, Trace, calm_move, play
@@ -31,10 +37,11 @@ class Cost(NamedTuple):
         return {"letters": len(self.letters), "hours": self.hours, "writes": len(self.writers)}
 
 
-def calm_run(world: World, given: Sequence[Move] = ()) -> Trace:
+def calm_run(world: World, given: Sequence[Move] = (), patience: int = 1) -> Trace:
     """Make these moves, and go on calmly until the road is empty and the work is done.
 
-    A run that neither ends nor repeats itself fails. It is cut after its first few timeouts.
+    A run that neither ends nor repeats itself fails. It is cut after its first few timeouts. `patience`
+    multiplies the limits that decide this.
     """
     states, moves, seen = [world.initial()], list[Move](), set[State]()
     timeouts: list[int] = []
@@ -50,9 +57,9 @@ def calm_run(world: World, given: Sequence[Move] = ()) -> Trace:
             return ended("quiet", at)
         elif state in seen:
             return ended("loop", at)
-        elif at - max(timeouts, default=len(given)) > MAX_LETTERS:
+        elif at - max(timeouts[-1:], default=len(given)) > patience * MAX_LETTERS or at > PATIENT_STEPS:
             return ended("cut", at)
-        elif len(timeouts) > MAX_TIMEOUTS:
+        elif len(timeouts) > patience * MAX_TIMEOUTS:
             return ended("cut", timeouts[SHOWN_TIMEOUTS * max(1, len(state.timers))])
         else:
             seen.add(state)
@@ -60,6 +67,15 @@ def calm_run(world: World, given: Sequence[Move] = ()) -> Trace:
         moves.append(move)
         states.append(world.after(state, move))
     return ended("violation", len(moves))
+
+
+def judged_run(world: World) -> Trace:
+    """The run in calm weather. If it is cut with work left to do, it gets more time before it fails."""
+    run = calm_run(world)
+    if run.ending == "cut" and run.failure:
+        longer = calm_run(world, patience=PATIENCE)
+        return run if longer.failure else longer
+    return run
 
 
 def board_run(world: World, given: Sequence[Move] = ()) -> Trace:

@@ -1,6 +1,7 @@
 """Converts a verdict to plain data and back, so that it can be saved or sent to another process."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any, get_args
 
 from engine.standing_orders.parse.syntax import CodeError
@@ -14,6 +15,8 @@ from engine.standing_orders.world.transitions import World
 def to_data(verdict: Verdict, setups: Sequence[Setup]) -> dict[str, Any]:
     """A verdict on these setups, as data that JSON can hold."""
     data: dict[str, Any] = {"holds": verdict.holds, "states": verdict.states, "grew": verdict.grew}
+    if verdict.undecided or verdict.saturated:
+        data |= {"undecided": list(verdict.undecided), "saturated": list(verdict.saturated)}
     if error := verdict.error:
         data["error"] = [str(error), error.line, error.origin]
     if attack := verdict.attack:
@@ -31,13 +34,20 @@ def to_data(verdict: Verdict, setups: Sequence[Setup]) -> dict[str, Any]:
 def from_data(data: Any, setups: Sequence[Setup], orders: Orders) -> Verdict | None:
     """The verdict, with its attack replayed. None if the data is damaged, or the attack does not work."""
     try:
-        holds, states, grew = data["holds"], int(data["states"]), str(data["grew"])
+        holds = data["holds"]
+        verdict = Verdict(
+            holds,
+            int(data["states"]),
+            grew=str(data["grew"]),
+            undecided=tuple(map(int, data.get("undecided", ()))),
+            saturated=tuple(map(str, data.get("saturated", ()))),
+        )
         if holds is False:
-            return Verdict(False, states, _replayed(data["attack"], setups, orders), grew=grew)
+            return replace(verdict, attack=_replayed(data["attack"], setups, orders))
         if holds is None and "error" in data:
             message, line, origin = data["error"]
-            return Verdict(None, states, error=CodeError(message, int(line), tuple(origin)), grew=grew)
-        return Verdict(holds, states, grew=grew) if holds is True or holds is None else None
+            return replace(verdict, error=CodeError(message, int(line), tuple(origin)))
+        return verdict if holds is True or holds is None else None
     except (LookupError, TypeError, ValueError, OverflowError, CodeError):
         return None
 

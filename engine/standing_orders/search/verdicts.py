@@ -26,7 +26,8 @@ STATE_FACTOR: Final = 5
 class Verdict:
     """`holds` is None if the search was stopped, reached its limit, or met an `error` in the level's code.
 
-    `grew` says what kept a search from ending, if that is known.
+    `grew` says what kept a search from ending, if that is known. For a typed protocol, `undecided` has the
+    numbers of any milder weathers whose search gave up, and `saturated` the deeds counted to their limit.
     """
 
     holds: bool | None
@@ -34,6 +35,8 @@ class Verdict:
     attack: Trace | None = None
     error: CodeError | None = None
     grew: str = ""
+    undecided: tuple[int, ...] = ()
+    saturated: tuple[str, ...] = ()
 
 
 @contextmanager

@@ -2,6 +2,7 @@
 
 import gc
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
 from typing import Final, Literal, NamedTuple
 
@@ -9,10 +10,11 @@ from engine.oracle.question import SearchLimits
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.run.handler_cache import forget_handler_runs
 from engine.standing_orders.run.typed_machine import IN_PROTOCOL
-from engine.standing_orders.search.asynchronous.card_search import LimitError
+from engine.standing_orders.search.asynchronous.card_search import STEPS_PER_STATE, LimitError
+from engine.standing_orders.search.asynchronous.progress import PATIENT_STEPS
 from engine.standing_orders.search.asynchronous.steps import Act
 from engine.standing_orders.search.asynchronous.typed_search import Storm
-from engine.standing_orders.search.calm_runs import calm_run
+from engine.standing_orders.search.calm_runs import judged_run
 from engine.standing_orders.search.giving_up import largest_variable
 from engine.standing_orders.search.renamed_inputs import is_renaming
 from engine.standing_orders.search.rounds.typed_search import verdict_in_rounds
@@ -46,6 +48,10 @@ class _Attack(NamedTuple):
     acts: list[Act]
 
 
+class _OnlySlowError(Exception):
+    """The attack that was found is none: the work gets done, if the enemy waits longer."""
+
+
 @gc_paused()
 def judge(weathers: Sequence[Weather], orders: Orders, limits: SearchLimits) -> tuple[int, Verdict]:
     """The number of weathers before the first that does not hold, and the verdict on that one, or on all."""
@@ -54,7 +60,7 @@ def judge(weathers: Sequence[Weather], orders: Orders, limits: SearchLimits) -> 
         passed, found = trial.run()
     except CodeError as error:
         return 0, Verdict(None, trial.states, error=error)
-    return (0, Verdict(None, trial.states)) if limits.stopped else (passed, replace(found, states=trial.states))
+    return (0, Verdict(None, trial.states)) if limits.stopped else (passed, trial.completed(found))
 
 
 @gc_paused()
@@ -70,9 +76,10 @@ def judge_roughly(
     trial = _Trial(weathers, orders, replace(limits, states=limits.states * STATE_FACTOR))
     forget_handler_runs()  # A class has thousands of protocols, and none is judged twice.
     try:
-        return trial.rough()
+        result = trial.rough()
     except CodeError:
         return None
+    return result and (result[0], trial.completed(result[1]))
 
 
 def _may_fail_on_restart(setup: Setup) -> bool:
@@ -100,26 +107,46 @@ def _covers(hard: Setup, easy: Setup) -> bool:
     return more.asynchronous and less.asynchronous and hard.bounds == easy.bounds and crashes and deaths
 
 
+def _is_only_slow(storm: Storm, acts: list[Act]) -> bool:
+    with storm.fresh_limits(PATIENT_STEPS // STEPS_PER_STATE):
+        return storm.is_only_slow(acts)
+    return False
+
+
 class _Trial:
     """The searches of one protocol. Each weather and input has the whole of the limits."""
 
     def __init__(self, weathers: Sequence[Weather], orders: Orders, limits: SearchLimits) -> None:
         self._weathers, self._orders, self._limits = weathers, orders, limits
         self._storms: dict[Setup, Storm] = {}
-        self._other_states = 0
+        self._other_states, self._saturated, self._is_patient = 0, set[str](), False
 
     @property
     def states(self) -> int:
         return self._other_states + sum(each.visited for each in self._storms.values())
 
+    def completed(self, verdict: Verdict) -> Verdict:
+        """A verdict with the totals of all the searches."""
+        saturated = self._saturated.union(*(each.world.saturated_deeds for each in self._storms.values()))
+        return replace(verdict, states=self.states, saturated=tuple(sorted(saturated)))
+
     def run(self) -> tuple[int, Verdict]:
+        """Most calm runs that go on for long never finish, so the enemy waits longer only if one does."""
+        with suppress(_OnlySlowError):
+            return self._run()
+        for setup in list(self._storms):
+            self._forget(setup)
+        self._is_patient = True
+        return self._run()
+
+    def _run(self) -> tuple[int, Verdict]:
         """Storms are searched from the hardest down, since one needs no search if a harder one holds."""
         passed, found, attack = len(self._weathers), Verdict(True, 0), None
         for number, weather in enumerate(self._weathers):
             if not weather[0].enemy.asynchronous and not (result := self._synchronous(weather)).holds:
                 passed, found = number, result
                 break
-        held = list[Setup]()
+        held, undecided = list[Setup](), list[int]()
         for number in reversed(range(passed)):
             setup = self._weathers[number][0]
             if number >= passed or not setup.enemy.asynchronous or any(_covers(each, setup) for each in held):
@@ -129,9 +156,12 @@ class _Trial:
                 passed = attack.weather
             elif outcome.holds:
                 held.append(setup)
-            elif not (attack or found.attack):  # A run that fails says more than a search that gave up.
+            elif attack or found.attack:  # A run that fails says more than a search that gave up.
+                undecided.append(number)
+            else:
                 passed, found = number, outcome
-        return passed, self._verdict(attack) if attack else found
+        milder = tuple(sorted(each for each in undecided if each < passed))
+        return passed, replace(self._verdict(attack) if attack else found, undecided=milder)
 
     def rough(self) -> tuple[int, Verdict] | None:
         """Starts with the mildest weather. Gives up at one with bounds, where `run` may miss an attack."""
@@ -143,8 +173,9 @@ class _Trial:
                 return None
             elif isinstance(attack := self._small_search(number), _Attack):
                 with (storm := self._storm(number, attack.input)).fresh_limits():
-                    trace = storm.trace(storm.shrunk(attack.acts, rough=True))
-                    return number, Verdict(False, self.states, trace)
+                    acts = storm.shrunk(attack.acts, rough=True)
+                    trace = storm.trace(acts)
+                    return None if _is_only_slow(storm, acts) else (number, Verdict(False, self.states, trace))
                 return None
             elif attack is None:
                 return None
@@ -171,7 +202,7 @@ class _Trial:
                 if (acts := storm.exhaustive_attack()) is not None:
                     return _Attack(weather, input, acts)
                 continue
-            del self._storms[setup]  # No proof may rest on what a search left half done.
+            self._forget(setup)  # No proof may rest on what a search left half done.
             return None
         return True
 
@@ -180,14 +211,18 @@ class _Trial:
             report = self._limits.on_progress
             limits = replace(self._limits, on_progress=report and (lambda _: report(self.states)))
             self._storms[setup] = Storm(World(setup, self._orders), limits, 0)
+            if self._is_patient:
+                self._storms[setup].wait_longer()
         return self._storms[setup]
 
     def _synchronous(self, weather: Weather) -> Verdict:
         if not _is_calm(weather[0]):
             found = verdict_in_rounds(weather, self._orders, self._limits)
             self._other_states += found.states
+            self._saturated.update(found.saturated)
             return found
-        runs = [calm_run(World(setup, self._orders)) for setup in weather]
+        runs = [judged_run(World(setup, self._orders)) for setup in weather]
+        self._saturated.update(*(each.world.saturated_deeds for each in runs))
         self._other_states += sum(len(each.states) for each in runs)
         failed = min((each for each in runs if each.failure), key=lambda each: len(each.moves), default=None)
         return Verdict(failed is None, 0, failed)
@@ -230,9 +265,14 @@ class _Trial:
                 return _Attack(weather, 0, acts)
         return self._random(weather, QUICK_RUNS, seed=0)
 
+    def _forget(self, setup: Setup) -> None:
+        storm = self._storms.pop(setup)
+        self._other_states += storm.visited
+        self._saturated |= storm.world.saturated_deeds
+
     def _forget_if_large(self, setup: Setup) -> None:
         if self._storms[setup].visited > COLLECTED:
-            self._other_states += self._storms.pop(setup).visited
+            self._forget(setup)
             gc.collect(0)  # Its caches refer to each other. Collection is paused, so they are all young.
 
     def _random(self, weather: int, runs: int, seed: int) -> _Attack | None:
@@ -267,6 +307,10 @@ class _Trial:
             with (other := self._storm(weather, input)).fresh_limits(limit // (1 + length // OUT_OF_REACH)):
                 for shorter in other.shorter_attacks(length):
                     storm, (acts, length) = other, shorter
+        if _is_only_slow(storm, acts):
+            if not self._is_patient:
+                raise _OnlySlowError
+            return Verdict(None, 0, grew="after a fault, the work takes too many timeouts to follow")
         with storm.fresh_limits():
             return Verdict(False, 0, storm.trace(acts))
         return Verdict(None, 0)

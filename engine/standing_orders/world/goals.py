@@ -1,15 +1,20 @@
 """Checks the states of a world against its goals."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from functools import cache
 from typing import Any, Final
 
+from engine.standing_orders.parse.program import calls_in
+from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.run.machine import Variables
+from engine.standing_orders.run.typed_machine import TypedMachine
 from engine.standing_orders.setup import (
+    DEED_LOG,
     ERROR,
     Orders,
     Setup,
 )
+from engine.standing_orders.world.moments import moments
 from engine.standing_orders.world.reactions import Reactions
 from engine.standing_orders.world.state import (
     Failure,
@@ -30,7 +35,9 @@ class Goals(Reactions):
         self.visible_part, self.visible_places = cache(self._visible_part), cache(self._visible_places)
         self._all_visible = cache(self._visible_parts)
         codes = [code for goal in setup.goals for code in (goal.fails, goal.each) if code]
-        self._read_by_goals = frozenset([ERROR]).union(*(code.attributes for code in codes))
+        self._read_by_goals = frozenset([ERROR, DEED_LOG]).union(*(code.attributes for code in codes))
+        self.saturated_deeds = set[str]()
+        """The deeds whose count has reached its limit while no goal was broken. A later call may be missed."""
         self._like: dict[tuple[int, Variables], int] = {}
 
     def violation(self, state: State) -> Failure | None:
@@ -54,9 +61,49 @@ class Goals(Reactions):
         for process, local in enumerate(locals):
             if self.machine.has_failed(process, self.values_of(local)):
                 return Failure(ERROR, self.machine.names[process])
-        view = self.view(State(locals, down=down, crashes=crashes, round=time))
+        state = State(locals, down=down, crashes=crashes, round=time)
+        for view in self._views(when, state):
+            if failure := self._failure_in(when, view):
+                return failure
+        if when == "never":
+            self.saturated_deeds.update(self._saturated_in(state))
+        return None
+
+    def _saturated_in(self, state: State) -> Iterator[str]:
+        if isinstance(self.machine, TypedMachine):
+            for process, values in enumerate(self.variables(state)):
+                yield from self._read_by_goals.intersection(self.machine.saturated_deeds(process, values))
+
+    def _views(self, when: str, state: State) -> Iterator[dict[str, Any]]:
+        """The state itself, and for the "never" goals of a typed protocol in rounds, each earlier moment."""
+        yield self.view(state)
+        if when == "never" and self.setup.typed and self.setup.rounds:
+            for moment in moments(self.setup, self.variables(state)):
+                yield self.machine.view(moment, tuple(state.down), state.crashes)
+
+    def _failure_in(self, when: str, view: dict[str, Any]) -> Failure | None:
         goals = (goal for goal in self.setup.goals if goal.when == when)
-        return next((Failure(g.id, item) for g in goals for item in self.machine.failing_items(g, view)), None)
+        failures = (Failure(goal.id, item) for goal in goals for item in self.machine.failing_items(goal, view))
+        try:
+            return next(failures, None)
+        except CodeError as error:
+            if not self.setup.typed:
+                raise
+            raise self.with_deeds(error, view) from None
+
+    def with_deeds(self, error: CodeError, view: dict[str, Any]) -> CodeError:
+        """An error in a goal, with the deeds that it could not handle."""
+        calls = {
+            name: calls_in(self.setup.roles[role], view[name].fields) for name, role in self.setup.cast.items()
+        }
+        done = [f"{name} has called {', '.join(own)}" for name, own in calls.items() if own]
+        when = f"once {' and '.join(done)}" if done else "before any deed"
+        return CodeError(f"{when}, {error}", error.line, error.origin)
+
+    def failing_view(self, state: State) -> dict[str, Any]:
+        """The `view` of the moment at which a "never" goal is broken, or else of the state itself."""
+        views = self._views("never", state)
+        return next((each for each in views if self._failure_in("never", each)), self.view(state))
 
     def view(self, state: State) -> dict[str, Any]:
         """The names that a goal can read."""

@@ -1,7 +1,7 @@
 """What the processes of a world do when something happens to them. Variables and letters get numbers here."""
 
 from functools import cache, lru_cache
-from typing import Final
+from typing import Final, NamedTuple
 
 from engine.events import RestartTimer, Send
 from engine.standing_orders.run.machine import Variables, machine_of
@@ -26,6 +26,14 @@ Cause = tuple[int, int, str | int, int]
 """What decides a reaction: the process, the number of its variables, the event, and the round or time."""
 
 
+class AfterDeed(NamedTuple):
+    """A moment within a handler: the deed just done, the `lines` so far, and the number of the variables."""
+
+    deed: str
+    lines: int
+    variables: int
+
+
 class Reactions:
     """The first part of `World`. A reaction depends only on the process's own state, so few are computed."""
 
@@ -44,6 +52,7 @@ class Reactions:
         cached = lru_cache(CACHED_RUNS if setup.typed else None)
         self._react, self.effects = cached(self._reaction), cached(self._effects_of)
         self._deaf = cache(self._deaf_to)
+        self.between_deeds = cached(self._between_deeds)
 
     def variables(self, state: State) -> list[Variables]:
         return [self._variables.values[number] for number in state.locals]
@@ -72,13 +81,30 @@ class Reactions:
         lines = self.machine.run_block(process, self._variables.values[local], event, given)
         return Reaction(process, event, envelope, lines)
 
+    def _between_deeds(self, cause: Cause) -> tuple[AfterDeed, ...]:
+        """The moment after each deed of a reaction but the last.
+
+        The next deed may undo it, as `leave()` undoes `enter()`, so "never" goals must see these moments too.
+        """
+        process, local, _, _ = cause
+        role = self.setup.roles[self.machine.role_ids[process]]
+        deeds = {name: at for at, name in enumerate(role.variables) if name in role.deeds}
+        before, found = self.values_of(local), list[tuple[str, int, Variables]]()
+        for count, (after, _, _) in enumerate(self._react(*cause).lines, 1):
+            found += ((name, count, after) for name, at in deeds.items() if after[at] != before[at])
+            before = after
+        return tuple(AfterDeed(name, count, self._variables(after)) for name, count, after in found[:-1])
+
     def _effects_of(
-        self, cause: Cause, crash: int | None
+        self, cause: Cause, crash: int | None, stop: int | None = None
     ) -> tuple[int, tuple[int, ...], bool | None, frozenset[Letter]]:
-        """The new variables, the letters to loyal processes, the timer, and the sealed letters to traitors."""
+        """The new variables, the letters to loyal processes, the timer, and the sealed letters to traitors.
+
+        With `stop`, only that many lines have run so far.
+        """
         process, local, _, time = cause
         reaction, timer = self._react(*cause), None
-        lines = reaction.lines if crash is None else reaction.until(crash).lines
+        lines = reaction.lines[:stop] if crash is None else reaction.until(crash).lines
         due = time + self.setup.clock.max_delay if self.setup.clock else 0
         variables = lines[-1].variables if lines else self._variables.values[local]
         sent, seen = [], set()

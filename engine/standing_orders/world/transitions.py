@@ -24,9 +24,11 @@ from engine.standing_orders.setup import (
 )
 from engine.standing_orders.world.goals import Goals
 from engine.standing_orders.world.moves import Moves
+from engine.standing_orders.world.reactions import Cause
 from engine.standing_orders.world.state import (
     ON_ROAD,
     Move,
+    Reaction,
     State,
 )
 
@@ -93,7 +95,10 @@ class World(Moves, Goals, Transitions[State]):
             return dead._replace(held=self.readable(dead, state.held))
         if (cause := self._cause(state, move)) is None:
             return state._replace(road=(), captures=state.captures + (self.enemy.captures is not None))
-        process, (local, sent, timer, sealed) = cause[0], self.effects(cause, move.crash)
+        process, stop = cause[0], self._failing_line(state, move, cause)
+        local, sent, timer, sealed = (
+            self.effects(cause, None, stop) if stop else self.effects(cause, move.crash)
+        )
         timers, agenda, down = state.timers, state.agenda[move.kind == "event" :], state.down
         if timer is not None or move.kind == "timeout":
             timers = tuple(each for each in timers if each != process) + (process,) * bool(timer)
@@ -121,6 +126,27 @@ class World(Moves, Goals, Transitions[State]):
         later = changed.later + sent * (not at_once and state.round < self.setup.rounds)
         road, later, held = (self.readable(changed, each) for each in (sent * at_once, later, held))
         return changed._replace(road=road, later=later, held=held)
+
+    def reaction(self, state: State, move: Move) -> Reaction | None:
+        if (cause := self._cause(state, move)) is None:
+            return None
+        reaction, stop = self._react(*cause), self._failing_line(state, move, cause)
+        return reaction.until(stop) if stop else reaction
+
+    def _failing_line(self, state: State, move: Move, cause: Cause) -> int | None:
+        """If a deed breaks a goal, and the rest of its handler would hide that, the run ends at that line."""
+        if not self.setup.typed or self.setup.rounds or move.crash is not None:
+            return None
+        if not (between := self.between_deeds(cause)):
+            return None
+
+        def with_variables(local: int) -> State:
+            return state._replace(locals=(*state.locals[: cause[0]], local, *state.locals[cause[0] + 1 :]))
+
+        end = with_variables(self.effects(cause, None)[0])
+        if self.violation(end) and not any(self._saturated_in(end)):
+            return None
+        return next((each.lines for each in between if self.violation(with_variables(each.variables))), None)
 
     def readable(self, state: State, letters: tuple[int, ...]) -> tuple[int, ...]:
         """The letters whose receivers are alive, and do not ignore them."""

@@ -6,7 +6,7 @@ from typing import Final
 
 from engine.standing_orders.parse.syntax import Code, CodeError, Vocabulary, parse_expression, parse_template
 from engine.standing_orders.search.rounds.forgery import FORGERY_RULE
-from engine.standing_orders.setup import ANY, CRASHES, ERROR, Deed, Enemy, Goal, Orders, Role, Setup
+from engine.standing_orders.setup import ANY, CRASHES, DEED_LOG, ERROR, Deed, Enemy, Goal, Orders, Role, Setup
 from engine.standing_orders.world.transitions import World
 from levels.format.level import Level, level_with
 from levels.format.orders.definitions import goal_of
@@ -28,6 +28,7 @@ from levels.io.toml_source import Source
 
 _ROAD: Final = 64
 _RESERVED: Final = ("me", "sender", "round", "it", "name", "alive", "traitors", "send", "stop", CRASHES, ERROR)
+_NO_MIXING: Final = "a page cannot have both traitors and an asynchronous weather: make a page for each"
 _COST: Final = Vocabulary({"hours", "letters", "writers"}, attributes={"sender", "receiver", "hour"})
 
 
@@ -84,6 +85,8 @@ class _Reader:
         kept = {ERROR: _constant("None"), **{name: _constant("()") for name in table.deeds}}
         if any(CRASHES in code.reads for code in knows.values()) or any(map(_reads_crashes, self._goals)):
             kept[CRASHES] = _constant("0")
+        if self._file.page.rounds:
+            kept[DEED_LOG] = _constant("()")
         varying = {*self._file.page.inputs, CRASHES}
         return Role(
             kept | knows,
@@ -96,6 +99,10 @@ class _Reader:
 
     def _setups(self, table: WeatherTable, path: Path) -> tuple[tuple[Setup, ...], FaultsTable]:
         page, file = self._file.page, self._file
+        if table.traitors and any(each.asynchronous for each in file.weather):
+            refuse((*path, "traitors"), _NO_MIXING)
+        if table.asynchronous and any(each.traitors for each in file.weather):
+            refuse((*path, "asynchronous"), _NO_MIXING)
         if table.traitors and not page.rounds:
             refuse((*path, "traitors"), "traitors need rounds: write rounds = 2 in [page]")
         for role in table.deaths:

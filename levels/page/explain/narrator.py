@@ -136,7 +136,7 @@ class Narrator:
             return f"{item}'s code stops at line {line}: {full_stop(message)}"
         if goal == JAM:
             return f"The letters multiply until the road is jammed: it can hold only {trace.world.setup.road}."
-        names = trace.world.view(trace.states[-1])
+        names = trace.world.failing_view(trace.states[-1])
         try:
             return fill(
                 self._page.consequences[goal],
@@ -162,7 +162,7 @@ class Narrator:
             link = "and" if last.number == first.number + 1 else "to"
             return f"Steps {first.number} {link} {last.number} repeat forever."
         if trace.states[-1].road:
-            return "The letters never stop."
+            return "The letters keep coming, and the work is not done."
         return f"This pattern continues: after {MAX_TIMEOUTS} timeouts, the work is still not done."
 
     @property

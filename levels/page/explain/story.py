@@ -118,7 +118,7 @@ class Story:
                 yield scene
 
     def _scene(self, at: int, reaction: Reaction) -> Scene:
-        world, (process, event, envelope, _) = self.trace.world, reaction
+        world, (process, event, envelope, ran) = self.trace.world, reaction
         state, crash = self.trace.states[at], self.trace.moves[at].crash
         before, after = (world.variables(each)[process] for each in self.trace.states[at : at + 2])
         scene = Scene(at, process, event, before, after, crashed=crash is not None, round=state.round)
@@ -129,6 +129,8 @@ class Story:
         if crash is not None:
             scene.skipped = next(iter(changing[crash:]), None)
             lines = list(takewhile(lambda each: each is not scene.skipped, lines))
+        elif len(ran) < len(changing):  # A deed breaks a goal, which ends the run.
+            lines = list(takewhile(lambda each: each is not changing[len(ran)], lines))
         scene.lines = tuple(lines)
         if envelope:
             scene.letter = self._source(envelope)

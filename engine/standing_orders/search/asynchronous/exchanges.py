@@ -95,11 +95,11 @@ class _Run:
             return
         if self._rng.random() < self._crashes and self._may_crash(process):
             crash = self._rng.randint(0, steps.world.line_count((process, own.variables, event, 0)))
-        act, after, sent, bits = steps.step(before, event, crash)
+        act, after, sent, bits = step = steps.step(before, event, crash)
+        if steps.visible(after) != steps.visible(before):
+            self.is_broken = bool(steps.violation(steps.taken(tuple(self._locals), step)))
         self.acts.append(act)
         self._locals[process], self._road = after, self._road | bits
         self._fresh += sent
-        if steps.visible(after) != steps.visible(before):
-            self.is_broken = bool(steps.violation(tuple(self._locals)))
         if due := steps.locals[after].due:
             self._take(process, due)

@@ -37,7 +37,7 @@ class Room(NamedTuple):
 
 
 class Edge(NamedTuple):
-    """A step between packed states. `bit` is its letter's, or -1. `label` numbers its act and letters."""
+    """A step between packed states. `bit` is its letter's, or -1. `label` numbers what it does."""
 
     event: Event
     bit: int
@@ -147,9 +147,10 @@ class Exploration:
         for event in self.steps.useful_letters(local, new) if letters > 0 else [kind]:
             bit = 1 << event if isinstance(event, int) else -1
             try:
-                for act, after, sent, _ in self.steps.choices(local, event):
+                for step in self.steps.choices(local, event):
+                    label = self._labels((step.act, step.sent, self.steps.deed_order(local, step)))
                     row.edges.append(
-                        Edge(event, bit, state ^ self.packing.packed(after), sent, self._labels((act, sent)))
+                        Edge(event, bit, state ^ self.packing.packed(step.after), step.sent, label)
                     )
             except (CodeError, ConflictError) as error:  # The search raises it, if a run gets there.
                 row.edges.append(Edge(event, bit, 0, (), self._labels((event, type(error)))))

@@ -6,7 +6,7 @@ from itertools import chain, combinations, product
 from typing import Final
 
 from engine.standing_orders.search.asynchronous.progress import Outcome, Progress
-from engine.standing_orders.search.asynchronous.steps import DEATH, Act, Event, Locals, Steps, replaced
+from engine.standing_orders.search.asynchronous.steps import DEATH, Act, Event, Locals, Steps
 from engine.standing_orders.setup import TIMER
 from engine.standing_orders.world.state import Move, State
 from engine.standing_orders.world.trace import Trace, play
@@ -30,7 +30,7 @@ def performed(steps: Steps, acts: Sequence[Act]) -> tuple[list[Act], Locals]:
                 cause = process, steps.locals[locals[process]].variables, event, 0
                 act = act._replace(crash=min(crash, steps.world.line_count(cause)))
             step = steps.step(locals[process], event, act.crash)
-            locals, road = replaced(locals, process, step.after), road | step.bits
+            locals, road = steps.taken(locals, step), road | step.bits
             done.append(act)
     return done, locals
 

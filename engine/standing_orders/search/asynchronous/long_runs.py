@@ -6,7 +6,7 @@ from operator import itemgetter
 from random import Random
 from typing import Final
 
-from engine.standing_orders.search.asynchronous.steps import Act, Locals, Steps, replaced
+from engine.standing_orders.search.asynchronous.steps import Act, Locals, Steps
 from engine.standing_orders.setup import TIMER, Letter
 
 RUNS: Final = 24
@@ -93,7 +93,7 @@ class _Run:
         steps = self._steps
         if not (steps.violation(self.locals) or steps.locals[self.locals[act.process]].down):
             step = steps.step(self.locals[act.process], act.event, act.crash)
-            self.locals = replaced(self.locals, act.process, step.after)
+            self.locals = steps.taken(self.locals, step)
             self.acts.append(act)
             self._fresh += step.sent
             self._catch_up()

@@ -18,6 +18,9 @@ SHOWN_TIMEOUTS: Final = 2
 """How often each timer runs out in the part that is shown of an endless run."""
 MAX_LETTERS: Final = 300
 """A calm run is given up after this many timeouts, or after this many letters without one."""
+PATIENCE: Final = 10
+PATIENT_STEPS: Final = 32_000
+"""Before that counts against a typed protocol, the run gets this many times as long, up to this many steps."""
 
 Doomed = frozenset[int]
 """The processes that die: at once by the enemy's `deaths`, or else at their next event."""
@@ -31,9 +34,15 @@ class Outcome(Enum):
 
 
 class Progress:
-    def __init__(self, steps: Steps, spend: Callable[[int], None], timeouts: int = MAX_TIMEOUTS) -> None:
-        """`steps` must have no bounds, which a calm run may exceed. It is given up after `timeouts`."""
-        self._steps, self._spend, self._timeouts = steps, spend, timeouts
+    def __init__(
+        self,
+        steps: Steps,
+        spend: Callable[[int], None],
+        timeouts: int = MAX_TIMEOUTS,
+        letters: int = MAX_LETTERS,
+    ) -> None:
+        """`steps` must have no bounds, which a calm run may exceed. `timeouts` and `letters` limit that run."""
+        self._steps, self._spend, self._timeouts, self._letters = steps, spend, timeouts, letters
         self._known: dict[tuple[Locals, int, Doomed], Outcome] = {}
         self._deaths, self._blank = cache(self._possible_deaths), cache(self._blank_of)
 
@@ -80,7 +89,7 @@ class Progress:
             visited[key] = None
             broken = steps.violation(locals)
             if steps.world.setup.typed and not (broken or steps.unmet(locals)):
-                found = Outcome.FINISHES  # Deeds cannot be undone.
+                found = Outcome.FINISHES  # What may go wrong later is checked from those later states.
                 break
             if broken or (due := self.due(locals, turn)) is None:
                 found = Outcome.FAILS if broken or steps.unmet(locals) else Outcome.FINISHES
@@ -123,7 +132,7 @@ class Progress:
     ) -> tuple[Locals, bool]:
         """The state after all the letters that a timeout causes, and whether they came to an end."""
         steps, now, events = self._steps, list(locals), list[Event]([TIMER])
-        for event in islice(events, MAX_LETTERS):
+        for event in islice(events, self._letters):
             actor = steps.receivers.get(event, process)
             if not steps.locals[now[actor]].down:
                 act, now[actor], sent, _ = steps.step(now[actor], event, 0 if actor in doomed else None)
@@ -131,4 +140,4 @@ class Progress:
                 if log is not None:
                     log.append(act)
         self._spend(len(events))
-        return tuple(now), len(events) <= MAX_LETTERS
+        return tuple(now), len(events) <= self._letters

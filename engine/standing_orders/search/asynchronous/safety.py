@@ -75,6 +75,11 @@ class Reach(NamedTuple):
     loud: dict[tuple[int, int], Acts]
 
 
+class _Reach(Reach):
+    midway: dict[tuple[int, int], Acts]
+    """(A state between two deeds of a loud step, the state after that step) -> the acts."""
+
+
 class Safety:
     def __init__(
         self, steps: Steps, spend: Callable[[int], None], reductions: frozenset[Reduction] = ALL
@@ -140,7 +145,7 @@ class Safety:
         )
         return list(map(symmetry.act, acts)) if symmetry else acts
 
-    def _reaches(self, state: Reached) -> list[Reach]:
+    def _reaches(self, state: Reached) -> list[_Reach]:
         """One for each process."""
         steps, road = self._steps, state.road
         old = road | ~self._masks(state.locals)[0]
@@ -153,15 +158,18 @@ class Safety:
         actors = range(len(locals)) if urgent is None else [urgent]
         return reduce(or_, relevant), [(p, reduce(or_, relevant[:p] + relevant[p + 1 :], 0)) for p in actors]
 
-    def _reach_of(self, local: int, road: int, old: int) -> Reach:
+    def _reach_of(self, local: int, road: int, old: int) -> _Reach:
         """Sending one of the `old` letters changes nothing."""
-        steps, found, postponing = self._steps, Reach({local: ()}, {}), "postponing" in self._reductions
+        steps, found, postponing = self._steps, _Reach({local: ()}, {}), "postponing" in self._reductions
+        found.midway = {}
         for here in (queue := [local]):
             self._spend(len(found.silent[here]))
             is_loud = steps.locals[here].due in self._urgent or not postponing
             for step in self._steps_from(here, road):
                 if step.bits & ~old or is_loud or steps.visible(step.after) != steps.visible(local):
                     found.loud.setdefault((step.after, step.bits), (*found.silent[here], step.act))
+                    for between in steps.midway(here, step):
+                        found.midway.setdefault((between, step.after), (*found.silent[here], step.act))
                 elif step.after not in found.silent:
                     found.silent[step.after] = (*found.silent[here], step.act)
                     queue.append(step.after)
@@ -190,15 +198,28 @@ class Safety:
             self.visited += 1
             if self._steps.violation(state.locals):
                 return state
+            reaches = self._reaches(state)
+            if broken := self._broken_midway(state, reaches):
+                return broken
             self._states.append(state)
-            queue.extend(self._new(self._successors(state)))
+            queue.extend(self._new(self._successors(state, reaches)))
         return None
 
-    def _successors(self, state: Reached) -> list[Reached]:
+    def _broken_midway(self, state: Reached, reaches: list[_Reach]) -> Reached | None:
+        """A next step that breaks a goal with one deed, and repairs it with another."""
+        violation = self._steps.violation
+        for process, _ in self._masks(state.locals)[1]:
+            for (between, after), acts in reaches[process].midway.items():
+                locals = replaced(state.locals, process, between)
+                if violation(locals) and not violation(replaced(locals, process, after)):
+                    return Reached(locals, state.road, acts, state)
+        return None
+
+    def _successors(self, state: Reached, reaches: list[_Reach]) -> list[Reached]:
         """Without those that were seen before."""
         steps, (locals, road, _, _), found = self._steps, state, []
         may_crash = not steps.counts_crashes or steps.crashes(locals) < steps.world.enemy.crashes
-        reaches, relevant, hurries = self._reaches(state), self._relevant.get, "hurrying" in self._reductions
+        relevant, hurries = self._relevant.get, "hurrying" in self._reductions
         for process, others in self._masks(locals)[1]:
             self._spend(len(loud := reaches[process].loud))
             for (after, sent), acts in loud.items():

@@ -7,6 +7,7 @@ from typing import Final, NamedTuple
 from engine.standing_orders.search.asynchronous.bits import bits_of
 from engine.standing_orders.search.asynchronous.idle import IdleLetters
 from engine.standing_orders.setup import ANY, RESTART, START, TIMER, Block, Letter
+from engine.standing_orders.world.reactions import AfterDeed
 from engine.standing_orders.world.state import Failure, Numbering, State
 from engine.standing_orders.world.transitions import World
 
@@ -180,6 +181,32 @@ class Steps:
         posted |= bits if self._optimistic and written else 0
         after = self.number(Local(process, variables, due, running, crashes, down, written, spare, posted))
         return Step(Act(process, event, crash), after, sent, bits)
+
+    def _between_deeds(self, local: int, step: Step) -> tuple[AfterDeed, ...]:
+        """A step with a crash needs none, because the same step without the crash has them all."""
+        process, event, crash = step.act
+        if crash is not None or not self.world.setup.typed or self.visible(step.after) == self.visible(local):
+            return ()
+        return self.world.between_deeds((process, self.locals[local].variables, event, 0))
+
+    def midway(self, local: int, step: Step) -> list[int]:
+        """The states that a process passes through between the deeds of a step. Only goals look at them."""
+        own = self.locals[local]
+        return [
+            self.number(own._replace(variables=each.variables)) for each in self._between_deeds(local, step)
+        ]
+
+    def deed_order(self, local: int, step: Step) -> tuple[str, ...]:
+        """With the states before and after a step, this decides what the goals see `midway`."""
+        return tuple(each.deed for each in self._between_deeds(local, step))
+
+    def taken(self, locals: Locals, step: Step) -> Locals:
+        """Everybody's state after a step, or at the moment within it at which a goal is broken."""
+        process = step.act.process
+        for local in self.midway(locals[process], step):
+            if self.violation(broken := replaced(locals, process, local)):
+                return broken
+        return replaced(locals, process, step.after)
 
     def _meet(self, envelope: int) -> None:
         sender, receiver, letter = self.world.envelope(envelope)

@@ -96,6 +96,8 @@ def _swap(steps: Steps, graph: LocalGraph, one: int, other: int) -> Symmetry | N
             ]:
                 return None
             for step, twin in zip(choices, twins, strict=True):
+                if steps.deed_order(local, step) != steps.deed_order(images[local], twin):
+                    return None
                 queue += [step.after] * (step.after not in images)
                 if images.setdefault(step.after, twin.after) != twin.after:
                     return None

@@ -20,6 +20,8 @@ from engine.standing_orders.search.asynchronous.failing_runs import (
 from engine.standing_orders.search.asynchronous.long_runs import DUEL, PHASE, duels, later_attempts, long_runs
 from engine.standing_orders.search.asynchronous.progress import (
     MAX_LETTERS,
+    MAX_TIMEOUTS,
+    PATIENCE,
     SHOWN_TIMEOUTS,
     Doomed,
     Outcome,
@@ -102,6 +104,20 @@ class Storm(AsynchronousSearch):
             yield
         self._earlier = -self.visited
 
+    def wait_longer(self) -> None:
+        """Give each calm run as long as `is_only_slow` does. Call this before any search."""
+        self._progress = self._patient_progress()
+
+    def _patient_progress(self) -> Progress:
+        return Progress(self._free, self._spend, PATIENCE * MAX_TIMEOUTS, PATIENCE * MAX_LETTERS)
+
+    def is_only_slow(self, acts: list[Act]) -> bool:
+        """Whether an attack ends in a calm run that was given up, and would have finished a while later."""
+        locals = performed(self._free, acts)[1]
+        if self.fails(locals, _STUCK):
+            return False
+        return self._patient_progress().failure(locals) is None
+
     def _stuck(self, locals: Locals, outcomes: Collection[Outcome]) -> tuple[Doomed, Outcome] | None:
         """The first calm run from a state that ends in one of these ways."""
         deaths = self._progress.deaths(locals) if outcomes and self._free.urgent(locals) is None else ()
@@ -143,7 +159,7 @@ class Storm(AsynchronousSearch):
         for process in [*range(len(locals))] * (1 + BLACKOUT):
             if (own := steps.locals[locals[process]]).due or own.timer:
                 step = steps.step(locals[process], own.due or TIMER, None)
-                locals = replaced(locals, process, step.after)
+                locals = steps.taken(locals, step)
                 acts.append(step.act)
                 if steps.violation(locals):
                     return acts
@@ -293,7 +309,7 @@ class Storm(AsynchronousSearch):
                 return None
             step = self._free.step(mine[process], events.get(event, event), crash)
             twin = other._free.step(theirs[process], event, crash)
-            mine, theirs = replaced(mine, process, step.after), replaced(theirs, process, twin.after)
+            mine, theirs = self._free.taken(mine, step), replaced(theirs, process, twin.after)
             events.update(zip(twin.sent, step.sent, strict=True))
             same.append(step.act)
         return same if self.fails(mine) else None
@@ -340,8 +356,9 @@ class Storm(AsynchronousSearch):
                 for e in steps.useful_events(locals[p], road)
                 for s in steps.choices(locals[p], e)
             )
-            for act, after, _, sent in sorted(choices, key=lambda each: each.act.crash is not None):
-                path = _Path(replaced(locals, act.process, after), road | sent, (*acts, act))
+            for step in sorted(choices, key=lambda each: each.act.crash is not None):
+                act = step.act
+                path = _Path(steps.taken(locals, step), road | step.bits, (*acts, act))
                 known = roads.setdefault(path.locals, [])
                 self._spend(1)
                 if (may_crash or act.crash is None) and all(path.road & ~each for each in known):

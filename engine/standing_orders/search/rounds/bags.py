@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from engine.standing_orders.parse.expressions import has_effect
 from engine.standing_orders.parse.syntax import Invoke
-from engine.standing_orders.setup import ERROR, Setup
+from engine.standing_orders.setup import DEED_LOG, ERROR, Setup
 
 
 def bag_places(setup: Setup, role_id: str) -> tuple[int, ...]:
@@ -15,7 +15,7 @@ def bag_places(setup: Setup, role_id: str) -> tuple[int, ...]:
     nodes = [node for code in codes for node in code.nodes]
     harmless = {each for node in nodes for each in _unordered(node)}
     ordered = {each.id for each in nodes if isinstance(each, ast.Name) and each not in harmless}
-    ordered.update((ERROR, *role.knows, *role.deeds))  # Goals can read these.
+    ordered.update((ERROR, DEED_LOG, *role.knows, *role.deeds))  # Goals can read these.
     return tuple(at for at, name in enumerate(role.variables) if name not in ordered)
 
 

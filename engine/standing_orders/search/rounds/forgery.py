@@ -4,7 +4,7 @@ At its limits it finds too few. That never grants a win, because `typed_search` 
 """
 
 import ast
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain, count, islice, product
 from typing import Any, Final, NamedTuple
@@ -46,8 +46,9 @@ def possible_letters(setups: Sequence[Setup], orders: Orders) -> tuple[Letter, .
     # A process knows its inputs only through its first variables.
     starts = {(p, each.begin(p)): each for each in machines for p in range(each.processes)}
     setup, sent, letters = setups[0], set[Letter](), dict[Letter, None]()
-    families = tuple(setup.cast), (False, True), range(setup.rounds + 1)
-    for mixer in (_Mixer(), _Mixer(_odd_values(setup), families)):
+    stored = machines[0].stored
+    families = tuple(setup.cast), stored((False, True)), range(setup.rounds + 1)
+    for mixer in (_Mixer(), _Mixer(_odd_values(setup, stored), families)):
         known = -1
         while known < (known := len(letters)) < MAX_LETTERS:
             sent.update(*(_sent(machine, p, first, letters) for (p, first), machine in starts.items()))
@@ -62,7 +63,7 @@ def is_complete(forged: Collection[Letter], sent: Iterable[Letter]) -> bool:
     return len(forged) < MAX_LETTERS and set(sent) <= set(forged)
 
 
-def _odd_values(setup: Setup) -> tuple[Any, ...]:
+def _odd_values(setup: Setup, stored: Callable[[Any], Any]) -> tuple[Any, ...]:
     """A word that the code does not know, None, and each literal that a reader of letters looks for."""
     readers = [
         id_ for id_ in setup.roles if any(str(Block(id_, kind)) in setup.cards for kind in setup.letters)
@@ -77,7 +78,7 @@ def _odd_values(setup: Setup) -> tuple[Any, ...]:
     wanted: set[object] = {each for each in literals if isinstance(each, str) and each not in setup.letters}
     for parts in (list(ast.walk(each)) for each in nodes if isinstance(each, ast.Compare)):
         if _TRUSTED.isdisjoint(getattr(each, "id", getattr(each, "attr", "")) for each in parts):
-            wanted.update(each.value for each in parts if isinstance(each, ast.Constant))
+            wanted.update(stored(each.value) for each in parts if isinstance(each, ast.Constant))
     return nonsense, *items_of(frozenset({None, *wanted}))
 
 

@@ -77,16 +77,21 @@ def verdict_in_rounds(setups: Sequence[Setup], orders: Orders, limits: SearchLim
     """
     counter, proofs = _Counter(limits), dict[tuple[str, ...], Proof]()
     searches = [_Search(World(setup, orders), counter.spend) for setup in setups]
+    worlds = [each.world for each in searches]
+
+    def saturated() -> tuple[str, ...]:
+        return tuple(sorted({deed for world in worlds for deed in world.saturated_deeds}))
 
     def is_proven(setup: Setup) -> bool:
         if (traitors := setup.enemy.traitors) not in proofs:
             proofs[traitors] = Proof(World(setup, orders), counter.spend)
-        return proofs[traitors].holds(World(setup, orders, whole=proofs[traitors].world))
+        worlds.append(world := World(setup, orders, whole=proofs[traitors].world))
+        return proofs[traitors].holds(world)
 
     def won(done: Iterable[Proof | _Search]) -> Verdict:
         sent = (letter for each in done if each.world.traitors for letter in each.letters)
         if is_complete(setups[0].forged, sent):
-            return Verdict(True, counter.states)
+            return Verdict(True, counter.states, saturated=saturated())
         return Verdict(None, counter.states, grew="a traitor has too many different letters to choose from")
 
     def searched(budgets: Sequence[int], share: int) -> Verdict:
@@ -94,7 +99,9 @@ def verdict_in_rounds(setups: Sequence[Setup], orders: Orders, limits: SearchLim
         if not (failure := _failure(searches, budgets)):
             return won(searches)
         attack = _replayed(*failure)
-        return Verdict(False, counter.states, attack) if attack.failure else Verdict(None, counter.states)
+        if not attack.failure:
+            return Verdict(None, counter.states)
+        return Verdict(False, counter.states, attack, saturated=saturated())
 
     with suppress(LimitError):
         return searched(BUDGETS[:2], _FIRST_SHARE)
@@ -106,7 +113,7 @@ def verdict_in_rounds(setups: Sequence[Setup], orders: Orders, limits: SearchLim
         share = 1
     with suppress(LimitError):
         return searched(BUDGETS, share)
-    worlds = (*(each.world for each in searches), *(each.world for each in proofs.values()))
+    worlds += (each.world for each in proofs.values())
     return Verdict(None, counter.states, grew=largest_variable(max(worlds, key=lambda each: len(each.met))))
 
 
