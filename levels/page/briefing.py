@@ -5,7 +5,7 @@ from itertools import pairwise
 from typing import Final, NamedTuple
 
 from engine.grammar import join_names, quantity, upper
-from engine.standing_orders.search.asynchronous.progress import MAX_TIMEOUTS
+from engine.standing_orders.search.asynchronous.progress import MAX_TIMEOUTS, PATIENCE
 from engine.standing_orders.search.rounds.forgery import FORGERY_DETAILS
 from engine.standing_orders.values import brief
 from levels.format.page.page import Page, Weather
@@ -25,7 +25,20 @@ class Section(NamedTuple):
 
 
 def sections(page: Page) -> tuple[Section, ...]:
+    return (
+        Section("The task", tuple(("", each) for each in page.file.page.task.split("\n") if each)),
+        Section("The weathers", tuple(_weathers(page))),
+        Section("Names you can use", tuple(_names(page))),
+        Section("The language", tuple(_language(page))),
+        Section("The records", _records(page)),
+        Section("What a win proves", tuple(("", each) for each in proof(page))),
+    )
+
+
+def _records(page: Page) -> tuple[tuple[str, str], ...]:
     file, best = page.file, page.records
+    if not best:
+        return (("", "This level has no records. A win earns all three stars, and hints are free."),)
     records = ((quantity(score, name.removesuffix("s")), MEASURES[name]) for name, score in best.items())
     untimed = "" if file.page.rounds else ", which must not need a timeout. Letters count only if they stop"
     scoring = (
@@ -33,14 +46,7 @@ def sections(page: Page) -> tuple[Section, ...]:
         "You earn one star for winning, one for matching a record, and one for matching them all. You may "
         "use a different protocol for each record. Hints are free. The best known scores:"
     )
-    return (
-        Section("The task", tuple(("", each) for each in file.page.task.split("\n") if each)),
-        Section("The weathers", tuple(_weathers(page))),
-        Section("Names you can use", tuple(_names(page))),
-        Section("The language", tuple(_language(page))),
-        Section("The records", (("", scoring), *records, *(("", each) for each in zero_note(page)))),
-        Section("What a win proves", tuple(("", each) for each in proof(page))),
-    )
+    return ("", scoring), *records, *(("", each) for each in zero_note(page))
 
 
 def zero_note(page: Page) -> Iterator[str]:
@@ -139,7 +145,7 @@ def proof(page: Page) -> Iterator[str]:
         yield (
             f"A {words.timer} can run out at any moment. The weather may clear at any point, and earlier "
             f"letters may never arrive. After that, the {words.timer}s run out in turn and every letter "
-            f"arrives, and the work must get done. The search gives up after about {MAX_TIMEOUTS} timeouts."
+            f"arrives, and the work must get done within {PATIENCE * MAX_TIMEOUTS:,} timeouts."
         )
     if last.setups[0].bounds:
         yield (

@@ -1,18 +1,30 @@
 """Checks a page's claims: each protocol gets its stated verdict, and each record is achieved."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search.calm_runs import Cost
+from levels.format.orders.reader import problem_of
 from levels.format.page.page import Page
 from levels.io.problems import Problem
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.finale import blocking_runs, finale_run
-from levels.page.rulings import Ruling, rule, tidied
+from levels.page.odd_deeds import goal_errors
+from levels.page.rulings import Ruling, name_for, rule, tidied
+
+
+def level_mistake(error: CodeError) -> str:
+    """Tells a player about an error in the level's own code, as the end of a sentence about their protocol."""
+    place = ".".join(map(str, error.origin))
+    return f"cannot be judged, because of a mistake in the level. Tell its author that in {place}, {error}"
 
 
 def summary(ruling: Ruling) -> str:
     """The result, as the end of a sentence about the protocol."""
+    if error := ruling.verdict.error:
+        return level_mistake(error)
     if ruling.mistake or ruling.program is None:
         return f"has a mistake on line {ruling.mistake and ruling.mistake.line}: {ruling.mistake}"
     if attack := ruling.verdict.attack:
@@ -24,31 +36,51 @@ def summary(ruling: Ruling) -> str:
 
 def problems_of(page: Page, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[Problem]:
     """Each problem has the path of the key to change. Raises `Stopped` if the limits cancel a search."""
-    file, winners = page.file, list[Ruling]()
-    starter = rule(page, tidied(file.page.starter), limits)
+    texts = (page.file.page.starter, *(each.text for each in page.file.protocol))
+    starter, *rulings = every = [rule(page, tidied(text), limits) for text in texts]
+    errors = [each.verdict.error for each in every if each.verdict.error]
+    errors += goal_errors(page, filter(None, (each.verdict.attack or each.calm for each in every)))
+    errors += _name_errors(page, rulings)
+    if errors:
+        yield from map(problem_of, {each.origin: each for each in reversed(errors)}.values())
+        return
     if starter.passed != 1 or not starter.verdict.attack or starter.mistake:
         yield Problem(("page", "starter"), f"this must fail in the second weather, but it {summary(starter)}")
-    for at, table in enumerate(file.protocol):
-        ruling = rule(page, tidied(table.text), limits)
+    for at, (table, ruling) in enumerate(zip(page.file.protocol, rulings, strict=True)):
         refuted_by = ruling.weather.title if ruling.verdict.attack else None
         if ruling.verdict.holds is None or refuted_by != table.fails:
             expected = f"fail in “{table.fails}”" if table.fails else "win"
             yield Problem(
                 ("protocol", at, "text"), f"this protocol should {expected}, but it {summary(ruling)}"
             )
-        if ruling.verdict.holds:
-            winners.append(ruling)
     if not page.solutions:
         yield Problem(("page",), "nothing shows that this page can be won: add a [[protocol]] that wins")
-    if not winners:
-        return
-    for measure, record in file.records.best.items():
+    if winners := [each for each in rulings if each.verdict.holds]:
+        yield from _record_problems(page, winners)
+        yield from _finale_problems(page, winners, limits)
+
+
+def _name_errors(page: Page, rulings: Sequence[Ruling]) -> Iterator[CodeError]:
+    """Tries the names on each scored run, and on one without letters or writes."""
+    for cost in (*filter(None, (each.cost for each in rulings)), Cost((), 0, ())):
+        try:
+            name_for(page, cost)
+        except CodeError as error:
+            yield error
+
+
+def _record_problems(page: Page, winners: Sequence[Ruling]) -> Iterator[Problem]:
+    for measure, record in page.file.records.best.items():
         best = min((each.scores[measure] for each in winners if measure in each.scores), default=None)
         if best != record:
-            remedy = "add a [[protocol]] that needs no timeout" if best is None else f"write {best}"
+            unscored = "add a [[protocol]] that needs no timeout, or remove this record"
+            remedy = unscored if best is None else f"write {best}"
             yield Problem(("records", "best", measure), f"no protocol has this as the best score: {remedy}")
+
+
+def _finale_problems(page: Page, winners: Sequence[Ruling], limits: SearchLimits) -> Iterator[Problem]:
     for ruling in winners:
-        if file.finale and not _finale_fails(ruling, limits):
+        if page.file.finale and not _finale_fails(ruling, limits):
             yield Problem(
                 ("finale",), f"the protocol “{ruling.title}” survives the finale: make the finale harder"
             )

@@ -3,6 +3,7 @@
 import ast
 import hashlib
 import re
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import lru_cache
 from itertools import chain
@@ -13,7 +14,8 @@ from engine.standing_orders.parse.outline import MAX_CHARACTERS
 from engine.standing_orders.parse.program import Program, program_of
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.run.interpreter import Record, evaluate
-from engine.standing_orders.search.calm_runs import Cost, calm_run, cost_of, keeps_sending
+from engine.standing_orders.run.typed_machine import IN_PROTOCOL
+from engine.standing_orders.search.calm_runs import Cost, cost_of, judged_run, keeps_sending
 from engine.standing_orders.search.rounds.forgery import situations
 from engine.standing_orders.search.verdict_data import from_data, to_data
 from engine.standing_orders.search.verdicts import Verdict
@@ -46,9 +48,9 @@ class Ruling:
     """The result of one text.
 
     Attributes:
-        program: None if the text has a `mistake`.
-        passed: the number of weathers that it survives, from the first on.
-        verdict: on the next weather, or on all.
+        program: None if the text or the level has a mistake.
+        passed: the number of weathers that it survives, from the first on. Some may be `undecided`.
+        verdict: on the next weather, or on all. Its `error` is a mistake in the level, not in the text.
         calm, cost, name: of a win: its scored run, what that costs if it needs no timer, and its real name.
         setups: the situations of all weathers, with its program.
     """
@@ -69,6 +71,12 @@ class Ruling:
     def weather(self) -> Weather:
         """The first weather that it does not survive, or else the last."""
         return self.page.weathers[min(self.passed, len(self.page.weathers) - 1)]
+
+    @property
+    def undecided(self) -> list[Weather]:
+        """The weathers whose search gave up, but which count as `passed` because a harder one fails."""
+        passed = self.page.weathers[: self.passed]
+        return [each for at, each in enumerate(passed) if at in self.verdict.undecided]
 
     @property
     def best(self) -> dict[str, int]:
@@ -161,7 +169,14 @@ def rule(
         ruling = Ruling(page, text, program, None, passed, found, setups=tuple(chain(*weathers)))
         return _with_cost(ruling, program) if found.holds else ruling
     except CodeError as error:
+        return _rejected(page, text, error)
+
+
+def _rejected(page: Page, text: str, error: CodeError) -> Ruling:
+    """An error's origin is empty while the text is parsed, and otherwise says whose code has failed."""
+    if error.origin[:1] in ((), (IN_PROTOCOL,)):
         return Ruling(page, text, mistake=error)
+    return Ruling(page, text, verdict=Verdict(None, 0, error=error))
 
 
 def mistake_in(page: Page, text: str) -> Ruling | None:
@@ -169,7 +184,7 @@ def mistake_in(page: Page, text: str) -> Ruling | None:
     try:
         read(page, text)
     except CodeError as error:
-        return Ruling(page, text, mistake=error)
+        return _rejected(page, text, error)
     return None
 
 
@@ -228,10 +243,17 @@ def _judged(
 
 def _with_cost(ruling: Ruling, program: Program) -> Ruling:
     page = ruling.page
-    calm = calm_run(World(program.within(page.scored), program.orders))
+    calm = judged_run(World(program.within(page.scored), program.orders))
     if (cost := cost_of(calm)) is None:
         return replace(ruling, calm=calm)
+    name = None
+    with suppress(CodeError):  # A mistake in a name's condition must not cost the player a win.
+        name = name_for(page, cost)
+    return replace(ruling, calm=calm, cost=cost, name=name, keeps_sending=keeps_sending(calm))
+
+
+def name_for(page: Page, cost: Cost) -> NameTable | None:
+    """The real name of a protocol with this cost. Raises `CodeError`."""
     letters = tuple(Record("letter", each._asdict()) for each in cost.letters)
     names = {**page.scored.constants, "hours": cost.hours, "letters": letters, "writers": cost.writers}
-    name = next((table for code, table in page.names if evaluate(code, names)), None)
-    return replace(ruling, calm=calm, cost=cost, name=name, keeps_sending=keeps_sending(calm))
+    return next((table for code, table in page.names if evaluate(code, names)), None)

@@ -7,6 +7,7 @@ from textual.app import ComposeResult
 
 from engine.standing_orders.world.trace import Trace
 from levels.format.level import Level
+from levels.page.caveats import caveats
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import DEATH, Scene, Story
 from levels.page.finale import blocking_runs, with_death, worse_moment
@@ -157,7 +158,8 @@ class FailureScreen(RunScreen):
     """The enemy's attack on the player's protocol."""
 
     def __init__(self, level: Level, ruling: Ruling, trace: Trace) -> None:
-        super().__init__(ruling, trace, f"{ruling.weather.title}: your protocol fails")
+        title = f"{ruling.weather.title}: your protocol fails"
+        super().__init__(ruling, trace, title, " ".join(caveats(ruling)))
         self._level, self._worker, self._may_dare = level, Worker(self), may_dare_with(level, ruling)
 
     def inactive_commands(self) -> set[str]:

@@ -39,7 +39,7 @@ class DeedTable(Table):
     """An item of a role's `deeds`: a call that acts on the world."""
 
     fields: Names = Field((), description="Its arguments.")
-    counted: bool = Field(False, description="Whether goals can see that it was done twice.")
+    counted: bool = Field(False, description="Whether goals can see how often it was done.")
     means: Sentence = Field(description="What the player is told about it.")
 
 
@@ -89,8 +89,9 @@ class RecordsTable(SituationTable):
     """`[records]`: the best known costs of a calm run. Other inputs have their first values."""
 
     when_scored: Label = Field(description="The situation that is scored, as in “when all are willing”.")
-    best: Annotated[dict[Measure, Annotated[int, Field(ge=0)]], Field(min_length=1)] = Field(
-        description="The record for any of `letters`, `hours` and `writes`. A `[[protocol]]` must hold each."
+    best: dict[Measure, Annotated[int, Field(ge=0)]] = Field(
+        default_factory=dict,
+        description="The record for any of `letters`, `hours` and `writes`. A `[[protocol]]` must hold each.",
     )
 
 
@@ -147,7 +148,7 @@ class PageTable(Table):
     task: Prose = Field(description="What a protocol must do, in full.")
     cast: Cast = Field(description="Each process with its role.")
     rounds: Budget = Field(
-        0, description="The number of rounds; 0 for none. With rounds, goals are checked at dawn."
+        0, description="The number of rounds; 0 for none. With rounds, the only faults are traitors."
     )
     constants: Assignments = Field(default_factory=dict, description="Names that all code can read.")
     inputs: Assignments = Field(
@@ -177,7 +178,7 @@ class PageFile(Head):
     weather: Annotated[tuple[WeatherTable, ...], Field(min_length=2, max_length=6)] = Field(
         description="The fault models. The starter must pass only the first."
     )
-    records: RecordsTable
+    records: RecordsTable = RecordsTable(when_scored="with the first inputs")
     name: Annotated[tuple[NameTable, ...], Field(max_length=12)] = ()
     finale: FinaleTable | None = None
     protocol: Annotated[tuple[ProtocolTable, ...], Field(max_length=32)] = ()

@@ -11,6 +11,7 @@ from levels.format.page.page import page_of
 from levels.io.file_errors import file_error
 from levels.io.sanitize import clean
 from levels.page.briefing import sections
+from levels.page.certify import level_mistake
 from levels.page.rulings import rule_file
 from levels.standing_orders.text.writing import command_for, create
 from tui.cli.commands.output import print_json, progress_line
@@ -47,6 +48,8 @@ def write_starter(level: Level, file: str, *, as_json: bool, out: TextIO) -> int
 def check_file(level: Level, file: str, *, as_json: bool, out: TextIO, err: TextIO) -> int:
     with progress_line("states", _PROGRESS_STATES, err) as progress:
         ruling = rule_file(page_of(level), file, replace(DEFAULT_LIMITS, on_progress=progress))
+    if error := ruling.verdict.error:
+        raise file_error(level.file, f"{file} {level_mistake(error)}")
     if as_json:
         print_json(as_object(level.id, ruling), out)
     else:

@@ -2,7 +2,9 @@
 
 from collections.abc import Iterator
 
-from levels.page.briefing import proof
+from levels.format.page.page import Weather
+from levels.page.briefing import bounds, proof
+from levels.page.caveats import caveats
 from levels.page.explain.narrator import Narrator
 from levels.page.rulings import Ruling
 from tui.view.page.results import amounts, headline, narrator_of, score_note, tried
@@ -15,22 +17,34 @@ def steps(narrator: Narrator, folded: bool = False) -> Iterator[str]:
 def paragraphs(ruling: Ruling) -> Iterator[str]:
     """The steps of a run begin with a space, or with a number of three digits."""
     if not ruling.mistake:
-        yield from (f"{each.title}: holds." for each in ruling.page.weathers[: ruling.passed])
+        yield from (f"{each.title}: {_result(ruling, each)}." for each in ruling.page.weathers[: ruling.passed])
     if ruling.verdict.attack and (narrator := narrator_of(ruling)):
         yield from (
             f"{ruling.weather.title}: fails. {ruling.weather.rule}",
             *steps(narrator, folded=True),
             narrator.text,
+            *caveats(ruling),
         )
         return
     yield headline(ruling)[0]
     if ruling.verdict.holds:
-        records = ruling.page.file.records
-        scores = f"A calm run {records.when_scored}: {amounts(ruling.scores)}. " if ruling.scores else ""
-        yield tried(ruling)
-        yield f"{scores}Best known, each on its own: {amounts(ruling.best)}. {score_note(ruling)}".rstrip()
+        yield " ".join((tried(ruling), *caveats(ruling)))
+        if ruling.best:
+            yield _scores(ruling)
         if ruling.name:
             yield " ".join(ruling.name.says.split())
+
+
+def _result(ruling: Ruling, passed: Weather) -> str:
+    if passed in ruling.undecided:
+        return "undecided"
+    return "holds within the bounds of the search" if bounds(passed) else "holds"
+
+
+def _scores(ruling: Ruling) -> str:
+    when = ruling.page.file.records.when_scored
+    own = f"A calm run {when}: {amounts(ruling.scores)}. " if ruling.scores else ""
+    return f"{own}Best known, each on its own: {amounts(ruling.best)}. {score_note(ruling)}".rstrip()
 
 
 def as_object(level: str, ruling: Ruling) -> dict[str, object]:
@@ -53,4 +67,6 @@ def as_object(level: str, ruling: Ruling) -> dict[str, object]:
         "line": narrator.line_of(narrator.decisive) if narrator else None,
         "trusted_lines": [],
         "assumptions": " ".join((ruling.weather.rule, *proof(ruling.page))),
+        "undecided": [each.title for each in ruling.undecided],
+        "caveats": list(caveats(ruling)),
     }

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from engine.grammar import full_stop, quantity, upper
 from levels.format.page.page import Page
 from levels.page.briefing import Section, bounds, zero_note
+from levels.page.certify import level_mistake
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.rulings import Ruling, tidied
@@ -21,9 +22,10 @@ def narrator_of(ruling: Ruling) -> Narrator | None:
 
 
 def weathers(page: Page, ruling: Ruling | None, glyphs: Glyphs) -> InkLine:
-    """Each weather, marked as survived, lost or open."""
+    """Each weather, marked as survived, undecided, lost or open."""
     passed = ruling.passed if ruling and not ruling.mistake else 0
-    marks = [(glyphs.check, "loyal")] * passed
+    undecided = ruling.undecided if ruling else []
+    marks = [("?", "gold") if each in undecided else (glyphs.check, "loyal") for each in page.weathers[:passed]]
     if ruling and ruling.verdict.attack:
         marks.append((glyphs.cross, "lie bold"))
     marks += [(glyphs.dot, "muted")] * len(page.weathers)
@@ -36,6 +38,8 @@ def headline(ruling: Ruling) -> tuple[str, Tone]:
     verdict, title = ruling.verdict, ruling.weather.title
     if mistake := ruling.mistake:
         return f"Line {mistake.line}: {full_stop(str(mistake))}", "lie"
+    if verdict.error:
+        return f"Your protocol {level_mistake(verdict.error)}.", "gold"
     if verdict.holds:
         return f"{victory(ruling)}.", "loyal"
     if verdict.attack and (narrator := narrator_of(ruling)):
@@ -69,7 +73,8 @@ def open_records(page: Page, now: PageState) -> str:
 
 def score_note(ruling: Ruling) -> str:
     """How the scores compare with the records."""
-    best = ruling.best
+    if not (best := ruling.best):
+        return ""
     if ruling.keeps_sending and "letters" in best:
         return "Its letters get no score: long after the work is done, it is still sending them."
     if not ruling.scores:
@@ -85,7 +90,8 @@ def score_note(ruling: Ruling) -> str:
 
 def score_table(ruling: Ruling, winners: Sequence[Ruling], width: int, glyphs: Glyphs) -> Iterator[InkLine]:
     """This protocol, the player's other best protocols, and the records."""
-    best = ruling.best
+    if not (best := ruling.best):
+        return
     room = min(40, width - 9 * len(best))
     rows = {(each.title, *each.scores.values()): each for each in (*winners, ruling)}
     others = sorted((each for each in rows.values() if each is not ruling), key=lambda each: -len(each.records))

@@ -1,0 +1,41 @@
+"""Says which of the checker's limits may have changed a verdict. The reference lists them all."""
+
+from collections.abc import Iterator
+
+from engine.standing_orders.run.counters import crash_limit, repeat_limit
+from engine.standing_orders.search.asynchronous.progress import MAX_LETTERS, MAX_TIMEOUTS, PATIENCE
+from engine.standing_orders.setup import CRASHES
+from levels.page.rulings import Ruling
+
+
+def caveats(ruling: Ruling) -> Iterator[str]:
+    """One or two sentences for each such limit."""
+    if ruling.mistake or ruling.verdict.error:
+        return
+    yield from _searches_given_up(ruling)
+    yield from _counts(ruling)
+    survived = [each.setups[0] for each in ruling.page.weathers[: ruling.passed]]
+    if ruling.verdict.holds and any(each.bounds for each in survived):
+        yield "That the work gets done was checked after only a sample of the longer runs."
+    if ruling.verdict.holds and any(each.enemy.traitors for each in survived):
+        yield "The lies used only values from your code, None and a nonsense word."
+
+
+def _searches_given_up(ruling: Ruling) -> Iterator[str]:
+    for weather in ruling.undecided:
+        yield f"{weather.title} had too many runs to try, so the protocol may fail there too."
+    if (attack := ruling.verdict.attack) and attack.ending == "cut":
+        yield (
+            f"The search waits for at most {PATIENCE * MAX_TIMEOUTS:,} timeouts, "
+            f"or {PATIENCE * MAX_LETTERS:,} letters in a row."
+        )
+
+
+def _counts(ruling: Ruling) -> Iterator[str]:
+    setups = [setup for each in ruling.page.weathers[: ruling.passed + 1] for setup in each.setups]
+    for deed in ruling.verdict.saturated:
+        limit = min(map(repeat_limit, setups))
+        yield f"Some runs call {deed}() {limit} times with the same values. Goals may not see further calls."
+    counting = (each for each in setups if any(CRASHES in role.kept for role in each.roles.values()))
+    if limits := [each.limit for each in map(crash_limit, counting) if not each.is_exact]:
+        yield f"The level counts only the first {min(limits)} crashes of each process."

@@ -1,0 +1,150 @@
+"""Evaluates a page's goals on deeds that its own protocols never do, as a student's protocol will.
+
+A goal that indexes a list with a deed's argument works for the author's solution, and fails for a wrong one.
+This is a test, so it can miss such a mistake. The game then reports it when a protocol meets it.
+"""
+
+import ast
+from collections.abc import Iterable, Iterator, Sequence
+from random import Random
+from typing import Any, Final, NamedTuple
+
+from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.run.counters import repeat_limit
+from engine.standing_orders.run.interpreter import fill
+from engine.standing_orders.run.machine import Variables
+from engine.standing_orders.setup import DEED_LOG, Orders, Setup
+from engine.standing_orders.values import FrozenDict, Record
+from engine.standing_orders.world.state import Failure, State
+from engine.standing_orders.world.trace import Trace
+from engine.standing_orders.world.transitions import World
+from levels.format.page.page import Page
+
+_WALKS: Final = 20
+_TRIES: Final = 30
+"""The number of seeded histories, and of the deeds and faults that are tried in each."""
+_ODD: Final = (None, True, False, -1, 0, 1, 99, "", "banana", (), (1, "a"), frozenset({1}), FrozenDict({1: 1}))
+
+
+class _Call(NamedTuple):
+    process: int
+    deed: str
+    arguments: tuple[Any, ...]
+
+
+def goal_errors(page: Page, runs: Iterable[Trace]) -> list[CodeError]:
+    """The first error of each piece of the level's code. The deeds in `runs` are the usual ones."""
+    usual = list(dict.fromkeys(call for run in runs for call in _calls_in(run)))
+    setups = [setup for weather in page.weathers for setup in weather.setups]
+    errors: dict[tuple[str | int, ...], CodeError] = {}
+    for seed in range(_WALKS):
+        rng = Random(seed)
+        for error in _Walk(page, rng.choice(setups), usual, rng).errors():
+            errors.setdefault(error.origin, error)
+    return list(errors.values())
+
+
+def _calls_in(run: Trace) -> Iterator[_Call]:
+    setup = run.world.setup
+    people = run.world.view(run.states[-1])
+    for process, (name, role) in enumerate(setup.cast.items()):
+        for deed, (fields, _) in setup.roles[role].deeds.items():
+            for recorded in people[name].fields[deed]:
+                yield _Call(process, deed, (recorded,) if len(fields) == 1 else recorded)
+
+
+def _known_values(setup: Setup) -> list[Any]:
+    """The literals in the goals, and the constants and inputs with all their parts."""
+    codes = [code for goal in setup.goals for code in (goal.fails, goal.each) if code]
+    values = [node.value for code in codes for node in code.nodes if isinstance(node, ast.Constant)]
+    values += setup.constants.values()
+    for value in values:  # The list grows, so this reaches nested parts too.
+        if isinstance(value, tuple):
+            values += value
+    return list(dict.fromkeys(values))
+
+
+class _Walk:
+    """One history, which grows by a random deed or fault at a time.
+
+    A real run ends when it breaks a "never" goal, so such a step is taken back, and goals may rely on that.
+    """
+
+    def __init__(self, page: Page, setup: Setup, usual: Sequence[_Call], rng: Random) -> None:
+        self._page, self._setup, self._usual, self._rng = page, setup, usual, rng
+        self._world = World(setup, Orders())
+        self._roles = [setup.roles[each] for each in setup.cast.values()]
+        self._values = _known_values(setup)
+
+    def errors(self) -> Iterator[CodeError]:
+        state = following = self._world.initial()
+        for _ in range(_TRIES):
+            try:
+                broken = self._world.violation(following)
+                if failure := broken or self._world.unmet(following):
+                    self._describe(failure, following)
+                if not broken:
+                    state = following
+                following = self._after_fault(state) if self._rng.random() < 0.2 else self._after_deed(state)
+            except CodeError as error:
+                yield error
+                following = state
+
+    def _describe(self, failure: Failure, state: State) -> None:
+        names, item = self._world.failing_view(state), failure.item
+        names["it"] = names[item.name] if isinstance(item, Record) else item
+        try:
+            fill(self._page.consequences[failure.goal], names)
+        except CodeError as error:
+            raise self._world.with_deeds(error, names) from None
+
+    def _after_fault(self, state: State) -> State:
+        world, enemy = self._world, self._setup.enemy
+        if (mortals := world.mortals(state.down)) and self._rng.random() < 0.5:
+            return state._replace(down=state.down | {self._rng.choice(mortals)})
+        if not enemy.victims or state.crashes >= enemy.crashes:
+            return state
+        process = world.machine.names.index(self._rng.choice(enemy.victims))
+        restarted = world.machine.after_crash(process, world.variables(state)[process])
+        return self._with(state, process, restarted)._replace(crashes=state.crashes + 1)
+
+    def _after_deed(self, state: State) -> State:
+        calls = [
+            each for each in self._candidates() if each.process not in (*self._world.traitors, *state.down)
+        ]
+        if not calls:
+            return state
+        process, name, arguments = self._rng.choice(calls)
+        role = self._roles[process]
+        values = dict(zip(role.variables, self._world.variables(state)[process], strict=True))
+        recorded = arguments[0] if len(arguments) == 1 else arguments
+        if values[name].count(recorded) >= (repeat_limit(self._setup) if role.deeds[name].counted else 1):
+            return state
+        values[name] += (recorded,)
+        if DEED_LOG in values:
+            values[DEED_LOG] += ((1, name),)
+        return self._with(state, process, tuple(values.values()))
+
+    def _candidates(self) -> list[_Call]:
+        """Usual calls, or those with one argument changed, or calls with any arguments."""
+        rng, chance = self._rng, self._rng.random()
+        if self._usual and chance < 0.4:
+            return list(self._usual)
+        if self._usual and chance < 0.8:
+            process, deed, arguments = rng.choice(self._usual)
+            changed = rng.randrange(max(1, len(arguments)))
+            values = (self._any_value() if at == changed else each for at, each in enumerate(arguments))
+            return [_Call(process, deed, tuple(values))]
+        return [
+            _Call(process, name, tuple(self._any_value() for _ in deed.fields))
+            for process, role in enumerate(self._roles)
+            for name, deed in role.deeds.items()
+        ]
+
+    def _any_value(self) -> Any:
+        return self._rng.choice(self._rng.choice((_ODD, self._values)))
+
+    def _with(self, state: State, process: int, variables: Variables) -> State:
+        locals = list(state.locals)
+        locals[process] = self._world.number_of(variables)
+        return state._replace(locals=tuple(locals))
