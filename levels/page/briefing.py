@@ -117,7 +117,7 @@ def bounds(weather: Weather) -> str:
     setup = weather.setups[0]
     if setup.bounds:
         each = (
-            f"each {role} sends up to {quantity(n, 'version')} of each letter"
+            f"each {role} sends at most {quantity(n, 'different letter')} of each kind"
             for role, n in setup.bounds.items()
         )
         return f" in which {join_names(list(each))}"
@@ -132,8 +132,8 @@ def proof(page: Page) -> Iterator[str]:
     yield f"{upper(words.enemy)} tries every run{bounds(last)}{beyond}, with {inputs}."
     if beyond:
         yield (
-            "Versions are letters of the same name with different values, such as ASK 1 and ASK 3. A bug that "
-            "needs more versions may be missed."
+            "For example, ASK 1 and ASK 3 are two different letters of the kind ASK. A bug that needs more "
+            "attempts may be missed."
         )
     if crashing := _crashing_roles(page):
         yield (
@@ -149,8 +149,8 @@ def proof(page: Page) -> Iterator[str]:
         )
     if last.setups[0].bounds:
         yield (
-            "That the work gets done is checked after every run in which no letter has a second version, and "
-            "after a sample of the other runs."
+            "The search checks that the work gets done after every run with only one different letter of each "
+            "kind, and after a sample of the other runs."
         )
     if last.setups[0].enemy.traitors:
         yield (

@@ -115,7 +115,7 @@ def test_damaged_code_runs_or_raises_a_code_error(count):
         ("me = 'Clerk'", "there is no variable “me”"),
         ("send(me, PAY)", r"write send\(RECEIVER, PAY, number=...\)"),
         ("start_timr()", "did you mean “start_timer”"),
-        ("n = 1 // 0", "check them first with if"),
+        ("n = 1 // 0", "check the values first with if"),
     ],
     ids=lambda value: value[:24],
 )

@@ -84,8 +84,8 @@ class Frame:
         if isinstance(error, TypeError | ValueError | LookupError | ArithmeticError):
             cause = _cause(error)
             remedies = (text for pattern, text in _REMEDIES.items() if re.search(pattern, cause))
-            remedy = next(remedies, "check them first with if")
-            raise self.error(f"this fails for some values ({cause}): {remedy}") from None
+            remedy = next(remedies, "check the values first with if")
+            raise self.error(f"this line raises an error ({cause}): {remedy}") from None
         if error is None:
             self.charge(0)
 

@@ -84,5 +84,5 @@ def test_a_failure_is_shown_in_the_mildest_weather(name, weather):
 def test_letters_that_never_stop_get_no_score():
     page = page_for("first-page")
     endless, batching = (rule(page, text) for text in page.solutions)
-    assert (endless.scores, endless.name.title) == ({"hours": 2}, "Pipelining")
+    assert (endless.scores, endless.name.title) == ({"hours": 2}, "Idempotent requests")
     assert batching.scores == {"letters": 2, "hours": 2}
