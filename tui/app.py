@@ -359,7 +359,14 @@ class StrategikonApp(Preferences, OrderedInput):
         text = f"{key('leave')} returns to the campaign; {key('quit')} quits the game there."
         if isinstance(self.screen, CampaignScreen):
             text = f"{key('quit')} quits the game."
+        elif getattr(self.screen, "edits_text", False):
+            text = f"Select some text to copy it. {key('page-menu')} opens the menu; ctrl+q quits the game."
         self.notices.toast(text, lambda: self.screen)
+
+    def copy_to_clipboard(self, text: str) -> None:
+        """A draft can have bytes that are not UTF-8. Only the game's own clipboard can hold them."""
+        super().copy_to_clipboard(text.encode(errors="replace").decode())
+        self._clipboard = text
 
     def action_command_palette(self) -> None:
         """Open the palette, unless it is open or the terminal is too small."""

@@ -142,10 +142,17 @@ class Keyboard:
             self.explain(f"{unused} Use one of the keys above.")
         elif character.isalpha() and (why := layout_hint(character, bound)):
             self.explain(why)
+        elif getattr(screen, "edits_text", False):
+            self.explain(f"{unused} Press {key('page-menu')} for the menu, or {self._help_key} for help.")
         elif character in HJKL:
             self.explain(f"{unused} To move with hjkl, turn it on in the settings ({key('settings')}).")
         else:
-            self.explain(f"{unused} Press {key('help')} for a list of keys.")
+            self.explain(f"{unused} Press {self._help_key} for a list of keys.")
+
+    @property
+    def _help_key(self) -> str:
+        keyring = self._app.keyring
+        return keyring.key_while_typing("help") if self._typing else keyring.key("help")
 
     def explain(self, text: str) -> None:
         """Show a notice on the current screen. "" removes it."""

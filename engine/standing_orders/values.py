@@ -83,7 +83,7 @@ def brief(value: Any, is_key: bool = False) -> str:
     if isinstance(value, dict):
         return f"{{{', '.join(f'{brief(key, True)}: {brief(item)}' for key, item in value.items())}}}"
     if isinstance(value, frozenset):
-        return f"{{{', '.join(brief(each, True) for each in items_of(value))}}}"
+        return f"{{{', '.join(brief(each, True) for each in items_of(value))}}}" if value else "set()"
     if isinstance(value, tuple):
         items = ", ".join(brief(each, is_key) for each in value)
         return f"({items})" if is_key or len(set(map(type, value))) > 1 else f"[{items}]"

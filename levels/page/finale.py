@@ -1,6 +1,6 @@
 """After a win: what the winning protocol cannot survive."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import partial
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
@@ -39,22 +39,30 @@ def with_death(calm: Trace, step: int, process: int) -> Trace:
     )
 
 
+def death_runs(ruling: Ruling, calm: Trace) -> Iterator[Story]:
+    """For each of a calm run's steps, the run in which its process stops for good after it."""
+    assert ruling.program is not None
+    for step in Story(ruling.program, calm).steps:
+        yield Story(ruling.program, with_death(calm, step.at, step.process))
+
+
 def blocking_runs(ruling: Ruling, calm: Trace) -> Iterator[Story]:
     """The runs in which a death after one of a calm run's steps makes the protocol fail."""
-    assert ruling.program is not None
-    runs = (with_death(calm, each.at, each.process) for each in Story(ruling.program, calm).steps)
-    return (Story(ruling.program, each) for each in runs if each.failure)
+    return (each for each in death_runs(ruling, calm) if each.trace.failure)
 
 
-def worse_moment(ruling: Ruling, calm: Trace, found: Story) -> str:
-    """A prompt to try again, if the victim had done no deed but could block the others after one; or ""."""
+def worse_moment(ruling: Ruling, calm: Trace, found: Story, runs: Iterable[Story] | None = None) -> str:
+    """A prompt to try again, if the victim had done no deed but could block the others after one; or "".
+
+    `runs` are the `death_runs`, if they are known.
+    """
 
     def deeds(story: Story) -> list[str]:
         deaths = (each for each in story.steps if each.event == DEATH)
         return [deed for each in deaths for deed in story.deeds_in(each.process, each.after)]
 
     if not deeds(found):
-        for story in blocking_runs(ruling, calm):
-            if deeds(story):
+        for story in death_runs(ruling, calm) if runs is None else runs:
+            if story.trace.failure and deeds(story):
                 return "There is a worse moment, when the victim has already acted. Can you find it?"
     return ""

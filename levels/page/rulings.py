@@ -30,7 +30,7 @@ from levels.io.sanitize import clean
 from levels.page.explain.story import Story
 from levels.stage.job_limits import run_search
 from levels.stage.turns import Stopped
-from levels.standing_orders.text.file import read_text, text_of
+from levels.standing_orders.text.file import OrdersText, read_text, text_of
 
 MAX_CACHED: Final = 256
 
@@ -197,12 +197,19 @@ def scores_if_won(page: Page, text: str) -> dict[str, int]:
         return {}
 
 
+def as_typed(ruling: Ruling, text: OrdersText) -> Ruling:
+    """The ruling, with its mistake explained for the text before it was tidied."""
+    if mistake := ruling.mistake:
+        return replace(ruling, mistake=CodeError(text.message_for(mistake, mistake.line), mistake.line))
+    return ruling
+
+
 def rule_file(page: Page, file: str, limits: SearchLimits = DEFAULT_LIMITS) -> Ruling:
     """Raises `LevelErrors` for a mistake in the code, or `Stopped`."""
     text = read_text(file)
     ruling = rule(page, tidied("\n".join(text.lines)), limits)
     if error := ruling.error:
-        raise text.error(error.line, str(error))
+        raise text.error(error.line, text.message_for(error, error.line))
     return ruling
 
 

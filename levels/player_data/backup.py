@@ -10,7 +10,7 @@ from pathlib import Path
 
 from levels.io.files import as_utf8, replace_bytes
 from levels.io.format_version import is_newer
-from levels.player_data.drafts import DRAFTS
+from levels.player_data.drafts import DRAFTS, keep_copy
 from levels.player_data.home import Home
 from levels.player_data.students import Students, same_student
 from levels.player_data.transcript import TranscriptError, transcript_of
@@ -46,7 +46,7 @@ def is_backup(content: bytes) -> bool:
 
 
 def load_backup(folder: Path, name: str, content: bytes) -> int:
-    """Merge a progress file into a folder, keeping its settings and drafts.
+    """Merge a progress file into a folder, keeping its settings. A different draft is saved as a copy.
 
     Returns the number of new or longer games.
     """
@@ -72,6 +72,8 @@ def load_backup(folder: Path, name: str, content: bytes) -> int:
             file = _free_name(file)
         elif file.exists():
             if path.startswith(DRAFTS):
+                if file.read_bytes() != data:
+                    keep_copy(file, data)
                 continue
             data = _merged(path, file.read_bytes(), data)
         replace_bytes(file, data)

@@ -465,7 +465,10 @@ _REMOTE = (
 _SHOWN = {
     "question_mark": "?", "left_square_bracket": "[", "right_square_bracket": "]", "equals_sign": "=",
     "escape": "esc", "shift+tab": "shift+tab", "slash": "/", "comma": ",", "full_stop": ".",
-    "plus": "+", "minus": "-",
+    "plus": "+", "minus": "-", "backslash": "\\", "circumflex_accent": "^", "semicolon": ";",
+    "apostrophe": "'", "grave_accent": "`",
+    # Most terminals send the same byte for each of these pairs.
+    "ctrl+@": "ctrl+space", "ctrl+underscore": "ctrl+/",
 }  # fmt: skip
 
 
@@ -473,6 +476,9 @@ def shown(key: str) -> str:
     """A key's display name: "?" for question_mark, "F1" for f1."""
     if key in _SHOWN:
         return _SHOWN[key]
+    modifiers, _, last = key.rpartition("+")
+    if modifiers and last:
+        return f"{modifiers}+{shown(last)}"
     return key.upper() if len(key) in (2, 3) and key[0] == "f" and key[1:].isdigit() else key
 
 
@@ -545,6 +551,11 @@ class KeyBindings:
         if command.family and command.id not in self.changed:
             return command.family
         return shown(self.keys(command)[0])
+
+    def key_while_typing(self, id: str) -> str:
+        """The display name of a command's first key that an editor does not take as text, if it has one."""
+        names = map(shown, self.keys(BY_ID[id]))
+        return next((name for name in names if len(name) > 1), self.key(id))
 
     def letter_key(self, letter: str) -> str:
         """The key that a role-specific letter is currently bound to."""

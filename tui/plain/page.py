@@ -11,14 +11,15 @@ from levels.page.explain.narrator import Narrator as RunNarrator
 from levels.page.explain.story import Story
 from levels.page.finale import finale_run, with_death
 from levels.page.hints import NO_HINT, hints_to_take
-from levels.page.rulings import Ruling
+from levels.page.rulings import as_typed
+from levels.page.versions import is_stored_whole
 from levels.player_data.home import Home
 from levels.session import moves
 from levels.session.dares import dare_with, may_dare_with
 from levels.session.move_rules import Refused
 from levels.session.position import Step
 from levels.session.session import Session
-from levels.standing_orders.text.file import read_text
+from levels.standing_orders.text.file import OrdersText, read_text, text_of
 from tui.external_editor import edit_file
 from tui.plain.console import Console, Ended
 from tui.view.page.report import paragraphs, steps
@@ -43,7 +44,7 @@ class PlainPage:
         console.say(f"{self._level.title}. {self._level.text.before}")
         self._print_sections("task")
         if self._draft:
-            self._draft.save(self._draft.changed() or self._match.run.now.text)
+            self._draft.create(self._match.run.now.text)
             console.say("Edit this file, and then type run:")
             console.line(str(self._draft.path))
         while True:
@@ -85,23 +86,26 @@ class PlainPage:
             for term, text in section.items:
                 self._console.item("  ", f"{term.removesuffix(':')}: {text}" if term else text)
 
-    def _text(self, file: str = "") -> str:
+    def _text(self, file: str = "") -> OrdersText:
         if not file and not (self._draft and self._draft.path.is_file()):
-            return str(self._match.run.now.text)
-        return "\n".join(read_text(file or str(self._draft and self._draft.path)).lines)
+            return text_of(self._match.run.now.text, "")
+        return read_text(file or str(self._draft and self._draft.path))
 
     def _show(self) -> None:
-        for number, line in enumerate(self._text().rstrip().split("\n"), 1):
+        for number, line in enumerate("\n".join(self._text().lines).rstrip().split("\n"), 1):
             self._console.line(f"{number:>3}  {line}".rstrip())
 
     def _edit(self) -> None:
-        if self._draft and (problem := edit_file(self._draft.path)):
+        assert self._draft is not None
+        self._draft.create(self._match.run.now.text)
+        if problem := edit_file(self._draft.path):
             raise Refused(problem)
 
     def _run(self, file: str) -> None:
-        self._play(moves.Write(self._text(file)))
+        source = self._text(file)
+        self._play(moves.Write("\n".join(source.lines)))
         self._play(moves.Dispatch())
-        ruling: Ruling = self._match.run.now.last
+        ruling = as_typed(self._match.run.now.last, source)
         for text in paragraphs(ruling):
             self._console.say(text)
         if ruling.verdict.holds:
@@ -129,11 +133,22 @@ class PlainPage:
         )
 
     def _open_saved(self) -> None:
-        self._play(moves.Write(self._text()))
-        saved = saved_texts(self._page, self._match.step.position)
-        if self._draft and (at := self._choose("Which one do you want to load?", list(saved.values()))) >= 0:
-            self._draft.changed()
-            self._draft.save(list(saved)[at])
+        draft = self._draft
+        assert draft is not None
+        draft.changed()
+        if (old := draft.text) is not None:
+            self._play(moves.Write(old))
+        saved = saved_texts(self._page, self._match.step.position, draft.copies())
+        if (at := self._choose("Which one do you want to load?", list(saved.values()))) < 0:
+            return
+        draft.changed()  # It may have been saved again in the meantime.
+        if draft.text is not None and (draft.text != old or not is_stored_whole(draft.text)):
+            draft.keep(draft.text)
+        draft.save(list(saved)[at])
+        draft.create(list(saved)[at])
+        if draft.note:
+            self._console.say(draft.note)
+            draft.note = ""
 
     def _finale(self) -> None:
         ruling, table = self._match.run.now.winners[-1], self._page.file.finale

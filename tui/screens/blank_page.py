@@ -2,24 +2,29 @@
 
 from collections.abc import Callable
 from functools import partial
+from itertools import takewhile
 from typing import Final
 
 from textual.app import ComposeResult, SuspendNotSupported
 from textual.containers import Horizontal, VerticalScroll
 from textual.widgets import Static
 
+from engine.oracle.question import SearchLimits
 from engine.standing_orders.world.trace import Trace
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
 from levels.page.briefing import sections
-from levels.page.finale import finale_run
+from levels.page.explain.story import Story
+from levels.page.finale import death_runs, finale_run
 from levels.page.hints import NO_HINT, hints_to_take
-from levels.page.rulings import Ruling, cleaned, mistake_in, tidied
+from levels.page.rulings import Ruling, as_typed, mistake_in, tidied
+from levels.page.versions import drops_edits, is_stored_whole
 from levels.session import moves
 from levels.session.earlier_orders import won_orders
 from levels.session.move_rules import Refused
 from levels.session.position import Step
 from levels.session.session import Session
+from levels.standing_orders.text.file import text_of
 from levels.tasks.page import PageState
 from tui.external_editor import edit_file
 from tui.input.keymap import BY_ID, bindings
@@ -48,6 +53,13 @@ _MENU: Final = ("try-protocol", "help", "show-result", "page-hint", "protocols",
 _SIDE_WIDTH: Final = 42
 
 
+def _finale(ruling: Ruling, limits: SearchLimits) -> tuple[Trace | None, list[Story]]:
+    run = finale_run(ruling, limits)
+    if run is None or run.failure:
+        return run, []
+    return run, list(takewhile(lambda _: not limits.stopped, death_runs(ruling, run)))
+
+
 class PageScreen(GameScreen):
     SCOPE = "page"
     BINDINGS = bindings("page")
@@ -61,7 +73,10 @@ class PageScreen(GameScreen):
         assert match.level is not None
         self.match, self._level, self._page = match, match.level, page_of(match.level)
         self._draft, self._worker = self.game.home.draft(self._level.id), Worker(self)
-        self.editor = CodeEditor(cleaned(self._draft.changed() or self._now.text))
+        text = self._draft.changed()
+        self.editor = CodeEditor(self._now.text if text is None else text)
+        self._loaded = self._saved = self.editor.text
+        """The last text that another editor is known to have had, and the last that the file has had."""
         self._tab = 0
         self._is_finale_due = not self._now.winners
         self._is_checking = False
@@ -94,6 +109,11 @@ class PageScreen(GameScreen):
         if self._now.last is None:
             self.do_help()
 
+    def on_unmount(self) -> None:
+        self._save_draft()
+        if not self._is_saved:
+            self._draft.keep(self.editor.text)
+
     # Drawing.
 
     def _header(self, width: int, height: int) -> list[InkLine]:
@@ -110,13 +130,14 @@ class PageScreen(GameScreen):
         self.show_keys()
         if warning := self.game.new_warning():
             self.announce(warning, "lie")
+        self._report_draft()
 
     def _status(self, shown: Ruling | None) -> tuple[str, Tone]:
         last, run = self._now.last, self.game.keyring.key("try-protocol")
         if shown and shown.scores:
             return f"{victory(shown)}: {amounts(shown.scores)}. {open_records(self._page, self._now)}", "loyal"
         if shown:
-            return headline(shown)
+            return headline(as_typed(shown, text_of(self.editor.text, "")))
         if last is None:
             return (
                 f"{self._level.text.before} Press {run} to let {self._page.file.words.enemy} attack it.",
@@ -138,14 +159,8 @@ class PageScreen(GameScreen):
 
     def footer_keys(self) -> list[tuple[str, str]]:
         ids = (each for each in (*_MENU[:4], "page-menu") if each not in self.inactive_commands())
-        return [
-            (self._function_key(id), "task and language" if id == "help" else BY_ID[id].words) for id in ids
-        ]
-
-    def _function_key(self, id: str) -> str:
-        """A command's first key that the editor does not take as text."""
-        keys = self.game.keyring.keys(BY_ID[id])
-        return "F1" if id == "help" and "f1" in keys else self.game.keyring.key(id)
+        key = self.game.keyring.key_while_typing
+        return [(key(id), "task and language" if id == "help" else BY_ID[id].words) for id in ids]
 
     def on_key_line_clicked(self, event: KeyLine.Clicked) -> None:
         if event.key == "F1":
@@ -154,21 +169,50 @@ class PageScreen(GameScreen):
     # The text.
 
     def on_text_area_changed(self) -> None:
-        self._draft.save(self.editor.text)
+        self._save_draft()
         self.redraw()
 
+    @property
+    def _is_saved(self) -> bool:
+        return self.editor.text == self._saved
+
+    def _save_draft(self) -> None:
+        """The file is written only for a change that was made in the game."""
+        if not self._is_saved:
+            self._draft.save(self.editor.text)
+            if not self._draft.problem:
+                self._saved = self.editor.text
+
     def _load_draft(self) -> None:
-        if (text := self._draft.changed()) is not None:
-            self.editor.set_text(cleaned(text))
+        self._save_draft()
+        text = self._draft.changed()
+        if text is not None:
+            if drops_edits(self._loaded, self.editor.text, text):  # The other editor may have missed them.
+                self._draft.keep(self.editor.text)
+            self._loaded = self._saved = text
+        if text is None or text == self.editor.text:
+            self._report_draft()
+        else:
+            self.editor.set_text(text)
+
+    def _report_draft(self) -> None:
+        if self._draft.note and self.is_current:
+            self.announce(f"{self._draft.note} {self.game.keyring.key('protocols')} lists the copies.")
+            self._draft.note = ""
+        elif self._draft.problem and not self._is_saved:
+            self.announce(self._draft.problem, "lie")
 
     def _replace_text(self, text: str) -> None:
         """The old text goes into the saved game first, so that the list of protocols has it."""
+        old = self.editor.text
 
         def replace(_: Step) -> None:
+            if self.editor.text != old or not is_stored_whole(old):
+                self._draft.keep(self.editor.text)
             self.editor.set_text(text)
             self.editor.go_to(1)
 
-        self._worker.play(self.match, moves.Write(self.editor.text), replace, failed=self._failed)
+        self._worker.play(self.match, moves.Write(old), replace, failed=self._failed)
 
     def _failed(self, error: Exception) -> None:
         if not isinstance(error, Refused | LevelErrors):
@@ -195,9 +239,14 @@ class PageScreen(GameScreen):
         assert last is not None
         self._is_checking = last.mistake is not None
         self.redraw()
+        has_result = "show-result" not in self.inactive_commands()
+        if not self._current:  # The player went on typing, and the next keys are meant for the editor too.
+            more = f" {self.game.keyring.key('show-result')} shows it." if has_result else ""
+            self.announce(f"The run of your text before these edits has ended.{more}")
+            return
         if last.wrong_line:
             self.editor.go_to(last.wrong_line)
-        if "show-result" not in self.inactive_commands():
+        if has_result:
             self.do_show_result()
 
     def do_show_result(self) -> None:
@@ -234,7 +283,8 @@ class PageScreen(GameScreen):
             self._show_run(RunScreen(ruling, ruling.calm, title, note), self.do_show_result)
         elif wanted == "finale":
             self._is_finale_due = False
-            self._worker.start(partial(finale_run, ruling), partial(self._show_finale, ruling), Wait())
+            wait = Wait("Preparing the finale", "input", has_bar=False)
+            self._worker.start(partial(_finale, ruling), partial(self._show_finale, ruling), wait)
         elif wanted == "onward" and self._ends_path:
             self.app.push_screen(PathEnd(), lambda _: self.do_leave())
         elif wanted == "onward":
@@ -247,11 +297,12 @@ class PageScreen(GameScreen):
             else:
                 self.do_leave()
 
-    def _show_finale(self, ruling: Ruling, run: Trace | None) -> None:
+    def _show_finale(self, ruling: Ruling, finale: tuple[Trace | None, list[Story]]) -> None:
+        run, deaths = finale
         if run is None:
             self.announce("The enemy found no attack in the finale.")
         else:
-            self._show_run(FinaleScreen(ruling, run), self.do_show_result)
+            self._show_run(FinaleScreen(ruling, run, deaths), self.do_show_result)
 
     def do_help(self) -> None:
         self.app.push_screen(Briefing(self._level, self._tab), lambda tab: setattr(self, "_tab", tab or 0))
@@ -261,14 +312,16 @@ class PageScreen(GameScreen):
             return
         ids = [each for each in _MENU if each not in self.inactive_commands()]
         titles = ["Read the task and the language" if each == "help" else BY_ID[each].title for each in ids]
-        options = [f"{title:<48}{self._function_key(id)}" for id, title in zip(ids, titles, strict=True)]
+        key = self.game.keyring.key_while_typing
+        options = [f"{title:<48}{key(id)}" for id, title in zip(ids, titles, strict=True)]
         ids.append("leave")
 
         def chosen(at: int | None) -> None:
             if at is not None:
                 self.action_command(ids[at])
 
-        self.app.push_screen(Menu("Menu", [*options, "Leave; your code is saved"], "choose"), chosen)
+        leave = "Leave; your code is saved" if self._is_saved else "Leave; your draft could not be saved"
+        self.app.push_screen(Menu("Menu", [*options, leave], "choose"), chosen)
 
     def do_page_hint(self) -> None:
         """The earlier hints are listed below the new one, even those that were skipped as irrelevant."""
@@ -292,7 +345,7 @@ class PageScreen(GameScreen):
             self.announce(NO_HINT)
 
     def do_protocols(self) -> None:
-        saved = saved_texts(self._page, self.match.step.position)
+        saved = saved_texts(self._page, self.match.step.position, self._draft.copies())
 
         def chosen(at: int | None) -> None:
             if at is not None:
@@ -302,9 +355,10 @@ class PageScreen(GameScreen):
 
     def do_bring_orders(self) -> None:
         def append(comments: str) -> None:
-            lines = len(self.editor.text.rstrip().split("\n"))
-            self.editor.set_text(f"{self.editor.text.rstrip()}\n\n{comments}\n")
-            self.editor.go_to(lines + 2)
+            gap = "\n" if self.editor.text.endswith("\n") else "\n\n"
+            text = self.editor.text + gap
+            self.editor.set_text(f"{text}{comments}\n")
+            self.editor.go_to(text.count("\n") + 1)
 
         game, versions = self.game, self.game.pack.versions(self._page.file.page.cards or "")
         id = next(filter(game.home.progress().won, versions), versions[0])
@@ -313,11 +367,15 @@ class PageScreen(GameScreen):
         )
 
     def do_own_editor(self) -> None:
-        self._draft.save(self.editor.text)
+        self._load_draft()
+        self._draft.create(self.editor.text)
+        if self._is_saved:
+            self._loaded = self.editor.text
         try:
             with self.app.suspend():
                 problem = edit_file(self._draft.path)
         except SuspendNotSupported:
             problem = f"Open {self._draft.path} in another window. The game reloads it on every save."
         self._load_draft()
-        self.announce(problem)
+        if problem:
+            self.announce(problem)

@@ -11,11 +11,12 @@ from textual.widgets import Static
 from levels.format.level import Level
 from levels.format.page.page import page_of
 from levels.page.briefing import Section, sections
+from levels.page.caveats import caveats
 from levels.page.rulings import Ruling
 from levels.session.session import Session
 from tui.look.rich_text import keys_line, styled_line
 from tui.screens.window import Reading, titled_box
-from tui.view.page.results import score_note, score_table, section_lines, tried, victory
+from tui.view.page.results import score_note, score_table, search_limit, section_lines, unbroken, victory
 from tui.view.panels.glyphs import Glyphs
 from tui.view.panels.lines import InkLine, wrap
 
@@ -134,10 +135,11 @@ class Victory(Reading[Next]):
             for each in match.stars
         )
         yield tuple(stars)
-        yield from (*text(tried(ruling)), ())
+        yield from (*text(unbroken(ruling)), ())
         if ruling.name:
             yield from (*text(ruling.name.title, "loyal bold"), *text(ruling.name.says))
-        yield from (*text(match.level.text.won, "muted"), ())
+        limits = " ".join((search_limit(ruling), *caveats(ruling)))
+        yield from (*text(match.level.text.won, "muted"), *text(limits), ())
         yield from (
             *score_table(ruling, match.run.now.winners, _WIDTH, glyphs),
             *text(score_note(ruling), "gold"),

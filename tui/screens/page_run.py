@@ -10,7 +10,7 @@ from levels.format.level import Level
 from levels.page.caveats import caveats
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import DEATH, Scene, Story
-from levels.page.finale import blocking_runs, with_death, worse_moment
+from levels.page.finale import death_runs, worse_moment
 from levels.page.rulings import Ruling
 from levels.session.dares import dare_with, may_dare_with
 from levels.session.move_rules import Refused
@@ -88,7 +88,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         return [("up down", "step"), *super().footer_keys()]
 
     def signs(self) -> list[tuple[str, str]]:
-        glyphs, sideways = self.game.glyphs, " and ".join(map(self.game.keyring.key, ("left", "right")))
+        glyphs = self.game.glyphs
         return [
             (glyphs.bullet, "a step of this process: one handler runs"),
             (glyphs.rule + glyphs.right, "the letter that it reads, from its sender"),
@@ -98,7 +98,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
             (glyphs.star, "a deed"),
             (glyphs.cross, "a crash, after which the process restarts"),
             (glyphs.dagger, "the process stops for good"),
-            (glyphs.dot * 3, f"steps that run the same lines as earlier ones; {sideways} go into them"),
+            (glyphs.dot * 3, "hidden steps that repeat earlier ones; the left and right arrow keys show them"),
         ]
 
     def do_up(self) -> None:
@@ -141,7 +141,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         self.app.push_screen(Notice("The run in words", lines).add_class("-wide"))
 
     def do_edit_here(self) -> None:
-        self.line = self.narrator.line_of(self.scene) or 0
+        self.line = run.line_to_edit(self.narrator, self.scene)
         self.dismiss(None)
 
     def do_stop_process(self) -> None:
@@ -184,14 +184,18 @@ class FailureScreen(RunScreen):
 
 
 class FinaleScreen(RunScreen):
-    """The winning protocol fails: by the enemy's attack, or once the player has stopped a process."""
+    """The winning protocol fails: by the enemy's attack, or once the player has stopped a process.
 
-    def __init__(self, ruling: Ruling, trace: Trace) -> None:
+    `deaths` are the `death_runs`, which can be too slow to compute on the UI thread.
+    """
+
+    def __init__(self, ruling: Ruling, trace: Trace, deaths: Sequence[Story] = ()) -> None:
         assert ruling.page.file.finale is not None
         self._finale, self._first = ruling.page.file.finale, trace
         super().__init__(ruling, trace, "Finale", "" if trace.failure else self._finale.story)
         self._chosen = 0
-        stories = () if trace.failure else blocking_runs(ruling, trace)
+        self._deaths = () if trace.failure else deaths or list(death_runs(ruling, trace))
+        stories = (each for each in self._deaths if each.trace.failure)
         self._victims = {each.process for story in stories for each in story.steps if each.event == DEATH}
         """The processes that can block the others. The cursor starts at one of them."""
         if not self._may_stop:
@@ -242,11 +246,12 @@ class FinaleScreen(RunScreen):
         if self._is_untouched:
             who, self._chosen = names[self.scene.process], self._step
             early = f"Everybody starts before {who} can be stopped. " * self._is_early
-            self._load(with_death(self._first, self.scene.at, self.scene.process))
+            self._load(self._deaths[self._step].trace)
             story = self.narrator.story
             if self._has_failed:
                 why = f"Press {self.game.keyring.key('edit-here')} to see why no protocol can do better."
-                self._note = f"You have blocked it. {worse_moment(self._ruling, self._first, story) or why}"
+                worse = worse_moment(self._ruling, self._first, story, self._deaths)
+                self._note = f"You have blocked it. {worse or why}"
             else:
                 self._note = f"The others finish without {who}. Try somebody else, or an earlier moment."
                 self._step = next(at for at, each in enumerate(story.steps) if each.event == DEATH)

@@ -239,6 +239,9 @@ class Worker:
         id = str(bound.binding.id) if bound and bound.binding.id in BY_ID else "cycle"
         if self._replaces(id):
             return False
+        is_typing = id == "cycle" and getattr(self._screen, "edits_text", False)
+        if is_typing and job.announced and job.wait.blocks == "moves" and job.held is not event:
+            return False
         typed_ahead = not job.announced and bool(job.wait.text or job.wait.blocks != "nothing")
         if job.awaited or typed_ahead or job.held is event or self._blocks(id):
             job.held = event

@@ -120,7 +120,7 @@ def _parsed(lines: list[str], roles: Collection[str], example: str) -> list[ast.
             message = "a heading begins at the left margin: remove the spaces before it"
         elif re.split(r"\W", line)[0].lower() in (*roles, "on", *STORES) and not HEADING.fullmatch(line):
             message = f"write a heading like {example}, with the colon"
-        raise CodeError(message, error.line) from None
+        raise type(error)(message, error.line) from None
 
 
 def _as_python(lines: list[str]) -> Iterator[str]:

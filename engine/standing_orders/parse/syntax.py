@@ -58,6 +58,10 @@ class CodeError(Exception):
         self.line, self.origin = line, origin
 
 
+class IndentError(CodeError):
+    """A line is indented too far, or not far enough."""
+
+
 @dataclass(frozen=True, eq=False)
 class Code:
     """Checked statements, or one expression.
@@ -215,7 +219,8 @@ def parse_python(source: str, rewrite: ast.NodeTransformer | None = None) -> lis
     except SyntaxError as error:
         lines = source.split("\n")
         at = max(1, min(error.lineno or 1, len(lines)))
-        raise CodeError(syntax_message(error, lines[at - 1]), at) from None
+        kind = IndentError if isinstance(error, IndentationError) else CodeError
+        raise kind(syntax_message(error, lines[at - 1]), at) from None
     except (ValueError, RecursionError, MemoryError):
         raise CodeError("this code cannot be read: write it more simply") from None
 

@@ -104,6 +104,18 @@ def keeps_sending(run: Trace) -> bool:
     return last_letter > MAX_LETTERS
 
 
+def sends_after_end(run: Trace) -> bool:
+    """Whether a timer makes one process write to another after the end of a calm run."""
+    world, state = run.world, run.states[-1]
+    for _ in range(MAX_LETTERS):
+        if world.violation(state) or (move := calm_move(world, state)) is None:
+            break
+        state = world.after(state, move)
+        if any(each.sender != each.receiver for each in map(world.envelope, state.road)):
+            return True
+    return False
+
+
 def cost_of(run: Trace) -> Cost | None:
     """A letter takes an hour, or none if it is to oneself. None if the run needs a timer, or never ends."""
     world, machine = run.world, run.world.machine

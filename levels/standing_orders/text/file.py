@@ -1,10 +1,11 @@
 """Reads a player's file, and splits it into its night and its sections."""
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
 from engine.standing_orders.parse.spelling import straightened
+from engine.standing_orders.parse.syntax import CodeError, IndentError
 from levels.io.errors import LevelErrors, error_at_line
 from levels.io.file_errors import file_error, read_file
 from levels.io.files import as_utf8
@@ -29,10 +30,23 @@ class Section(NamedTuple):
 
 @dataclass(frozen=True)
 class OrdersText:
-    """`lines` are indented with spaces only. Its methods raise `LevelErrors`."""
+    """`lines` are indented with spaces only, and `margins` as in the file. Its methods raise `LevelErrors`."""
 
     name: str
     lines: tuple[str, ...]
+    margins: tuple[str, ...] = field(default=(), compare=False)
+
+    def message_for(self, error: CodeError, line: int) -> str:
+        """If tabs and spaces are mixed, an editor with wider tabs shows nothing wrong with the indentation."""
+        if not isinstance(error, IndentError):
+            return str(error)
+        heading = max((at for at in self._unindented() if at < line), default=1)
+        used = "".join(
+            margin for at, margin in enumerate(self.margins[:line], 1) if at >= heading and self.code(at)
+        )
+        if "\t" in used and " " in used:
+            return f"{error} (tabs and spaces are mixed here, and a tab counts as 4 spaces)"
+        return str(error)
 
     def error(self, line: int, message: str) -> LevelErrors:
         line = max(1, min(line, len(self.lines)))
@@ -92,4 +106,5 @@ def text_of(text: str, name: str) -> OrdersText:
     """A tab counts as four spaces, and a no-break space as one. A terminal's colour codes are dropped."""
     lines = re.split(r"\r\n|\r|\n", _COLOUR_CODE.sub("", text).replace("\N{NO-BREAK SPACE}", " "))
     spaced = (_INDENT.sub(lambda found: " " * len(found[0].expandtabs(4)), line, count=1) for line in lines)
-    return OrdersText(name, tuple(line.rstrip() for line in spaced))
+    margins = tuple(line.removesuffix(line.lstrip()) for line in lines)
+    return OrdersText(name, tuple(line.rstrip() for line in spaced), margins)

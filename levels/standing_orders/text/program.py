@@ -132,7 +132,8 @@ class _Reader:
         try:
             yield
         except CodeError as error:
-            raise self._text.error(line + error.line - 1, str(error)) from None
+            at = line + error.line - 1
+            raise self._text.error(at, self._text.message_for(error, at)) from None
 
     def _declare(self, section: Section) -> None:
         setup, access, own = self._setup, self.access[section.role], self.memory[section.role]

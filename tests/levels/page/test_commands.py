@@ -136,3 +136,16 @@ def test_plain_mode_says_so_if_no_hint_applies(play):
     )
     Path("pact.toml").write_text(text, "utf-8")
     assert "No hint applies" in play("pact.toml", "run", "hint")
+
+
+@pytest.mark.parametrize("content", [b"", b"# caf\xe9 \r\n\tpass", b"#" * 30_000 + b" the end"])
+def test_plain_mode_changes_the_draft_only_to_load_a_protocol(play, content):
+    draft = Home("home").draft("treaty")
+    draft.path.parent.mkdir(parents=True)
+    draft.path.write_bytes(content)
+    play("treaty", "show", "protocols", "back")
+    assert draft.path.read_bytes() == content
+    gc.collect()
+    play("treaty", "protocols", "2")
+    assert draft.changed() == STARTER
+    assert [each.read_bytes() for each in draft.path.parent.glob("*.copy-*")] == ([content] if content else [])

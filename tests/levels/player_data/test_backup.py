@@ -58,6 +58,8 @@ def test_drafts_are_carried_over_but_never_overwritten(tmp_path: Path) -> None:
     there = folder(tmp_path / "b", {"drafts/road.txt": "theirs", "drafts/treaty.txt": "new"})
     copy(there, here)
     assert [Home(here).draft(level).changed() for level in ("road", "treaty")] == ["mine", "new"]
+    copy(there, here)
+    assert Home(here).draft("road").copies() == {"road.copy-1.txt": "theirs"}
     assert json.loads(save_backup(there))["files"] == {}
 
 

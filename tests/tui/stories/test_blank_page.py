@@ -158,7 +158,7 @@ async def test_a_mistake_is_marked_at_its_line_until_it_is_fixed(tmp_path):
         ("    if a:\n        return", ["enter", "x"], "    if a:\n        return\n    x"),
         ("    if a: b", ["enter", *"else:"], "    if a: b\n    else:"),
         ("    a = 1  # b:", ["enter", "enter", "x"], "    a = 1  # b:\n\n    x"),
-        ("\tb\x1b[31m\r\n", [], "    b\n"),
+        ("\tb\x1b[31m\r\n", [], "\tb\n"),
     ],
 )
 @pytest.mark.sample(every=6)
@@ -168,7 +168,7 @@ async def test_the_editor_indents_like_python(text, keys, result, tmp_path):
         await paste(you, text)
         await you.strike(*keys)
         await you.settled()
-        assert you.screen.editor.text.replace("\N{REPLACEMENT CHARACTER}", "") == result
+        assert you.screen.editor.text == result
 
 
 @pytest.mark.soak

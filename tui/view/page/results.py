@@ -1,9 +1,11 @@
 """Describes what a protocol has achieved: its weathers, its scores and its name."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from engine.grammar import full_stop, quantity, upper
+from engine.standing_orders.search.calm_runs import sends_after_end
 from levels.format.page.page import Page
+from levels.io.sanitize import clean
 from levels.page.briefing import Section, bounds, zero_note
 from levels.page.certify import level_mistake
 from levels.page.explain.narrator import Narrator
@@ -57,9 +59,21 @@ def victory(ruling: Ruling) -> str:
 
 
 def tried(ruling: Ruling) -> str:
-    page, limits = ruling.page, bounds(ruling.weather)
-    beyond = ", and longer random runs" if limits else ""
-    return f"{upper(page.file.words.enemy)} tried every run{limits}{beyond}, and could not break it."
+    """What a win means, with the limit of its search."""
+    return f"{unbroken(ruling)} {search_limit(ruling)}".rstrip()
+
+
+def unbroken(ruling: Ruling) -> str:
+    enemy = upper(ruling.page.file.words.enemy)
+    if bounds(ruling.weather):
+        return f"{enemy} could not break it."
+    return f"{enemy} tried every run, and could not break it."
+
+
+def search_limit(ruling: Ruling) -> str:
+    if limits := bounds(ruling.weather):
+        return f"The search has a limit. It covers every run{limits}, but only a sample of the longer runs."
+    return ""
 
 
 def amounts(scores: dict[str, int]) -> str:
@@ -83,8 +97,8 @@ def score_note(ruling: Ruling) -> str:
         return f"With {amounts(beaten)}, it beats the best protocol that the level's author knows."
     if ruling.scores.get("letters") and (note := next(zero_note(ruling.page), "")):
         return note
-    if ruling.calm and ruling.calm.states[-1].timers:
-        return f"A {ruling.page.file.words.timer} is still running at the end. What it sends is not counted."
+    if "letters" in best and ruling.calm and sends_after_end(ruling.calm):
+        return f"Letters that a {ruling.page.file.words.timer} sends after the work is done are not counted."
     return ""
 
 
@@ -137,8 +151,8 @@ def title_line(
     return *fill(left, room), *right
 
 
-def saved_texts(page: Page, position: Position) -> dict[str, str]:
-    """Text -> its label: the winners, then the other texts of this game, newest first, and then the starter."""
+def saved_texts(page: Page, position: Position, copies: Mapping[str, str] | None = None) -> dict[str, str]:
+    """Text -> its label: the winners, this game's other texts (newest first), `copies` and the starter."""
     states: list[PageState] = [node.run.now for node in reversed(position.node.ancestors())]
     starter, now = tidied(page.file.page.starter), states[-1]
     found = {each.text: f"{each.title}: {amounts(each.scores) or 'no score'}" for each in reversed(now.winners)}
@@ -146,4 +160,6 @@ def saved_texts(page: Page, position: Position) -> dict[str, str]:
     for number, text in reversed(list(enumerate(dict.fromkeys(each.text for each in states)))[1:]):
         result = headline(results[text])[0] if text in results else "Not run yet."
         found.setdefault(text, f"Version {number}. {result}")
+    for name, text in (copies or {}).items():
+        found.setdefault(text, f"The copy {clean(name)}")
     return found | {starter: "The starter"}

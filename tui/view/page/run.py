@@ -165,11 +165,9 @@ def code_beside(narrator: Narrator, scene: Scene, width: int, height: int, glyph
     last = scene.lines[-1].line if scene.lines else heading
     if scene.crashed:
         notes.setdefault(last, []).append((f"{story.names[scene.process]} {narrator.crash(scene)}", "lie bold"))
-    lines, places = list[InkLine](), {}
-    for number, source in enumerate(program.text.split("\n"), 1):
+    lines, places, sources = list[InkLine](), {}, program.text.split("\n")
+    for number, (source, margin) in enumerate(zip(sources, _margins(sources, width), strict=True), 1):
         runs, first = number in notes, len(lines)
-        # Half the indentation leaves more room for the code.
-        margin = " " * min(width // 4, (len(source) - len(source.lstrip())) // 2)
         code = highlighted(margin + source.lstrip()) if runs else ((margin + source.lstrip(), "muted"),)
         for at, part in enumerate(list(_wrapped(code, width - _GUTTER, len(margin) + 2)) or [()]):
             gutter = f"{number:>3}{glyphs.cursor if runs else ' '} " if at == 0 else " " * _GUTTER
@@ -186,6 +184,27 @@ def code_beside(narrator: Narrator, scene: Scene, width: int, height: int, glyph
         return [lines[at] for at in shown[top : top + height]]
     top = max(0, min(start, len(lines) - height))
     return lines[top : top + height]
+
+
+def _margins(lines: Sequence[str], width: int) -> list[str]:
+    """Two spaces for each level of indentation, or one if that leaves too little room for the code."""
+    indents = [len(each) - len(each.lstrip()) for each in lines]
+    levels = sorted({0, *indents})
+    step = 2 if 2 * (len(levels) - 1) <= width // 2 else 1
+    return [" " * min(step * levels.index(each), width * 2 // 3) for each in indents]
+
+
+def line_to_edit(narrator: Narrator, scene: Scene) -> int:
+    """Like `line_of`, but in the handler's code even if the step changes nothing; 0 if there is no handler."""
+    program, line = narrator.story.program, narrator.line_of(scene) or 0
+    if line not in program.headings.values():
+        return line
+    if scene.lines:
+        return scene.lines[-1].line
+    for number, source in enumerate(program.text.split("\n")[line:], line + 1):
+        if source.lstrip()[:1] not in ("", "#"):
+            return number if source.startswith(" ") else line
+    return line
 
 
 def explanation(narrator: Narrator) -> list[tuple[str, str]]:

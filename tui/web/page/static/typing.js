@@ -5,13 +5,19 @@ const BACKSPACE = "\x7f";
 /** The key code of every key that an input method handles itself. */
 const COMPOSING = 229;
 
+/** A keyboard's own clipboard inserts text without a paste event. Its lines and tabs must arrive as a paste. */
+function asInput(text) {
+  const safe = text.replace(/(?![\t\r\n])\p{Cc}/gu, " ");
+  return /[\t\r\n]/.test(safe) ? `\x1b[200~${safe}\x1b[201~` : safe;
+}
+
 /** The keys that turn one text into another, with the cursor at its end. */
 function keysBetween(before, after) {
   const [old, now] = [[...before], [...after]];
   let same = 0;
   while (same < old.length && old[same] === now[same]) same++;
   const added = now.slice(same).join("");
-  return BACKSPACE.repeat(old.length - same) + (added === "\n" ? "\r" : added.replace(/\p{Cc}/gu, " "));
+  return BACKSPACE.repeat(old.length - same) + (added === "\n" ? "\r" : asInput(added));
 }
 
 /**
