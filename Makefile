@@ -63,13 +63,13 @@ browser: ready
 # Tests too slow for `make test`. CI runs them weekly. SCALE=10 gives the random tests ten times as many examples.
 soak: STAMP = test
 soak: ready
-	SOAK=1 $(BIN)/python -m pytest -m "soak or hypothesis" -n $(JOBS) --dist worksteal --timeout 1800 $(ARGS)
+	SOAK=1 $(BIN)/python -m pytest -m "soak or hypothesis" -n $(JOBS) --dist worksteal \
+	  --timeout $$((600 * $(or $(SCALE),1))) $(ARGS)
 
 # The exhaustive tests of one level (LEVEL=id), for when it or its search changes. All levels take hours.
 attack: STAMP = test
 attack: ready
-	$(BIN)/python -m pytest --attack=$(or $(LEVEL),all) -m attack -n $(JOBS) --dist worksteal --timeout 7200 \
-	  tests/levels tests/campaign $(ARGS)
+	$(BIN)/python -m pytest --attack=$(or $(LEVEL),all) -m attack -n $(JOBS) --dist worksteal --timeout 7200 $(ARGS)
 
 lint: STAMP = test
 lint: ready

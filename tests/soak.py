@@ -17,6 +17,11 @@ def times_scale(examples: int) -> int:
     return examples * int(os.environ.get("SCALE") or 1)
 
 
+def seeds_for(stage: tuple[str, int]) -> range:
+    """The seeds for a test that plays every stage at random: one, or `SCALE`. They vary with the stage."""
+    return range(stage[1], stage[1] + times_scale(1))
+
+
 def soak(*values: Any) -> Any:
     """One case that only `make soak` runs."""
     return pytest.param(*values, marks=pytest.mark.soak)

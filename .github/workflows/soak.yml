@@ -6,7 +6,7 @@ on:
 jobs:
   soak:
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
         with:
@@ -16,6 +16,16 @@ jobs:
           python-version: "3.13"
           cache: pip
       - run: make soak PYTHON=python
+  attack:
+    runs-on: ubuntu-latest
+    timeout-minutes: 360
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.13"
+          cache: pip
+      - run: make attack PYTHON=python
   # Shows whether the upper bound on Textual in pyproject.toml can be raised.
   newest-textual:
     runs-on: ubuntu-latest

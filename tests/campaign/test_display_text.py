@@ -9,25 +9,21 @@ import pytest
 from levels.format.campaign import shipped
 from tests.levels.player_data.test_released_plays import EXPECTED
 from tests.released.test_saved_games import GAMES
-from tests.soak import SAMPLE_LEVELS, soak
-
-QUICK = {*SAMPLE_LEVELS, "paymaster"} - {"three-all"}
-SLOW = tuple(id for id in shipped().ids if id not in QUICK)
+from tests.soak import soak
 
 
-def play(*ids: str, patch: str = "", skip: tuple[str, ...] = ()) -> subprocess.CompletedProcess[str]:
-    code = f"from tests.levels.nonsense import main\n{patch}\nmain({list(ids)}, {skip})"
+def play(*ids: str, patch: str = "") -> subprocess.CompletedProcess[str]:
+    code = f"from tests.levels.nonsense import main\n{patch}\nmain({list(ids)})"
     root = Path(__file__).parents[2]
     return subprocess.run([sys.executable, "-c", code], cwd=root, capture_output=True, text=True, check=False)
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("skip", [SLOW, soak(())], ids=["quick", "all"])
-def test_references_win_and_saved_games_replay_with_nonsense_for_text(skip: tuple[str, ...]) -> None:
-    result = play(skip=skip)
+def test_references_win_and_saved_games_replay_with_nonsense_for_text() -> None:
+    result = play()
     assert result.returncode == 0, result.stderr
     names = [*shipped().ids, *EXPECTED, *(file.name for file in GAMES)]
-    assert result.stdout.split() == [name for name in names if not name.startswith(skip)]
+    assert result.stdout.split() == names
 
 
 @pytest.mark.soak

@@ -14,7 +14,7 @@ from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from levels.stage.snapshot import NOTES, SUSPICIONS
 from tests.levels.page.ids import ON_A_BOARD
-from tests.soak import SAMPLE_LEVELS, soak_except
+from tests.soak import SAMPLE_LEVELS, soak_except, times_scale
 from tests.tui.view.boards.reading import begun, ids, strings
 from tests.tui.view.scenes.look import picture
 from tui.view.board import Board
@@ -190,7 +190,7 @@ def test_boards_of_the_reference_solution(id: str) -> None:
 
 @pytest.mark.sample(every=9)
 @pytest.mark.parametrize("id", soak_except(ON_A_BOARD, *SAMPLE_LEVELS[1::2]))
-@pytest.mark.parametrize("seed", [1, pytest.param(2, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("seed", range(1, 1 + times_scale(1)))
 def test_boards_of_a_careless_game(id: str, seed: int) -> None:
     played_anyhow(id, seed)
 

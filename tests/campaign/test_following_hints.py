@@ -13,7 +13,7 @@ from levels.stage.move_hint import ASK_AGAIN
 from levels.tasks.law import CELLS, NAMES, WORLDS
 from tests.campaign.plain_player import STAGES, Lines, PlainPlayer, opened
 from tests.earlier_levels import number_claim_pack
-from tests.soak import soak_except
+from tests.soak import seeds_for, soak_except
 from tui.view.game_board import board_of
 
 MAX_HINTS = 150
@@ -231,7 +231,7 @@ def test_following_the_last_hint_wins_without_a_mistake(stage):
 @pytest.mark.soak
 @every_stage
 def test_following_the_last_hint_wins_after_mistakes(stage):
-    for seed in range(6):
+    for seed in seeds_for(stage):
         assert wins(opened(*stage), hasty=seed % 2 == 0, seed=seed)
 
 

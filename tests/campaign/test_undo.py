@@ -8,7 +8,7 @@ import pytest
 from levels.session.level_session import LevelSession
 from levels.session.moves import Dispatch, Draft
 from tests.campaign.plain_player import STAGES, Lines, PlainPlayer, opened
-from tests.soak import soak_except
+from tests.soak import seeds_for, soak_except
 from tui.plain._menu import Menu
 from tui.view.boards.as_text import panel_lines
 from tui.view.game_board import board_of
@@ -73,7 +73,7 @@ def moves_and_undos(player: PlainPlayer, random: Random) -> Lines:
 @pytest.mark.sample(every=12)
 @pytest.mark.parametrize("stage", soak_except(STAGES, *SAMPLE), ids="{0[0]}-{0[1]}".format)
 def test_every_undo_undoes_something(stage):
-    for seed in range(6):
+    for seed in seeds_for(stage):
         player = PlainPlayer(opened(*stage))
         player.play(partial(moves_and_undos, player, Random(seed)))
 

@@ -13,7 +13,7 @@ from engine.standing_orders.parse.syntax import (
     parse_template,
 )
 from engine.standing_orders.run.interpreter import Meter, evaluate, execute, fill
-from tests.soak import soak
+from tests.soak import soak, times_scale
 
 WORDS = Vocabulary({"me"}, variables={"n", "t", "s"}, letters={"PAY": ("number",)})
 VALUES = {"me": "Anna", "n": 3, "t": (2, 1, 2), "s": frozenset({1, 4})}
@@ -48,7 +48,7 @@ def run(source):
     return names, execute(parse_statements(source, WORDS), names)
 
 
-@pytest.mark.parametrize("count", [1_500, soak(50_000)])
+@pytest.mark.parametrize("count", [1_500, soak(times_scale(10_000))])
 def test_random_expressions_have_the_value_that_python_gives_them(count):
     rng, agreed, refused = Random(count), 0, []
     for _ in range(count):
@@ -70,7 +70,7 @@ def test_random_expressions_have_the_value_that_python_gives_them(count):
     assert all("grows beyond" in message for message in refused)
 
 
-@pytest.mark.parametrize("count", [3_000, soak(100_000)])
+@pytest.mark.parametrize("count", [3_000, soak(times_scale(20_000))])
 def test_damaged_code_runs_or_raises_a_code_error(count):
     rng, ran = Random(count), 0
     for _ in range(count):

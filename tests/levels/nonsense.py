@@ -84,10 +84,10 @@ def scramble() -> None:
             setattr(kind, method, _forbidden(method))
 
 
-def main(ids: list[str], skip: tuple[str, ...] = ()) -> None:
-    """Play these levels; without any, all levels and stored games whose names do not start with `skip`."""
+def main(ids: list[str]) -> None:
+    """Play these levels; without any, all levels and stored games."""
     gc.set_threshold(500_000)  # As in conftest.py.
-    levels = [shipped().level(id) for id in ids or shipped().ids if not id.startswith(skip)]
+    levels = [shipped().level(id) for id in ids or shipped().ids]
     scramble()
     for level in levels:
         match = LevelSession(level)
@@ -100,12 +100,8 @@ def main(ids: list[str], skip: tuple[str, ...] = ()) -> None:
         assert board_of(LevelSession(level)).panels
         print(level.id)
     for name in () if ids else released.EXPECTED:
-        if name.startswith(skip):
-            continue
         released.test_every_game_replays_to_the_same_result(name)
         print(name)
     for file in () if ids else saved.GAMES:
-        if file.name.startswith(skip):
-            continue
         saved.test_a_saved_win_replays_to_the_same_stars(file)
         print(file.name)

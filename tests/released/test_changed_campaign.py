@@ -65,6 +65,7 @@ def test_all_stars_are_kept(tmp_path):
 
 
 @pytest.mark.parametrize("id", soak_except(IDS, "last-word", "three-tents", "reliable"))
+@pytest.mark.usefixtures("shared_answers")
 def test_a_half_played_game_can_be_finished(id, tmp_path):
     *lines, end = game(id)
     half = len(lines) // 2 + 1

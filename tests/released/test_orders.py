@@ -41,6 +41,7 @@ def test_a_file_of_orders_keeps_its_verdict(file):
 
 
 @pytest.mark.parametrize("file", soak_except(SCRIPTS, "data-1912e0c9/orders/urn.script"))
+@pytest.mark.usefixtures("shared_answers")
 def test_a_script_still_wins_its_level(file, tmp_path, monkeypatch):
     script = HERE / file
     monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path))

@@ -18,7 +18,7 @@ pytestmark = pytest.mark.usefixtures("shared_answers")
 GAMES = sorted(Path(__file__).with_name("games-d6e8fee8").iterdir())
 
 
-# In `make test`, tests/campaign/test_display_text.py calls this for all the games.
+# tests/campaign/test_display_text.py calls this too.
 @pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     "file",

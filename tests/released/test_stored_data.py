@@ -55,6 +55,7 @@ def marks(path):
 
 
 @pytest.mark.parametrize("file", GAMES)
+@pytest.mark.usefixtures("shared_answers")
 def test_a_saved_win_keeps_its_stars(file):
     transcript = read_transcript(file)
     found = replay(transcript, shipped().level(transcript.header.level))

@@ -3,6 +3,7 @@
 import pytest
 
 from levels.format.campaign import shipped
+from tests.soak import exhaustive, soak
 from tests.tui.blind import blind_players, winners
 
 pytestmark = pytest.mark.usefixtures("unpainted")
@@ -10,10 +11,12 @@ pytestmark = pytest.mark.usefixtures("unpainted")
 FIRST, *MAIN_PATH = (id for chapter in shipped().chapters for id in chapter.names if id not in chapter.curious)
 
 
-@pytest.mark.soak
+@pytest.mark.parametrize("every", [soak(6), exhaustive(lambda id, **_: id, 1)])
 @pytest.mark.parametrize("id", MAIN_PATH)
-async def test_no_blind_player_wins(id, tmp_path):
-    assert await winners(id, tmp_path) == []
+@pytest.mark.usefixtures("shared_answers")
+async def test_no_blind_player_wins(id, every, tmp_path):
+    players = list(blind_players())[MAIN_PATH.index(id) % every :: every]
+    assert await winners(id, tmp_path, players) == []
 
 
 async def test_a_blind_player_who_wins_is_noticed(tmp_path):

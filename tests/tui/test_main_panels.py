@@ -50,6 +50,7 @@ async def test_the_footer_names_as_many_as_fit_and_all_three_are_shown_together(
 
 @pytest.mark.soak
 @pytest.mark.parametrize("id", ON_A_BOARD)
+@pytest.mark.usefixtures("shared_answers")
 async def test_every_level_shows_its_main_panels(tmp_path, id):
     async with player(tmp_path) as you:
         await check(you, shipped().level(id))

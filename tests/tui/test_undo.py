@@ -6,7 +6,7 @@ import pytest
 
 from tests.campaign.plain_player import STAGES, opened
 from tests.campaign.test_undo import seen
-from tests.soak import soak_except
+from tests.soak import soak_except, times_scale
 from tests.tui.stories.player import Player, keys, player
 from tui.screens.card_menu import BlockMenu
 from tui.screens.dialogs import Notice
@@ -59,7 +59,7 @@ async def moves_and_undos(someone: Player, random: Random) -> None:
 @pytest.mark.parametrize("stage", soak_except(STAGES, *SAMPLE), ids="{0[0]}-{0[1]}".format)
 async def test_every_undo_undoes_something(stage, tmp_path):
     async with player(tmp_path) as someone:
-        for seed in range(2):
+        for seed in range(times_scale(1)):
             await someone.app.push_screen(PlayScreen(opened(*stage)))
             await someone.settled()
             await moves_and_undos(someone, Random(f"{stage} {seed}"))

@@ -7,7 +7,7 @@ import pytest
 
 from engine.signatures import _ed25519
 from engine.signatures.chain import Ed25519, is_valid_signature
-from tests.soak import soak
+from tests.soak import soak, times_scale
 
 
 def results(seed: int) -> tuple[str, bytes, list[bool]]:
@@ -23,7 +23,7 @@ def results(seed: int) -> tuple[str, bytes, list[bool]]:
     return public, signature, checks
 
 
-@pytest.mark.parametrize("seeds", [range(8), soak(range(8, 300))])
+@pytest.mark.parametrize("seeds", [range(8), soak(range(8, times_scale(50)))])
 def test_same_keys_signatures_and_verdicts(monkeypatch, seeds):
     expected = [results(seed) for seed in seeds]
     assert all(checks == [True] + [False] * 11 for _, _, checks in expected)

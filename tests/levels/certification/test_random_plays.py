@@ -61,6 +61,7 @@ def two_rounds() -> Level:
 
 @pytest.mark.soak
 @pytest.mark.parametrize("id", [id for id in shipped().ids if id != "rule-forge"])
+@pytest.mark.usefixtures("shared_answers")
 def test_a_correct_level_has_no_findings(id: str) -> None:
     level = shipped().level(id)
     # With standing orders, the oracle needs several verdicts for each new position.

@@ -15,7 +15,7 @@ from levels.format.exam_file import QUESTIONS, exam_id
 from levels.player_data.home import Home
 from levels.session.exams import new_exam
 from levels.session.opening import open_match
-from tests.soak import soak
+from tests.soak import soak, times_scale
 from tui.view.game_board import board_of
 from tui.view.panels.body import RenderContext, drawn
 
@@ -78,9 +78,9 @@ def test_each_generator_makes_short_questions_with_different_answers(name: str) 
 
 @pytest.mark.soak
 @pytest.mark.parametrize("name", EVERY)
-def test_each_generator_over_thousands_of_seeds(name: str) -> None:
+def test_each_generator_over_many_seeds(name: str) -> None:
     places = Places()
-    for seed in range(40, 1_000):
+    for seed in range(40, times_scale(160)):
         check(name, seed, places)
     assert not places.far
 

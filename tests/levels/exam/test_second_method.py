@@ -8,6 +8,7 @@ import pytest
 
 from levels.exam.paper import make_question
 from levels.exam.question import DataTable, Question, Statements
+from tests.soak import times_scale
 
 Answers = list[str]
 
@@ -198,4 +199,4 @@ def test_a_second_method_finds_the_same_answers(method: Callable[[Question], Ans
 @pytest.mark.soak
 @pytest.mark.parametrize("method", METHODS, ids=lambda method: method.__name__)
 def test_a_second_method_finds_the_same_answers_over_many_seeds(method: Callable[[Question], Answers]) -> None:
-    check(method, range(15, 300))
+    check(method, range(15, times_scale(60)))

@@ -131,6 +131,7 @@ def test_the_samples_have_every_kind_of_wording():
 
 @pytest.mark.sample(every=3)
 @pytest.mark.parametrize("id", soak_except([*shipped().ids, *shipped().successors, PUZZLE], *SAMPLES))
+@pytest.mark.usefixtures("shared_answers")
 def test_rewording_every_field_keeps_the_mark(id):
     assert mark(win(id), reworded(sample(id), *WORDING)) == mark(win(id), sample(id)) == ("ok", True, 3)
 
@@ -142,6 +143,7 @@ def test_rewording_an_exam_keeps_its_identity():
 
 @pytest.mark.sample(every=3)
 @pytest.mark.parametrize("id", soak_except(shipped().ids, "two-towers", "the-last-hand", "march-at-dawn"))
+@pytest.mark.usefixtures("shared_answers")
 def test_a_released_game_survives_a_rewording_of_its_campaign_level(id):
     if not (file := RELEASED_GAMES / f"{id}-0001.jsonl").exists():
         pytest.skip("this level is newer")

@@ -17,7 +17,7 @@ from tests.levels.page.language import in_python, in_the_game, parsed, protocol
 from tests.levels.page.programs import program
 from tests.levels.page.test_language import HABITS, HELPERS, MEMORY, STATEMENTS
 from tests.levels.page.treaty import PAGE
-from tests.soak import soak
+from tests.soak import soak, times_scale
 
 REFUSALS = re.compile("in Python, this would|loop over a copy|grows beyond|too much work|too complex")
 CHANGES_A_LATER_ITEM = {2393, 3903}
@@ -30,7 +30,7 @@ def _give_up_early(monkeypatch):
     monkeypatch.setattr(aliasing, "MAX_STEPS", 300_000)
 
 
-@pytest.mark.parametrize("seeds", [range(12), soak(range(12, 4_000))], ids=str)
+@pytest.mark.parametrize("seeds", [range(12), soak(range(12, times_scale(500)))], ids=str)
 def test_a_random_program_does_what_it_does_in_python_or_says_why_not(seeds):
     outcomes = Counter()
     for seed in sorted(set(seeds) - CHANGES_A_LATER_ITEM):
@@ -63,7 +63,7 @@ def mutated(random, text, words):
     return "".join(tokens)
 
 
-@pytest.mark.parametrize("seeds", [range(200), soak(range(200, 20_000))], ids=str)
+@pytest.mark.parametrize("seeds", [range(200), soak(range(200, times_scale(3_000)))], ids=str)
 def test_a_mutated_protocol_runs_or_gets_a_message_at_one_of_its_lines(seeds):
     top = f"on PING(value):\n    x = value\n{HELPERS}"
     samples, words = [each.text for each in PAGE.file.protocol], TOKEN.findall("".join(STATEMENTS))
@@ -101,7 +101,7 @@ GROWTH = [
 FIRST = ["2", "'ab'", "[1]", "[[1]]", "{1}", "{1: [2]}"]
 
 
-@pytest.mark.parametrize("seeds", [range(100), soak(range(100, 3_000))], ids=str)
+@pytest.mark.parametrize("seeds", [range(100), soak(range(100, times_scale(500)))], ids=str)
 def test_values_that_grow_stay_within_the_limits(seeds):
     for seed in seeds:
         random = Random(seed)

@@ -26,7 +26,7 @@ from engine.standing_orders.search.renamed_inputs import is_renaming
 from engine.standing_orders.world.transitions import World
 from levels.page.rulings import read
 from tests.levels.page.samples import page_for, text_of
-from tests.soak import soak, soak_except
+from tests.soak import exhaustive, soak, soak_except
 
 SAMPLES = ("treaty-right-lecture", "treaty-right-all-to-all", "road-right-lecture", "road-right-chain")
 REDUCTIONS = (
@@ -109,7 +109,12 @@ def cases(name, count, limit):
     pytest.fail(f"only {found} mutations are small enough")
 
 
-SIZES = pytest.mark.parametrize(("count", "limit"), [(1, 2_000), soak(25, 8_000)])
+def level_of(name, **_):
+    return name.partition("-right-")[0]
+
+
+LARGER = [soak(3, 4_000), exhaustive(level_of, 25, 8_000)]
+SIZES = pytest.mark.parametrize(("count", "limit"), [(1, 2_000), *LARGER])
 
 
 @SIZES
@@ -130,7 +135,7 @@ def test_reductions_keep_all_that_the_goals_can_see(name, count, limit):
 
 
 @pytest.mark.sample(every=2)
-@pytest.mark.parametrize(("count", "limit"), [(2, 2_000), soak(25, 8_000)])
+@pytest.mark.parametrize(("count", "limit"), [(2, 2_000), *LARGER])
 @pytest.mark.parametrize("name", [each for each in SAMPLES if each.startswith("road")])
 def test_an_optimistic_search_that_meets_no_conflict_misses_nothing(name, count, limit):
     finished = 0
@@ -199,7 +204,7 @@ def test_calm_runs_in_bulk_agree_with_single_ones(name, count, limit):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("count", [1, soak(6)])
+@pytest.mark.parametrize("count", [1, exhaustive(level_of, 6)])
 @pytest.mark.parametrize("name", soak_except(["road-right-phases", "road-right-chain"], "road-right-phases"))
 def test_the_local_graph_has_every_step_of_random_runs_at_full_size(name, count):
     rng, page, checked = Random(count), page_for(name), 0

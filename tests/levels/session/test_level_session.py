@@ -34,6 +34,7 @@ def earned(match: LevelSession) -> list[bool]:
 
 @pytest.mark.sample(every=9)
 @pytest.mark.parametrize("id", soak_except(PACK.ids, *SAMPLE_LEVELS))
+@pytest.mark.usefixtures("shared_answers")
 def test_recorded_moves_replay_to_the_same_result(id: str) -> None:
     moves: list[dict[str, Any]] = []
     match = LevelSession(PACK.level(id), record=moves.append)

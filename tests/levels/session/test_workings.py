@@ -16,7 +16,7 @@ from levels.session.level_cache import MAX_PLAYS, SharedLevelCache
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from levels.session.opening import Replayed, replay
-from tests.soak import SAMPLE_LEVELS
+from tests.soak import SAMPLE_LEVELS, soak, times_scale
 
 
 def transcript(level: Level, moves: list[dict[str, Any]], seed: int = 0) -> Transcript:
@@ -58,7 +58,7 @@ def told(replayed: Replayed) -> tuple[object, ...]:
     return replayed.won, replayed.stars, replayed.reason, play.status, play.spent_by_stage, play.run.picks
 
 
-@pytest.mark.parametrize("draws", [1, pytest.param(30, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("draws", [1, soak(times_scale(2))])
 def test_sharing_stages_does_not_change_results(draws: int) -> None:
     shared = SharedLevelCache()
     for level in map(shipped().level, SAMPLE_LEVELS[::4] if draws == 1 else shipped().ids):

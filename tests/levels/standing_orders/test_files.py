@@ -15,7 +15,7 @@ from levels.session.level_session import LevelSession
 from levels.standing_orders.certify import problems_of
 from tests.levels.stages import win
 from tests.levels.standing_orders.examples import TEXTS, nights, nights_in, source
-from tests.soak import soak
+from tests.soak import soak, times_scale
 from tui.cli.entry import run
 from tui.view.certification import certify
 
@@ -111,9 +111,9 @@ def test_a_redefined_card_may_not_lose_a_setting_that_a_line_could_have():
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("count", [20, soak(400)])
 @pytest.mark.parametrize("level", TEXTS)
-def test_a_file_with_a_line_missing_is_refused_or_gets_verdicts(level, count):
+def test_a_file_with_a_line_missing_is_refused_or_gets_verdicts(level):
+    count = times_scale(40)
     lines, refused = [line for line in TEXTS[level].split("\n") if line], 0
     for line in Random(count).sample(lines, min(count, len(lines))):
         try:

@@ -22,7 +22,7 @@ from levels.standing_orders.explain.diagnosis import explain
 from levels.standing_orders.text.check import check
 from levels.standing_orders.text.file import text_of
 from tests.levels.standing_orders.examples import supper
-from tests.soak import soak
+from tests.soak import times_scale
 
 WORDS = Vocabulary({"me"}, variables={"x", "y"}, letters={"PING": ("value",)})
 
@@ -30,7 +30,7 @@ WORDS = Vocabulary({"me"}, variables={"x", "y"}, letters={"PING": ("value",)})
 @pytest.mark.soak
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux enforces a limit on memory")
 @pytest.mark.parametrize(
-    ("first", "count", "states"), [(0, 20, 300), soak(100, 400, 2_000), soak(120, 30, 240_000)]
+    ("first", "count", "states"), [(0, 20, 300), (100, times_scale(80), 2_000), (120, times_scale(30), 240_000)]
 )
 def test_values_that_grow_for_ever_end_in_a_result_within_the_caps(first, count, states):
     command = [

@@ -50,6 +50,11 @@ TOO_LARGE = ("chain-of-seals", "three-scribes-5")
 
 Here, orders survive if the random runs find no attack, nor does a search of over twice the solution's size.
 """
+SLOW = (
+    *("two-traitors", "chain-of-seals", "flight-computers", "watchtowers-4", "open-sesame-3", "open-sesame-4"),
+    *("granary-key-4", "group-chat-6", "three-scribes-4", "three-scribes-5"),
+)
+"""Searching the larger enemy is slow here, so the sample in `make soak` faces only its random runs."""
 
 
 def more(name):
@@ -125,13 +130,13 @@ def neighbours(night, orders):
 class Siege:
     """Attacks many similar orders, and tries what it has learnt from the earlier ones first."""
 
-    def __init__(self, name, night):
+    def __init__(self, name, night, searches):
         self._night, self._setups = night, [larger(name, each) for each in situations(night)]
         self._attacks, self._undecided, self.fallen, self.survivors = [], [], [], []
         self._quick = self._thorough = None
         self._passing = (True, None) if name.startswith(TOO_LARGE) else (True,)
         # Otherwise the night's own search tries every run of its fault model, and there is no larger enemy.
-        if self._setups[0].searched or self._setups[0].bounds or more(name):
+        if searches and (self._setups[0].searched or self._setups[0].bounds or more(name)):
             _, usual = search(self._setups, night.solution, LIMITS)
             self._quick, self._thorough = SearchLimits(states=10_000 + 2 * usual), LIMITS
 
@@ -169,10 +174,10 @@ class Siege:
         return trial.result
 
 
-def besiege(name, near, monkeypatch):
+def besiege(name, near, monkeypatch, searches=True):
     monkeypatch.setattr("engine.standing_orders.run.machine.MAX_TOTAL_WORK", 3 * 10**7)
     night = NIGHTS[name]
-    siege = Siege(name, night)
+    siege = Siege(name, night, searches)
     siege.attack(night.solution)
     assert siege.survivors
     for orders in dict.fromkeys(sliced(night.setups, each) for each in dict.fromkeys(near)):
@@ -192,4 +197,5 @@ def test_no_winner_within_two_edits_falls_to_a_larger_enemy(name, monkeypatch):
 def test_nor_does_any_in_a_sample(name, monkeypatch):
     night, rng = NIGHTS[name], Random(name)
     firsts = rng.choices(neighbours(night, night.solution), k=times_scale(20))
-    besiege(name, [rng.choice(neighbours(night, first)) for first in firsts], monkeypatch)
+    near = [rng.choice(neighbours(night, first)) for first in firsts]
+    besiege(name, near, monkeypatch, searches=not name.startswith(SLOW))

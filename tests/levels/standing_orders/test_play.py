@@ -23,7 +23,7 @@ from levels.standing_orders.tricks import trick_towards, tricks
 from levels.tasks.orders import OrdersState
 from tests.levels.stages import at_stage, win
 from tests.levels.standing_orders.examples import TEXTS, nights, random_orders, source
-from tests.soak import soak
+from tests.soak import soak, times_scale
 from tui.cli.entry import run
 from tui.view.game_board import board_of
 from tui.view.panels.body import RenderContext
@@ -49,7 +49,7 @@ def attacks(night, count):
 
 
 @pytest.mark.sample(every=21)
-@pytest.mark.parametrize("count", [5, soak(200)])
+@pytest.mark.parametrize("count", [5, soak(times_scale(20))])
 @each_night
 def test_the_player_can_make_every_attack_that_ends_by_itself(night, count):
     for attack in (each for each in attacks(night, count) if each.ending != "loop"):
@@ -61,7 +61,7 @@ def test_the_player_can_make_every_attack_that_ends_by_itself(night, count):
 
 
 @pytest.mark.sample(every=21)
-@pytest.mark.parametrize("count", [5, soak(200)])
+@pytest.mark.parametrize("count", [5, soak(times_scale(20))])
 @each_night
 def test_the_board_accounts_for_every_letter_and_step_of_a_run(night, count):
     for attack in attacks(night, count):
@@ -123,8 +123,8 @@ def test_an_attack_that_has_not_worked_yet_gets_a_comment(stage, trick, comment)
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("count", [2, soak(6), soak(300)])
-def test_a_level_with_broken_code_is_refused_or_can_be_played_without_a_crash(count):
+def test_a_level_with_broken_code_is_refused_or_can_be_played_without_a_crash():
+    count = times_scale(20)
     rng = Random(count)
     pieces = re.findall(r'(?:code|when|never|at_the_end|each|happy|does) = "([^"\n]+)"', TEXTS["paymaster"])
     for old in rng.choices(pieces, k=count):

@@ -137,6 +137,7 @@ def test_a_code_for_an_earlier_version_opens():
 @pytest.mark.parametrize(
     "id_", [each for each in shipped().ids if "[[night]]" in shipped().source(each).read_text()]
 )
+@pytest.mark.usefixtures("shared_answers")
 def test_every_night_makes_a_puzzle_with_the_same_attack(id_):
     level = shipped().level(id_)
     for night in nights_of(level):

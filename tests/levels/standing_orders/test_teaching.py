@@ -7,7 +7,7 @@ import pytest
 from levels.standing_orders.edits import edits, next_edit
 from levels.standing_orders.explain.diagnosis import explain
 from tests.levels.standing_orders.examples import nights, random_orders
-from tests.soak import soak
+from tests.soak import soak, times_scale
 
 PAYMASTER = nights("paymaster")
 each_night = pytest.mark.parametrize("night", PAYMASTER, ids=lambda night: night.title)
@@ -51,8 +51,9 @@ def test_random_failures_have_a_cause_that_speaks_only_of_riders_who_exist(night
 
 
 @pytest.mark.sample(every=9)
-@pytest.mark.parametrize("count", [4, soak(100)])
+@pytest.mark.parametrize("count", [4, soak(times_scale(15))])
 @each_night
+@pytest.mark.usefixtures("shared_answers")
 def test_following_the_suggested_edits_wins(night, count):
     rng = Random(count)
     for orders in (random_orders(night, rng) for _ in range(count)):

@@ -50,6 +50,7 @@ async def test_enter_accepts_a_repaired_law_and_goes_on_to_the_world(tmp_path):
 
 @pytest.mark.sample(every=4)
 @pytest.mark.parametrize("stage", soak_except(STAGES, "retreat-to-be-safe 2", "instant 2", "seal-and-wax 3"))
+@pytest.mark.usefixtures("shared_answers")
 async def test_arrows_undo_each_other_and_every_key_and_page_has_a_label_of_its_own(tmp_path, stage):
     async with player(tmp_path) as you:
         await show(you, game_at(stage))
