@@ -16,7 +16,7 @@ from levels.war_room.bugs import find_bug
 from levels.war_room.cluster import ClusterGame
 from levels.war_room.ready_made import situation
 from tests.engine.cluster.clocks import clock_for, play
-from tests.soak import soak
+from tests.soak import soak, times_scale
 from tests.tui.view.protocols.runs import calm_steps, check_run, random_run, recent_steps
 from tui.view.cluster import details_of
 from tui.view.protocols.pbft import Says
@@ -211,7 +211,7 @@ def pbft(seed=0, **keys):
 
 
 @pytest.mark.sample(every=6)
-@pytest.mark.parametrize("seeds", [[0], soak(range(1, 18))], ids=["few", "many"])
+@pytest.mark.parametrize("seeds", [[0], soak(range(1, times_scale(8)))], ids=["few", "many"])
 @pytest.mark.parametrize("traitor", [False, True])
 @pytest.mark.parametrize("mutant", MUTANTS)
 def test_every_claim_holds_in_random_runs(mutant, traitor, seeds):

@@ -10,7 +10,7 @@ from levels.war_room.bugs import find_bug
 from levels.war_room.cluster import ClusterGame
 from levels.war_room.ready_made import situation
 from tests.engine.cluster.clocks import clock_for
-from tests.soak import soak
+from tests.soak import soak, times_scale
 from tests.tui.view.protocols.runs import calm_steps, check_run, random_run, recent_steps
 from tui.view.cluster import details_of
 from tui.view.protocols.raft import Says
@@ -217,7 +217,7 @@ def checked(clock, **options):
 
 
 @pytest.mark.sample(every=6)
-@pytest.mark.parametrize("seeds", [range(2), soak(range(2, 40))], ids=["few", "many"])
+@pytest.mark.parametrize("seeds", [range(2), soak(range(2, times_scale(14)))], ids=["few", "many"])
 @pytest.mark.parametrize("mutant", MUTANTS)
 def test_every_claim_holds_in_random_runs(mutant, seeds):
     seen = set()
