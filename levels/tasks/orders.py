@@ -250,7 +250,7 @@ class StandingOrders(Task[OrdersState]):
             return Judgement(True, "your attack works" if night.attack_wins else broken)
         held = f"{night.words.enemy} tried {runs_text(night, now.orders)}, and your orders held"
         if night.faults and bounds_text(night, now.orders):
-            held = f"your orders held in {runs_text(night, now.orders)}, and in random runs beyond that limit"
+            held = f"your orders held in {runs_text(night, now.orders)}, and in random runs with more"
         return Judgement(True, "there was nothing to attack: " * (now.news == "unbreakable") + held)
 
     def rejected(self, now: OrdersState) -> bool:

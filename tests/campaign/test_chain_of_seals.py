@@ -95,7 +95,7 @@ def test_the_second_win_shows_the_old_trick_fail():
 def test_a_win_says_what_the_search_covers_beyond_its_bound():
     session = at_stage("chain-of-seals", 4)
     win(session)
-    assert "with up to 2 lies, and in random runs beyond that limit" in ending(session.step).headline
+    assert "with up to 2 lies, and in random runs with more" in ending(session.step).headline
 
 
 @pytest.mark.soak
