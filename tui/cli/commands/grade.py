@@ -127,6 +127,8 @@ def grade(
     misconceptions = Misconceptions(homework, students)
     done = _with_progress(grade_all(grader, find_submissions(paths), seconds=seconds), paths, err)
     by_number = {number: misconceptions.take(graded) for number, graded in done}
+    # Without a roster, the rows follow this order. It must not depend on which worker finished first.
+    by_number = dict(sorted(by_number.items()))
     files = list(by_number.values())
     if students is not None:
         files = shared_with_groups(files, students)
