@@ -7,6 +7,7 @@ from typing import Final
 
 from levels.classroom.assignment import SUFFIX, file_names, submission_name
 from levels.classroom.pack import Pack, round_points
+from levels.format.page.page import page_of
 from levels.io.file_errors import file_error
 from levels.phrases import count
 
@@ -41,6 +42,7 @@ _PAGES: Final = (
     "On a blank page, the stars are for a win, for one record and for all records, and tries and hints are "
     "free. Each weather after the first counts as a stage."
 )
+_NO_RECORDS: Final = "If a blank page has no records, a win earns all three stars."
 _FREE_TRIES: Final = "In levels with nights, any orders that hold count as best, and failed tries are free."
 _NIGHTS: Final = (
     "In levels with nights, each night earns its own stars and points. The second star is for orders as short "
@@ -99,6 +101,8 @@ def _points(pack: Pack) -> str:
         nights = [level.has_nights for level in pack.levels if not (level.exam or level.is_page)]
         lines += [f"A level gives {' and '.join(parts)}.", _STARS if per_star and nights else ""]
         lines += [_PAGES if any(level.is_page for level in pack.levels) else ""]
+        if any(level.is_page and not page_of(level).records for level in pack.levels):
+            lines += [_NO_RECORDS]
         if any(level.is_marked_by_night for level in pack.levels):
             lines += [_NIGHTS, _HALF if pack.move_hints else "", *_set_nights(pack)]
         elif any(level.has_nights and not level.counts_tricks for level in pack.levels):

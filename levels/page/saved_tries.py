@@ -40,7 +40,7 @@ class SavedTry:
 
 def text_with_result(ruling: Ruling) -> str:
     """The text that saves a failed or undecided try; "" for any other."""
-    if ruling.mistake or ruling.verdict.holds:
+    if ruling.program is None or ruling.verdict.holds:
         return ""
     data = {**to_data(ruling.verdict, ruling.setups), "passed": ruling.passed}
     return ruling.text + _COMMENT + json.dumps(data, separators=(",", ":"))
@@ -94,7 +94,8 @@ def _replayed(page: Page, text: str, data: Any) -> Ruling | None:
         return None
     if verdict.attack and not (_fails(verdict.attack) and Narrator(page, Story(program, verdict.attack)).text):
         return None
-    return Ruling(page, text, program, None, passed, replace(verdict, grew=clean(verdict.grew)), setups=setups)
+    verdict = replace(verdict, grew=clean(verdict.grew), saturated=tuple(map(clean, verdict.saturated)))
+    return Ruling(page, text, program, None, passed, verdict, setups=setups)
 
 
 def _fails(run: Trace) -> bool:

@@ -1,7 +1,7 @@
 """Collects the orders that fail while an attempt is replayed, and names the cause of each without a search."""
 
 import json
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Final
 
@@ -92,6 +92,12 @@ class Tries:
             text = without_comments(last.text) if last and last.program and not last.verdict.holds else ""
             if text and text != without_comments(task.initial().text):
                 seen.add(text, last)
+
+    def forget(self, skipped: Iterable[Orders | str]) -> None:
+        """Leave out the tries that were not searched. To the replay, they looked undecided."""
+        keys = {without_comments(each) if isinstance(each, str) else each for each in skipped}
+        for seen in self._seen.values():
+            seen.failed = {key: result for key, result in seen.failed.items() if key not in keys}
 
     def analyzed(self, errors: AnalysisErrors) -> Iterator[NightTries]:
         for number, seen in self._seen.items():

@@ -235,6 +235,8 @@ class Grader:
         if played.has_nights and header.rules >= CARD_RULES and self.homework.pack and not header.pack:
             replayed = with_lines_waived(replayed)
         attempt = with_result(attempt, replayed)
+        if tries and searches:
+            tries.forget(searches.skipped)
         if self.courses:
             attempt = replace(attempt, course=self._analysis(replayed.match, play.moves, tries, errors))
         if edits:

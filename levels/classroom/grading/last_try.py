@@ -43,6 +43,8 @@ def last_protocol(ruling: Ruling) -> LastTry | None:
     verdict, weather = ruling.verdict, ruling.weather.title
     if verdict.holds:
         return None
+    if verdict.error:
+        return _unjudged("Your last protocol", verdict)
     if ruling.mistake:
         return LastTry("Your last protocol has an error.", f"Line {ruling.mistake.line}: {ruling.mistake}")
     if ruling.program is None or verdict.attack is None:
@@ -53,12 +55,19 @@ def last_protocol(ruling: Ruling) -> LastTry | None:
 
 
 def last_orders(night: Night, orders: Orders, verdict: Verdict) -> LastTry | None:
-    if verdict.holds or verdict.error:
+    if verdict.holds:
         return None
+    if verdict.error:
+        return _unjudged("Your last orders", verdict)
     if verdict.attack is None:
         return _undecided(f"your last orders for night {night.number}", verdict)
     heading, cause = f"Your last orders for night {night.number} fail.", explain(night, verdict.attack).text
     return LastTry(heading, cause, (), night.number, orders, json.dumps(to_data(verdict, night.setups)))
+
+
+def _unjudged(what: str, verdict: Verdict) -> LastTry:
+    heading = f"{what} could not be judged, because of a mistake in the level. Please tell your lecturer."
+    return LastTry(heading, str(verdict.error))
 
 
 def _undecided(what: str, verdict: Verdict) -> LastTry:

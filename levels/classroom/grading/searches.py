@@ -60,11 +60,13 @@ class Searches:
     Attributes:
         pending: why the replay may give too few points; "" if its result is certain.
         incomplete: whether a search that only the report or the feedback wanted was interrupted.
+        skipped: the orders or texts that the replay got without a result.
     """
 
     def __init__(self, level: Level, needs: Needs, guard: Guard) -> None:
         self._level, self._needs, self._guard = level, needs, guard
         self.pending, self.incomplete = "", False
+        self.skipped: set[Orders | str] = set()
 
     def result(self, at: int, position: Position) -> KnownResult | None:
         """See `levels.session.saved_runs.Results`."""
@@ -109,12 +111,16 @@ class CardSearches(Searches):
         self._last = (task, orders) if only_a_win_matters else None
         if only_a_win_matters and not self._level.predictions and self._goes_on(at):
             found = self._optional(subject, search) if self._needs.every_try else None
-            return KnownResult(orders, found if found and not found.holds else _SKIPPED)
+            return KnownResult(orders, found) if found and not found.holds else self._skip(orders)
         try:
             return KnownResult(orders, self._guarded(subject, search))
         except Interrupted as error:
             self.pending = self.pending or str(error)
-            return KnownResult(orders, _SKIPPED)
+            return self._skip(orders)
+
+    def _skip(self, orders: Orders) -> KnownResult:
+        self.skipped.add(orders)
+        return KnownResult(orders, _SKIPPED)
 
     def _goes_on(self, at: int) -> bool:
         return at + 1 < len(self._moves) and self._moves[at + 1]["move"] in _ONLY_BEFORE_A_WIN
@@ -162,7 +168,10 @@ class PageSearches(Searches):
             return None
         text = self._texts[at]
         found = self._rulings.get(at) or self._mistake(text)
-        return KnownResult(text, found or Ruling(self._page, text, read(self._page, text), verdict=_SKIPPED))
+        if found is None:
+            self.skipped.add(text)
+            found = Ruling(self._page, text, read(self._page, text), verdict=_SKIPPED)
+        return KnownResult(text, found)
 
     def last_try(self) -> LastTry | None:
         if not self._tries:

@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import sys
 from functools import cache
 from multiprocessing import get_start_method
@@ -14,7 +15,7 @@ from levels.classroom.grading import searches, workers
 from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.grader import Grader
 from levels.classroom.grading.guard import Interrupted
-from levels.classroom.grading.homework import Homework
+from levels.classroom.grading.homework import Homework, homework_of
 from levels.classroom.grading.platform_runs import PACK, grade_submission
 from levels.classroom.grading.submissions import NOT_EXPORTED, Submission, find_submissions
 from levels.classroom.pack import open_pack
@@ -24,8 +25,6 @@ from levels.format.orders.stages import nights_of
 from levels.page.rulings import rule, tidied
 from levels.page.saved_tries import text_with_result
 from levels.session.moves import Dispatch, Write
-from levels.session.stars import Score, stars
-from levels.stage.task import Standing
 from levels.standing_orders.text.writing import file_text
 from levels.standing_orders.verdicts import verdicts_of
 from tests.levels.classroom.grading.plays import shipped
@@ -153,8 +152,13 @@ def test_a_try_that_only_the_report_searches_leaves_the_mark_alone():
     }
 
 
-def test_a_page_without_records_gives_every_star_for_a_win():
-    assert [each.earned for each in stars(LEVEL, Score((0,), standing=Standing(2, 2, 0, 0)))] == [True] * 3
+def test_a_page_without_records_gives_every_star_for_a_win(tmp_path, searched):
+    path = tmp_path / "treaty.toml"
+    path.write_text(re.sub(r"(?s)\[records\].*?\n\n", "", Path(LEVEL.file).read_text("utf-8")), "utf-8")
+    homework = homework_of(path)
+    hand_in = submission(homework.level("treaty"), "ada", [*tried(ALL_TO_ALL, 3), *tried(SLOW, 3)])
+    (attempt,) = Grader(homework).grade(hand_in).attempts
+    assert (attempt.verdict, attempt.reason, homework.points_of(attempt)) == ("ok", "all three stars", 3)
 
 
 def wrong_cards():
