@@ -9,6 +9,8 @@ from typing import Any
 
 import tomli
 
+from levels.format.campaign import shipped
+
 FOLDER = Path(__file__).parent
 
 # These entries link to levels that are explained in entries of their own.
@@ -95,7 +97,11 @@ def _entries(tables: dict[str, Any]) -> Iterator[Entry]:
 
 
 def entry_about(level: str = "", protocol: str = "", panel: str = "") -> Entry | None:
-    """The first entry that names this panel, else this level, else this protocol; None if none does."""
+    """The first entry that names this panel, else this level, else this protocol; None if none does.
+
+    A retired level has the entry of its successor.
+    """
+    level = shipped().successors.get(level, level)
     by_panel = (entry for entry in entries() if panel in entry.panels)
     by_level = (entry for entry in entries() if level in entry.levels and entry.id not in _OVERVIEWS)
     by_protocol = (entry for entry in entries() if protocol in entry.protocols)

@@ -10,6 +10,7 @@ import time
 import weakref
 import zlib
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from threading import Lock
@@ -62,6 +63,7 @@ class Home:
         """Why no folder is available; "" if it exists or can be created."""
         self._warnings: list[str] = []
         self._recorders: weakref.WeakSet[Recorder] = weakref.WeakSet()
+        self._last: weakref.ref[Recorder] | None = None
         self._lock = Lock()
         """Protects `_recorders`: games are opened in another thread while the screen reads `warning`."""
         self._records = Records(self.path, self._warn)
@@ -213,6 +215,7 @@ class Home:
         )
         recorder = Recorder(header, lambda: self._new_file(header.level))
         self._track(recorder)
+        self._last = weakref.ref(recorder)
         return recorder
 
     def resume(self, path: str | os.PathLike[str]) -> tuple[Transcript, Recorder]:
@@ -234,6 +237,14 @@ class Home:
             recorder.warning = f"This game is not being saved: {reason(error)}."
         self._track(recorder)
         return transcript, recorder
+
+    def discard_last(self) -> None:
+        """Delete the game that `begin` started last."""
+        recorder = self._last() if self._last else None
+        if recorder is not None and recorder.path is not None:
+            self._release(recorder.path)
+            with suppress(OSError):
+                recorder.path.unlink()
 
     def _release(self, file: Path) -> None:
         """Close the file of a game that this process still has open."""

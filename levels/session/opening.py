@@ -54,7 +54,7 @@ def open_match(
     Raises `Stopped` if `patience` cancels an agent's first move.
     """
     if home is None:
-        return LevelSession(level, seed, chapter, patience=patience)
+        return LevelSession(level, seed, chapter, patience=patience, workings=LevelCache(level, seed))
     for path in _won_games(level, home) if level.is_page else ():
         with suppress(Refused, Busy, TranscriptError):
             return resume(path, level, home, chapter, patience)

@@ -4,6 +4,7 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.level import Level
 from levels.player_data.home import Home
 from levels.player_data.transcript import Transcript, TranscriptError, read_transcript
+from levels.session.level_cache import LevelCache
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from levels.session.opening import level_for_transcript, with_verdicts
@@ -28,7 +29,8 @@ def open_replay(
     form, seed = level_for_transcript(transcript.header, level), transcript.header.seed
     form = with_verdicts(form, home.verdicts if home else None)
     with job_limits(patience):
-        return RecordedLevel(LevelSession(form, seed, chapter, patience=patience), transcript.moves, quiet)
+        session = LevelSession(form, seed, chapter, patience=patience, workings=LevelCache(form, seed))
+        return RecordedLevel(session, transcript.moves, quiet)
 
 
 def open_last_replay(

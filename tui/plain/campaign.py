@@ -9,6 +9,7 @@ from engine.grammar import quantity
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.format import campaign as packs
 from levels.format.campaign import Card, Pack
+from levels.format.earlier_versions import REDESIGNED
 from levels.format.exam_file import exam_seed
 from levels.format.friend_code import KINDS, FriendCodeError
 from levels.format.level import Level
@@ -48,9 +49,17 @@ def play_level(game: PlainGame, matches: Matches, home: Home, pack: Pack, studen
                 return game.play(match, begun=True)
             if not level.once:
                 game.say(f"Restarting {level.title}.")
-    return game.play(
-        matches.open_match(level, student=student, home=home, chapter=chapter_name(pack, level.id))
-    )
+    return _play_new(game, matches, home, pack, student, level)
+
+
+def _play_new(game: PlainGame, matches: Matches, home: Home, pack: Pack, student: str, level: Level) -> str:
+    """Play a level from its start. A script that does not win may be for an earlier version of it."""
+    open_match = partial(matches.open_match, student=student, home=home, chapter=chapter_name(pack, level.id))
+    if not game.scripted or level.id not in REDESIGNED or home.pack:
+        return game.play(open_match(level))
+    from tui.plain._earlier_scripts import play_script
+
+    return play_script(game, home, level, open_match)
 
 
 def _resumed(
@@ -135,9 +144,8 @@ def campaign(
                 continue
             wanted = pack.versions(wanted)[-1 if game.scripted else 0]  # A script is written for the oldest.
         if wanted:
-            level = pack.level(wanted)
-            begun = matches.open_match(level, student=student, home=home, chapter=chapter_name(pack, level.id))
-            _play(game, begun, home, pack)
+            if _play_new(game, matches, home, pack, student, pack.level(wanted)) == "won":
+                _print_summaries(game, home, pack, wanted)
             continue
         if picked < before:
             play_level(game, matches, home, pack, student, pack.level(new_exam(home)))
@@ -146,8 +154,8 @@ def campaign(
         match = _resumed(game, matches, home, pack, pack.level(left.level_id), left)
         if match is None:
             stale.add(left.path)
-        else:
-            _play(game, match, home, pack, begun=True)
+        elif game.play(match, begun=True) == "won":
+            _print_summaries(game, home, pack, left.level_id)
 
 
 def _handle_code(game: PlainGame, home: Home, pack: Pack, levels: list[Level], answer: str) -> bool:
@@ -197,14 +205,13 @@ def _submit(game: PlainGame, homework: "Homework", home: Home) -> None:
         game.item("", line)
 
 
-def _play(game: PlainGame, match: Session, home: Home, pack: Pack, begun: bool = False) -> None:
-    """Play a campaign level, then print the chapter or lesson summary if one is due."""
-    if game.play(match, begun) == "won" and match.level is not None:
-        _print_chapter_end(game, home, pack, match.level.id)
-        if not pack.title and is_summary_due(packs.FIRST_LESSON, home, match.level.id):
-            _print_lesson_end(game, home, pack, packs.FIRST_LESSON)
-        if path_end.is_ending_due(pack, home, match.level.id):
-            _print_path_end(game, home, pack)
+def _print_summaries(game: PlainGame, home: Home, pack: Pack, won: str) -> None:
+    """Print the summaries of the chapter, the lesson and the main path, if this win makes them due."""
+    _print_chapter_end(game, home, pack, won)
+    if not pack.title and is_summary_due(packs.FIRST_LESSON, home, won):
+        _print_lesson_end(game, home, pack, packs.FIRST_LESSON)
+    if path_end.is_ending_due(pack, home, won):
+        _print_path_end(game, home, pack)
 
 
 def _print_path_end(game: PlainGame, home: Home, pack: Pack) -> None:

@@ -3,6 +3,7 @@
 import os
 import sys
 import textwrap
+from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from importlib import import_module
@@ -44,6 +45,14 @@ class Console:
         self.rows = 0
         self.scripted = not (hasattr(lines, "isatty") and lines.isatty())
         self._unread: str | None = None
+        self.script: list[str] = []
+        """The lines of a script that have been read."""
+        self._again = deque[str]()
+
+    def rewind(self, lines: int) -> None:
+        """Go back in a script to the point where this many lines had been read."""
+        self._again.extendleft(reversed(self.script[lines:]))
+        del self.script[lines:]
 
     def warn(self) -> None:
         """Print the data folder's warning, if it is new."""
@@ -137,9 +146,12 @@ class Console:
                 import_module("readline")
             return input(prompt)
         print(prompt, end="", file=self._out, flush=True)
-        if line := self._lines.readline():
-            return line
-        raise EOFError
+        line = self._again.popleft() if self._again else self._lines.readline()
+        if not line:
+            raise EOFError
+        if self.scripted:
+            self.script.append(line)
+        return line
 
     def number(self, question: str, texts: list[str], other: Callable[[str], bool] | None = None) -> int:
         """Ask until an option is chosen, and return its index. Returns -1 if `other` accepts the answer."""

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from typing import Final
 
 from engine.cached import cached_property
 from engine.grammar import join_names, upper
@@ -13,6 +14,11 @@ from levels.standing_orders.text.steps import Step
 from levels.standing_orders.text.writing import assumptions
 from tui.view.orders_file.run_text import effects, run_text
 from tui.view.scenes.orders.run import Run
+
+_DROPPED: Final = (
+    "Letters to oneself were dropped for this check, as in version 0.3.0, because your orders rely on that. "
+    "The level now delivers them, so stop sending them."
+)
 
 
 @dataclass(frozen=True)
@@ -40,6 +46,11 @@ class Report:
         within = " within the bounds" * bool(bounds_text(self.night))
         return "Your orders fail." if self.run else f"Your orders hold in every run{within} ({states})."
 
+    @property
+    def _assumptions(self) -> str:
+        rule = assumptions(self.night)
+        return f"{_DROPPED} {rule}" if self.checked.drops_own_letters else rule
+
     def notes(self) -> Iterator[str]:
         """What to say if there is no failing run."""
         trusted, number = self.checked.program.trusted, self.night.number
@@ -47,7 +58,7 @@ class Report:
             yield from (f"{upper(each)}." for each in [self.checked.verdict.grew] if each)
             yield "Look for a variable that takes many values, and reset variables that you no longer need."
             return
-        yield assumptions(self.night)
+        yield self._assumptions
         if trusted:
             places = join_names([f"“{name}” in line {line}" for line, name in sorted(trusted.items())])
             yield f"Your own code sets what the goals read: {places}. The check takes that on trust."
@@ -119,5 +130,5 @@ class Report:
             "cause": self.cause,
             "line": self.line,
             "trusted_lines": sorted(self.checked.program.trusted),
-            "assumptions": assumptions(self.night),
+            "assumptions": self._assumptions,
         }
