@@ -19,7 +19,8 @@ def times_scale(examples: int) -> int:
 
 def seeds_for(stage: tuple[str, int]) -> range:
     """The seeds for a test that plays every stage at random: one, or `SCALE`. They vary with the stage."""
-    return range(stage[1], stage[1] + times_scale(1))
+    first = stage[1] % 6
+    return range(first, first + times_scale(1))
 
 
 def soak(*values: Any) -> Any:

@@ -111,6 +111,7 @@ def test_private_attributes_are_used_only_inside_their_package(sources):
     assert not leaks, "\n".join(sorted(leaks))
 
 
+@pytest.mark.soak
 def test_the_game_loads_no_compatibility_code_except_the_hook(sources):
     modules = [".".join(file.with_suffix("").parts).removesuffix(".__init__") for file in sources]
     code = f"import gc, sys; gc.disable(); import {', '.join(modules)}"

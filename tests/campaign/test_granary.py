@@ -50,7 +50,7 @@ def survives_more(night, orders):
     return verdict([against(setup, enemy) for enemy in STRONGER[night]], orders).holds
 
 
-@pytest.mark.sample(every=4)
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("night", "changes"),
     [

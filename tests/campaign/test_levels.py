@@ -133,20 +133,20 @@ def test_the_oracle_agrees_and_the_reference_earns_every_star(id: str) -> None:
 QUICK_NIGHTS = {
     "two-traitors": 1,
     "watchtowers": 2,
-    "chain-of-seals": 3,
+    "chain-of-seals": 2,
     "flight-computers": 1,
     "granary-key": 3,
-    "three-scribes": 3,
+    "three-scribes": 2,
 }
 """The later nights of these levels take several seconds. The soak test below certifies them too."""
 
 
-SLOW_TO_WIN = ("open-sesame", "road", "archive")
+SLOW_TO_WIN = ("open-sesame", "road", "archive", "same-page")
 SLOW_TO_CERTIFY = (
     *("the-directory", "spot-the-mutant", "split-brain", "one-bridge-burns", "instant", "buried-alive"),
     *("three-all", "twin-worlds", "the-stolen-seal", "twenty-envoys", "figure-eight", "duelling-proposers"),
     *("all-the-kings", "the-crier", "two-towers", "split-vote", "honest-for-profit"),
-    *("chain-of-seals", "the-urn", "treaty", "watchtowers", "granary-key", "group-chat"),
+    *("chain-of-seals", "the-urn", "treaty", "watchtowers", "granary-key", "group-chat", "council"),
 )
 """Proving a par or refuting every wrong design costs far more than winning, so `make test` only wins these."""
 
@@ -173,6 +173,15 @@ def test_the_reference_wins(id: str) -> None:
 )
 def test_every_level_passes_certification(id: str) -> None:
     certificate = certify(quick_part(id), plays=1)
+    assert certificate.findings == ()
+    assert certificate.stars == 3
+
+
+@pytest.mark.soak
+@pytest.mark.usefixtures("few_shortcuts")
+@pytest.mark.parametrize("id", QUICK_NIGHTS)
+def test_so_do_the_later_nights(id: str) -> None:
+    certificate = certify(level(id), plays=1)
     assert certificate.findings == ()
     assert certificate.stars == 3
 

@@ -178,6 +178,7 @@ def test_giving_up_two_blocks_behind_is_the_best_strategy_for_horses() -> None:
     assert gold == [-0.5, 2.7, 2.2, -0.7, -4.6]
 
 
+@pytest.mark.soak
 def test_waiting_for_eleven_blocks_stops_all_thefts() -> None:
     task = plan("honest-for-profit", 1)
     assert min(holding(task).items(), key=lambda each: each[1]) == (("1", "4", "6"), 11)

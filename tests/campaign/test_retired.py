@@ -52,6 +52,7 @@ def test_a_released_path_of_retired_levels_completes_a_chapter_that_has_grown():
     assert not complete(chapter, Progress(_stars={PACK.successors.get(id, id): 1 for id in old}))
 
 
+@pytest.mark.soak
 async def test_a_saved_game_resumes_from_the_entry_of_the_successor(tmp_path):
     async with player(tmp_path) as you:
         await you.play("paymaster")

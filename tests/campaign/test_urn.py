@@ -40,6 +40,7 @@ def changed(night, **blocks):
     }
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("night", "blocks"),
     [

@@ -10,7 +10,6 @@ import pytest
 
 from engine.oracle.solvers import solver_modules
 from levels.format.campaign import shipped
-from tests.soak import soak_except
 from tools.core import LAYERS, ROOT, CoreContract, entries, is_optional, modules
 from tui.view.campaign.cards import main_path
 from tui.view.protocols import presenter_of
@@ -29,7 +28,8 @@ def optional(names):
     return sorted(filter(is_optional, names))
 
 
-@pytest.mark.parametrize("id", soak_except(MAIN_PATH, "treaty"))
+@pytest.mark.soak
+@pytest.mark.parametrize("id", MAIN_PATH)
 def test_winning_a_level_of_the_main_path_loads_no_optional_code(id, tmp_path):
     assert optional(python("tests.core.play", tmp_path, id).stdout.split()) == []
 

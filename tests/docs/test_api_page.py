@@ -6,6 +6,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 import strategikon
 
 PAGE = Path(__file__).parents[2] / "docs/reference/api.md"
@@ -27,6 +29,7 @@ def test_the_page_lists_the_exports_and_imports_nothing_else():
     assert set(re.findall(r">>> from (\S+) import", text)) == {"strategikon"}
 
 
+@pytest.mark.soak
 def test_the_exports_are_lazy_and_load_no_ui_library():
     code = """
 import sys, strategikon

@@ -70,7 +70,7 @@ def test_random_expressions_have_the_value_that_python_gives_them(count):
     assert all("grows beyond" in message for message in refused)
 
 
-@pytest.mark.parametrize("count", [3_000, soak(times_scale(20_000))])
+@pytest.mark.parametrize("count", [1_000, soak(times_scale(20_000))])
 def test_damaged_code_runs_or_raises_a_code_error(count):
     rng, ran = Random(count), 0
     for _ in range(count):

@@ -52,6 +52,7 @@ def played(id: str, home: Home) -> Path:
     return next(home.transcripts.glob(f"{id}-*.jsonl"))
 
 
+@pytest.mark.soak
 @pytest.mark.usefixtures("shared_answers")
 def test_selftest_wins_levels_with_three_stars(monkeypatch: pytest.MonkeyPatch) -> None:
     # What it does for every shipped level, tests/campaign does for each.

@@ -69,7 +69,7 @@ def test_a_war_room_game_replays_to_the_same_position(file, expected):
     assert (found.reason, outcome(found.match)) == ("", expected)
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.sample(every=4)
 @pytest.mark.parametrize("levels", ["week-3.pack", "week-3"])
 def test_a_course_gets_the_same_marks_and_feedback(course, levels):
     feedback = Path("feedback/cleo.txt")
@@ -100,7 +100,7 @@ def test_the_browsers_progress_file_loads(data, tmp_path):
     assert Home(tmp_path).count_plays() == {"cleo": games}
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.soak
 @pytest.mark.parametrize("levels", ["week-3.pack", "week-3"])
 def test_a_student_can_join_the_course_late(data, course, levels):
     with open("students.csv", "a", encoding="utf-8") as roster:
@@ -111,6 +111,7 @@ def test_a_student_can_join_the_course_late(data, course, levels):
     assert read_assignment("out/gus.assignment").pack_digest == read_assignment(file).pack_digest
 
 
+@pytest.mark.soak
 def test_the_autograders_table_still_knows_the_students_and_their_variants(data):
     folder = data / "course/autograder"
     homework = homework_of(folder / "homework.pack")

@@ -506,6 +506,7 @@ class TestEverySchedule:
         assert result.found is None
         assert result.states == states
 
+    @pytest.mark.soak
     def test_forgetful_view_changes_lose_it(self) -> None:
         result = first_view(("r1", "r1", "r1"), "forget-prepared")
         assert result.found is not None

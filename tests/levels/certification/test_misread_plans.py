@@ -11,7 +11,7 @@ pytestmark = pytest.mark.usefixtures("few_random_plays")
 LEVEL = earlier_file("the-directory")
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("right", "wrong"),
     [

@@ -65,6 +65,7 @@ def test_pack_writes_the_same_bytes_each_time(desk, capsys):
     assert capsys.readouterr().err == "students.csv: already exists and is not a pack; nothing was written\n"
 
 
+@pytest.mark.soak
 def test_check_verifies_a_pack_folder_or_file(desk, capsys):
     (desk / "levels" / "draft.toml").unlink()
     assert run(["pack", "levels", "-o", "week3.pack"]) == 0

@@ -88,6 +88,7 @@ def move_hint(session):
     assert not session.asking_costs
 
 
+@pytest.mark.soak
 def test_a_move_from_a_hint_halves_only_its_night_even_after_a_restart(course):
     course.hand_out()
     session = course.start()

@@ -17,6 +17,7 @@ from levels.format.load import loads
 from levels.io.errors import LevelErrors
 from levels.io.toml_text import toml_text
 from levels.stage.playable import stage_agents
+from tests.soak import times_scale
 
 HEAD = {"format": 1, "id": "a", "title": "A", "source": "s", "idea": "i", "theorem": "t"}
 ORDERS = ("attack", "retreat")
@@ -103,4 +104,5 @@ def test_swapping_seats_preserves_random_levels():
 
 @pytest.mark.soak
 def test_swapping_seats_preserves_many_random_levels():
-    assert sum(_exchanged(seed) for seed in range(40, 2_000)) >= 1_000
+    seeds = range(40, times_scale(400))
+    assert sum(map(_exchanged, seeds)) >= 0.52 * len(seeds)

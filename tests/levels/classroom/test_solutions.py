@@ -44,6 +44,7 @@ def has_solution(file):
     return "solution" in open_pack(file).level("supper").data["night"][0]
 
 
+@pytest.mark.soak
 def test_solutions_cannot_be_read_but_hints_and_check_still_use_them(hand_out, capsys):
     hand_out()
     said = capsys.readouterr()

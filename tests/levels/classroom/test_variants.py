@@ -223,6 +223,7 @@ def test_knobs_move_with_their_generals():
     assert (first["title"], first["add"]) == ("C-L1", {"edges": [[0, 1]]})
 
 
+@pytest.mark.soak
 def test_variants_do_not_contain_the_solution():
     for level in map(campaign.shipped().level, VARIED):
         for changed in variants(level)[1:]:

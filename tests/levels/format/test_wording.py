@@ -129,8 +129,9 @@ def test_the_samples_have_every_kind_of_wording():
     assert WORDING - set().union(*map(fields_in, (*SAMPLES, OLD_URN, *SLOW_SAMPLES))) == set()
 
 
-@pytest.mark.sample(every=3)
-@pytest.mark.parametrize("id", soak_except([*shipped().ids, *shipped().successors, PUZZLE], *SAMPLES))
+@pytest.mark.parametrize(
+    "id", soak_except([*shipped().ids, *shipped().successors, PUZZLE], "four-computers", "treaty")
+)
 @pytest.mark.usefixtures("shared_answers")
 def test_rewording_every_field_keeps_the_mark(id):
     assert mark(win(id), reworded(sample(id), *WORDING)) == mark(win(id), sample(id)) == ("ok", True, 3)
@@ -163,6 +164,7 @@ def test_a_released_game_survives_new_display_names():
     assert (found.won, found.line) == (True, 0)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("id", "old", "new"),
     [

@@ -39,10 +39,10 @@ def test_a_failure_is_explained_by_its_cause(name):
     assert re.search(FAILURES[name], narrator(name).text)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("name", "words"), [("fifo-only", "sees the answer “Yes!” before"), ("causal-only", "piano")]
 )
-@pytest.mark.sample(every=2)
 def test_same_page_breaks_causal_order_before_total_order(name, words):
     name = f"same-page-wrong-{name}"
     assert words in narrator_of(rule(page_for(name), tidied(text_of(name)))).consequence
@@ -57,6 +57,7 @@ def test_an_input_that_is_none_takes_no_room():
     assert "under the horse" in text
 
 
+@pytest.mark.soak
 def test_a_letter_that_is_overtaken_is_named():
     name = "same-page-wrong-shows-on-arrival"
     told = narrator_of(rule(page_for(name), tidied(text_of(name))))
@@ -159,6 +160,7 @@ def test_a_classic_mistake_is_named(name):
     assert re.search(CAUSES[name], sample_narrator(name).text)
 
 
+@pytest.mark.soak
 def test_a_lost_letter_is_not_blamed_if_a_later_one_brings_its_contents():
     """In one chat, Bruno misses a LOG and gets a longer one. Then his own POST is lost."""
     page = page_for(name := "same-page-wrong-stops-asking")

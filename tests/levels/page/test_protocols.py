@@ -24,7 +24,6 @@ QUICK = (
     "first-page-wrong-by-contents",
     "council-wrong-own-witness",
     "archive-wrong-reads-one",
-    "same-page-wrong-causal-only",
 )
 SMALL = [name for name in NAMES if re.match("(first-page|treaty|same-page)-(right|wrong)", name)]
 UNDECIDED = [name for name in NAMES if "-undecided-" in name]

@@ -150,6 +150,7 @@ def test_an_optimistic_search_that_meets_no_conflict_misses_nothing(name, count,
     assert finished
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("new", "renamed"),
     [
@@ -229,6 +230,7 @@ def test_the_local_graph_has_every_step_of_random_runs_at_full_size(name, count)
     assert checked > 500
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("limit", "choice", "is_wrong"),
     [("rank < 60", "", True), ("True", "rank < 60 and ", True), soak("True", "", False)],
@@ -241,6 +243,7 @@ def test_a_duel_reaches_the_high_ballots_of_generals_who_wait_to_be_refused(limi
     assert (Storm(world, SearchLimits(), 0).duel_attack() is not None) == is_wrong
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("name", "attack"),
     [

@@ -207,6 +207,7 @@ def test_a_list_that_grows_with_every_lie_is_reported_early():
     assert found.states < 20_000
 
 
+@pytest.mark.soak
 def test_a_search_that_uses_up_its_work_is_undecided(monkeypatch):
     """The list of votes grows with every lie."""
     for module in ("typed_search", "proof"):

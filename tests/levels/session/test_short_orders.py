@@ -89,6 +89,7 @@ def test_a_night_is_reopened_with_the_orders_that_won_it():
         session.play(moves.Retry())
 
 
+@pytest.mark.soak
 def test_one_night_of_a_won_level_is_shortened_without_risking_the_win(tmp_path):
     home = Home(tmp_path)
     session = win_with_a_long_first_night(open_match(LEVEL, home=home))

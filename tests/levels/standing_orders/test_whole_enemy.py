@@ -164,7 +164,7 @@ SWITCHES = {
         soak("take_turns", "autopilot-3"),
         soak("twins", "scribes-3"),
         soak("clients", "scribes-3"),
-        soak("refunds", "open-sesame-4"),
+        exhaustive(level_of, "refunds", "open-sesame-4"),
         soak("refunds", "granary-5"),
         ("_sorting_of", "urn-4"),
         soak("_sorting_of", "night-watch-2"),

@@ -61,7 +61,7 @@ def by_hand(rule: str) -> Counter[int]:
     return alone
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.soak
 @pytest.mark.parametrize("rule", RULES)
 def test_only_the_owner_of_the_stolen_seal_can_be_isolated(rule: str) -> None:
     changes, broken = RULES[rule]

@@ -44,7 +44,7 @@ def until_the_vote(scenario):
     return seen
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("level", "stage", "expected"),
     [

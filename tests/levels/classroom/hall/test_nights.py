@@ -20,7 +20,7 @@ from tui.web.phones.polling import Polling
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
-every_level = pytest.mark.parametrize("id", soak_except([*WITH_NIGHTS, "supper"], "paymaster", "supper"))
+every_level = pytest.mark.parametrize("id", soak_except([*WITH_NIGHTS, "supper"], "supper"))
 
 
 @cache
