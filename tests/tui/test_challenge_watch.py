@@ -95,6 +95,7 @@ def test_failure_is_listed_first_in_its_round(name, fault):
     assert text_of(slides_for(name, source)[1]).splitlines()[0].endswith(fault)
 
 
+@pytest.mark.soak
 async def test_from_a_mistake_through_a_failing_run_to_a_win(app):
     Path("general.py").write_text("print('[bold]hi')\n1 / 0", encoding="utf-8")
     async with app.run_test() as pilot:

@@ -97,6 +97,7 @@ def test_plain_works_without_a_command_but_not_before_one(tmp_path: Path) -> Non
     assert "put --plain after the command" in done.stderr
 
 
+@pytest.mark.soak
 def test_plain_mode_is_automatic_without_a_terminal(tmp_path: Path) -> None:
     check = "assert not {'textual'} & set(sys.modules)"
     done = strategikon("play", "last-word", home=tmp_path, stdin="")

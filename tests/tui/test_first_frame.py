@@ -5,6 +5,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 ROOT = Path(__file__).parents[2]
 BEGIN = """
 import asyncio, sys
@@ -49,6 +51,7 @@ def python(code: str, home: Path) -> None:
     assert done.returncode == 0, done.stderr
 
 
+@pytest.mark.soak
 def test_map_is_drawn_first_and_the_modules_for_levels_are_imported_afterwards(tmp_path: Path) -> None:
     code = f"""{BEGIN}
 drawn = []

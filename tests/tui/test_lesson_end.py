@@ -34,6 +34,7 @@ def won(id: str = FIRST_LESSON[-1]) -> LevelSession:
     return match
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("key", "leads_to"), [("enter", PlayScreen), soak("escape", CampaignScreen)])
 async def test_summary_appears_once_after_the_last_debrief(key, leads_to, monkeypatch) -> None:
     async with studio((80, 24), home=MemoryHome(ALL_BUT_THE_LAST)) as there:

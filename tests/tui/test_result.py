@@ -109,6 +109,7 @@ async def test_the_timer_needs_motion_and_a_local_terminal_and_stops_when_late(p
             assert not animator.running
 
 
+@pytest.mark.soak
 async def test_win_shows_stars_pages_through_the_text_and_is_animated_in_the_replay(play):
     async with play("x enter", stage=1) as you:
         screen = you.screen

@@ -15,7 +15,7 @@ from levels.session.level_session import LevelSession
 from levels.standing_orders.certify import problems_of
 from tests.levels.stages import win
 from tests.levels.standing_orders.examples import TEXTS, nights, nights_in, source
-from tests.soak import soak, times_scale
+from tests.soak import exhaustive, soak, times_scale
 from tui.cli.entry import run
 from tui.view.certification import certify
 
@@ -138,7 +138,9 @@ def test_the_players_orders_carry_over_without_the_retired_cards():
     assert third.opening(own) == own | {CLERK: (Line("done"), Line("pay"))}
 
 
-@pytest.mark.parametrize("level", [soak(level) for level in TEXTS])
+@pytest.mark.parametrize(
+    "level", [soak("old-paymaster"), *(exhaustive(level, level) for level in TEXTS if level != "old-paymaster")]
+)
 def test_solutions_hold_wrong_designs_fail_and_there_are_no_shortcuts(level):
     certificate = certify(level_in(source(level)))
     assert (certificate.findings, certificate.stars) == ((), 3)

@@ -40,6 +40,7 @@ def command(tmp_path, monkeypatch, capsys):
     return command
 
 
+@pytest.mark.soak
 def test_the_report_has_each_levels_points_and_the_real_mistake(command):
     _, said = command("play week --plain --student ada", "1", "nonsense", *HALF_A_DRAFT, "add b 2", "run")
     assert "Type one of the commands below" in said

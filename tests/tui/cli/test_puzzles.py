@@ -26,6 +26,7 @@ def submit(student, design):
     Path("class", f"{student}.jsonl").write_bytes(cards(student, design).raw)
 
 
+@pytest.mark.soak
 def test_wrong_orders_become_a_pack_that_grades(strategikon, tmp_path):
     submit("lovelace", next(iter(nights_of(shipped("paymaster"))[0].wrong.values())))
     code, told = strategikon("puzzles class -o next")

@@ -125,6 +125,7 @@ async def test_a_capture_in_another_step_says_which(tmp_path):
         assert f" in step {captured + 1}." in you.sentence
 
 
+@pytest.mark.soak
 async def test_right_and_left_step_past_the_end_of_a_row(tmp_path):
     async with player(tmp_path) as you:
         await attack(you, "watchtowers", 3)
@@ -219,6 +220,7 @@ async def test_an_attack_that_breaks_nothing_does_not_read_like_a_success(tmp_pa
         assert you.says("So far, the attack fails.")
 
 
+@pytest.mark.soak
 async def test_the_cards_of_other_blocks_are_counted_and_the_captains_fixed_blocks_are_in_view(tmp_path):
     async with player(tmp_path) as you:
         await you.app.push_screen(PlayScreen(opened("granary-key", 4)))

@@ -12,6 +12,7 @@ from tests.tui.stories.reference_keys import win_stage
 from tui.view.game_board import board_of
 
 
+@pytest.mark.soak
 async def test_game_resumes_with_its_drafts(tmp_path: Path) -> None:
     async with player(tmp_path, start="three-all") as traitor:
         traitor.skip_stage()

@@ -24,6 +24,7 @@ async def click_through_cases(you: Player) -> None:
         assert you.match.run.now != now
 
 
+@pytest.mark.soak
 async def test_a_level_is_won_with_the_mouse_alone(tmp_path: Path) -> None:
     async with player(tmp_path) as traitor:
         road = traitor.screen.query_one(Road)

@@ -22,6 +22,7 @@ def _in_empty_folder(tmp_path, monkeypatch):
     monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "plain"))
 
 
+@pytest.mark.soak
 async def test_winning_orders_are_saved_and_hold_as_a_file(tmp_path):
     async with player(tmp_path) as you:
         await you.play("paymaster")

@@ -21,6 +21,7 @@ async def delete_the_extra_line(you):
     await you.press("right down*9 up x up enter")
 
 
+@pytest.mark.soak
 async def test_a_won_night_invites_shorter_orders(tmp_path):
     async with player(tmp_path) as you:
         await win_with_long_orders(you)

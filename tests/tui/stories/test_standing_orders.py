@@ -269,6 +269,7 @@ async def test_escape_in_the_menu_of_settings_goes_back_to_the_cards(tmp_path):
         assert (you.match.run.picks, "Night 1" in you.shown()) == ((), True)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("id", "shown", "answer"),
     [("the-urn", True, "Try some"), ("pay-once", True, "Try some"), ("dead-or-slow", False, "Do not give up")],

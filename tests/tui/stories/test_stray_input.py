@@ -117,6 +117,7 @@ async def test_a_double_enter_places_no_bet(tmp_path: Path) -> None:
         assert isinstance(you.screen, PlayScreen)
 
 
+@pytest.mark.soak
 async def test_a_night_is_won_by_one_burst_however_slow_the_moves_are(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -128,6 +129,7 @@ async def test_a_night_is_won_by_one_burst_however_slow_the_moves_are(
         assert you.match.status == "between"
 
 
+@pytest.mark.soak
 async def test_enter_typed_during_the_winning_search_does_not_skip_the_lesson(tmp_path: Path) -> None:
     async with typist(tmp_path, start="paymaster") as you:
         await you.type(f"{NIGHTS[0]} enter enter")

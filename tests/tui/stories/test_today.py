@@ -17,6 +17,7 @@ from tui.screens.friend import ToFriend
 from tui.view.game_board import board_of
 
 
+@pytest.mark.soak
 async def test_the_question_is_asked_once_and_the_result_can_be_pasted(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -39,6 +39,7 @@ async def test_a_lie_is_written_below_the_chart_and_the_next_one_starts_afresh(t
         assert you.match.run.now.trace.states[-1].lies == 0
 
 
+@pytest.mark.soak
 def test_plain_mode_asks_for_one_part_of_a_lie_after_the_other():
     you = PlainPlayer(opened("autopilot", 2))
 
