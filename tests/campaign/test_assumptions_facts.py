@@ -53,7 +53,7 @@ def test_saved_games_keep_the_mutant_they_were_played_with(rules: int, mutant: s
     assert machine.mutant == mutant
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.soak
 @pytest.mark.parametrize("digest", [digest for id, digest in RELEASED if id == "spot-the-mutant"])
 def test_striking_out_line_1_still_loses_in_saved_games(digest: str) -> None:
     level = level_for_transcript(Header("spot-the-mutant", digest, rules=2), shipped().level("spot-the-mutant"))

@@ -109,6 +109,7 @@ def test_the_hand_stays_small_and_the_last_night_keeps_the_players_exchange():
     assert UPDATE.opening(orders)[block] == orders[block]
 
 
+@pytest.mark.soak
 def test_the_last_win_shows_each_version_logging_where_the_other_crashes():
     runs = victory_runs(UPDATE, UPDATE.solution, None)
     assert [[each["dead"] for each in computers(run)] for run in runs] == [["update", "", ""], ["", "smug", ""]]

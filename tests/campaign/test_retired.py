@@ -63,6 +63,7 @@ async def test_a_saved_game_resumes_from_the_entry_of_the_successor(tmp_path):
         assert you.match.level.id == "paymaster"
 
 
+@pytest.mark.soak
 async def test_leaving_it_selects_the_successor(tmp_path):
     async with player(tmp_path) as you:
         await you.play("three-tents")
@@ -78,6 +79,7 @@ async def test_its_stars_are_shown_under_the_successor(tmp_path, monkeypatch):
         assert "◆◆◇  in its earlier version" in you.shown()
 
 
+@pytest.mark.soak
 async def test_its_last_game_is_replayed_from_the_entry_of_the_successor(tmp_path):
     follow(open_match(PACK.level("last-word"), home=Home(tmp_path)))
     async with player(tmp_path) as you:

@@ -118,6 +118,7 @@ def test_the_old_tricks_fail_against_the_marble(lies, comment):
     assert comment in diagnose(MARBLE, trace).cause
 
 
+@pytest.mark.soak
 def test_three_traitors_split_the_army_with_a_lie_in_every_round():
     lies = "Marcus writes to Decius", "Marcus writes to Felix", "Nero gossips to Gaius"
     assert switched(MARBLE, MARBLE.solution, *ORDERS, *lies).failure.goal == "split"

@@ -487,6 +487,7 @@ def test_a_wrong_claim_number_is_reported_once_at_its_line(here: Path) -> None:
     assert err.startswith(f"three.toml:{line}:{column}: the answer to the claim's question is 4, not 77")
 
 
+@pytest.mark.soak
 def test_an_infeasible_script_is_caught_by_check(here: Path) -> None:
     said(write_template, "seven-tents")
     file = here / "seven-tents.toml"

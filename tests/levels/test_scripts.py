@@ -276,7 +276,7 @@ print(*(name for name in sys.modules if name.split(".")[0] == "cryptography" or 
 """
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("text", "present", "absent"),
     [

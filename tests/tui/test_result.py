@@ -186,6 +186,7 @@ async def test_the_headline_does_not_wait_for_the_oracle(play, monkeypatch):
         assert you.match.status == "playing"
 
 
+@pytest.mark.soak
 async def test_the_war_room_shows_its_properties_and_can_undo(tmp_path, unpainted, no_campaign):
     session = open_war_room(example("signed-messages").setting)
     async with player(tmp_path) as you:

@@ -83,6 +83,7 @@ def test_check_verifies_a_pack_folder_or_file(desk, capsys):
     assert "unknown key “dew”; did you mean “due”?" in capsys.readouterr().err
 
 
+@pytest.mark.soak
 def test_assign_writes_each_student_their_own_variants(desk, capsys):
     assert run(["pack", "levels", "-o", "week3.pack"]) == 0
     capsys.readouterr()

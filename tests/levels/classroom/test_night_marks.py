@@ -248,6 +248,7 @@ def test_a_rejected_attempt_with_more_points_but_no_more_stars_is_reported(cours
     assert [row.verdict for row in marks.rows()] == ["other-student", "ok"]
 
 
+@pytest.mark.soak
 def test_an_attack_puzzle_is_marked_by_its_par(course):
     text = text_of(*FIRST).replace("par = 1\n", "par = 0\n")
     (course.week / f"{(id := loads(text).id)}.toml").write_text(text, "utf-8")

@@ -100,6 +100,7 @@ def test_a_copy_of_treaty_is_a_working_level(play, capsys):
     assert "You have 2 of 3 stars" in play("pact.toml", "run two.txt")
 
 
+@pytest.mark.soak
 @pytest.mark.usefixtures("quick_course")
 def test_homework_is_marked_by_weather_and_by_record_and_has_no_solution(play, monkeypatch):
     work = {"ada": ["two", "shout"], "bo": ["two"], "cy": ["no-disk"], "di": ["typo"]}

@@ -253,6 +253,7 @@ def test_a_jam_is_not_blamed_on_letters_that_it_cuts_off():
     )
 
 
+@pytest.mark.soak
 def test_a_long_line_of_code_is_broken_between_names():
     code = (("  promises.append((ballot,accepted_value))", "plain"),)
     assert [plain(each) for each in run._wrapped(code, 22, 4)] == [

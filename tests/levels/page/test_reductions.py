@@ -186,7 +186,7 @@ def test_a_cached_run_of_a_handler_is_the_same_as_a_new_one(name, monkeypatch):
     assert any(hits)
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.soak
 @SIZES
 @pytest.mark.parametrize("name", SAMPLES)
 def test_calm_runs_in_bulk_agree_with_single_ones(name, count, limit):

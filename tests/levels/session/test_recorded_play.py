@@ -101,6 +101,7 @@ def test_verdicts_for_a_long_game_stay_cached(monkeypatch: pytest.MonkeyPatch) -
     assert asked == play.length - 1
 
 
+@pytest.mark.soak
 def test_a_won_game_shows_its_result_and_stages() -> None:
     moves: list[Any] = []
     follow(LevelSession(earlier_level("three-all"), record=moves.append))

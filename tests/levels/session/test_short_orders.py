@@ -124,6 +124,7 @@ def as_release_1912e0c9_saved_it(path):
     path.write_text("".join(lines), encoding="utf-8")
 
 
+@pytest.mark.soak
 def test_an_old_game_with_long_orders_keeps_three_stars(tmp_path):
     home = Home(tmp_path)
     win_with_a_long_first_night(open_match(LEVEL, home=home))

@@ -185,6 +185,7 @@ def test_a_part_that_never_applies_is_only_a_warning(check):
     assert json.loads(output)["warnings"][0].startswith("line 32: this diagnosis can never apply")
 
 
+@pytest.mark.soak
 def test_the_run_that_breaks_a_solution_is_shown_in_every_format(check):
     text = changed(('"host.timer" = ["call", "wait"]', '"host.timer" = ["call"]'))
     code, output = check(text)

@@ -115,6 +115,7 @@ def resumed(saved, **given):
     return key
 
 
+@pytest.mark.soak
 def test_resuming_and_submitting_do_not_search_again(saved, searches):
     assert resumed(saved) == saved.key
     assert best_attempt(saved.level, (home := Home(saved.home)).plays(), home).reached[0] > 0
@@ -233,6 +234,7 @@ def test_in_plain_mode_ctrl_c_cancels_only_the_search(searches, monkeypatch):
     assert "The search was stopped." in out.getvalue()
 
 
+@pytest.mark.soak
 @forks
 def test_grading_searches_each_set_of_orders_once(saved, searches):
     raw = saved.file.read_bytes()
@@ -266,6 +268,7 @@ def test_another_worker_takes_over_the_search_of_one_that_dies(tmp_path, monkeyp
     assert problems[-1] == "the grading process crashed (exit code 3)"
 
 
+@pytest.mark.soak
 @forks
 def test_a_worker_that_waits_for_a_verdict_leaves_its_core_to_another_submission(monkeypatch):
     monkeypatch.setattr(Searching, "released", multiprocessing.Event(), raising=False)

@@ -80,5 +80,6 @@ def test_lies_can_jam_the_road():
     assert found.attack.failure.goal == JAM
 
 
+@pytest.mark.soak
 def test_a_search_that_reaches_its_limit_is_undecided():
     assert verdict(NIGHT.setups, NIGHT.solution, SearchLimits(states=20)).holds is None

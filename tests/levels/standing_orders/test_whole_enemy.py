@@ -196,6 +196,7 @@ def test_random_runs_alone_refute_wrong_designs(name):
         assert_is_a_failing_run(night, attack)
 
 
+@pytest.mark.soak
 def test_a_node_keeps_its_state_after_millions_of_others():
     night = NIGHTS["chain-of-seals-4"]
     world = World(night.setups[0], night.solution)

@@ -158,6 +158,7 @@ def test_invalid_input_exits_with_2(capsys, arguments, message):
     assert Path("gradebook.csv").read_text("utf-8") == GRADEBOOK
 
 
+@pytest.mark.soak
 def test_progress_is_shown_on_a_terminal():
     class Terminal(StringIO):
         def isatty(self) -> bool:

@@ -64,6 +64,7 @@ def test_each_error_in_a_file_is_a_separate_object(capsys: pytest.CaptureFixture
     assert [line for line, _ in places[0]] == [10, 17]
 
 
+@pytest.mark.soak
 def test_failed_level_checks_use_the_same_error_shape(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["new", "mine"]) == 0
     text = Path("mine.toml").read_text(encoding="utf-8")

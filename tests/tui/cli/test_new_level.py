@@ -41,6 +41,7 @@ def test_copy_of_a_copy_passes_check() -> None:
     assert said(check_paths, ["yours.toml"])[0] == 0
 
 
+@pytest.mark.soak
 def test_a_copy_needs_no_name(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["new", "--like", "paymaster"]) == 0
     assert load("my-paymaster.toml").title == "My paymaster"

@@ -116,6 +116,7 @@ async def attack(you, id, number):
     await you.press("enter")
 
 
+@pytest.mark.soak
 async def test_a_capture_in_another_step_says_which(tmp_path):
     async with player(tmp_path) as you:
         await attack(you, "march-at-dawn", 5)
@@ -135,6 +136,7 @@ async def test_right_and_left_step_past_the_end_of_a_row(tmp_path):
         assert you.says("Step 4: ")
 
 
+@pytest.mark.soak
 async def test_a_digit_in_the_menu_of_crashes_is_the_number_of_a_line(tmp_path):
     async with player(tmp_path) as you:
         await attack(you, "watchtowers", 3)
@@ -155,6 +157,7 @@ async def test_capturing_a_captured_letter_keeps_it_captured(tmp_path):
         assert "already captured" in you.sentence
 
 
+@pytest.mark.soak
 async def test_one_undo_takes_back_all_moves_of_a_key(tmp_path):
     async with player(tmp_path) as you:
         await attack(you, "dead-or-slow", 3)
@@ -167,6 +170,7 @@ async def test_one_undo_takes_back_all_moves_of_a_key(tmp_path):
         assert you.match.run.now == after
 
 
+@pytest.mark.soak
 async def test_undo_skips_a_run_and_the_cursor_comes_back_to_its_line(tmp_path):
     async with player(tmp_path) as you:
         await you.app.push_screen(PlayScreen(opened("the-urn", 2)))
@@ -211,6 +215,7 @@ async def test_many_reorderings_share_one_entry(tmp_path):
         assert all(each.endswith("arrive next") for each in you.screen.options)
 
 
+@pytest.mark.soak
 async def test_an_attack_that_breaks_nothing_does_not_read_like_a_success(tmp_path):
     async with player(tmp_path) as you:
         await attack(you, "open-sesame", 2)

@@ -115,6 +115,7 @@ def test_a_long_log_shows_its_end_with_the_right_indices():
     assert fields["index 3"] == "term 1, command A1.3"
 
 
+@pytest.mark.soak
 async def test_the_inspector_follows_keys_and_clicks_and_holds_a_message_still(tmp_path):
     async with live(tmp_path) as you:
         await you.watch("S1 leads")

@@ -55,6 +55,7 @@ async def test_enter_submits_what_is_set_if_there_are_several_choices(tmp_path):
         assert you.match.step.position.tried
 
 
+@pytest.mark.soak
 async def test_undo_and_redo_select_what_they_change(tmp_path):
     async with player(tmp_path, start="seven-tents") as you:
         changed = []

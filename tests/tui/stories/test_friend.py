@@ -77,6 +77,7 @@ async def test_friend_code_round_trip(tmp_path: Path, monkeypatch: pytest.Monkey
         assert "you fooled him" in told
 
 
+@pytest.mark.soak
 def test_both_friends_play_in_plain_mode(tmp_path: Path) -> None:
     cases = typed_answers("retreat-to-be-safe", 2)
     told = typed(tmp_path, "retreat-to-be-safe", lines=f"2\ntake it\n2\ndispatch\n{cases}")
@@ -87,6 +88,7 @@ def test_both_friends_play_in_plain_mode(tmp_path: Path) -> None:
     assert "L1 was the traitor: he found one." in typed(tmp_path, lines=f"{reply}\nquit\n")
 
 
+@pytest.mark.soak
 async def test_a_dare_is_offered_once_the_orders_have_failed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -102,6 +104,7 @@ async def test_a_dare_is_offered_once_the_orders_have_failed(
         assert "You cannot dare a friend: these orders fail even if nobody interferes." in ada.shown()
 
 
+@pytest.mark.soak
 def test_a_dare_in_plain_mode(tmp_path: Path) -> None:
     told = typed(tmp_path, "paymaster", lines="run\ndare\nquit\n")
     assert "dare (a friend)" in " ".join(told.split())

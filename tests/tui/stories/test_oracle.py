@@ -155,6 +155,7 @@ async def test_next_hint_can_be_requested_from_the_hint_dialog(tmp_path: Path) -
         assert at_the_board(traitor)
 
 
+@pytest.mark.soak
 async def test_first_oracle_query_warns_that_it_costs_a_star(tmp_path: Path) -> None:
     async with at_the_tents(tmp_path) as traitor:
         for key in "hv":
@@ -320,6 +321,7 @@ async def test_watching_the_missed_solution_is_optional(tmp_path: Path) -> None:
 # While it thinks.
 
 
+@pytest.mark.soak
 async def test_escape_cancels_the_oracle_query_without_cost(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
         await quick(traitor, "h enter")
@@ -451,6 +453,7 @@ async def test_cancelled_number_claim_is_withdrawn(tmp_path: Path, slow: Slow) -
         assert at_the_board(traitor)
 
 
+@pytest.mark.soak
 async def test_a_loss_is_shown_at_once_and_undo_waits_for_the_review(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
         await quick(traitor, "1 enter enter u")

@@ -48,6 +48,7 @@ async def test_a_folder_that_cannot_be_written_is_reported(tmp_path, monkeypatch
         assert "cannot be written" in text(you)
 
 
+@pytest.mark.soak
 async def test_one_key_runs_the_orders_live_and_escape_returns_to_them(tmp_path):
     async with player(tmp_path) as you:
         await you.play("paymaster")
@@ -89,6 +90,7 @@ async def test_the_cluster_tells_of_a_known_attack_and_one_key_replays_it(tmp_pa
         assert you.says("known to fail")
 
 
+@pytest.mark.soak
 async def test_an_attack_that_has_won_a_night_is_known(tmp_path):
     async with player(tmp_path, start="chain-of-seals") as you:
         you.skip_stage()

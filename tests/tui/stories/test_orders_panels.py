@@ -2,6 +2,8 @@
 
 from dataclasses import replace
 
+import pytest
+
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.victory import victory_runs
@@ -35,6 +37,7 @@ async def test_the_pages_do_not_describe_the_previous_run_during_an_animation(tm
         assert [each.panel.body for each in pages] == before
 
 
+@pytest.mark.soak
 async def test_the_lies_of_a_table_are_told_in_its_boxes_and_the_chart_waits_for_the_result(tmp_path):
     async with player(tmp_path, (80, 24), start="two-traitors") as you:
         await you.press("enter enter right enter")

@@ -126,6 +126,7 @@ async def test_a_line_is_replaced_with_the_failure_in_view_and_moves_to_other_bl
         assert (cards(you, start), cards(you, timer)) == ([line], [])
 
 
+@pytest.mark.soak
 async def test_orders_are_written_with_the_mouse(tmp_path):
     async with player(tmp_path) as you:
         await you.play("paymaster")
@@ -233,6 +234,7 @@ async def test_the_searches_of_a_hint_show_their_progress_and_escape_cancels_the
     verdicts_of.cache_clear()
 
 
+@pytest.mark.soak
 async def test_the_attacker_chooses_the_step_in_which_a_held_letter_arrives(tmp_path):
     async with player(tmp_path) as you:
         await you.play("granary")

@@ -202,7 +202,7 @@ async def test_a_double_click_places_no_bet(tmp_path: Path) -> None:
             assert isinstance(you.screen, screen)
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.soak
 @pytest.mark.parametrize("key", "hv")
 async def test_only_a_deliberate_enter_spends_a_star_on_advice(tmp_path: Path, key: str) -> None:
     async with typist(tmp_path, start="last-word") as you:
@@ -277,6 +277,7 @@ async def test_every_screen_explains_an_unused_key(tmp_path: Path) -> None:
         assert not you.screen.query_one(".dialog").border_subtitle
 
 
+@pytest.mark.soak
 async def test_notice_lasts_until_the_next_non_modifier_key(tmp_path: Path) -> None:
     async with player(tmp_path, start="last-word") as you:
         await you.strike("j", "left_shift")

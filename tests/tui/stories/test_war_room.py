@@ -187,6 +187,7 @@ async def test_setup_works_without_a_player_and_with_the_mouse(tmp_path: Path) -
         assert screen.desk.protocol == "acknowledgements"
 
 
+@pytest.mark.soak
 async def test_setup_is_saved_as_a_valid_level(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     async with player(tmp_path / "home") as somebody:

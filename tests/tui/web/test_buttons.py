@@ -36,6 +36,7 @@ async def test_the_buttons_are_the_footers_actions(tmp_path):
         assert dict(buttons_of(you.app).actions)["space"] == "start"
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("keys", soak_except(WAYS_IN, "enter x enter"))
 async def test_the_back_button_leads_to_the_list_of_levels(tmp_path, keys):
     async with player(tmp_path) as you:
@@ -95,6 +96,7 @@ async def test_a_new_command_gets_a_button(tmp_path, monkeypatch):
         assert enabled(you)["move up"] == "K"
 
 
+@pytest.mark.soak
 async def test_undo_keeps_its_place_and_follows_a_rebound_key(tmp_path):
     async with player(tmp_path, start="last-word", keys={"undo": "f9"}) as you:
         assert (buttons_of(you.app).actions[0], "undo" in enabled(you)) == (("f9", "undo"), False)

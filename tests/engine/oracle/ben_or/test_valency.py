@@ -191,6 +191,7 @@ POSITIONS = st.builds(
 
 
 class TestAnyPosition:
+    @pytest.mark.soak
     @settings(max_examples=scaled(60))
     @given(POSITIONS)
     def test_each_option_has_the_valence_of_its_successor(self, run: Run[Configuration]) -> None:

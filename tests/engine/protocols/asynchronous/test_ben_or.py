@@ -455,6 +455,7 @@ class Picks(Agent):
 
 
 class TestSafety:
+    @pytest.mark.soak
     @settings(max_examples=scaled(60))
     @given(
         st.lists(st.sampled_from([A, R]), min_size=3, max_size=5),

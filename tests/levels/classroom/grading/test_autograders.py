@@ -337,7 +337,7 @@ NO_FORK = "import multiprocessing; multiprocessing.set_start_method('spawn')"
 NO_PYDANTIC = "raise ImportError('pydantic is broken')"
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("platform", "module", "code", "score", "reason"),
     [

@@ -133,6 +133,7 @@ def test_an_exam_in_a_pack_has_points_for_each_right_answer(tmp_path: Path) -> N
     assert [(mark.level, mark.points) for mark in marks] == [("exam-17", 5), ("the-order", 3)]
 
 
+@pytest.mark.soak
 def test_each_student_is_graded_on_their_own_questions(tmp_path: Path) -> None:
     (tmp_path / "pack.toml").write_text(PACK, encoding="utf-8")
     homework = homework_of(tmp_path)

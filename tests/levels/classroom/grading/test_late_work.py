@@ -112,6 +112,7 @@ def test_late_days_and_extensions_use_the_course_time_zone(work, minutes, source
     assert found.late_days == days_on_the_calendar(work, when, extension)
 
 
+@pytest.mark.soak
 @quick
 @given(homeworks(), uploads, st.sampled_from(["clock", "gradescope"]), st.integers(0, 2), st.data())
 def test_the_mark_is_the_best_of_all_submissions(work, uploads, source, extension, data):

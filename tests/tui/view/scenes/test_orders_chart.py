@@ -178,7 +178,7 @@ def test_letters_leave_in_the_order_sent_and_before_what_their_sender_does_next(
                         assert not (is_deed and own[0].at > run.places[step] if own[0].at else False), y
 
 
-@pytest.mark.sample(every=4)
+@pytest.mark.soak
 @each_level
 def test_the_chart_scrolls_to_each_step_and_cuts_no_text(level):
     for run in runs(level):

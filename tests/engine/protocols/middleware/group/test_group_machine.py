@@ -261,6 +261,7 @@ class TestTotalOrder:
             "P0 delivered P0's 1st message before P1's 1st message, P1 the other way round"
         )
 
+    @pytest.mark.soak
     @pytest.mark.parametrize(("senders", "states"), [((0, 1), 928), soak((1, 2), 1863)])
     def test_with_a_sequencer_no_schedule_differs(self, senders: tuple[int, ...], states: int) -> None:
         found = breaking(group(ordering="total", senders=senders), "total-order")
