@@ -18,7 +18,7 @@ SEALS: Final = "seals"
 """The field that lists who has sealed a letter. A traitor cannot put a loyal name into it."""
 
 ANY: Final = 99
-"""The budget of a power that has no limit. No run that is played or searched uses this much."""
+"""The budget of a power that has no limit. A search that uses up this many lies is undecided."""
 
 
 ERROR: Final = "mistake_at"

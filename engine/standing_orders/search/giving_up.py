@@ -1,8 +1,12 @@
 """Tells when a search cannot end, and why."""
 
 from collections import defaultdict
+from typing import Final
 
+from engine.standing_orders.setup import ANY
 from engine.standing_orders.world.transitions import World
+
+TOO_MANY_LIES: Final = f"the search tries at most {ANY} lies in a run, and more could matter"
 
 
 def is_exhausted(world: World) -> bool:

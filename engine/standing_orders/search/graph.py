@@ -12,6 +12,7 @@ from operator import or_
 from typing import Final
 
 from engine.standing_orders.search.reductions import clients, crashes_can_wait, take_turns, twins
+from engine.standing_orders.setup import ANY
 from engine.standing_orders.world.state import ON_ROAD, Envelope, Move, Numbering, State
 from engine.standing_orders.world.transitions import World
 
@@ -19,7 +20,7 @@ _BITS: Final = 30
 """The width of a field. Memory runs out long before a search has numbered so many values."""
 _MASK: Final = (1 << _BITS) - 1
 _COUNT_BITS: Final = 7
-_COUNT_MASK: Final = (1 << _COUNT_BITS) - 1
+"""The least width of the field that counts an envelope's copies."""
 
 Road = tuple[int, ...]
 Node = int
@@ -61,6 +62,11 @@ class Graph:
         """Whether most crashes wait until all letters on the road are for one process."""
         self.takes_turns = take_turns(world)
         """Whether only the receiver of the oldest letter may act."""
+        self.runs_out_of_lies = False
+        """Whether a step has used the last of `ANY` lies. A further one might have broken a goal."""
+        # A step can add `road + 1` copies of a letter to a full road.
+        self._count_bits = max(_COUNT_BITS, (2 * world.setup.road + 1).bit_length())
+        self._count_mask = (1 << self._count_bits) - 1
         self._controls = Numbering[State]()
         *self._shifts, self._road_shift = (_BITS * (1 + at) for at in range(world.machine.processes + 1))
         self._masks: dict[int, int] = {}
@@ -188,7 +194,7 @@ class Graph:
         inbox = frozenset(
             (sender, letter, copies)
             for at, ((sender, _, letter), _) in enumerate(self._fields.values)
-            if (copies := (part >> (self._road_shift + _COUNT_BITS * at)) & _COUNT_MASK)
+            if (copies := (part >> (self._road_shift + self._count_bits * at)) & self._count_mask)
         )
         control = state._replace(
             locals=(state.locals[twin],),
@@ -213,11 +219,11 @@ class Graph:
         letter = self._world.envelope(envelope)
         letter = letter._replace(sender=self._twins[0]) if letter.sender in self._twins else letter
         field = self._fields((letter, self._world.traffic((envelope,))))
-        return 1 << self._road_shift + _COUNT_BITS * field
+        return 1 << self._road_shift + self._count_bits * field
 
     def _field(self, envelope: int) -> int:
         """The mask of an envelope's count."""
-        return self._unit(envelope) * _COUNT_MASK
+        return self._unit(envelope) * self._count_mask
 
     def _meet(self, envelope: int) -> None:
         receiver = self._world.envelope(envelope).receiver
@@ -257,6 +263,7 @@ class Graph:
             after = world.change(state, move)
             if move.kind == "lie" and after._replace(lies=state.lies, lied_to=state.lied_to) == unchanged:
                 continue
+            self.runs_out_of_lies |= after.lies == ANY
             sent = after.road[: world.setup.road + 1]  # This jams the road, and more could overflow a field.
             for envelope in sent:
                 if envelope not in self._masks:

@@ -10,7 +10,7 @@ from heapq import heappop, heappush
 from typing import Final
 
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.search.giving_up import is_exhausted, largest_variable
+from engine.standing_orders.search.giving_up import TOO_MANY_LIES, is_exhausted, largest_variable
 from engine.standing_orders.search.graph import Graph, Node, Road, Served, Step, served
 from engine.standing_orders.search.readable_order import tidied
 from engine.standing_orders.world.state import Move, State
@@ -70,6 +70,8 @@ class SimplestSearch:
                     attack = play(world, [*self._path(key), *last_moves])
                     is_shuffled = self._graph.postpones_crashes or self._graph.takes_turns
                     return tidied(attack) if is_shuffled else attack
+        if self._graph.runs_out_of_lies:
+            self.stopped, self.grew = True, TOO_MANY_LIES
         return self._livelock()
 
     def _is_subsumed(self, route: _Route) -> bool:

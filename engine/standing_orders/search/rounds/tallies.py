@@ -14,7 +14,7 @@ from engine.oracle.question import SearchLimits
 from engine.standing_orders.parse.syntax import Code
 from engine.standing_orders.run.machine import Variables
 from engine.standing_orders.search.asynchronous.card_search import LimitError
-from engine.standing_orders.search.giving_up import is_exhausted
+from engine.standing_orders.search.giving_up import TOO_MANY_LIES, is_exhausted
 from engine.standing_orders.search.reductions import take_turns
 from engine.standing_orders.setup import ANY, DAWN
 from engine.standing_orders.world.replay import planned
@@ -24,6 +24,7 @@ from engine.standing_orders.world.transitions import World
 
 _BUDGETS: Final = (2, 4, 8, ANY)
 """The most lies in each pass. Most wrong orders fail in an early one."""
+_TOO_LONG: Final = "a run has too many steps to follow"
 
 Tally = tuple[tuple[tuple[int, object], ...], ...]
 """For each process, the items that it gains, each after the place of its variable. They are sorted."""
@@ -78,16 +79,18 @@ class TallySearch:
         self._collections = _collections(world) or frozenset()
         self._nothing: Tally = ((),) * world.machine.processes
         self._effect, self._decision = cache(self._effect_of), cache(self._decision_of)
+        self._most_lies = 0
+        """The most that any result needs, of those that were tried."""
         self.visited, self.stopped, self.grew = 0, False, ""
 
     def run(self) -> Trace | None:
         world = self._world
         if (calm := play(world)).failure:
             return calm
-        bells = [state for state, move in zip(calm.states, calm.moves, strict=False) if move.kind == "bell"]
-        if len(bells) < world.setup.rounds:
-            self.stopped = True
+        if calm.ending == "cut":
+            self.stopped, self.grew = True, _TOO_LONG
             return None
+        bells = [state for state, move in zip(calm.states, calm.moves, strict=False) if move.kind == "bell"]
         self._last = bells[-1]
         lies = [
             _Lie(state.round, planned(world, state, move).subject)
@@ -98,10 +101,12 @@ class TallySearch:
         try:
             for budget in sorted({min(each, world.enemy.lies) for each in _BUDGETS}):
                 if failing := self._fewest([each for each in lies if any(self._effect(*each))], budget):
-                    return self._run_with(failing)
+                    return self._failing_run(failing)
         except (LimitError, TypeError):  # The second if the items of a variable cannot be sorted.
             self.stopped = True
             return None
+        if self._most_lies >= ANY:
+            self.stopped, self.grew = True, TOO_MANY_LIES
         return self._jam(calm, lies)
 
     def _jam(self, calm: Trace, lies: Sequence[_Lie]) -> Trace | None:
@@ -115,9 +120,15 @@ class TallySearch:
                 sent[at] += len(letters)
         if max(map(sum, zip(sent, [*sent[1:], 0], strict=True))) <= world.setup.road:
             return None
+        return self._failing_run(lies)
+
+    def _failing_run(self, lies: Sequence[_Lie]) -> Trace | None:
+        """Undecided if the run does not fail after all, as when it is cut off before dawn."""
         run = self._run_with(lies)
-        self.stopped = not run.failure
-        return run if run.failure else None
+        if run.failure:
+            return run
+        self.stopped = True
+        return None
 
     def _fewest(self, lies: Sequence[_Lie], budget: int) -> _Lies:
         """A lie that changes only its receiver is tried for him alone, and only his decisions are combined."""
@@ -141,6 +152,7 @@ class TallySearch:
             for ends in product(*(each.items() for each in map(decisions, processes, tally, left))):
                 self._spend()
                 every = told + tuple(lie for _, more in ends for lie in more)
+                self._most_lies = max(self._most_lies, len(every))
                 if len(every) <= budget and world.unmet(State(tuple(end for end, _ in ends))):
                     best, budget = every, len(every) - 1
         return best
@@ -157,6 +169,7 @@ class TallySearch:
                 more = _sum(tally, self._effect(*lie))
                 if more not in found or len(told) + 1 < len(found[more]):
                     found[more] = (*told, lie)
+        self._most_lies = max(self._most_lies, *map(len, found.values()))
         return sorted(found.items(), key=lambda each: len(each[1]))
 
     def _spend(self) -> None:
