@@ -3,8 +3,13 @@
 from collections.abc import Iterator
 
 from engine.standing_orders.run.counters import crash_limit, repeat_limit
-from engine.standing_orders.search.asynchronous.progress import MAX_LETTERS, MAX_TIMEOUTS, PATIENCE
-from engine.standing_orders.setup import CRASHES
+from engine.standing_orders.search.asynchronous.progress import (
+    MAX_LETTERS,
+    MAX_TIMEOUTS,
+    PATIENCE,
+    PATIENT_STEPS,
+)
+from engine.standing_orders.setup import CRASHES, Setup
 from levels.page.rulings import Ruling
 
 
@@ -19,6 +24,14 @@ def caveats(ruling: Ruling) -> Iterator[str]:
         yield "That the work gets done was checked after only a sample of the longer runs."
     if ruling.verdict.holds and any(each.enemy.traitors for each in survived):
         yield "The lies used only values from your code, None and a nonsense word."
+    if ruling.verdict.holds and any(map(_watches_deaths, survived)):
+        yield "After a death, goals were checked only between handlers, and not between the deeds of one."
+
+
+def _watches_deaths(setup: Setup) -> bool:
+    """The search for broken "never" goals takes a dead process for a silent one, unlike such a goal."""
+    codes = (code for goal in setup.goals if goal.when == "never" for code in (goal.fails, goal.each) if code)
+    return bool(setup.enemy.deaths) and any("alive" in code.attributes for code in codes)
 
 
 def _searches_given_up(ruling: Ruling) -> Iterator[str]:
@@ -27,7 +40,7 @@ def _searches_given_up(ruling: Ruling) -> Iterator[str]:
     if (attack := ruling.verdict.attack) and attack.ending == "cut":
         yield (
             f"The search waits for at most {PATIENCE * MAX_TIMEOUTS:,} timeouts, "
-            f"or {PATIENCE * MAX_LETTERS:,} letters in a row."
+            f"{PATIENCE * MAX_LETTERS:,} letters in a row, or {PATIENT_STEPS:,} steps in all."
         )
 
 

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.run.typed_machine import IN_PROTOCOL
 from engine.standing_orders.search.calm_runs import Cost
 from levels.format.orders.reader import problem_of
 from levels.format.page.page import Page
@@ -80,7 +81,15 @@ def _record_problems(page: Page, winners: Sequence[Ruling]) -> Iterator[Problem]
 
 def _finale_problems(page: Page, winners: Sequence[Ruling], limits: SearchLimits) -> Iterator[Problem]:
     for ruling in winners:
-        if page.file.finale and not _finale_fails(ruling, limits):
+        try:
+            survives = page.file.finale and not _finale_fails(ruling, limits)
+        except CodeError as error:
+            if error.origin[:1] == (IN_PROTOCOL,):
+                yield Problem(("finale",), f"the protocol “{ruling.title}” stops at line {error.line}: {error}")
+            else:
+                yield problem_of(error)
+            return
+        if survives:
             yield Problem(
                 ("finale",), f"the protocol “{ruling.title}” survives the finale: make the finale harder"
             )
@@ -88,4 +97,4 @@ def _finale_problems(page: Page, winners: Sequence[Ruling], limits: SearchLimits
 
 def _finale_fails(ruling: Ruling, limits: SearchLimits) -> bool:
     run = finale_run(ruling, limits)
-    return run is not None and (run.failure is not None or any(blocking_runs(ruling, run)))
+    return run is not None and bool(run.failure or list(blocking_runs(ruling, run)))

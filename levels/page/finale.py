@@ -3,7 +3,10 @@
 from collections.abc import Iterable, Iterator
 from functools import partial
 
+from engine.grammar import full_stop
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.run.typed_machine import IN_PROTOCOL
 from engine.standing_orders.search.calm_runs import calm_run
 from engine.standing_orders.search.rounds.forgery import situations
 from engine.standing_orders.search.rounds.typed_search import verdict_in_rounds
@@ -23,6 +26,14 @@ def finale_run(ruling: Ruling, limits: SearchLimits = DEFAULT_LIMITS) -> Trace |
     if not setups[0].rounds:
         return calm_run(World(program.within(setups[0]), program.orders))
     return run_search(partial(verdict_in_rounds, situations(program, setups), program.orders), limits).attack
+
+
+def finale_mistake(error: CodeError) -> str:
+    """Tells the player of an error that only the finale has met, with its own constants and deaths."""
+    if error.origin[:1] == (IN_PROTOCOL,):
+        return f"In the finale, your code stops at line {error.line}: {full_stop(str(error))}"
+    place = ".".join(map(str, error.origin))
+    return f"The finale has a mistake. Tell the level's author that in {place}, {full_stop(str(error))}"
 
 
 def with_death(calm: Trace, step: int, process: int) -> Trace:

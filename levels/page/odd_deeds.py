@@ -5,7 +5,7 @@ This is a test, so it can miss such a mistake. The game then reports it when a p
 """
 
 import ast
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from random import Random
 from typing import Any, Final, NamedTuple
 
@@ -67,7 +67,8 @@ def _known_values(setup: Setup) -> list[Any]:
 class _Walk:
     """One history, which grows by a random deed or fault at a time.
 
-    A real run ends when it breaks a "never" goal, so such a step is taken back, and goals may rely on that.
+    A real run ends when it breaks a "never" goal, so such a step is taken back, and "at the end" goals may rely
+    on that. The "never" goals may not: they also see the deeds in the rest of that handler.
     """
 
     def __init__(self, page: Page, setup: Setup, usual: Sequence[_Call], rng: Random) -> None:
@@ -83,12 +84,25 @@ class _Walk:
                 broken = self._world.violation(following)
                 if failure := broken or self._world.unmet(following):
                     self._describe(failure, following)
-                if not broken:
+                if broken:
+                    self._finish_handler(state, following)
+                else:
                     state = following
-                following = self._after_fault(state) if self._rng.random() < 0.2 else self._after_deed(state)
+                if self._rng.random() < 0.2:
+                    following = self._after_fault(state)
+                else:
+                    following = self._after_deed(state, range(len(self._roles)))
             except CodeError as error:
                 yield error
                 following = state
+
+    def _finish_handler(self, before: State, state: State) -> None:
+        """Lets the process that has just broken a goal do two more deeds."""
+        actors = [at for at, own in enumerate(state.locals) if own != before.locals[at]]
+        for _ in range(2):
+            state = self._after_deed(state, actors)
+            if failure := self._world.violation(state):
+                self._describe(failure, state)
 
     def _describe(self, failure: Failure, state: State) -> None:
         names, item = self._world.failing_view(state), failure.item
@@ -108,10 +122,9 @@ class _Walk:
         restarted = world.machine.after_crash(process, world.variables(state)[process])
         return self._with(state, process, restarted)._replace(crashes=state.crashes + 1)
 
-    def _after_deed(self, state: State) -> State:
-        calls = [
-            each for each in self._candidates() if each.process not in (*self._world.traitors, *state.down)
-        ]
+    def _after_deed(self, state: State, actors: Collection[int]) -> State:
+        able = set(actors).difference(self._world.traitors, state.down)
+        calls = [each for each in self._candidates() if each.process in able]
         if not calls:
             return state
         process, name, arguments = self._rng.choice(calls)

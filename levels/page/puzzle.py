@@ -4,12 +4,14 @@ import hashlib
 import re
 from typing import Any, Final
 
+from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.search.calm_runs import board_run
 from levels.format.level import Level
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
 from levels.format.page.page import page_of
 from levels.io.toml_text import toml_text
+from levels.page.certify import level_mistake
 from levels.page.rulings import Ruling, rule, tidied, without_comments
 from levels.standing_orders.puzzle import NoPuzzleError, attack_par, puzzle_head
 
@@ -29,11 +31,17 @@ def why_no_puzzle(ruling: Ruling) -> str:
     """The reason for a `NoPuzzleError`, if that needs no further search; or ""."""
     if ruling.mistake:
         return "this protocol has a mistake in its code"
+    if ruling.verdict.error:
+        return f"this protocol {level_mistake(ruling.verdict.error)}"
     if ruling.verdict.holds:
         return "this protocol holds, so there is no attack to find"
     if ruling.verdict.attack is None:
         return "the search cannot tell whether this protocol can be broken"
-    if not ruling.passed or board_run(ruling.verdict.attack.world).failure:
+    try:
+        fails_calmly = not ruling.passed or board_run(ruling.verdict.attack.world).failure
+    except CodeError as error:
+        return f"this protocol {level_mistake(error)}"
+    if fails_calmly:
         calm = "the traitor sends nothing" if ruling.verdict.attack.world.traitors else "nobody interferes"
         return f"this protocol fails even if {calm}"
     return ""

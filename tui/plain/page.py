@@ -3,13 +3,14 @@
 from collections.abc import Callable
 from typing import Final
 
+from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.world.trace import Trace
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
 from levels.page.briefing import sections
 from levels.page.explain.narrator import Narrator as RunNarrator
 from levels.page.explain.story import Story
-from levels.page.finale import finale_run, with_death
+from levels.page.finale import finale_mistake, finale_run, with_death
 from levels.page.hints import NO_HINT, hints_to_take
 from levels.page.rulings import as_typed
 from levels.page.versions import is_stored_whole
@@ -151,6 +152,12 @@ class PlainPage:
             draft.note = ""
 
     def _finale(self) -> None:
+        try:
+            self._play_finale()
+        except CodeError as error:
+            raise Refused(finale_mistake(error)) from None
+
+    def _play_finale(self) -> None:
         ruling, table = self._match.run.now.winners[-1], self._page.file.finale
         if table is None or (run := finale_run(ruling)) is None:
             raise Refused("The enemy found no attack in the finale.")

@@ -10,12 +10,13 @@ from textual.containers import Horizontal, VerticalScroll
 from textual.widgets import Static
 
 from engine.oracle.question import SearchLimits
+from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.world.trace import Trace
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
 from levels.page.briefing import sections
 from levels.page.explain.story import Story
-from levels.page.finale import death_runs, finale_run
+from levels.page.finale import death_runs, finale_mistake, finale_run
 from levels.page.hints import NO_HINT, hints_to_take
 from levels.page.rulings import Ruling, as_typed, mistake_in, tidied
 from levels.page.versions import drops_edits, is_stored_whole
@@ -53,11 +54,14 @@ _MENU: Final = ("try-protocol", "help", "show-result", "page-hint", "protocols",
 _SIDE_WIDTH: Final = 42
 
 
-def _finale(ruling: Ruling, limits: SearchLimits) -> tuple[Trace | None, list[Story]]:
-    run = finale_run(ruling, limits)
-    if run is None or run.failure:
-        return run, []
-    return run, list(takewhile(lambda _: not limits.stopped, death_runs(ruling, run)))
+def _finale(ruling: Ruling, limits: SearchLimits) -> tuple[Trace | None, list[Story]] | CodeError:
+    try:
+        run = finale_run(ruling, limits)
+        if run is None or run.failure:
+            return run, []
+        return run, list(takewhile(lambda _: not limits.stopped, death_runs(ruling, run)))
+    except CodeError as error:
+        return error
 
 
 class PageScreen(GameScreen):
@@ -297,7 +301,10 @@ class PageScreen(GameScreen):
             else:
                 self.do_leave()
 
-    def _show_finale(self, ruling: Ruling, finale: tuple[Trace | None, list[Story]]) -> None:
+    def _show_finale(self, ruling: Ruling, finale: tuple[Trace | None, list[Story]] | CodeError) -> None:
+        if isinstance(finale, CodeError):
+            self.announce(finale_mistake(finale))
+            return
         run, deaths = finale
         if run is None:
             self.announce("The enemy found no attack in the finale.")

@@ -25,12 +25,13 @@ class CrashLimit(NamedTuple):
 def repeat_limit(setup: Setup) -> int:
     """How many equal calls of a counted deed are recorded.
 
-    A goal usually compares that count with a number, or with the items of an input. The limit is two above
-    both, so that one call too many breaks the goal before the limit is reached.
+    A goal usually compares that count with a number, a constant, or the items of an input. The limit is two
+    above them all, so that one call too many breaks the goal before the limit is reached.
     """
     codes = [code for goal in setup.goals for code in (goal.fails, goal.each) if code]
     literals = [node.value for code in codes for node in code.nodes if isinstance(node, ast.Constant)]
-    numbers = [each for each in literals if isinstance(each, int)]
+    named = [value for name, value in setup.constants.items() if any(name in code.reads for code in codes)]
+    numbers = [each for each in (*literals, *named) if isinstance(each, int)]
     lengths = [len(each) for each in setup.constants.values() if isinstance(each, tuple)]
     return min(MAX_COUNT, max(MIN_COUNT, 2 + max([0, *numbers, *lengths])))
 

@@ -76,6 +76,11 @@ def _no_effect(line: int) -> Effect:
     return Effect(line, {})
 
 
+def _key_of(field: str) -> str:
+    """A letter's value may be called `round`. It must not be mixed up with the number of the round."""
+    return ".round" if field == "round" else field
+
+
 class TypedMachine(OrdersMachine):
     """A runtime error is saved in the variable `ERROR`, so that a run can show it."""
 
@@ -175,6 +180,9 @@ class TypedMachine(OrdersMachine):
             [at for at, n in zip(handler.places, handler.variables, strict=True) if n in touched or n == ERROR]
         )
 
+    def fields_of(self, sender: int, letter: Letter) -> dict[str, Any]:
+        return {_key_of(name): value for name, value in super().fields_of(sender, letter).items()}
+
     def used_by(self, process: int, event: str) -> tuple[int, ...]:
         return self._handler(process, event).places
 
@@ -193,7 +201,7 @@ class TypedMachine(OrdersMachine):
             code,
             tuple(used.values()),
             tuple(used),
-            (*self.setup.letters.get(event, ()), *others),
+            (*map(_key_of, self.setup.letters.get(event, ())), *others),
             (*fields, *others),
             {name: self.stored(value) for name, value in constants.items() if name in reads},
         )

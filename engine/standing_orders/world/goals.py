@@ -23,6 +23,12 @@ from engine.standing_orders.world.state import (
 
 JAM: Final = "jam"
 """The failure in which more letters are sent than fit on the road."""
+_SHOWN_CALLS: Final = 10
+
+
+def _listed(calls: list[str]) -> str:
+    shown = ", ".join(calls[:_SHOWN_CALLS])
+    return f"{shown} and {len(calls) - _SHOWN_CALLS} more" if len(calls) > _SHOWN_CALLS else shown
 
 
 class Goals(Reactions):
@@ -96,7 +102,7 @@ class Goals(Reactions):
         calls = {
             name: calls_in(self.setup.roles[role], view[name].fields) for name, role in self.setup.cast.items()
         }
-        done = [f"{name} has called {', '.join(own)}" for name, own in calls.items() if own]
+        done = [f"{name} has called {_listed(own)}" for name, own in calls.items() if own]
         when = f"once {' and '.join(done)}" if done else "before any deed"
         return CodeError(f"{when}, {error}", error.line, error.origin)
 

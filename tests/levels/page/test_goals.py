@@ -1,5 +1,6 @@
 """A "never" goal sees every deed, and a mistake in a goal is reported to the level's author."""
 
+from io import StringIO
 from pathlib import Path
 from random import Random
 
@@ -8,11 +9,13 @@ import pytest
 from engine.standing_orders.search.asynchronous.safety import Safety
 from engine.standing_orders.search.asynchronous.steps import Steps
 from engine.standing_orders.world.transitions import World
+from levels.classroom.grading.last_try import last_protocol
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.page.page import page_of
 from levels.page.certify import problems_of, summary
 from levels.page.odd_deeds import goal_errors
+from levels.page.puzzle import why_no_puzzle
 from levels.page.rulings import read
 from levels.session.moves import Dispatch, Write
 from levels.session.opening import open_match
@@ -54,6 +57,39 @@ def test_a_deed_that_is_undone_is_seen_in_a_run_that_needs_faults():
     ruling = judged(protocol, never=IS_OPEN, at_the_end="not Bruno.note")
     assert (ruling.weather.title, ruling.verdict.holds) == ("Storm", False)
     assert_is_real(ruling.verdict.attack)
+
+
+def test_the_run_that_is_shown_keeps_the_order_that_a_moment_needs():
+    protocol = "neighbour, on start():\n    send(Bruno, RING)\n    send(Anna, HI)\n"
+    protocol += "visitor, on HI():\n    enter()\nhost, on RING():\n    open()\n    close()\n"
+    ruling = judged(protocol, never=f"{IS_OPEN} and Anna.enter", at_the_end="False")
+    assert (ruling.weather.title, ruling.verdict.holds) == ("Storm", False)
+    assert_is_real(ruling.verdict.attack)
+
+
+@pytest.mark.parametrize(("restart", "holds"), [("close()", True), ("pass", False)])
+def test_a_restart_undoes_a_deed_before_anybody_else_acts(restart, holds):
+    protocol = "host, on start():\n    open()\n    send(Anna, HI)\n    close()\n"
+    protocol += f"host, on restart():\n    {restart}\nvisitor, on HI():\n    enter()\n"
+    fever = f'{STORM}\ncrashes = "any"\nvictims = ["Bruno"]'
+    ruling = judged(protocol, never=f"{IS_OPEN} and Anna.enter", at_the_end="False", weather=fever)
+    assert ruling.verdict.holds is holds
+
+
+def test_a_win_says_that_a_goal_about_the_dead_does_not_see_each_deed():
+    protocol = "host, on start():\n    start_timer()\nhost, on timer():\n    open()\n    close()\n"
+    parts = {"at_the_end": "False", "weather": f"{STORM}\ndeaths = {{ visitor = 1 }}"}
+    ruling = judged(protocol, never=f"{IS_OPEN} and not Anna.alive", **parts)
+    assert "After a death, goals were checked only between handlers" in " ".join(paragraphs(ruling))
+
+
+@pytest.mark.parametrize("parts", [ROUNDS, {"at_the_end": "False"}], ids=["rounds", "storm"])
+def test_a_value_that_is_called_round_is_not_the_round(parts):
+    protocol = "visitor, on start():\n    send(Bruno, RING, 7)\n"
+    protocol += "host, on RING(round):\n    note(round)\n    open()\n    close()\n"
+    ruling = judged(protocol, never=IS_OPEN, **parts)
+    assert (ruling.passed, ruling.verdict.holds) == (0, False)
+    assert "Then: note(7); open()" in " ".join(paragraphs(ruling))
 
 
 def random_protocol(rng):
@@ -170,6 +206,26 @@ def test_an_error_in_what_a_process_knows_is_not_blamed_on_the_player():
     assert "mistake in the level" in next(paragraphs(ruling))
 
 
+def test_an_error_in_a_goal_is_named_in_feedback_and_when_a_puzzle_is_refused():
+    ruling = judged("host, on start():\n    for each in range(2, 32):\n        note(each)\n", never=INDEXES)
+    for text in (last_protocol(ruling).heading, why_no_puzzle(ruling)):
+        assert "because of a mistake in the level" in text
+        assert "note(11) and 20 more," in text
+
+
+def test_an_error_that_only_the_finale_meets_is_reported(capsys, monkeypatch):
+    finale = '[finale]\nstory = "Stop one."\nlesson = "It blocks."'
+    parts = {"at_the_end": f"{OPENS} and (Anna.alive or Bruno.note[0])", "rest": f"{SOLUTION}\n{finale}"}
+    page = doorbell(**parts)
+    assert [each.path for each in problems_of(page)] == [("goals", "waits", "at_the_end")]
+    Path("doorbell.toml").write_text(doorbell_text(**parts), encoding="utf-8")
+    Path("mine.txt").write_text(page.solutions[0], encoding="utf-8")
+    monkeypatch.setattr("sys.stdin", StringIO("run mine.txt\nfinale\n1\nquit\n"))
+    run(["play", "doorbell.toml", "--plain"])
+    said = " ".join(capsys.readouterr().out.split())
+    assert "The finale has a mistake. Tell the level's author that in goals.waits.at_the_end" in said
+
+
 def test_an_error_in_a_name_does_not_cost_a_win():
     name = '[[name]]\nwhen = "letters[0].hour"\ntitle = "A name"\nsays = "It is one."'
     assert judged("host, on start():\n    open()\n", rest=name).verdict.holds
@@ -181,6 +237,7 @@ def test_an_error_in_a_name_does_not_cost_a_win():
     [
         ({"never": INDEXES}, ("unsafe", "never")),
         ({"never": "any(each > 0 for each in Bruno.note)"}, ("unsafe", "never")),
+        ({"never": "(0, 0, 1)[len(Bruno.close)]"}, ("unsafe", "never")),
         ({"at_the_end": f"{OPENS} or Bruno.note[0]"}, ("waits", "at_the_end")),
         ({"never": "Bruno.close", "says": "He closes on {Bruno.note[0]}."}, ("unsafe", "says")),
     ],

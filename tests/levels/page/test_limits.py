@@ -11,10 +11,11 @@ import engine.standing_orders
 from engine.oracle.question import SearchLimits
 from engine.standing_orders.run.counters import crash_limit
 from engine.standing_orders.run.interpreter import evaluate
+from engine.standing_orders.search.rounds.bags import bag_places
 from engine.standing_orders.search.verdict_data import from_data, to_data
 from engine.standing_orders.values import Record
 from levels.page.caveats import caveats
-from levels.page.rulings import rule, tidied
+from levels.page.rulings import read, rule, tidied
 from tests.levels.page.doorbell import RINGS, STORM, doorbell, judged
 from tests.levels.page.samples import page_for, text_of
 from tests.levels.page.test_protocols import assert_is_real
@@ -53,6 +54,11 @@ def test_a_goal_sees_one_call_too_many(allowed):
 
 def test_a_count_is_compared_with_an_input():
     parts = {"never": "len(Bruno.open) > len(GUESTS)", "page": """inputs = { GUESTS = "(('a',) * 5,)" }"""}
+    assert [judged(opens(times), **parts).verdict.holds for times in (5, 6)] == [True, False]
+
+
+def test_a_count_is_compared_with_a_constant():
+    parts = {"never": "len(Bruno.open) > MOST", "page": 'constants = { MOST = "5" }'}
     assert [judged(opens(times), **parts).verdict.holds for times in (5, 6)] == [True, False]
 
 
@@ -164,6 +170,13 @@ def test_a_traitor_can_send_a_number_in_place_of_a_boolean():
     assert (ruling.passed, str(ruling.error)) == (1, "this assertion is false")
 
 
+@pytest.mark.parametrize(("last", "is_sorted"), [("len(set(votes))", True), ("str(min(set(votes)))", False)])
+def test_a_list_keeps_its_order_if_text_can_tell_which_equal_item_a_set_took(last, is_sorted):
+    page = doorbell(weather="traitors = 1", page="rounds = 1")
+    protocol = f"host, memory:\n    votes = []\nhost, on RING(x):\n    votes.append(x)\n    note({last})\n"
+    assert bool(bag_places(read(page, protocol).within(page.scored), "host")) is is_sorted
+
+
 # Waiting.
 
 
@@ -229,7 +242,7 @@ def test_the_reference_lists_every_limit():
     """The live cluster is no checker, and the other names are units or masks."""
     root = Path(engine.standing_orders.__file__).parent
     page = (root.parents[1] / "docs/reference/checker-limits.md").read_text(encoding="utf-8")
-    no_limits = {"_ANY_RUN", "_LIE", "HEADER", "_TRICK", "_STEP", "_MASK", "_COUNT_MASK"}
+    no_limits = {"_ANY_RUN", "_LIE", "HEADER", "_TRICK", "_STEP", "_MASK", "_SHOWN_CALLS"}
     files = (each for each in root.rglob("*.py") if each.name != "live.py")
     names = {
         node.target.id

@@ -8,6 +8,7 @@ from typing import Final
 from engine.standing_orders.search.asynchronous.progress import Outcome, Progress
 from engine.standing_orders.search.asynchronous.steps import DEATH, Act, Event, Locals, Steps
 from engine.standing_orders.setup import TIMER
+from engine.standing_orders.world.goals import JAM
 from engine.standing_orders.world.state import Move, State
 from engine.standing_orders.world.trace import Trace, play
 from engine.standing_orders.world.transitions import World
@@ -125,11 +126,20 @@ def unfinished_run(steps: Steps, progress: Progress, acts: Sequence[Act]) -> Tra
 
 
 class Replay:
-    """Makes the moves for acts. Only each process's own order matters, so few letters need a delay."""
+    """Makes the moves for acts. Only each process's own order matters for the end, so few letters need a delay.
 
-    def __init__(self, world: World) -> None:
+    The moments on the way depend on the order of all the acts, which is kept if `in_order` is set.
+    """
+
+    def __init__(self, world: World, in_order: bool = False) -> None:
         self._world, self.moves, self.states = world, list[Move](), [world.initial()]
         self._left: list[Act] = []
+        self._in_order = in_order
+
+    @property
+    def breaks_a_goal(self) -> bool:
+        failure = self._world.violation(self._now)
+        return failure is not None and failure.goal != JAM
 
     @property
     def _now(self) -> State:
@@ -140,9 +150,11 @@ class Replay:
         self.states.append(self._world.after(self._now, move))
 
     def moves_for(self, acts: Sequence[Act]) -> list[Move]:
+        """Stops early if a goal is broken."""
         self._left = list(acts)
-        while self._left:
-            due = list({act.process: act for act in reversed(self._left)}.values())
+        while self._left and not self.breaks_a_goal:
+            candidates = self._left[:1] if self._in_order else self._left
+            due = list({act.process: act for act in reversed(candidates)}.values())
             if self._now.agenda:
                 self._perform(next(act for act in due if act[:2] == self._now.agenda[0]), Move("event"))
             elif self._now.road:

@@ -12,6 +12,7 @@ from operator import or_
 from typing import Final, Literal, NamedTuple, get_args
 
 from engine.standing_orders.search.asynchronous.covering import Cover
+from engine.standing_orders.search.asynchronous.failing_runs import performed
 from engine.standing_orders.search.asynchronous.relevance import local_graph, relevant_letters
 from engine.standing_orders.search.asynchronous.steps import Act, Locals, Options, Step, Steps, replaced
 from engine.standing_orders.search.asynchronous.symmetry import Symmetry, symmetries
@@ -93,13 +94,16 @@ class Safety:
         """The events that come before any other. Unlimited restarts may wait, which `run` puts right."""
         self._relevant = relevant_letters(graph) if "relevance" in reductions else {}
         self._symmetries = symmetries(steps, graph) if "symmetry" in reductions else []
+        self.visited = 0
+        self._start_afresh()
+
+    def _start_afresh(self) -> None:
         self._reach, self._images_of = cache(self._reach_of), cache(self._mirrored)
         self._masks = cache(self._masks_of)
         self._seen = set[tuple[Locals, int]]()
         self._covers = defaultdict[Hashable, Cover](Cover)
         """By what the goals see, which postponed steps never change."""
         self._states: list[Reached] = []
-        self.visited = 0
 
     def stops(self, finishes: Finishes | None = None) -> Iterator[tuple[Locals, Callable[[], list[Act]]]]:
         """After a search, all that the processes can reach, each with a function that gives the way there.
@@ -190,6 +194,15 @@ class Safety:
 
     def violation(self) -> Reached | None:
         """The first state that breaks a goal, in breadth-first order."""
+        broken, steps = self._first_violation(), self._steps
+        if broken and RESTART not in self._urgent and not steps.violation(performed(steps, broken.run())[1]):
+            # It needs a restart to wait, such as one that undoes a deed. In a real run, none does.
+            self._urgent = (RESTART, START)
+            self._start_afresh()
+            return self._first_violation()
+        return broken
+
+    def _first_violation(self) -> Reached | None:
         queue = deque(self._new([Reached(self._steps.initial, 0)]))
         while queue:
             state, later = queue.popleft()

@@ -372,8 +372,11 @@ class Storm(AsynchronousSearch):
         steps, world, replay = self._free, self._world, Replay(self._world)
         acts, locals = performed(steps, acts)
         replay.moves_for(acts)
+        if steps.violation(locals) and not replay.breaks_a_goal:  # It is broken only between two deeds.
+            replay = Replay(world, in_order=True)
+            replay.moves_for(acts)
         ending: Ending = "violation"
-        if not steps.violation(locals):
+        if not replay.breaks_a_goal:
             found, calm = self._stuck(locals, _STUCK) or self._stuck(locals, _UNFINISHED), list[Act]()
             assert found is not None
             self._progress.outcome(locals, found[0], calm)

@@ -13,10 +13,16 @@ def bag_places(setup: Setup, role_id: str) -> tuple[int, ...]:
     role = setup.roles[role_id]
     codes = [*role.variables.values(), *(code for own in setup.cards.values() for code in own)]
     nodes = [node for code in codes for node in code.nodes]
-    harmless = {each for node in nodes for each in _unordered(node)}
+    # Of `True` and `1`, a set keeps whichever comes first, and text can tell which.
+    makes_text = any(code.makes_text for code in codes)
+    harmless = {each for node in nodes if not (makes_text and _makes_set(node)) for each in _unordered(node)}
     ordered = {each.id for each in nodes if isinstance(each, ast.Name) and each not in harmless}
     ordered.update((ERROR, DEED_LOG, *role.knows, *role.deeds))  # Goals can read these.
     return tuple(at for at, name in enumerate(role.variables) if name not in ordered)
+
+
+def _makes_set(node: ast.AST) -> bool:
+    return isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id == "set"
 
 
 def _unordered(node: ast.AST) -> Iterator[ast.AST]:
