@@ -21,7 +21,7 @@ def caveats(ruling: Ruling) -> Iterator[str]:
     yield from _counts(ruling)
     survived = [each.setups[0] for each in ruling.page.weathers[: ruling.passed]]
     if ruling.verdict.holds and any(each.bounds for each in survived):
-        yield "That the work gets done was checked after only a sample of the longer runs."
+        yield "Only some of the runs were checked for getting stuck."
     if ruling.verdict.holds and any(each.enemy.traitors for each in survived):
         yield "The lies used only values from your code, None and a nonsense word."
     if ruling.verdict.holds and any(map(_watches_deaths, survived)):

@@ -102,9 +102,10 @@ class Draft:
             self.save(text)
 
     def keep(self, text: str) -> None:
-        """Save a text as a copy."""
+        """Save a text as a copy. Unless it is the file's text, the file's encoding may not suit it."""
+        content = self._content if text == self.text else None
         try:
-            keep_copy(self.path, self._encoding.encode(text))
+            keep_copy(self.path, content or TextEncoding().encode(text))
         except OSError as error:
             self._warn(f"Your previous text could not be saved: {reason(error)}.")
 

@@ -33,6 +33,7 @@ def test_a_protocol_is_typed_kept_over_a_reload_and_wins(browser: BrowserContext
     tab.page.keyboard.press("Control+a")
     tab.page.evaluate(PASTE, TWO_PHASE)
     tab.sees("committed")
+    tab.page.keyboard.insert_text("# from the keyboard's clipboard\n")  # As on a phone, with no paste event.
     tab.page.keyboard.type("# not run yet")
     tab.sees("# not run yet")
     tab.wait_until_stored()
@@ -41,4 +42,5 @@ def test_a_protocol_is_typed_kept_over_a_reload_and_wins(browser: BrowserContext
     tab.sees("Student ID: ada")
     tab.press("Enter", "F2 run")
     tab.press("Control+End", "# not run yet")
+    assert "clipboard # not run yet" not in tab.text
     tab.press("F2", "Two-phase commit, as cheap as presumed abort")

@@ -37,7 +37,7 @@ class PlainPage:
     ) -> None:
         assert match.level is not None
         self._console, self._match, self._play, self._level = console, match, play_move, match.level
-        self._page, self._draft = page_of(match.level), home and home.draft(match.level.id)
+        self._page, self._draft = page_of(match.level), home.draft(match.level.id) if home else None
 
     def play(self) -> None:
         """Returns when the player moves on after a win. Raises `Ended` if they quit."""

@@ -72,7 +72,7 @@ def unbroken(ruling: Ruling) -> str:
 
 def search_limit(ruling: Ruling) -> str:
     if limits := bounds(ruling.weather):
-        return f"The search has a limit. It covers every run{limits}, but only a sample of the longer runs."
+        return f"The search has a limit: it covers every run{limits}, and a sample of longer runs."
     return ""
 
 
