@@ -46,13 +46,16 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """The cases marked `attack` take hours in all, so no other selection includes them."""
     wanted = config.getoption("attack")
-    levels = {level for level in map(attacked_level, items) if level}
     if wanted == "all":
         items[:] = [item for item in items if attacked_level(item)]
-    elif wanted is None or wanted in levels:
-        items[:] = [item for item in items if attacked_level(item) == wanted]
     else:
-        raise pytest.UsageError(f"no test attacks “{wanted}”. Choose one of: {', '.join(sorted(levels))}")
+        items[:] = [item for item in items if attacked_level(item) == wanted]
+
+
+def pytest_terminal_summary(terminalreporter: Any, exitstatus: int, config: pytest.Config) -> None:
+    wanted = config.getoption("attack")
+    if wanted and exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
+        terminalreporter.write_line(f"No exhaustive test is about “{wanted}”. Check the level's id.")
 
 
 def pytest_collection_finish() -> None:

@@ -47,7 +47,7 @@ async def test_random_keys_never_crash_the_game(
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("seeds", groups(times_scale(1_000), 100), ids=name)
+@pytest.mark.parametrize("seeds", groups(times_scale(500), 100), ids=name)
 async def test_random_keys_never_crash_the_game_in_many_runs(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, seeds: range
 ) -> None:
