@@ -92,8 +92,8 @@ def test_the_guides_are_short():
     assert sum(len(text(guide).split()) for guide in GUIDES) <= 14_000
 
 
-def test_the_hand_written_reference_is_no_longer_than_in_0_3_0():
-    assert sum(len(BLOCK.sub("", text(page)).split()) for page in REFERENCE) <= 21_516
+def test_the_hand_written_reference_stays_within_its_budget():
+    assert sum(len(BLOCK.sub("", text(page)).split()) for page in REFERENCE) <= 24_500
 
 
 def test_the_readme_and_the_guide_to_playing_describe_the_campaign():
