@@ -7,19 +7,31 @@ before the next. At the start and at dawn they take turns.
 
 from collections.abc import Iterator, Sequence
 from itertools import product
+from math import prod
+from typing import Final
 
+from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.run.machine import Variables
 from engine.standing_orders.setup import DEED_LOG, Role, Setup
 
+MAX_MOMENTS: Final = 5_000
+"""The most ways in which the deeds of one round can overlap. That is 7 deeds each for four processes."""
+
 
 def moments(setup: Setup, states: Sequence[Variables]) -> Iterator[Sequence[Variables]]:
-    """Everybody's variables at each moment after a deed. Only the deeds differ from those in `states`."""
+    """Everybody's variables at each moment after a deed. Only the deeds differ from those in `states`.
+
+    Raises `CodeError` if there are too many.
+    """
     roles = [setup.roles[each] for each in setup.cast.values()]
     for stage in range(setup.rounds + 2):
         histories = [_history(role, own, stage) for role, own in zip(roles, states, strict=True)]
         if all(len(each) == 1 for each in histories):
             continue
         if 1 <= stage <= setup.rounds:
+            if prod(map(len, histories)) > MAX_MOMENTS:
+                message = f"the deeds of round {stage} can overlap in over {MAX_MOMENTS:,} ways: allow fewer"
+                raise CodeError(message, origin=("page", "rounds"))
             yield from product(*histories)
             continue
         now = [each[0] for each in histories]

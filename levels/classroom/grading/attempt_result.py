@@ -76,7 +76,7 @@ def _result(play: LevelSession, solved: bool) -> str:
         missing = _missing_stars(play)
         return stars_text(3 - len(missing), missing)
     if play.level.is_page and (standing := play.step.position.score.standing):
-        return f"the best protocol holds in {standing.passed} of {standing.tests} weathers with faults"
+        return f"the best protocol gets past {standing.passed} of {standing.tests} weathers with faults"
     stages = len(play.level.stages)
     where = f"in stage {play.stage + 1} of {stages}" if stages > 1 else ""
     skipped = play.level.first_stage

@@ -185,6 +185,12 @@ visitor, on HI():
     assert judged(protocol, never=never, **ROUNDS).verdict.holds is holds
 
 
+def test_with_rounds_too_many_overlapping_deeds_are_refused_at_once(monkeypatch):
+    monkeypatch.setattr("engine.standing_orders.world.moments.MAX_MOMENTS", 3)
+    protocol = "host, on start():\n    send(me, RING)\nhost, on RING():\n    note(1); note(2); note(3)\n"
+    assert "can overlap in over 3 ways" in summary(judged(protocol, **ROUNDS))
+
+
 # Mistakes in the level.
 
 INDEXES = "any((0, 1)[each] for each in Bruno.note)"

@@ -88,7 +88,7 @@ def open_records(page: Page, now: PageState) -> str:
 def score_note(ruling: Ruling) -> str:
     """How the scores compare with the records."""
     if not (best := ruling.best):
-        return ""
+        return "This level has no records, so a win earns every star."
     if ruling.keeps_sending and "letters" in best:
         return "Its letters get no score: long after the work is done, it is still sending them."
     if not ruling.scores:

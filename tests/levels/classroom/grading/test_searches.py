@@ -131,7 +131,7 @@ def test_every_star_that_is_claimed_needs_its_records(searched):
 def test_without_a_win_only_the_best_saved_try_is_searched(searched):
     tries = [refuted(NO_DISK), refuted(COUNTS_COPIES), refuted(NO_DISK + "\n# again")]
     (attempt,) = attempts(file(tries), courses=True, feedback=True)
-    assert attempt.reason == "the best protocol holds in 1 of 2 weathers with faults"
+    assert attempt.reason == "the best protocol gets past 1 of 2 weathers with faults"
     assert searched == [tidied(NO_DISK + "\n# again")]
     assert all(each.attack for each in attempt.course.nights[0].failed)
     assert attempt.last_try.heading == "Your last protocol fails in the weather “Fever”."
@@ -142,7 +142,7 @@ def test_a_saved_run_cannot_claim_a_weather(courses):
     forged = saved_result(COUNTS_COPIES).replace('"passed":1', '"passed":2')
     assert forged != saved_result(COUNTS_COPIES)
     (attempt,) = attempts(file([[*tried(COUNTS_COPIES), Write(forged).record]]), courses=courses)
-    assert attempt.reason == "the best protocol holds in 0 of 2 weathers with faults"
+    assert attempt.reason == "the best protocol gets past 0 of 2 weathers with faults"
 
 
 def test_a_try_that_only_the_report_searches_leaves_the_mark_alone():
