@@ -24,7 +24,7 @@ from levels.stage.solution import Solution
 from levels.tasks.law import LawDesign, law_hint, law_labels
 from tests.earlier_levels import number_claim_pack
 from tests.levels.samples import STAGED, TWO_ROUNDS
-from tests.soak import soak
+from tests.soak import soak, times_scale
 from tui.cli.commands.check import check_paths
 from tui.view.certification import certify
 
@@ -65,7 +65,7 @@ def two_rounds() -> Level:
 def test_a_correct_level_has_no_findings(id: str) -> None:
     level = shipped().level(id)
     # With standing orders, the oracle needs several verdicts for each new position.
-    assert faults(level, 6 if level.has_nights else 60) == []
+    assert faults(level, times_scale(2 if level.has_nights else 20)) == []
 
 
 def test_a_rule_level_has_no_findings() -> None:

@@ -34,9 +34,14 @@ def attacks(name):
 
 @pytest.mark.sample(every=3)
 @each_night
-def test_each_fact_happens_in_the_step_that_it_is_about(name):
+def test_the_facts_and_the_marked_lines_are_true_of_random_failures(name):
     night, failing = attacks(name)
     assert failing
+    assert_each_fact_happens_in_its_step(night, failing)
+    assert_some_edit_of_a_marked_line_changes_the_run(night, failing)
+
+
+def assert_each_fact_happens_in_its_step(night, failing):
     for attack in failing:
         run = Run(night, attack)
         for step, text, line, others in facts_of(night, attack):
@@ -66,10 +71,7 @@ def history(world, moves):
     return [(world.variables(e), [*map(world.envelope, e.road)], e.timers, e.seen) for e in run.states]
 
 
-@pytest.mark.sample(every=3)
-@each_night
-def test_some_edit_of_a_marked_line_changes_the_run(name):
-    night, failing = attacks(name)
+def assert_some_edit_of_a_marked_line_changes_the_run(night, failing):
     for attack in failing:
         setup, orders = attack.world.setup, attack.world.orders
         for told in (explain(night, attack), explain(replace(night, diagnoses=()), attack)):

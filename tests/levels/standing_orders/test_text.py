@@ -16,6 +16,7 @@ from levels.standing_orders.text.nights import writable
 from levels.standing_orders.text.program import program_of
 from levels.standing_orders.text.writing import file_text, save
 from tests.levels.standing_orders.examples import random_orders, source
+from tests.soak import exhaustive, soak
 
 BUILT_IN = [id for id in shipped().ids if b"\n[[night]]" in shipped().source(id).read_bytes()]
 CLIENT = """\
@@ -84,7 +85,8 @@ def test_saved_orders_are_read_back_as_the_same_cards(id):
 @pytest.mark.parametrize(
     ("id", "nights"),
     [("paymaster", slice(5, 6)), ("urn", slice(3, 4))]
-    + [pytest.param(id, slice(None), marks=pytest.mark.soak) for id in BUILT_IN],
+    + [soak(id, slice(None)) for id in ("march-at-dawn", "the-urn", "watchtowers", "pay-once")]
+    + [exhaustive(id, id, slice(None)) for id in BUILT_IN],
 )
 def test_free_code_gets_the_verdict_of_the_cards_that_it_copies(id, nights):
     for night in writable(level(id))[nights]:
