@@ -12,7 +12,7 @@ from levels.certification.limits import Limits
 from levels.format.campaign import FOLDER, shipped
 from levels.session.level_game import LevelGame
 from tests.earlier_levels import earlier_level
-from tests.soak import soak_except
+from tests.soak import exhaustive, soak_except
 from tui.cli.entry import run
 from tui.view.guessability import guessability
 
@@ -60,7 +60,17 @@ def test_pack_mentions_it_for_the_campaigns_levels_too(tmp_path, capsys):
     assert "warning: the-order: the first option under the cursor wins" in out
 
 
-@pytest.mark.parametrize("id", soak_except(MAIN_PATH[1:], "the-three-tents"))
+SLOW = ("two-traitors", "watchtowers", "chain-of-seals", "flight-computers", "open-sesame", "three-scribes")
+"""Each random try needs a slow verdict."""
+
+
+@pytest.mark.parametrize(
+    "id",
+    [
+        *soak_except([id for id in MAIN_PATH[1:] if id not in SLOW], "the-three-tents"),
+        *(exhaustive(id, id) for id in SLOW),
+    ],
+)
 def test_the_main_path_is_hard_to_guess(id):
     found = guessability(shipped().level(id), Limits())
     assert found.share <= 0.05
