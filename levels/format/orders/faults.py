@@ -22,7 +22,7 @@ def rule_of(faults: FaultsTable, setups: Sequence[Setup], words: Words) -> str:
     parts = [*_traitors(faults, setup, words), *_letters(faults, setup, words)]
     parts += *_late_starts(faults, words), *_crashes(setup, words)
     if limit := _lie_limit(setups):
-        parts.append(f"the search covers up to {limit}")
+        parts.append(f"search limit: {limit}")
     return " ".join(f"{upper(each)}." for each in parts) or "Every letter arrives on time."
 
 
@@ -126,11 +126,11 @@ def _traitors(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
 
 def _banned_lies(faults: FaultsTable) -> Iterator[str]:
     if faults.lies == "no duplicates":
-        yield "repeat a letter"
+        yield "repeat letters"
     if not faults.copies:
         yield "copy a sealed letter"
     if faults.on_time:
-        yield "write in the wrong round"
+        yield "use the wrong round"
 
 
 def bounds_text(night: Night, orders: Orders | None = None) -> str:

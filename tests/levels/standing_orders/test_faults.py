@@ -96,11 +96,11 @@ def test_the_rule_states_the_limit_on_lies_that_the_search_has_and_the_win_repor
         searched = [each.searched.enemy.lies for each in night.setups if each.searched and each.enemy.traitors]
         if night.faults.traitors and night.faults.lies == "any":
             limit = f"up to {min(searched)} lies"
-            assert limit in night.rule, name
+            assert f"Search limit: {min(searched)} lies." in night.rule, name
             assert runs_text(night).startswith(f"every run with {limit}"), name
             limited.append(name)
         else:
-            assert "The search" not in night.rule, name
+            assert "Search limit" not in night.rule, name
     assert {"the-urn-2", "chain-of-seals-4"} <= set(limited)
 
 
