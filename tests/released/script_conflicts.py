@@ -1,13 +1,19 @@
 """The recorded wins that no longer win the level with their ID, as a piped script or as a program.
 
-All are from the three releases numbered 0.1.0, and lost on 1912e0c9 too. Up to 0.2.0, a level kept its ID when
-it gained a stage, was given other choices, or had a claim's number replaced by a played proof. Later releases
-have scripts of their own for these IDs, and the same short lines mean other moves there, so those take
-precedence. `docs/upgrading.md` tells users to record such a script again. Do not add a later release here:
-give the changed level a new ID.
+All of them lost on 1912e0c9 too. The same short lines mean other moves in later releases, whose scripts take
+precedence, and `docs/upgrading.md` says what to do. Do not add a later release: give a changed level a new ID.
 """
 
 CONFLICTS = {
+    # Here `undo` took back one draft or one dispatch. Since 1912e0c9, it takes back a whole action.
+    "e05eec07": {
+        "script": """
+            another-round duelling-proposers figure-eight honest-for-profit split-brain split-vote the-bridge
+            the-choir the-last-hand the-scribe-who-slept three-all toss-a-coin written-in-pencil
+        """,
+    },
+    # The releases below have the old `undo` too. Also, up to e05eec07 a level kept its ID when it gained a
+    # stage, got other choices, or had the number of its claim replaced by a played proof.
     "7db26e8c": {
         "script": """
             all-the-kings another-round broken-wax by-hand chain-of-worlds change-of-view crashed-or-slow
