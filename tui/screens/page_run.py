@@ -14,7 +14,7 @@ from levels.page.finale import death_runs, worse_moment
 from levels.page.rulings import Ruling
 from levels.session.dares import dare_with, may_dare_with
 from levels.session.move_rules import Refused
-from tui.input.keymap import bindings
+from tui.input.keymap import BY_ID, bindings, shown
 from tui.screens.base import END_DISTANCE, GameScreen
 from tui.screens.dialogs import Notice
 from tui.screens.friend import ToFriend
@@ -89,6 +89,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
 
     def signs(self) -> list[tuple[str, str]]:
         glyphs = self.game.glyphs
+        left, right = (shown(self.game.keyring.keys(BY_ID[each])[0]) for each in ("left", "right"))
         return [
             (glyphs.bullet, "a step of this process: one handler runs"),
             (glyphs.rule + glyphs.right, "the letter that it reads, from its sender"),
@@ -98,7 +99,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
             (glyphs.star, "a deed"),
             (glyphs.cross, "a crash, after which the process restarts"),
             (glyphs.dagger, "the process stops for good"),
-            (glyphs.dot * 3, "hidden steps that repeat earlier ones; the left and right arrow keys show them"),
+            (glyphs.dot * 3, f"hidden steps that repeat earlier ones; the {left} and {right} keys show them"),
         ]
 
     def do_up(self) -> None:

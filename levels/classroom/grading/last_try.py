@@ -9,7 +9,6 @@ from engine.standing_orders.search.verdicts import Verdict
 from engine.standing_orders.setup import Orders
 from levels.format.orders.night import Night
 from levels.io.sanitize import clean
-from levels.page.certify import level_mistake
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.rulings import Ruling
@@ -48,8 +47,6 @@ def last_protocol(ruling: Ruling) -> LastTry | None:
         return _unjudged("Your last protocol", verdict)
     if ruling.mistake:
         return LastTry("Your last protocol has an error.", f"Line {ruling.mistake.line}: {ruling.mistake}")
-    if verdict.error:
-        return LastTry(f"Your last protocol {level_mistake(verdict.error)}.", "")
     if ruling.program is None or verdict.attack is None:
         return _undecided(f"your last protocol in the weather “{weather}”", verdict)
     narrator = Narrator(ruling.page, Story(ruling.program, verdict.attack))

@@ -45,7 +45,7 @@ class OrdersText:
             margin for at, margin in enumerate(self.margins[:line], 1) if at >= heading and self.code(at)
         )
         if "\t" in used and " " in used:
-            return f"{error} (tabs and spaces are mixed here, and a tab counts as 4 spaces)"
+            return f"{error} (tabs and spaces are mixed here, and each tab is 4 spaces wide)"
         return str(error)
 
     def error(self, line: int, message: str) -> LevelErrors:

@@ -214,7 +214,7 @@ def test_an_error_in_what_a_process_knows_is_not_blamed_on_the_player():
 
 def test_an_error_in_a_goal_is_named_in_feedback_and_when_a_puzzle_is_refused():
     ruling = judged("host, on start():\n    for each in range(2, 32):\n        note(each)\n", never=INDEXES)
-    for text in (last_protocol(ruling).heading, why_no_puzzle(ruling)):
+    for text in (" ".join(" ".join(last_protocol(ruling).lines()).split()), why_no_puzzle(ruling)):
         assert "because of a mistake in the level" in text
         assert "note(11) and 20 more," in text
 
