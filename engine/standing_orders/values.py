@@ -6,7 +6,7 @@ depend on hashing.
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Final
 
 
 @dataclass(frozen=True, eq=False)
@@ -23,16 +23,38 @@ class FrozenDict(dict[Any, Any]):
     __slots__ = ("_hash",)
 
     def __init__(self, pairs: Iterable[tuple[Any, Any]] | Mapping[Any, Any] = ()) -> None:
-        super().__init__(sorted(dict(pairs).items(), key=lambda pair: _sort_key(pair[0])))
+        unsorted = dict(pairs)
+        for key in _sorted(unsorted):
+            self[key] = unsorted[key]
         self._hash = hash(tuple(self.items()))
 
     def __hash__(self) -> int:  # type: ignore[override]  # `dict` declares itself unhashable.
         return self._hash
 
 
+_COLLECTIONS: Final = frozenset((tuple, frozenset, FrozenDict))
+_CACHED_MEASURES: Final = 2_000
+_measures: dict[int, tuple[int, int, Any]] = {}
+"""A collection's `id` -> its size, its `set_depth`, and itself, so that no other object can get that `id`.
+
+Code measures the same log again and again, and a longer log has the same entries.
+"""
+
+
 def items_of(value: Any) -> Any:
     """A set as a sorted tuple. Anything else is returned as it is."""
-    return tuple(sorted(value, key=_sort_key)) if isinstance(value, frozenset) else value
+    return tuple(_sorted(value)) if isinstance(value, frozenset) else value
+
+
+def _sorted(items: Iterable[Any]) -> list[Any]:
+    """Words alone, or numbers alone, need no key, which would take most of the time."""
+    for item in items:
+        if type(item) is not str and type(item) is not int:
+            return sorted(items, key=_sort_key)
+    try:
+        return sorted(items)
+    except TypeError:
+        return sorted(items, key=_sort_key)
 
 
 def _sort_key(value: Any) -> tuple[int, Any]:
@@ -48,24 +70,39 @@ def _sort_key(value: Any) -> tuple[int, Any]:
 
 
 def size_of(value: Any) -> int:
-    """The number of items, nested ones included. A value's parts are always small, so this is quick."""
+    """The number of items, nested ones included. A long string counts as several."""
     kind = type(value)  # Several times as fast as `isinstance` with a union.
-    if kind is tuple or kind is frozenset:
-        size = 1
-        for item in value:  # Most items are words, and a call for each would double the time.
-            size += 1 + len(item) // 16 if type(item) is str else size_of(item)
-        return size
-    if kind is FrozenDict:
-        return 1 + sum(map(size_of, value.items()))
+    if kind in _COLLECTIONS:
+        return (_measures.get(id(value)) or _measure(value))[0]
     return 1 + len(value) // 16 if kind is str else 1
 
 
 def set_depth(value: Any) -> int:
     """How deeply sets and dictionaries are nested."""
-    kind = type(value)
-    if kind is not tuple and kind is not frozenset and kind is not FrozenDict:
-        return 0
-    return (kind is not tuple) + max(map(set_depth, value.items() if kind is FrozenDict else value), default=0)
+    return (_measures.get(id(value)) or _measure(value))[1] if type(value) in _COLLECTIONS else 0
+
+
+def _measure(collection: Any) -> tuple[int, int, Any]:
+    size, depth, items = 1, 0, collection
+    if type(collection) is FrozenDict:
+        size, items = 1 + len(collection), (*collection, *collection.values())
+    for item in items:
+        kind = type(item)
+        if kind is str:
+            size += 1 + len(item) // 16
+        elif kind in _COLLECTIONS:
+            inner_size, inner_depth, _ = _measures.get(id(item)) or _measure(item)
+            size += inner_size
+            if inner_depth > depth:
+                depth = inner_depth
+        else:
+            size += 1
+    if type(collection) is not tuple:
+        depth += 1
+    if len(_measures) >= _CACHED_MEASURES:
+        _measures.clear()
+    measure = _measures[id(collection)] = size, depth, collection
+    return measure
 
 
 def text_of(value: Any) -> str:

@@ -6,6 +6,7 @@ from typing import Any
 
 from engine.standing_orders.library import COLLECTIONS, call_method, with_item
 from engine.standing_orders.parse.guards import Guard
+from engine.standing_orders.parse.syntax import cannot_be_undone
 from engine.standing_orders.run.call_frame import Frame
 
 Value = Callable[[Frame], Any]
@@ -38,13 +39,21 @@ class Place:
             value = value[key]
         return value
 
+    def update(self, frame: Frame, keys: Sequence[Any], old: Any, new: Any) -> None:
+        """Write the result of `+=` or the like."""
+        if self.name in frame.code.only_grow and isinstance(old, int) and new < old:
+            raise frame.error(cannot_be_undone(self.name))
+        self.write(frame, keys, new)
+
     def write(self, frame: Frame, keys: Sequence[Any], value: Any) -> None:
         for depth, other, message in self.guards:
             if depth <= len(keys) and type(old := self.read(frame, keys[:depth])) in COLLECTIONS:
                 frame.scan(held := frame.names.get(other))
                 if not other or _occurrences(old, held) > (other == self.name):
                     raise frame.error(message)
-        for depth in reversed(range(len(keys))):
+        depth = len(keys)
+        while depth:
+            depth -= 1
             value = frame.made(with_item(self.read(frame, keys[:depth]), keys[depth], value))
         frame.names[self.name] = frame.assigned[self.name] = value
 

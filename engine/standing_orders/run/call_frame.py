@@ -11,7 +11,7 @@ from typing import Any, Final, NamedTuple
 
 from engine.standing_orders.library import OPERATORS, Misuse, frozen
 from engine.standing_orders.parse.syntax import MAX_NUMBER, MAX_SIZE, Code, CodeError
-from engine.standing_orders.values import FrozenDict, brief, items_of, set_depth, size_of
+from engine.standing_orders.values import brief, items_of, set_depth, size_of
 
 MAX_WORK: Final = 20_000
 """The most operations in one run of a piece of code."""
@@ -36,6 +36,10 @@ _REMEDIES: Final = {
     "names cannot take": "give one name for each value",
     "None": "test for None first, or start with another value",
 }
+
+
+_new_tuple: Final = tuple.__new__
+"""Makes a named tuple from all its fields, twice as fast as its class does."""
 
 
 class Meter:
@@ -65,7 +69,8 @@ class Frame:
 
     def __init__(self, code: Code, names: Any, meter: Meter | None) -> None:
         self.code, self.names, self._meter, self.line = code, names, meter or Meter(), 1
-        self._allowed = self.left = min(MAX_WORK, self._meter.limit - self._meter.used)
+        left = self._meter.limit - self._meter.used
+        self._allowed = self.left = left if left < MAX_WORK else MAX_WORK
         self.bound: dict[object, Any] = {}
         """The variables of comprehensions and lambdas."""
         self.assigned: dict[str, Any] = {}
@@ -79,53 +84,74 @@ class Frame:
 
     def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> None:
         self._meter.used += self._allowed - self.left
-        if isinstance(error, Misuse):
+        if error is None:
+            if self.left < 0:
+                raise self._out_of_work()
+        elif isinstance(error, Misuse):
             raise self.error(str(error)) from None
-        if isinstance(error, TypeError | ValueError | LookupError | ArithmeticError):
+        elif isinstance(error, TypeError | ValueError | LookupError | ArithmeticError):
             cause = _cause(error)
             remedies = (text for pattern, text in _REMEDIES.items() if re.search(pattern, cause))
             remedy = next(remedies, "check the values first with if")
             raise self.error(f"this line raises an error ({cause}): {remedy}") from None
-        if error is None:
-            self.charge(0)
 
     def error(self, message: str) -> CodeError:
         return CodeError(message, self.line, self.code.origin)
 
+    def _out_of_work(self) -> CodeError:
+        return self.error("this takes too much work: use smaller values, or fewer loops")
+
     def note(self, command: str = "", arguments: tuple[Any, ...] = ()) -> None:
         """Log the end of a statement. A command never shares an entry with an assignment."""
         if self.assigned or not command:
-            self.log.append(Statement(self.line, self.assigned))
+            self.log.append(_new_tuple(Statement, (self.line, self.assigned, "", ())))
             self.assigned = {}
         if command:
-            self.log.append(Statement(self.line, {}, command, arguments))
+            self.log.append(_new_tuple(Statement, (self.line, {}, command, arguments)))
 
     def charge(self, operations: int) -> None:
         self.left -= operations
         if self.left < 0:
-            raise self.error("this takes too much work: use smaller values, or fewer loops")
+            raise self._out_of_work()
 
     def scan(self, *values: Any) -> None:
-        self.charge(size_of(values) // _SCANS_PER_OPERATION)
+        """Charge for reading these values."""
+        size = 1
+        for value in values:
+            size += size_of(value)
+        self.left -= size // _SCANS_PER_OPERATION
+        if self.left < 0:
+            raise self._out_of_work()
 
     def items(self, value: Any) -> Any:
-        if type(value) is frozenset:
-            self.charge(size_of(value))
+        """A value as a loop reads it. A set is sorted, and that is charged."""
+        if type(value) is not frozenset:
+            return value
+        self.charge(size_of(value))
         return items_of(value)
 
     def made(self, value: Any) -> Any:
         """Charge for a new value, and refuse it if it is too large."""
-        size, kind = size_of(value), type(value)
-        if kind is int and abs(value) > MAX_NUMBER:
-            raise self.error(f"a number grows beyond {MAX_NUMBER:,}: keep it smaller")
-        if (len(value) if kind is str else size) > MAX_SIZE:
-            raise self.error(f"a value grows beyond {MAX_SIZE} items: keep it smaller")
-        if size > MAX_SET_DEPTH and kind in (frozenset, FrozenDict) and set_depth(value) > MAX_SET_DEPTH:
-            raise self.error(f"sets are nested more than {MAX_SET_DEPTH} deep: join them with | instead")
-        self.charge(size)
+        kind = type(value)
+        if kind is int:
+            size = 1
+            if abs(value) > MAX_NUMBER:
+                raise self.error(f"a number grows beyond {MAX_NUMBER:,}: keep it smaller")
+        else:
+            size = size_of(value)
+            if (len(value) if kind is str else size) > MAX_SIZE:
+                raise self.error(f"a value grows beyond {MAX_SIZE} items: keep it smaller")
+            if size > MAX_SET_DEPTH and kind is not tuple and set_depth(value) > MAX_SET_DEPTH:
+                raise self.error(f"sets are nested more than {MAX_SET_DEPTH} deep: join them with | instead")
+        self.left -= size
+        if self.left < 0:
+            raise self._out_of_work()
         return value
 
     def combined(self, left: Any, operator: type[ast.AST], right: Any) -> Any:
+        """The result of a binary operator."""
+        if type(left) is int and type(right) is int and self.left >= 0:  # Scanning two numbers is free.
+            return self.made(OPERATORS[operator](left, right))
         # Repeating a string or formatting one could fill the memory before its size is checked.
         if operator in (ast.Mult, ast.Mod) and not (isinstance(left, int) and isinstance(right, int)):
             items, times = (right, left) if type(right) is tuple else (left, right)

@@ -1,18 +1,25 @@
-"""Turns checked syntax trees into closures over a `Frame`. No code is ever passed to `exec` or `eval`."""
+"""Translates checked syntax trees into Python functions of a `Frame`, which charge and log what they do.
+
+Each part of an expression becomes a line of its own. Each helper, loop and `for` of a comprehension becomes a
+function of its own, so the deepest code that the parser accepts is within the limits of Python's compiler.
+"""
 
 import ast
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import replace
 from enum import Enum, auto
 from functools import partial
 from typing import Any
 
-from engine.standing_orders.library import CHANGES, FUNCTIONS, OPERATORS, call_method
+from engine.standing_orders.library import CHANGES, FUNCTIONS, OPERATORS
 from engine.standing_orders.parse.guards import guards_of
-from engine.standing_orders.parse.syntax import Action, CodeError, Invoke, cannot_be_undone
+from engine.standing_orders.parse.syntax import Action, CodeError, Invoke
+from engine.standing_orders.run import _operations
+from engine.standing_orders.run._function_writer import FunctionWriter
 from engine.standing_orders.run.assignment import Place, Value
-from engine.standing_orders.run.call_frame import Frame, Stop
-from engine.standing_orders.values import FrozenDict, Record, size_of, text_of
+from engine.standing_orders.run.call_frame import Frame, Statement, Stop
+from engine.standing_orders.values import FrozenDict, size_of
 
 
 class Jump(Enum):
@@ -27,84 +34,304 @@ Bound = Mapping[str, object]
 """The variables of the comprehensions and lambdas around a node -> their keys in `Frame.bound`."""
 
 
-# Statements.
-
-
 def body_of(nodes: Iterable[ast.AST]) -> Body:
-    statements = [(getattr(node, "lineno", 1), _statement(node)) for node in nodes]
-
-    def run(frame: Frame) -> Jump | None:
-        for frame.line, statement in statements:
-            frame.charge(1)
-            if jump := statement(frame):
-                return jump
-        return None
-
-    return run
+    return _Compiler().statements(nodes).function()
 
 
-def _statement(node: ast.AST) -> Body:
+def value_of(node: ast.AST, bound: Bound = FrozenDict()) -> Value:  # noqa: B008  # It is immutable.
+    compiler = _Compiler(bound)
+    compiler.write(f"return {compiler.value(node)}")
+    return compiler.function()
+
+
+class _Compiler(FunctionWriter):
+    """Writes one function. The methods for expressions return the name of the variable with the result."""
+
+    def __init__(self, bound: Bound = FrozenDict(), defined: Iterable[str] = ()) -> None:  # noqa: B008
+        super().__init__()
+        self._bound = bound
+        self._defined = set(defined)
+        """The local variables that certainly have a value at this point."""
+        self._in_loop = False
+
+    @contextmanager
+    def _branch(self, heading: str) -> Iterator[None]:
+        defined = self._defined.copy()
+        with self.block(heading):
+            yield
+        self._defined = defined
+
+    # Statements.
+
+    def statements(self, nodes: Iterable[ast.AST]) -> "_Compiler":
+        for node in nodes:
+            self.free_temporaries()
+            self.write(f"frame.line = {self.constant(getattr(node, 'lineno', 1))}")
+            self.write("if frame.left < 1: frame.charge(1)")
+            self.cost += 1
+            self._statement(node)
+        return self
+
+    def _statement(self, node: ast.AST) -> None:
+        match node:
+            case ast.If(test, then, otherwise):
+                with self._branch(f"if {self._logged_value(test, node)}:"):
+                    self.statements(then)
+                if otherwise:
+                    with self._branch("else:"):
+                        self.statements(otherwise)
+            case ast.For() | ast.While():
+                loop = _Compiler(defined=self._defined)._loop(node)
+                self.write(f"if {self.call(loop, 'frame')}: return {self.constant(Jump.RETURN)}")
+            case ast.Break():
+                self.write("break" if self._in_loop else f"return {self.constant(Jump.BREAK)}")
+            case ast.Continue():
+                self.write("continue" if self._in_loop else f"return {self.constant(Jump.CONTINUE)}")
+            case ast.Return(value):
+                self.write(f"frame.result = {self._logged_value(value or ast.Constant(None), node)}")
+                self.write(f"return {self.constant(Jump.RETURN)}")
+            case ast.Assert(test):
+                holds = self._logged_value(test, node)
+                self.write(f"if not {holds}: raise frame.error('this assertion is false')")
+            case ast.Assign(targets, value):
+                found = self.value(value)
+                for target in targets:
+                    self._store(target, found)
+                self.write("frame.note()")
+            case ast.AugAssign(target, op, value):
+                place, keys = self._place(target)
+                old = self.temporary(f"{place}.read(frame, {keys})")
+                new = self._combined(old, op, self.value(value))
+                self.write(f"{place}.update(frame, {keys}, {old}, {new})")
+                self.write("frame.note()")
+            case ast.Expr(ast.Call(ast.Name("send"), [to, ast.Name(kind)], keywords)):
+                receivers = self.call(_operations.receivers, "frame", self.value(to))
+                fields = self.constant([each.arg for each in keywords])
+                values = self._values(each.value for each in keywords)
+                self.call(_operations.send, "frame", receivers, self.constant(kind), fields, f"[{values}]")
+            case ast.Expr(ast.Call(ast.Name("stop" | "start_timer" | "cancel_timer" as command))):
+                self._command(command, [])
+            case Action():
+                self._command(node.name, node.arguments)
+            case ast.Expr(value):
+                self._logged_value(value, node)
+            case _:
+                self.write("frame.note()")
+
+    def _logged_value(self, node: ast.AST, statement: ast.AST) -> str:
+        """The value that ends a statement. If nothing was assigned, the log's entry is always the same."""
+        value = self.value(node)
+        entry = self.constant(Statement(getattr(statement, "lineno", 1), {}))
+        self.write(f"frame.note() if frame.assigned else frame.log.append({entry})")
+        return value
+
+    def _command(self, name: str, arguments: Sequence[ast.AST]) -> None:
+        values = self.temporary(f"frame.made(({self._values(arguments)}))") if arguments else "()"
+        self.write(f"frame.note({self.constant(name)}, {values})")
+        if name == "stop":
+            self.write(f"raise {self.constant(Stop)}")
+
+    def _loop(self, node: ast.For | ast.While) -> Body:
+        """The whole function is this loop."""
+        self._in_loop = True
+        at_loop = f"frame.line = {self.constant(node.lineno)}"
+        if isinstance(node, ast.For):
+            with self.block(f"for item in frame.items({self._logged_value(node.iter, node)}):"):
+                self.write(at_loop)
+                self._store(node.target, "item")
+                self.statements(node.body)
+            self.write(f"else: {at_loop}")
+            return self.function()
+        with self.block("while True:"):
+            self.write(at_loop)
+            self.write(f"if not {self._logged_value(node.test, node)}: break")
+            self.statements(node.body)
+        return partial(_while, node.lineno, self.function())
+
+    # Assignment.
+
+    def _store(self, target: ast.AST, value: str) -> None:
+        match target:
+            case ast.Name(name) if name in self._bound:
+                self.write(f"frame.bound[{self.constant(self._bound[name])}] = {value}")
+            case ast.Name(name):
+                key = self.constant(name)
+                self.write(f"names[{key}] = frame.assigned[{key}] = {value}")
+                self._defined.add(name)
+            case ast.Tuple(parts) | ast.List(parts):
+                items = self.call(_operations.unpack, "frame", value, str(len(parts)))
+                for at, part in enumerate(parts):
+                    self._store(part, f"{items}[{at}]")
+            case _:
+                place, keys = self._place(target)
+                self.write(f"{place}.write(frame, {keys}, {value})")
+
+    def _place(self, node: ast.AST) -> tuple[str, str]:
+        """A `Place`, and its keys."""
+        place = _place_of(node, self._bound)
+        name = self.constant(place)
+        return name, self.temporary(f"{name}.keys(frame)") if place.steps else "()"
+
+    # Expressions.
+
+    def value(self, node: ast.AST) -> str:
+        if isinstance(node, ast.NamedExpr):  # One of the player's constants.
+            return self.value(node.value)
+        if isinstance(node, ast.Name):
+            return self._variable(node.id)
+        self.cost += 1
+        match node:
+            case ast.Constant(constant):
+                return self.constant(constant)
+            case ast.Attribute(owner, name):
+                return self.call(_operations.field, "frame", self.value(owner), self.constant(name))
+            case ast.Subscript(owner, ast.Slice(lower, upper, step)):
+                whole = self.value(owner)
+                limits = ":".join(self.value(each) if each else "" for each in (lower, upper, step))
+                return self.temporary(f"frame.made({whole}[{limits}])")
+            case ast.Subscript(owner, index):
+                return self.temporary(f"{self.value(owner)}[{self.value(index)}]")
+            case ast.Compare():
+                return self._comparison(node)
+            case ast.BoolOp(op, [first, *others]):
+                result = self.temporary(self.value(first))
+                for part in others:  # The blocks follow each other, so a long chain is not deeply nested.
+                    with self._branch(f"if {result}:" if isinstance(op, ast.And) else f"if not {result}:"):
+                        self.write(f"{result} = {self.value(part)}")
+                return result
+            case ast.BinOp(left, op, right):
+                return self._combined(self.value(left), op, self.value(right))
+            case ast.UnaryOp(op, operand):
+                return self.temporary(f"{'not ' if isinstance(op, ast.Not) else '-'}{self.value(operand)}")
+            case ast.IfExp(test, then, otherwise):
+                result = self.temporary(self.value(test))
+                for heading, part in ((f"if {result}:", then), ("else:", otherwise)):
+                    with self._branch(heading):
+                        self.write(f"{result} = {self.value(part)}")
+                return result
+            case ast.Call():
+                return self._call(node)
+            case Invoke():
+                return self._invoke(node)
+            case ast.Lambda(ast.arguments(args=[ast.arg(name)]), body):
+                key = self.constant(value_of(body, {**self._bound, name: node}))
+                return self.call(_operations.key_function, "frame", self.constant(node), key)
+        kind, items = self._collection(node)
+        return self.call(_operations.collect, "frame", self.constant(kind), items)
+
+    def _values(self, nodes: Iterable[ast.AST]) -> str:
+        """The items of a display, or the arguments of a call, each with a comma."""
+        return "".join(f"{self.value(each)}, " for each in nodes)
+
+    def _variable(self, name: str) -> str:
+        if name in self._bound:
+            expression = f"frame.bound[{self.constant(self._bound[name])}]"
+        else:
+            key = self.constant(name)
+            if "." in name and name not in self._defined:
+                self.write(f"if {key} not in names: {self.constant(_operations.unset)}(frame, {key})")
+                self._defined.add(name)
+            expression = f"get({key})"
+        self.cost += 1
+        return self.temporary(expression, is_safe=True)
+
+    def _combined(self, left: str, operator: ast.operator, right: str) -> str:
+        return self.temporary(f"frame.combined({left}, {self.constant(type(operator))}, {right})")
+
+    def _comparison(self, node: ast.Compare) -> str:
+        operands = [self.value(node.left), self.value(node.comparators[0])]
+        result = self.temporary(self._test(operands[0], node.ops[0], operands[1]))
+        for operator, part in zip(node.ops[1:], node.comparators[1:], strict=True):
+            with self._branch(f"if {result}:"):
+                operands.append(self.value(part))
+                self.write(f"{result} = {self._test(operands[-2], operator, operands[-1])}")
+        return result
+
+    def _test(self, left: str, operator: ast.cmpop, right: str) -> str:
+        self.write(f"if type({left}) is not int or type({right}) is not int: frame.scan({left}, {right})")
+        return f"{self.constant(OPERATORS[type(operator)])}({left}, {right})"
+
+    def _call(self, node: ast.Call) -> str:
+        match node:
+            case ast.Call(ast.Name("any" | "all" | "next" as name), [ast.GeneratorExp(item, loops), *default]):
+                # As in Python, the generator runs only as far as the function reads it.
+                return self.call(FUNCTIONS[name], self._generator(item, loops), self._values(default))
+            case ast.Call(ast.Name("next"), arguments):
+                return self.call(FUNCTIONS["next"], self._values(arguments))
+            case ast.Call(ast.Name("len"), [argument]):
+                items = self.value(argument)
+                # A set is charged as if it were sorted, as it is for the other functions.
+                self.write(f"if type({items}) is frozenset: frame.charge({self.constant(size_of)}({items}))")
+                self.write(f"frame.scan({items})")
+                return self.temporary(f"frame.made(len({items}))")
+            case ast.Call(ast.Name(name), arguments, keywords):
+                options = self.constant({each.arg: value_of(each.value, self._bound) for each in keywords})
+                function, given = self.constant(FUNCTIONS[name]), f"[{self._values(arguments)}]"
+                return self.call(_operations.call, "frame", function, given, options)
+            case ast.Call(ast.Attribute(owner, name), arguments) if name in CHANGES:
+                place, keys = self._place(owner)
+                given = f"[{self._values(arguments)}]"
+                return self.call(_operations.change, "frame", place, keys, self.constant(name), given)
+            case ast.Call(ast.Attribute(owner, name), arguments):
+                whole, given = self.value(owner), f"[{self._values(arguments)}]"
+                return self.call(_operations.query, "frame", whole, self.constant(name), given)
+        raise AssertionError(node)
+
+    def _invoke(self, node: Invoke) -> str:
+        parameters = dict(zip(node.keys, node.arguments, strict=True))
+        values = {key: self.value(argument) for key, argument in parameters.items()}
+        for key, value in values.items():
+            self.write(f"names[{self.constant(key)}] = {value}")
+        line = self.temporary("frame.line")
+        body = _Compiler(defined=node.keys).statements(node.body).function()
+        result = self.temporary(f"frame.result if {self.constant(body)}(frame) else None")
+        for key in node.locals:
+            self.write(f"names.pop({self.constant(key)}, None)")
+        self.write(f"frame.line = {line}")
+        return result
+
+    def _collection(self, node: ast.AST) -> tuple[type, str]:
+        """The type of a display or a comprehension, and its items."""
+        match node:
+            case ast.Tuple(parts) | ast.List(parts) | ast.Set(parts):
+                return frozenset if isinstance(node, ast.Set) else tuple, f"({self._values(parts)})"
+            case ast.Dict(keys, items):
+                pairs = zip(filter(None, keys), items, strict=True)
+                return FrozenDict, f"({self._values(ast.Tuple(list(pair)) for pair in pairs)})"
+            case ast.GeneratorExp(item, loops) | ast.ListComp(item, loops) | ast.SetComp(item, loops):
+                return frozenset if isinstance(node, ast.SetComp) else tuple, self._generator(item, loops)
+            case ast.DictComp(key, item, loops):
+                return FrozenDict, self._generator(ast.Tuple([key, item]), loops)
+        raise AssertionError(node)
+
+    def _generator(self, item: ast.AST, loops: Sequence[ast.comprehension]) -> str:
+        return self.call(_Compiler(self._bound, self._defined)._comprehension(item, loops), "frame")
+
+    def _comprehension(self, item: ast.AST, loops: Sequence[ast.comprehension]) -> Value:
+        """The whole function is a generator for the first loop, which calls those for the others."""
+        first, *others = loops
+        with self.block(f"for item in frame.items({self.value(first.iter)}):"):
+            variables = {each.id: each for each in ast.walk(first.target) if isinstance(each, ast.Name)}
+            self._bound = {**self._bound, **variables}
+            self._store(first.target, "item")
+            self.write("frame.charge(1)")
+            for test in first.ifs:
+                self.write(f"if not {self.value(test)}: continue")
+            self.write(f"yield from {self._generator(item, others)}" if others else f"yield {self.value(item)}")
+        return self.function()
+
+
+def _place_of(node: ast.AST, bound: Bound) -> Place:
     match node:
-        case ast.If(test, then, otherwise):
-            holds, branches = _noted(test), (body_of(otherwise), body_of(then))
-            return lambda frame: branches[bool(holds(frame))](frame)
-        case ast.For(target, items, body):
-            return _looped(node.lineno, partial(_each_item, _noted(items), _store(target, {})), body_of(body))
-        case ast.While(test, body):
-            holds = _noted(test)
-            loop = _looped(node.lineno, lambda frame: iter(lambda: bool(holds(frame)), False), body_of(body))
-            return partial(_while, node.lineno, loop)
-        case ast.Break() | ast.Continue():
-            return lambda frame: Jump.BREAK if isinstance(node, ast.Break) else Jump.CONTINUE
-        case ast.Return(value):
-            return partial(_return, _noted(value or ast.Constant(None)))
-        case ast.Assert(test):
-            return partial(_assert, _noted(test))
-        case ast.Assign(targets, value):
-            return partial(_assign, [_store(each, {}) for each in targets], value_of(value))
-        case ast.AugAssign(target, op, value):
-            return partial(_update, _place(target, {}), type(op), value_of(value))
-        case ast.Expr(ast.Call(ast.Name("send"), [to, ast.Name(kind)], keywords)):
-            return partial(
-                _send, value_of(to), kind, {str(each.arg): value_of(each.value) for each in keywords}
-            )
-        case ast.Expr(ast.Call(ast.Name("stop" | "start_timer" | "cancel_timer" as command))):
-            return partial(_command, command, [])
-        case Action():
-            return partial(_command, node.name, list(map(value_of, node.arguments)))
-        case ast.Expr(value):
-            return partial(_assign, [], value_of(value))
-    return Frame.note
-
-
-def _noted(node: ast.AST) -> Value:
-    value = value_of(node)
-
-    def run(frame: Frame) -> Any:
-        found = value(frame)
-        frame.note()
-        return found
-
-    return run
-
-
-def _each_item(items: Value, store: Store, frame: Frame) -> Iterator[None]:
-    for item in frame.items(items(frame)):
-        store(frame, item)
-        yield
-
-
-def _looped(line: int, turns: Callable[[Frame], Iterable[object]], body: Body) -> Body:
-    def run(frame: Frame) -> Jump | None:
-        for _ in turns(frame):
-            if (jump := body(frame)) is Jump.RETURN:
-                return jump
-            if jump is Jump.BREAK:
-                break
-            frame.line = line
-        return None
-
-    return run
+        case ast.Subscript(owner, index):
+            default = None
+        case ast.Call(ast.Attribute(owner, "setdefault"), [index, given]):
+            default = value_of(given, bound)
+        case _:
+            assert isinstance(node, ast.Name)
+            return Place(node.id, value_of(node, bound), guards_of(node))
+    place = _place_of(owner, bound)
+    return replace(place, steps=(*place.steps, (value_of(index, bound), default)))
 
 
 def _while(line: int, loop: Body, frame: Frame) -> Jump | None:
@@ -120,300 +347,3 @@ def _while(line: int, loop: Body, frame: Frame) -> Jump | None:
     raise frame.error(
         "this loop does not end: no letter arrives while it runs, so test with if in each handler"
     )
-
-
-def _return(value: Value, frame: Frame) -> Jump:
-    frame.result = value(frame)
-    return Jump.RETURN
-
-
-def _assert(holds: Value, frame: Frame) -> None:
-    if not holds(frame):
-        raise frame.error("this assertion is false")
-
-
-def _assign(stores: Sequence[Store], value: Value, frame: Frame) -> None:
-    found = value(frame)
-    for store in stores:
-        store(frame, found)
-    frame.note()
-
-
-def _update(place: Place, operator: type[ast.AST], value: Value, frame: Frame) -> None:
-    old = place.read(frame, keys := place.keys(frame))
-    new = frame.combined(old, operator, value(frame))
-    if place.name in frame.code.only_grow and isinstance(old, int) and new < old:
-        raise frame.error(cannot_be_undone(place.name))
-    place.write(frame, keys, new)
-    frame.note()
-
-
-def _send(to: Value, kind: str, fields: Mapping[str, Value], frame: Frame) -> None:
-    """A card's `send`, which names its fields."""
-    receivers = frame.items(to(frame))
-    receivers = receivers if isinstance(receivers, tuple) else (receivers,)
-    values = {name: value(frame) for name, value in fields.items()}
-    frame.charge(len(receivers) * size_of(tuple(values.values())))
-    frame.note("send", (receivers, kind, values))
-
-
-def _command(name: str, arguments: Sequence[Value], frame: Frame) -> None:
-    values = tuple([each(frame) for each in arguments])
-    frame.note(name, values and frame.made(values))
-    if name == "stop":
-        raise Stop
-
-
-# Assignment.
-
-
-def _store(node: ast.AST, bound: Bound) -> Store:
-    match node:
-        case ast.Name(name) if name in bound:
-            key = bound[name]
-            return lambda frame, value: frame.bound.__setitem__(key, value)
-        case ast.Name(name):
-            return partial(_set, name)
-        case ast.Tuple(targets) | ast.List(targets):
-            return partial(_unpack, [_store(each, bound) for each in targets])
-    place = _place(node, bound)
-    return lambda frame, value: place.write(frame, place.keys(frame), value)
-
-
-def _set(name: str, frame: Frame, value: Any) -> None:
-    frame.names[name] = frame.assigned[name] = value
-
-
-def _unpack(stores: Sequence[Store], frame: Frame, value: Any) -> None:
-    if len(items := tuple(frame.items(value))) != len(stores):
-        raise ValueError(f"{len(stores)} names cannot take {len(items)} values")
-    for store, item in zip(stores, items, strict=True):
-        store(frame, item)
-
-
-def _place(node: ast.AST, bound: Bound) -> Place:
-    match node:
-        case ast.Subscript(owner, index):
-            default = None
-        case ast.Call(ast.Attribute(owner, "setdefault"), [index, given]):
-            default = value_of(given, bound)
-        case _:
-            assert isinstance(node, ast.Name)
-            return Place(node.id, value_of(node, bound), guards_of(node))
-    place = _place(owner, bound)
-    return replace(place, steps=(*place.steps, (value_of(index, bound), default)))
-
-
-# Expressions.
-
-
-def value_of(node: ast.AST, bound: Bound = FrozenDict()) -> Value:  # noqa: B008  # It is immutable.
-    """The commonest nodes charge for themselves, which saves a call."""
-    match node:
-        case ast.Name(name):
-            return _name(name, bound)
-        case ast.NamedExpr(_, value):
-            return value_of(value)
-        case ast.Constant(constant):
-
-            def run(frame: Frame) -> Any:
-                frame.left -= 1
-                return constant
-
-        case _:
-            compound = _compound(node, bound)
-
-            def run(frame: Frame) -> Any:
-                frame.left -= 1
-                return compound(frame)
-
-    return run
-
-
-def _name(name: str, bound: Bound) -> Value:
-    key = bound.get(name)
-
-    def run(frame: Frame) -> Any:
-        frame.left -= 1
-        return frame.bound[key] if key else frame.names.get(name)
-
-    def local(frame: Frame) -> Any:
-        if name not in frame.names:
-            raise frame.error(
-                f"“{name.partition('.')[2]}” has no value here: set it in every branch, or declare it"
-            )
-        return run(frame)
-
-    return local if "." in name else run
-
-
-def _compound(node: ast.AST, bound: Bound) -> Value:
-    def values(nodes: Iterable[ast.AST]) -> list[Value]:
-        return [value_of(each, bound) for each in nodes]
-
-    match node:
-        case ast.Attribute(owner, name):
-            return partial(_attribute, value_of(owner, bound), name)
-        case ast.Compare(first, ops, others):
-            tests = list(zip((OPERATORS[type(op)] for op in ops), values(others), strict=True))
-            return partial(_compare, value_of(first, bound), tests)
-        case ast.BoolOp(op, parts):
-            return partial(_first_that_is, isinstance(op, ast.Or), values(parts))
-        case ast.Call(ast.Name("any" | "all" | "next" as name), [ast.GeneratorExp(item, loops), *default]):
-            return partial(_consume, FUNCTIONS[name], _generator(item, loops, bound), values(default))
-        case ast.Call(ast.Name("next"), [first, *default]):
-            return partial(_consume, FUNCTIONS["next"], value_of(first, bound), values(default))
-        case ast.Call(ast.Name(name), arguments, keywords):
-            options = {str(each.arg): value_of(each.value, bound) for each in keywords}
-            return partial(_call, FUNCTIONS[name], values(arguments), options)
-        case ast.Call(ast.Attribute(owner, name), arguments) if name in CHANGES:
-            return partial(_change, _place(owner, bound), name, values(arguments))
-        case ast.Call(ast.Attribute(owner, name), arguments):
-            return partial(_query, name, values([owner, *arguments]))
-        case Invoke():
-            parameters = dict(zip(node.keys, values(node.arguments), strict=True))
-            return partial(_invoke, parameters, node.locals, body_of(node.body))
-        case ast.Lambda(ast.arguments(args=[ast.arg(name)]), result):
-            return partial(_lambda, node, value_of(result, {**bound, name: node}))
-        case ast.BinOp(first, op, second):
-            (left, right), operator = values([first, second]), type(op)
-            return lambda frame: frame.combined(left(frame), operator, right(frame))
-        case ast.UnaryOp(op, operand):
-            value = value_of(operand, bound)
-            return (lambda frame: not value(frame)) if isinstance(op, ast.Not) else lambda frame: -value(frame)
-        case ast.IfExp(test, then, otherwise):
-            holds, yes, no = values([test, then, otherwise])
-            return lambda frame: yes(frame) if holds(frame) else no(frame)
-        case ast.Tuple(parts) | ast.List(parts) | ast.Set(parts):
-            return _display(frozenset if isinstance(node, ast.Set) else tuple, values(parts))
-        case ast.Dict(keys, items):
-            pairs = zip(filter(None, keys), items, strict=True)
-            return _display(FrozenDict, values(ast.Tuple(list(pair)) for pair in pairs))
-        case ast.GeneratorExp(item, loops) | ast.ListComp(item, loops) | ast.SetComp(item, loops):
-            return _comprehension(frozenset if isinstance(node, ast.SetComp) else tuple, item, loops, bound)
-        case ast.DictComp(key, item, loops):
-            return _comprehension(FrozenDict, ast.Tuple([key, item]), loops, bound)
-        case ast.Subscript(owner, ast.Slice(lower, upper, step)):
-            whole, limits = (
-                value_of(owner, bound),
-                [each and value_of(each, bound) for each in (lower, upper, step)],
-            )
-            return lambda frame: frame.made(whole(frame)[slice(*(each and each(frame) for each in limits))])
-        case ast.Subscript(owner, index):
-            whole, at = values([owner, index])
-            return lambda frame: whole(frame)[at(frame)]
-    raise AssertionError(node)
-
-
-def _attribute(owner: Value, name: str, frame: Frame) -> Any:
-    if not isinstance(record := owner(frame), Record):
-        raise frame.error(f"“{text_of(record)}” has no “{name}”: put a process or a step before the dot")
-    return record.fields.get(name)
-
-
-def _compare(first: Value, tests: Sequence[tuple[Callable[[Any, Any], Any], Value]], frame: Frame) -> bool:
-    left = first(frame)
-    for test, other in tests:
-        right = other(frame)
-        if type(left) is not int or type(right) is not int:
-            frame.scan(left, right)
-        if not test(left, right):
-            return False
-        left = right
-    return True
-
-
-def _first_that_is(wanted: bool, parts: Sequence[Value], frame: Frame) -> Any:
-    for part in parts:
-        if bool(found := part(frame)) is wanted:
-            break
-    return found
-
-
-def _call(
-    function: Callable[..., Any], arguments: Sequence[Value], options: Mapping[str, Value], frame: Frame
-) -> Any:
-    given = [each(frame) for each in arguments]
-    if function is len and len(given) == 1 and type(given[0]) is frozenset:
-        frame.charge(size_of(given[0]))  # As if it were sorted, like the other functions' sets.
-    else:
-        given = list(map(frame.items, given))
-    frame.scan(*given)
-    return frame.made(function(*given, **{name: each(frame) for name, each in options.items()}))
-
-
-def _consume(function: Callable[..., Any], items: Value, default: Sequence[Value], frame: Frame) -> Any:
-    """As in Python, the generator runs only as far as the function reads it."""
-    return function(items(frame), *[each(frame) for each in default])
-
-
-def _query(name: str, parts: Sequence[Value], frame: Frame) -> Any:
-    owner, *arguments = (each(frame) for each in parts)
-    frame.charge(size_of((owner, *arguments)))
-    return frame.made(call_method(owner, name, arguments)[1])
-
-
-def _change(place: Place, name: str, arguments: Sequence[Value], frame: Frame) -> Any:
-    keys, given = place.keys(frame), [each(frame) for each in arguments]
-    owner = place.read(frame, keys)
-    frame.charge(size_of((owner, *given)))
-    changed, result = call_method(owner, name, given)
-    place.write(frame, keys, frame.made(changed))
-    return result
-
-
-def _invoke(arguments: Mapping[str, Value], own: Iterable[str], body: Body, frame: Frame) -> Any:
-    line = frame.line
-    frame.names.update({key: each(frame) for key, each in arguments.items()})
-    result = frame.result if body(frame) else None
-    for name in own:
-        frame.names.pop(name, None)
-    frame.line = line
-    return result
-
-
-def _lambda(key: object, result: Value, frame: Frame) -> Callable[[Any], Any]:
-    def call(item: Any) -> Any:
-        frame.bound[key] = item
-        frame.charge(size_of(found := result(frame)))
-        return found
-
-    return call
-
-
-def _collected(kind: Callable[[list[Any]], Any], items: Iterable[Any], frame: Frame) -> Any:
-    found = []
-    for item in items:
-        frame.charge(size_of(item))
-        found.append(item)
-    return frame.made(kind(found))
-
-
-def _display(kind: Callable[[list[Any]], Any], parts: Sequence[Value]) -> Value:
-    return lambda frame: _collected(kind, [each(frame) for each in parts], frame)
-
-
-def _comprehension(
-    kind: Callable[[list[Any]], Any], item: ast.AST, loops: Sequence[ast.comprehension], bound: Bound
-) -> Value:
-    items = _generator(item, loops, bound)
-    return lambda frame: _collected(kind, items(frame), frame)
-
-
-def _generator(item: ast.AST, loops: Sequence[ast.comprehension], bound: Bound) -> Value:
-    levels = []
-    for loop in loops:
-        items = value_of(loop.iter, bound)
-        bound = {**bound, **{each.id: each for each in ast.walk(loop.target) if isinstance(each, ast.Name)}}
-        levels.append((items, _store(loop.target, bound), [value_of(test, bound) for test in loop.ifs]))
-    value = value_of(item, bound)
-
-    def results(frame: Frame, depth: int) -> Iterator[Any]:
-        items, store, tests = levels[depth]
-        for each in frame.items(items(frame)):
-            store(frame, each)
-            frame.charge(1)
-            if not tests or all(test(frame) for test in tests):
-                yield from results(frame, depth + 1) if depth + 1 < len(levels) else (value(frame),)
-
-    return lambda frame: results(frame, 0)

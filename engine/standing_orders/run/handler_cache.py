@@ -6,7 +6,8 @@ A handler reads few of the names that it mentions, so one run serves many states
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import Any, Final, NamedTuple
+from operator import itemgetter
+from typing import Any, Final
 
 from engine.standing_orders.parse.syntax import Code
 from engine.standing_orders.run.booleans import unboxed
@@ -29,11 +30,8 @@ class HandlerRun:
     work: int
 
 
-class _Question(NamedTuple):
-    """A node of a decision tree: the name that the code reads next, and what follows for each value."""
-
-    name: str
-    answers: dict[Any, "_Question | HandlerRun"]
+_Question = tuple[str, dict[Any, "_Question | HandlerRun"]]
+"""A node of a decision tree: the name that the code reads next, and what follows for each value."""
 
 
 class _Watched(dict[str, Any]):
@@ -42,11 +40,13 @@ class _Watched(dict[str, Any]):
     __slots__ = ("_first", "read")
 
     def __init__(self, first: Mapping[str, Any]) -> None:
-        self._first, self.read = first, list[str]()
+        self._first = first
+        self.read: list[str] = []
 
     def __missing__(self, name: str) -> Any:
         self.read.append(name)
-        return self.setdefault(name, self._first.get(name))
+        value = self[name] = self._first.get(name)
+        return value
 
     def __contains__(self, name: object) -> bool:
         return name in self._first or super().__contains__(name)
@@ -71,37 +71,44 @@ class _Cache:
         self._size = 0
 
     def run(self, code: Code, names: Mapping[str, Any]) -> HandlerRun:
-        node = self._trees.get(code)
-        while type(node) is _Question:
-            node = node.answers.get(names.get(node.name))
-        return node if isinstance(node, HandlerRun) else self._added(code, names)
-
-    def _added(self, code: Code, names: Mapping[str, Any]) -> HandlerRun:
-        log, error = logged(code, watched := self._watch(names), meter := Meter())
-        read, touched = _shared(tuple(watched.read), frozenset([*watched, *[each.command for each in log]]))
-        failure = None if error is None else (error.line, str(error))
-        found = HandlerRun(code, names, read, touched, log, failure, meter.used)
+        key: Any = code
+        answers, depth, node = self._trees, 0, self._trees.get(code)
+        while type(node) is tuple:
+            name, answers = node
+            key = names.get(name)
+            node = answers.get(key)
+            depth += 1
+        if isinstance(node, HandlerRun):
+            return node
         if self._size >= MAX_RUNS:
             self.clear()
+            return self.run(code, names)
+        # The new run begins by reading the names on the path to here, so only the rest are added.
+        node = found = self._new_run(code, names)
+        for name in reversed(found.read[depth:]):
+            node = name, {names.get(name): node}
+        answers[key] = node
         self._size += 1
-        answers = self._trees
-        key: Any = code
-        for name in read:
-            node = answers.get(key) or answers.setdefault(key, _Question(name, {}))
-            assert isinstance(node, _Question)
-            answers, key = node.answers, names.get(name)
-        answers[key] = found
         return found
+
+    def _new_run(self, code: Code, names: Mapping[str, Any]) -> HandlerRun:
+        watched, meter = self._watch(names), Meter()
+        log, error = logged(code, watched, meter)
+        read, touched = _shared(tuple(watched.read), (*watched, *map(_command_of, log)))
+        failure = None if error is None else (error.line, str(error))
+        return HandlerRun(code, names, read, touched, log, failure, meter.used)
 
     def clear(self) -> None:
         self._trees, self._size = {}, 0
 
 
 @lru_cache(maxsize=1_000)
-def _shared(read: tuple[str, ...], touched: frozenset[str]) -> tuple[tuple[str, ...], frozenset[str]]:
-    return read, touched
+def _shared(read: tuple[str, ...], touched: tuple[str, ...]) -> tuple[tuple[str, ...], frozenset[str]]:
+    """Runs that take the same path share these, which saves memory."""
+    return read, frozenset(touched)
 
 
+_command_of: Final = itemgetter(Statement._fields.index("command"))
 _CACHE: Final = _Cache(_Watched)
 _BOXED_CACHE: Final = _Cache(_Unboxing)
 run_handler: Final = _CACHE.run

@@ -5,7 +5,6 @@ everywhere, in bounded time and memory.
 """
 
 from collections.abc import Callable, Mapping
-from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 from weakref import WeakKeyDictionary
@@ -50,8 +49,10 @@ def logged(code: Code, names: dict[str, Any], meter: Meter | None) -> tuple[list
     """Run statements, which assign to `names`. Returns those that ran, and any error that ended them."""
     frame = Frame(code, names, meter)
     try:
-        with suppress(Stop), frame:
+        with frame:
             (_compiled.get(code) or _compiled.setdefault(code, body_of(code.body)))(frame)
+    except Stop:
+        pass
     except CodeError as error:
         return frame.log, error
     return frame.log, None

@@ -1,15 +1,16 @@
 """Runs a typed protocol. Each statement that changes something counts as a line, so a crash can follow it."""
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import cache, lru_cache
+from operator import itemgetter
 from typing import Any, Final, NamedTuple
 
 from engine.cached import cached_property
 from engine.events import CancelTimer, Command, RestartTimer, Send
 from engine.standing_orders.parse.syntax import Action, Code, CodeError
 from engine.standing_orders.run.booleans import boxed, unboxed
-from engine.standing_orders.run.call_frame import Meter, Statement
+from engine.standing_orders.run.call_frame import Meter, Statement, _new_tuple
 from engine.standing_orders.run.counters import crash_limit, repeat_limit
 from engine.standing_orders.run.handler_cache import HandlerRun, run_boxed_handler, run_handler
 from engine.standing_orders.run.interpreter import evaluate
@@ -35,6 +36,11 @@ MAX_TOTAL_WORK: Final = 30_000_000
 """The most operations that one machine may spend."""
 CACHED_RUNS: Final = 20_000
 
+_TIMER_COMMANDS: Final[Mapping[str, tuple[Command, ...]]] = {
+    "start_timer": (RestartTimer(TIMER),),
+    "cancel_timer": (CancelTimer(TIMER),),
+}
+
 Kept = tuple[tuple[str, Any], ...]
 """The variables that have survived a crash, with their values."""
 
@@ -48,11 +54,17 @@ class Effect(NamedTuple):
 
 
 class _Run(NamedTuple):
-    """One run of a handler: all its statements, those that change something, and the names that it has used."""
+    """One run of a handler.
 
-    statements: Sequence[Effect] = ()
-    changes: Sequence[Effect] = ()
-    touched: frozenset[str] = frozenset()
+    Attributes:
+        log: all its statements.
+        changes: the effects of those that change something, by their index in the log.
+        touched: the names that it has used.
+    """
+
+    log: Sequence[Statement]
+    changes: Mapping[int, Effect]
+    touched: frozenset[str]
 
 
 class _Handler(NamedTuple):
@@ -60,20 +72,25 @@ class _Handler(NamedTuple):
 
     Attributes:
         places, variables: those that it may use.
-        given, fields: what it uses of its event, and its own names for that.
+        pick_variables, pick_given: take the values that it uses from a state, and from its event.
+        constants: the values of those that it reads.
+        names: its names for the constants, then for the values of its event, and then for the variables.
     """
 
     code: Code | None
     places: tuple[int, ...]
     variables: tuple[str, ...]
-    given: tuple[str, ...]
-    fields: tuple[str, ...]
-    constants: Mapping[str, Any]
+    pick_variables: Callable[[Variables], tuple[Any, ...]]
+    pick_given: Callable[[Mapping[str, Any]], tuple[Any, ...]]
+    constants: tuple[Any, ...]
+    names: tuple[str, ...]
 
 
-@lru_cache(maxsize=1_000)
-def _no_effect(line: int) -> Effect:
-    return Effect(line, {})
+def _picker(keys: Sequence[Any]) -> Callable[[Any], tuple[Any, ...]]:
+    """Like `itemgetter`, which does not return a tuple for fewer than two keys."""
+    if len(keys) > 1:
+        return itemgetter(*keys)
+    return lambda values: (values[keys[0]],) if keys else ()
 
 
 def _key_of(field: str) -> str:
@@ -151,23 +168,27 @@ class TypedMachine(OrdersMachine):
     def run_block(
         self, process: int, state: Variables, event: str, given: Mapping[str, Any]
     ) -> tuple[LineResult, ...]:
-        results, places, now = [], self._places[process], list(state)
-        for _, assigned, commands in self._run_in(process, state, event, given).changes:
-            for name, value in assigned.items():
-                now[places[name]] = value
-            results.append(LineResult(state := tuple(now) if assigned else state, commands, False))
+        results, places = [], self._places[process]
+        for _, assigned, commands in self._run_in(process, state, event, given).changes.values():
+            if assigned:
+                now = list(state)
+                for name, value in assigned.items():
+                    now[places[name]] = value
+                state = tuple(now)
+            results.append(_new_tuple(LineResult, (state, commands, False)))
         return tuple(results)
 
     def effects(
         self, process: int, state: Variables, event: str, given: Mapping[str, Any]
     ) -> tuple[Sequence[Effect], Sequence[Effect]]:
         """Those of all the statements that run, and those that change something."""
-        return self._run_in(process, state, event, given)[:2]
+        log, changes, _ = self._run_in(process, state, event, given)
+        effects = [changes.get(at, Effect(each.line, {})) for at, each in enumerate(log)]
+        return effects, list(changes.values())
 
     def _run_in(self, process: int, state: Variables, event: str, given: Mapping[str, Any]) -> _Run:
         handler = self._handler(process, event)
-        used, values = tuple([state[at] for at in handler.places]), tuple([given[n] for n in handler.given])
-        return self._run(process, event, used, values)
+        return self._run(process, event, handler.pick_variables(state), handler.pick_given(given))
 
     def idle_places(
         self, process: int, state: Variables, event: str, given: Mapping[str, Any]
@@ -197,55 +218,68 @@ class TypedMachine(OrdersMachine):
         others = tuple(name for name in ("sender", "round") if name in needed)
         fields = (f".{name}" for name in (code.origin[2:] if code else ()))
         constants = {**self.setup.constants, "me": self.names[process]}
+        constants = {name: self.stored(value) for name, value in constants.items() if name in reads}
+        places = tuple(used.values())
         return _Handler(
             code,
-            tuple(used.values()),
+            places,
             tuple(used),
-            (*map(_key_of, self.setup.letters.get(event, ())), *others),
-            (*fields, *others),
-            {name: self.stored(value) for name, value in constants.items() if name in reads},
+            _picker(places),
+            _picker((*map(_key_of, self.setup.letters.get(event, ())), *others)),
+            tuple(constants.values()),
+            (*constants, *fields, *others, *used),
         )
 
     def _run_of(self, process: int, event: str, used: tuple[Any, ...], given: tuple[Any, ...]) -> _Run:
-        code, _, variables, _, fields, constants = self._handler(process, event)
-        now = dict(zip(variables, used, strict=True))
-        if code is None or now[ERROR]:
-            return _Run()
-        names = {**constants, **dict(zip(fields, given, strict=True))}
-        names |= {name: value for name, value in now.items() if name in code.reads}
-        run = run_boxed_handler(code, names) if self.makes_text else run_handler(code, names)
+        handler = self._handler(process, event)
+        names = dict(zip(handler.names, handler.constants + given + used, strict=True))
+        if handler.code is None or names[ERROR]:
+            return _Run((), {}, frozenset())
+        run = run_boxed_handler(handler.code, names) if self.makes_text else run_handler(handler.code, names)
         self.runs.add(run)
-        stage = {START: 0, DAWN: self.rounds + 1}.get(event, names.get("round", 0))
         self.meter.used += run.work
-        effects, error = [], run.error
-        try:
-            for statement in run.log:
-                if statement.assigned or statement.command:
-                    effects.append(effect := self._effect(process, statement, now, stage))
-                    now.update(effect.assigned)
-                else:
-                    effects.append(_no_effect(statement.line))
-        except CodeError as wrong:
-            error = wrong.line, str(wrong)
-        effects += [Effect(error[0], {ERROR: error})] if error else []
-        return _Run(effects, [each for each in effects if each.assigned or each.commands], run.touched)
+        log, error, changes = run.log, run.error, {}
+        now, variables = names.copy(), self._places[process]
+        for at, statement in enumerate(log):
+            if statement.assigned:
+                changed = {}
+                for name, value in statement.assigned.items():
+                    if name in variables:
+                        stored = self.stored(value)
+                        if stored != now[name]:
+                            now[name] = changed[name] = stored
+                if changed:
+                    changes[at] = _new_tuple(Effect, (statement.line, changed, ()))
+            elif statement.command:
+                try:
+                    effect = self._effect(process, event, statement, now)
+                except CodeError as wrong:
+                    log, error = log[:at], (wrong.line, str(wrong))
+                    break
+                if effect.assigned or effect.commands:
+                    changes[at] = effect
+        if error:
+            changes[len(log)] = Effect(error[0], {ERROR: error})
+            log = [*log, Statement(error[0], {})]
+        return _new_tuple(_Run, (log, changes, run.touched))
 
-    def _effect(self, process: int, statement: Statement, now: Mapping[str, Any], stage: int) -> Effect:
-        line, assigned, command, arguments = statement
+    def _effect(self, process: int, event: str, statement: Statement, now: dict[str, Any]) -> Effect:
+        """The effect of a command. A deed is also recorded in `now`."""
+        line, _, command, arguments = statement
         if command == "send":
-            return Effect(line, {}, self._commands(line, *self.stored(arguments)))
-        if command in ("start_timer", "cancel_timer"):
-            return Effect(line, {}, ((RestartTimer if command == "start_timer" else CancelTimer)(TIMER),))
-        if deed := self._roles[process].deeds.get(command):
-            done = arguments[0] if len(arguments) == 1 else arguments
-            if self._loaded(now[command]).count(done) >= (self._repeat_limit if deed.counted else 1):
-                return Effect(line, {})
-            recorded = {command: (*now[command], self.stored(done))}
-            if DEED_LOG in now:
-                recorded[DEED_LOG] = (*now[DEED_LOG], (stage, command))
-            return Effect(line, recorded)
-        values = {name: self.stored(value) for name, value in assigned.items() if name in now}
-        return Effect(line, {name: value for name, value in values.items() if now[name] != value})
+            return _new_tuple(Effect, (line, {}, self._commands(line, *self.stored(arguments))))
+        deed = self._roles[process].deeds.get(command)
+        if command in _TIMER_COMMANDS or deed is None:
+            return _new_tuple(Effect, (line, {}, _TIMER_COMMANDS.get(command, ())))
+        done = arguments[0] if len(arguments) == 1 else arguments
+        if self._loaded(now[command]).count(done) >= (self._repeat_limit if deed.counted else 1):
+            return Effect(line, {})
+        recorded = {command: (*now[command], self.stored(done))}
+        if DEED_LOG in now:
+            stage = {START: 0, DAWN: self.rounds + 1}.get(event, now.get("round", 0))
+            recorded[DEED_LOG] = (*now[DEED_LOG], (stage, command))
+        now.update(recorded)
+        return Effect(line, recorded)
 
     def saturated_deeds(self, process: int, state: Variables) -> list[str]:
         """The counted deeds of which a further call might not be recorded."""
@@ -258,10 +292,12 @@ class TypedMachine(OrdersMachine):
             raise CodeError(f"nobody reads the letter {brief(kind)}: send one that has a heading", line)
         if len(values) != len(fields := self.setup.letters[kind]):
             raise CodeError(f"write send(TO, {', '.join((kind, *fields))}), to match its heading", line)
-        receivers = tuple(items_of(to)) if isinstance(to, tuple | frozenset | dict) else (to,)
-        if unknown := [each for each in receivers if each not in self.names]:
-            raise CodeError(f"nobody is called {brief(unknown[0])}: send to {', '.join(self.names)}", line)
-        return tuple(Send(self.names.index(each), Letter(kind, values)) for each in receivers)
+        letter, commands = _new_tuple(Letter, (kind, values)), []
+        for receiver in items_of(to) if isinstance(to, (tuple, frozenset, dict)) else (to,):
+            if receiver not in self.names:
+                raise CodeError(f"nobody is called {brief(receiver)}: send to {', '.join(self.names)}", line)
+            commands.append(Send(self.names.index(receiver), letter))
+        return tuple(commands)
 
     def has_failed(self, process: int, state: Variables) -> bool:
         return bool(state[self._places[process][ERROR]])

@@ -1,0 +1,81 @@
+"""The operations that are too long for the compiler to write out. Each charges for its work."""
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from typing import Any
+
+from engine.standing_orders.library import call_method
+from engine.standing_orders.run.assignment import Place, Value
+from engine.standing_orders.run.call_frame import Frame
+from engine.standing_orders.values import Record, size_of, text_of
+
+
+def field(frame: Frame, record: Any, name: str) -> Any:
+    if not isinstance(record, Record):
+        raise frame.error(f"“{text_of(record)}” has no “{name}”: put a process or a step before the dot")
+    return record.fields.get(name)
+
+
+def unset(frame: Frame, key: str) -> None:
+    raise frame.error(f"“{key.partition('.')[2]}” has no value here: set it in every branch, or declare it")
+
+
+def unpack(frame: Frame, value: Any, count: int) -> tuple[Any, ...]:
+    items = tuple(frame.items(value))
+    if len(items) != count:
+        raise ValueError(f"{count} names cannot take {len(items)} values")
+    return items
+
+
+def call(frame: Frame, function: Callable[..., Any], arguments: list[Any], options: Mapping[str, Value]) -> Any:
+    for at, argument in enumerate(arguments):
+        if type(argument) is frozenset:
+            arguments[at] = frame.items(argument)
+    frame.scan(*arguments)
+    if options:
+        return frame.made(function(*arguments, **{name: each(frame) for name, each in options.items()}))
+    return frame.made(function(*arguments))
+
+
+def query(frame: Frame, owner: Any, method: str, arguments: list[Any]) -> Any:
+    frame.charge(size_of((owner, *arguments)))
+    return frame.made(call_method(owner, method, arguments)[1])
+
+
+def change(frame: Frame, place: Place, keys: Sequence[Any], method: str, arguments: list[Any]) -> Any:
+    owner = place.read(frame, keys)
+    frame.charge(size_of((owner, *arguments)))
+    changed, result = call_method(owner, method, arguments)
+    place.write(frame, keys, frame.made(changed))
+    return result
+
+
+def key_function(frame: Frame, variable: object, result: Value) -> Callable[[Any], Any]:
+    def key(item: Any) -> Any:
+        frame.bound[variable] = item
+        found = result(frame)
+        frame.charge(size_of(found))
+        return found
+
+    return key
+
+
+def collect(frame: Frame, kind: Callable[[list[Any]], Any], items: Iterable[Any]) -> Any:
+    """The value of a display or a comprehension."""
+    found = []
+    for item in items:
+        frame.left -= 1 if type(item) is int else size_of(item)
+        if frame.left < 0:
+            frame.charge(0)
+        found.append(item)
+    return frame.made(kind(found))
+
+
+def receivers(frame: Frame, to: Any) -> tuple[Any, ...]:
+    items = frame.items(to)
+    return items if isinstance(items, tuple) else (items,)
+
+
+def send(frame: Frame, to: tuple[Any, ...], kind: str, fields: Sequence[str], values: list[Any]) -> None:
+    """A card's `send`, which names its fields."""
+    frame.charge(len(to) * size_of(tuple(values)))
+    frame.note("send", (to, kind, dict(zip(fields, values, strict=True))))
