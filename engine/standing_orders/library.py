@@ -13,7 +13,13 @@ Function = Callable[..., Any]
 
 COLLECTIONS: Final[Mapping[type, str]] = {tuple: "list", frozenset: "set", FrozenDict: "dictionary"}
 NO_ORDER: Final = "without order"
-"""The name of a function that the checker inserts."""
+ARGUMENTS: Final = "all arguments"
+"""The names of the functions that the checker inserts."""
+TYPES: Final[Mapping[str, type]] = {
+    "bool": bool, "dict": FrozenDict, "frozenset": frozenset, "int": int, "list": tuple, "set": frozenset,
+    "str": str, "tuple": tuple,
+}  # fmt: skip
+"""Those that `isinstance` can test for."""
 
 
 class Misuse(Exception):
@@ -45,6 +51,14 @@ def _without_order(items: Any) -> Any:
     return items
 
 
+def _arguments(given: tuple[Any, ...], defaults: tuple[Any, ...], count: int) -> tuple[Any, ...]:
+    """Those of a call with `*`, which can be counted only when it runs."""
+    missing = count - len(given)
+    if not 0 <= missing <= len(defaults):
+        raise Misuse(f"with *, this call gets {len(given)} values instead of {count}: test their len(…) first")
+    return given + defaults[len(defaults) - missing :]
+
+
 def _listed(items: Iterable[Any]) -> tuple[Any, ...]:
     """Stops just beyond the largest value, which the interpreter then refuses."""
     return tuple(islice(items, MAX_SIZE + 1))
@@ -63,6 +77,7 @@ FUNCTIONS: Final[Mapping[str, Function]] = {
     "abs": abs, "all": all, "any": any, "bool": bool, "count": operator.countOf, "dict": FrozenDict,
     "frozenset": frozenset, "int": int, "len": len, "list": tuple, "max": max, "min": min, "set": frozenset,
     "next": _next, "str": _text, "sum": sum, "tuple": tuple, NO_ORDER: _without_order,
+    ARGUMENTS: _arguments,
     "enumerate": lambda items, start=0: tuple(enumerate(items, start)),
     "range": lambda *bounds: _listed(range(*bounds)),
     "reversed": lambda items: tuple(reversed(items)),

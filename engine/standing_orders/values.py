@@ -4,7 +4,7 @@ All are immutable, so that a state can be hashed. Sets and dictionaries are read
 depend on hashing.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
@@ -46,7 +46,7 @@ def items_of(value: Any) -> Any:
     return tuple(_sorted(value)) if isinstance(value, frozenset) else value
 
 
-def _sorted(items: Iterable[Any]) -> list[Any]:
+def _sorted(items: Collection[Any]) -> list[Any]:
     """Words alone, or numbers alone, need no key, which would take most of the time."""
     for item in items:
         if type(item) is not str and type(item) is not int:

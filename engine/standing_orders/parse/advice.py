@@ -17,7 +17,7 @@ NAMES: Final[Mapping[str, str]] = {
     "this": "a variable is just its name, and the process is “me”",
     **dict.fromkeys(("msg", "message"), "name the letter's values in its heading, as in “on HELLO(value):”"),
     **dict.fromkeys(("float", "inf", "math"), "there are only whole numbers, so use //, or a large number"),
-    **dict.fromkeys(("isinstance", "type"), "compare the value itself, as in x is None"),
+    "type": "write isinstance(x, int), or compare the value itself, as in x is None",
     "iter": "write next(iter(items)) in one piece, or use a for loop",
     "deque": "use a list, with .append(item) and .pop(0)",
     **dict.fromkeys(("copy", "deepcopy"), "write items.copy()"),

@@ -10,7 +10,8 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from itertools import permutations
 from typing import Final, NamedTuple, cast
 
-from engine.standing_orders.library import CHANGES, NO_ORDER
+from engine.standing_orders.library import ARGUMENTS, CHANGES, NO_ORDER
+from engine.standing_orders.parse.expressions import has_star
 from engine.standing_orders.parse.guards import Guard, guards_of
 from engine.standing_orders.parse.syntax import Action, Invoke, refuse
 
@@ -144,15 +145,19 @@ class _Analysis:
         self._assign(target, (loop, _ANY))
         self._body(body)
 
-    def _assign(self, target: ast.expr, source: Path) -> None:
+    def _assign(self, target: ast.expr, source: Path, is_copy: bool = False) -> None:
         if isinstance(target, ast.Tuple):
-            for at, each in enumerate(target.elts):
-                self._assign(each, (*source, (at,)))
+            for key, each in zip(_positions(target.elts), target.elts, strict=True):
+                if isinstance(each, ast.Starred):
+                    self._assign(each.value, source, is_copy=True)
+                else:
+                    self._assign(each, (*source, key if isinstance(key, tuple) and not is_copy else _ANY))
             return
         variable, path = self._place(target)
         if path[1:]:
             self._change(variable, path[:-1], path[-1])
-        self._store(path, {((), source), *self._aliases(source)})
+        sources = {((), source), *self._aliases(source)}
+        self._store(path, _copy(sources) if is_copy else sources)
 
     def _place(self, node: ast.expr) -> tuple[ast.Name, Path]:
         match node:
@@ -180,7 +185,10 @@ class _Analysis:
                 whole, key = self._value(owner), self._index(index)
                 return _copy(whole) if isinstance(index, ast.Slice) else _item(whole, key)
             case ast.Tuple(parts) | ast.List(parts):
-                return {each for at, part in enumerate(parts) for each in _inside(self._value(part), (at,))}
+                places = zip(_positions(parts), parts, strict=True)
+                return {each for key, part in places for each in _inside(self._value(part), key)}
+            case ast.Starred(items):
+                return _item(self._value(items))
             case ast.Dict(keys, parts):
                 self._all(keys)
                 pairs = zip(keys, parts, strict=True)
@@ -212,7 +220,7 @@ class _Analysis:
                     self._all(arguments[:1]),
                     self._all([*arguments[1:], *(e.value for e in keywords)]),
                 )
-                return _result(name, first, others)
+                return _result(name, first, others | first if has_star(arguments[:1]) else others)
             case Invoke():
                 return self._invoke(node)
         self._all(ast.iter_child_nodes(node))
@@ -331,6 +339,12 @@ def _key(node: ast.expr | None) -> Key:
     return (node.value,) if isinstance(node, ast.Constant) else getattr(node, "id", _ANY)
 
 
+def _positions(items: Sequence[ast.expr]) -> list[Key]:
+    """The key of each item of a display. From the first `*` on, they are unknown, but all differ."""
+    known = next((at for at, each in enumerate(items) if isinstance(each, ast.Starred)), len(items))
+    return [(at,) if at < known else _ANY * (1 + at - known) for at in range(len(items))]
+
+
 def _may_equal(first: Key, second: Key) -> bool:
     return first == second or isinstance(first, str) or isinstance(second, str)
 
@@ -367,6 +381,8 @@ def _result(function: str, first: Sources, others: Sources) -> Sources:
         return first | others | _inside(_copy(first | others))
     if function == NO_ORDER:
         return first
+    if function == ARGUMENTS:
+        return first | _copy(others)
     if function in ("dict", "sum"):
         return _copy(first | _item(first))
     return set() if function in _PLAIN_RESULTS else _copy(first)

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from functools import reduce
 from typing import Any, Final, NoReturn, TypeVar
 
-from engine.standing_orders.library import CHANGES, FUNCTIONS, NO_ORDER, OPERATORS, QUERIES
+from engine.standing_orders.library import ARGUMENTS, CHANGES, FUNCTIONS, NO_ORDER, OPERATORS, QUERIES, TYPES
 from engine.standing_orders.parse import advice
 from engine.standing_orders.parse.outline import Outline
 from engine.standing_orders.parse.syntax import (
@@ -21,6 +21,7 @@ from engine.standing_orders.parse.syntax import (
     MAX_SIZE,
     PLAIN,
     Invoke,
+    IsInstance,
     refuse,
     refuse_unknown,
 )
@@ -133,8 +134,17 @@ class ExpressionChecker(ABC):
             case ast.Subscript(ast.Call(ast.Name("list" | "tuple"), [items], []), index):
                 items = ast.Call(ast.Name("list"), [_by_position(self._value(items, scope))], [])
                 return ast.Subscript(items, self._value(index, scope))
+            case ast.Subscript(ast.List([ast.Starred(items)]), index):
+                items = at(node, ast.Call(ast.Name("list"), [_by_position(self._value(items, scope))], []))
+                return ast.Subscript(items, self._value(index, scope))
             case ast.Tuple(parts) if any(isinstance(each, ast.Slice) for each in parts):
                 pass
+            case ast.Tuple(parts, context) | ast.List(parts, context):
+                if isinstance(context, ast.Store):
+                    check_stars(node, parts)
+                return type(node)(self._items(parts, scope), context)
+            case ast.Set(parts):
+                return ast.Set(self._items(parts, scope))
             case ast.Attribute(owner, name):
                 self._value(owner, scope)
                 if name in advice.METHODS:
@@ -205,13 +215,17 @@ class ExpressionChecker(ABC):
             return self._invoke(call, helper, scope)
         if name in self._words.letters:
             refuse(call, f"a letter is not a function: write send(TO, {name}, values…)")
+        if name == "isinstance":
+            if len(call.args) != 2 or call.keywords:
+                refuse(call, "give isinstance a value and a type, as in isinstance(x, int)")
+            return IsInstance(self._value(call.args[0], scope), list(self._types(call.args[1], scope)))
         if name not in FUNCTIONS:
             known = (*self._outline.helpers, *self._words.deeds, *self._words.commands, "send")
             refuse_name(
                 call,
                 "function",
                 name,
-                (*known, *FUNCTIONS.keys() - {NO_ORDER}),
+                (*known, "isinstance", *FUNCTIONS.keys() - {ARGUMENTS, NO_ORDER}),
                 "define it with def",
                 listed=known,
             )
@@ -226,14 +240,39 @@ class ExpressionChecker(ABC):
                 arguments = [_by_position(self._value(items, scope)), *self._values(default, scope)]
             case "next", [first, *default] if default[1:] or not isinstance(first, ast.GeneratorExp):
                 refuse(call, "write next(iter(items)), or next(x for x in items if …)")
-            case "max" | "min", [_, _, *_]:  # Sets among the arguments must stay sets.
+            case "next", _:
+                arguments = self._values(call.args, scope)
+            case "max" | "min", [_, _, *_] if not has_star(call.args):  # Sets among them must stay sets.
                 arguments = [ast.Tuple(self._values(call.args, scope))]
             case _:
-                arguments = self._values(call.args, scope)
+                arguments = self._items(call.args, scope)
         return ast.Call(ast.Name(name), arguments, options)
+
+    def _types(self, node: ast.expr, scope: Scope) -> Iterator[str]:
+        """The names in the second argument of `isinstance`."""
+        match node:
+            case ast.Name(name) if name in TYPES and name not in (*scope.bound, *scope.locals):
+                yield name
+            case ast.Name(name) if name in self._outline.constants:
+                inner = self._deeper(node, self._inside(node, name, scope))
+                yield from self._types(self._outline.constants[name], inner)
+            case ast.Tuple() | ast.BinOp(op=ast.BitOr()):
+                for part in node.elts if isinstance(node, ast.Tuple) else (node.left, node.right):
+                    yield from self._types(part, self._deeper(part, scope))
+            case _:
+                refuse(node, f"isinstance can test for {', '.join(TYPES)}: for None, write x is None")
 
     def _values(self, nodes: Iterable[ast.AST], scope: Scope) -> list[ast.expr]:
         return [self._value(each, scope) for each in nodes]
+
+    def _items(self, nodes: Iterable[ast.AST], scope: Scope) -> list[ast.expr]:
+        """Values where `*` is allowed."""
+        return [
+            at(each, ast.Starred(self._value(each.value, scope)))
+            if isinstance(each, ast.Starred)
+            else self._value(each, scope)
+            for each in nodes
+        ]
 
     def _key(self, node: ast.expr, scope: Scope) -> ast.expr:
         name = "item "
@@ -248,11 +287,20 @@ class ExpressionChecker(ABC):
     def _arguments(
         self, call: ast.Call, form: str, names: Sequence[str], scope: Scope, defaults: Sequence[ast.expr] = ()
     ) -> list[ast.expr]:
-        """The value for each of `names`. `form` shows the right call, and `defaults` are checked already."""
-        first = self._values(call.args, scope)
+        """The value for each of `names`. `form` shows the right call, and `defaults` are checked already.
+
+        If the call has a `*`, the first of them is starred, and stands for all before the first named one.
+        """
+        first = self._items(call.args, scope)
         named = {str(each.arg): self._value(each.value, scope) for each in call.keywords}
-        given, rest = dict(zip(reversed(names), reversed(defaults), strict=False)) | named, names[len(first) :]
-        if len(first) > len(names) or not named.keys() <= set(rest) <= given.keys():
+        given, count = dict(zip(reversed(names), reversed(defaults), strict=False)) | named, len(first)
+        if has_star(first):
+            count = next((index for index, name in enumerate(names) if name in named), len(names))
+            optional = [given[name] for name in names[:count] if name in given]
+            parts = [ast.Tuple(first), ast.Tuple(optional), ast.Constant(count)]
+            first = [ast.Starred(ast.Call(ast.Name(ARGUMENTS), parts, []))]
+        rest = names[count:]
+        if count > len(names) or not named.keys() <= set(rest) <= given.keys():
             refuse(call, f"the arguments do not fit: write {form}")
         return [*first, *map(given.__getitem__, rest)]
 
@@ -270,7 +318,12 @@ class ExpressionChecker(ABC):
         arguments = self._arguments(call, f"{helper.name}({', '.join(names)})", names, scope, defaults)
         inner.locals.update(names)
         body = self._function(helper.body, inner)
-        return Invoke(list(map(inner.key, names)), arguments, body, sorted(map(inner.key, inner.locals)))
+        keys, own = list(map(inner.key, names)), sorted(map(inner.key, inner.locals))
+        if not has_star(arguments):
+            return Invoke(keys, arguments, body, own)
+        packed = inner.key("*")  # The helper gets one tuple, and begins by unpacking it.
+        unpacking = at(call, ast.Assign([ast.Tuple([ast.Name(key) for key in keys])], ast.Name(packed)))
+        return Invoke([packed], [ast.Tuple(arguments)], [unpacking, *body], [packed, *own])
 
     def _method(self, call: ast.Call, owner: ast.expr, name: str, scope: Scope) -> ast.expr:
         if name in advice.METHODS:
@@ -283,7 +336,9 @@ class ExpressionChecker(ABC):
             refuse(call, f".{name} takes no named arguments here: {remedy}")
         if name in CHANGES:
             self._check_changeable(owner, scope)
-        return ast.Call(ast.Attribute(checked, name), self._values(call.args, scope), [])
+        has_key = name in ("get", "pop", "setdefault")  # `aliasing` must know which argument that is.
+        arguments = self._values(call.args, scope) if has_key else self._items(call.args, scope)
+        return ast.Call(ast.Attribute(checked, name), arguments, [])
 
     def _check_changeable(self, node: ast.expr, scope: Scope) -> None:
         """Values are immutable, so a change must be made through a variable."""
@@ -305,7 +360,8 @@ class ExpressionChecker(ABC):
         loops = []
         for loop in node.generators:
             parts, items = list(ast.walk(loop.target)), self._value(loop.iter, scope)
-            if loop.is_async or not all(isinstance(each, ast.Name | ast.Tuple | ast.Store) for each in parts):
+            allowed = ast.Name, ast.Tuple, ast.Starred, ast.Store
+            if loop.is_async or not all(isinstance(each, allowed) for each in parts):
                 refuse(node, "put names after “for”, as in: for rank, value in reports")
             names = {each.id for each in parts if isinstance(each, ast.Name)}
             scope = replace(self._deeper(node, scope), bound=scope.bound | names)
@@ -324,6 +380,15 @@ def at(place: ast.AST, node: N) -> N:
 def has_effect(node: ast.AST) -> bool:
     """Whether a checked node is a call that may change something."""
     return isinstance(node, Invoke) or getattr(getattr(node, "func", None), "attr", "") in CHANGES
+
+
+def has_star(nodes: Iterable[ast.AST]) -> bool:
+    return any(isinstance(each, ast.Starred) for each in nodes)
+
+
+def check_stars(place: ast.AST, targets: Iterable[ast.AST]) -> None:
+    if sum(isinstance(each, ast.Starred) for each in targets) > 1:
+        refuse(place, "only one name can take the rest: write a single *, as in first, *rest = log")
 
 
 def _by_position(items: ast.expr) -> ast.expr:

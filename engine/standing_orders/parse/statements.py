@@ -11,6 +11,7 @@ from engine.standing_orders.parse.expressions import (
     ExpressionChecker,
     Scope,
     at,
+    check_stars,
     checked_operator,
     has_effect,
     refuse_construct,
@@ -126,12 +127,18 @@ class Checker(ExpressionChecker):
             case ast.Name(name):
                 return ast.Name(name)
             case ast.Tuple(parts) | ast.List(parts):
-                return ast.Tuple([self._target(each, self._deeper(each, scope)) for each in parts])
+                check_stars(node, parts)
+                return ast.Tuple([self._part_of_target(each, self._deeper(each, scope)) for each in parts])
         checked = self._value(node, scope)
         if not isinstance(node, ast.Subscript) or isinstance(node.slice, ast.Slice):
             refuse(node, "assign to a variable, or to an item such as votes[sender]")
         self._check_changeable(node, scope)
         return checked
+
+    def _part_of_target(self, node: ast.expr, scope: Scope) -> ast.expr:
+        if isinstance(node, ast.Starred):
+            return ast.Starred(self._target(node.value, scope))
+        return self._target(node, scope)
 
     def _effect(self, node: ast.expr, scope: Scope) -> ast.stmt:
         """An expression that is a whole statement."""
@@ -171,7 +178,7 @@ class Checker(ExpressionChecker):
         if _names(calls) & self._outline.helpers.keys() or CHANGES & {
             getattr(each, "attr", "") for each in calls
         }:
-            return ast.Expr(ast.Tuple(self._values(arguments, scope)))
+            return ast.Expr(ast.Tuple(self._items(arguments, scope)))
         _mark_read(arguments, scope)
         return ast.Pass()
 
@@ -193,7 +200,7 @@ class Checker(ExpressionChecker):
                 call, f"a letter needs a name in CAPITALS before its values, as in send(TO, {example}, value)"
             )
         if is_computed:
-            arguments = self._values((kind, *values, *call.keywords), scope)
+            arguments = self._items((kind, *values, *call.keywords), scope)
         elif name not in letters:
             heading = f"“{role}, on {name}({', '.join('abcdefgh'[: len(letter.args)])}):”"
             close = get_close_matches(name[:60], sorted(letters), 1, 0.7)

@@ -94,6 +94,11 @@ class Code:
         return self.calls("str") or any(isinstance(node, ast.JoinedStr) for node in self.nodes)
 
     @property
+    def tells_true_from_one(self) -> bool:
+        tests = (node for node in self.nodes if isinstance(node, IsInstance))
+        return self.makes_text or any("bool" in each.types for each in tests)
+
+    @property
     def is_check(self) -> bool:
         """Whether it ends with a yes-or-no question that can stop its block."""
         last = self.body[-1:]
@@ -146,6 +151,19 @@ class Invoke(ast.expr):
         def __init__(
             self, keys: list[str], arguments: list[ast.expr], body: list[ast.stmt], locals: list[str]
         ) -> None: ...
+
+
+class IsInstance(ast.expr):
+    """In a typed protocol, a call of `isinstance`, with the names of its types."""
+
+    _field_types: ClassVar = {"value": ast.expr, "types": list[str]}
+    _fields = tuple(_field_types)
+    value: ast.expr
+    types: list[str]
+
+    if TYPE_CHECKING:
+
+        def __init__(self, value: ast.expr, types: list[str]) -> None: ...
 
 
 Template = tuple[str | Code, ...]

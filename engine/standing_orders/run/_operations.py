@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
-from engine.standing_orders.library import call_method
+from engine.standing_orders.library import Misuse, call_method
 from engine.standing_orders.run.assignment import Place, Value
 from engine.standing_orders.run.call_frame import Frame
 from engine.standing_orders.values import Record, size_of, text_of
@@ -19,10 +19,25 @@ def unset(frame: Frame, key: str) -> None:
     raise frame.error(f"“{key.partition('.')[2]}” has no value here: set it in every branch, or declare it")
 
 
-def unpack(frame: Frame, value: Any, count: int) -> tuple[Any, ...]:
+def unpack(frame: Frame, value: Any, count: int, star: int | None) -> tuple[Any, ...]:
+    """The values for `count` targets. The one at index `star` takes those that are left over."""
     items = tuple(frame.items(value))
-    if len(items) != count:
-        raise ValueError(f"{count} names cannot take {len(items)} values")
+    if star is None:
+        if len(items) != count:
+            raise ValueError(f"{count} names cannot take {len(items)} values")
+        return items
+    end = star + len(items) - (count - 1)
+    if end < star:
+        raise Misuse(
+            f"there are too few values here ({len(items)} for {count - 1} names): test their len(…) first"
+        )
+    return (*items[:star], frame.made(items[star:end]), *items[end:])
+
+
+def spread(frame: Frame, value: Any) -> tuple[Any, ...]:
+    """The items of `*value`."""
+    items = tuple(frame.items(value))
+    frame.charge(len(items))
     return items
 
 
@@ -34,6 +49,11 @@ def call(frame: Frame, function: Callable[..., Any], arguments: list[Any], optio
     if options:
         return frame.made(function(*arguments, **{name: each(frame) for name, each in options.items()}))
     return frame.made(function(*arguments))
+
+
+def candidates(arguments: list[Any]) -> list[Any]:
+    """Several arguments of `max` or `min` become one tuple, so that sets among them stay sets."""
+    return [tuple(arguments)] if len(arguments) > 1 else arguments
 
 
 def query(frame: Frame, owner: Any, method: str, arguments: list[Any]) -> Any:

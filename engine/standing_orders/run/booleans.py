@@ -1,8 +1,8 @@
 """Keeps `True` apart from `1`, and `False` from `0`, in the states and cache keys of a search.
 
 Python makes them equal, so every cache would mix them up. That is harmless as long as they behave alike, and
-only `str()` and f-strings can tell them apart. A protocol that uses those has its Booleans boxed wherever they
-are stored, and unboxed when its code reads them.
+only `str()`, f-strings and `isinstance(x, bool)` can tell them apart. A protocol that uses those has its
+Booleans boxed wherever they are stored, and unboxed when its code reads them.
 """
 
 from collections.abc import Callable

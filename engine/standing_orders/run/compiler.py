@@ -12,9 +12,10 @@ from enum import Enum, auto
 from functools import partial
 from typing import Any
 
-from engine.standing_orders.library import CHANGES, FUNCTIONS, OPERATORS
+from engine.standing_orders.library import CHANGES, FUNCTIONS, OPERATORS, TYPES
+from engine.standing_orders.parse.expressions import has_star
 from engine.standing_orders.parse.guards import guards_of
-from engine.standing_orders.parse.syntax import Action, CodeError, Invoke
+from engine.standing_orders.parse.syntax import Action, CodeError, Invoke, IsInstance
 from engine.standing_orders.run import _operations
 from engine.standing_orders.run._function_writer import FunctionWriter
 from engine.standing_orders.run.assignment import Place, Value
@@ -159,9 +160,12 @@ class _Compiler(FunctionWriter):
                 self.write(f"names[{key}] = frame.assigned[{key}] = {value}")
                 self._defined.add(name)
             case ast.Tuple(parts) | ast.List(parts):
-                items = self.call(_operations.unpack, "frame", value, str(len(parts)))
+                star = next((at for at, part in enumerate(parts) if isinstance(part, ast.Starred)), None)
+                items = self.call(_operations.unpack, "frame", value, str(len(parts)), str(star))
                 for at, part in enumerate(parts):
                     self._store(part, f"{items}[{at}]")
+            case ast.Starred(rest):
+                self._store(rest, value)
             case _:
                 place, keys = self._place(target)
                 self.write(f"{place}.write(frame, {keys}, {value})")
@@ -213,6 +217,11 @@ class _Compiler(FunctionWriter):
                 return self._call(node)
             case Invoke():
                 return self._invoke(node)
+            case IsInstance():
+                types = tuple(TYPES[name] for name in node.types)
+                return self.call(isinstance, self.value(node.value), self.constant(types))
+            case ast.Starred(spread):
+                return f"*{self.call(_operations.spread, 'frame', self.value(spread))}"
             case ast.Lambda(ast.arguments(args=[ast.arg(name)]), body):
                 key = self.constant(value_of(body, {**self._bound, name: node}))
                 return self.call(_operations.key_function, "frame", self.constant(node), key)
@@ -258,7 +267,7 @@ class _Compiler(FunctionWriter):
                 return self.call(FUNCTIONS[name], self._generator(item, loops), self._values(default))
             case ast.Call(ast.Name("next"), arguments):
                 return self.call(FUNCTIONS["next"], self._values(arguments))
-            case ast.Call(ast.Name("len"), [argument]):
+            case ast.Call(ast.Name("len"), [argument]) if not isinstance(argument, ast.Starred):
                 items = self.value(argument)
                 # A set is charged as if it were sorted, as it is for the other functions.
                 self.write(f"if type({items}) is frozenset: frame.charge({self.constant(size_of)}({items}))")
@@ -267,6 +276,8 @@ class _Compiler(FunctionWriter):
             case ast.Call(ast.Name(name), arguments, keywords):
                 options = self.constant({each.arg: value_of(each.value, self._bound) for each in keywords})
                 function, given = self.constant(FUNCTIONS[name]), f"[{self._values(arguments)}]"
+                if name in ("max", "min") and has_star(arguments):
+                    given = self.call(_operations.candidates, given)
                 return self.call(_operations.call, "frame", function, given, options)
             case ast.Call(ast.Attribute(owner, name), arguments) if name in CHANGES:
                 place, keys = self._place(owner)

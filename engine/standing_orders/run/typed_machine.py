@@ -112,18 +112,18 @@ class TypedMachine(OrdersMachine):
         """The `runs` of handlers and the results of `first_values` so far: all that is known of the code."""
 
     @cached_property
-    def makes_text(self) -> bool:
+    def boxes_booleans(self) -> bool:
         """Whether the protocol can tell `True` from `1`. If so, its states and letters have boxed Booleans."""
         codes = [code for own in self.setup.cards.values() for code in own]
         codes += (code for role in self.setup.roles.values() for code in role.variables.values())
-        return any(code.makes_text for code in codes)
+        return any(code.tells_true_from_one for code in codes)
 
     def stored(self, value: Any) -> Any:
         """A value as it is held in a state or a letter."""
-        return boxed(value) if self.makes_text else value
+        return boxed(value) if self.boxes_booleans else value
 
     def _loaded(self, value: Any) -> Any:
-        return unboxed(value) if self.makes_text else value
+        return unboxed(value) if self.boxes_booleans else value
 
     @cached_property
     def _repeat_limit(self) -> int:
@@ -235,7 +235,9 @@ class TypedMachine(OrdersMachine):
         names = dict(zip(handler.names, handler.constants + given + used, strict=True))
         if handler.code is None or names[ERROR]:
             return _Run((), {}, frozenset())
-        run = run_boxed_handler(handler.code, names) if self.makes_text else run_handler(handler.code, names)
+        run = (
+            run_boxed_handler(handler.code, names) if self.boxes_booleans else run_handler(handler.code, names)
+        )
         self.runs.add(run)
         self.meter.used += run.work
         log, error, changes = run.log, run.error, {}
@@ -287,7 +289,7 @@ class TypedMachine(OrdersMachine):
         calls = {name: Counter(self._loaded(state[self._places[process][name]])) for name in counted}
         return [name for name, counts in calls.items() if self._repeat_limit in counts.values()]
 
-    def _sends(self, line: int, to: Any, kind: Any, *values: Any) -> tuple[Command, ...]:
+    def _sends(self, line: int, to: Any, kind: Any = None, *values: Any) -> tuple[Command, ...]:
         if kind not in self.setup.letters:
             raise CodeError(f"nobody reads the letter {brief(kind)}: send one that has a heading", line)
         if len(values) != len(fields := self.setup.letters[kind]):

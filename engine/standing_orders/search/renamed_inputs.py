@@ -18,7 +18,7 @@ from engine.standing_orders.world.transitions import World
 
 def is_renaming(searched: World, other: World) -> bool:
     """Whether all that is known of one world holds in the other, with some words swapped."""
-    if isinstance(searched.machine, TypedMachine) and searched.machine.makes_text:
+    if isinstance(searched.machine, TypedMachine) and searched.machine.boxes_booleans:
         return False  # The comparisons below would take `True` for `1`.
     own, theirs = searched.setup, other.setup
     swaps = {

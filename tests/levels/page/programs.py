@@ -47,6 +47,22 @@ BLOCKS = [
     "if B:", "for i in L:", "for i in range(2):", "for p in R:", "for k in (0, 1):",
     "for k, q in enumerate(R[:2]):",
 ]  # fmt: skip
+MORE_FORMS = {
+    "I": ["max(*L, I, I)", "min(I, *S, I)", "add(*L[:2], z=I)", "add(I, *L[:2])", "len(*[L])",
+          "max(*[L + [I]])", "len(max(*[S, S], key=sum))"],
+    "B": ["isinstance(I, bool)", "isinstance((B or I), bool)", "isinstance(B, int)", "isinstance(L, list)",
+          "isinstance((L or S), (set, dict))", "isinstance((D or I), dict | str)", "isinstance(S, list)"],
+    "L": ["[*L, I][:4]", "[I, *L, *sorted(S)][:4]", "[x for x, *_ in zip(L, L)]", "same(*[L])",
+          "list(range(*[I % 2, 3]))", "max(*R, L)", "[sum(x) for x in zip(*R)]", "second(*R[:1], L)"],
+    "S": ["{*L, I}", "{*S, *D}", "S.union(*R)"],
+    "R": ["[*R][:3]", "[*R[:2], L]", "[L, *R][:3]", "[*R[:1], *R[:2]]", "[y for x, *y in [[0] + L, [1, 2]]]"],
+}  # fmt: skip
+MORE_STATEMENTS = [
+    "@I, *@L = L + [I]", "*@L, @I = [I] + L", "@I, *@L, @I = [I, *L, I]", "@I, *@L = L", "@L, *_ = R",
+    "*_, @L = R", "@L, *@R = [L, *R]", "*@R, @L = [*R, L]", "@L.insert(*[I, I])", "@S.update(*R)",
+    "@R.append(*[L])", "grow(*R[:1])", "for i, *q in [[1] + L]: @L = q", "for *_, p in [R]: p.append(I)",
+]  # fmt: skip
+"""Those with `*` and `isinstance`."""
 HELPERS = """\
 def twice(x):
     return 2 * x
@@ -59,18 +75,35 @@ def grow(items):
     items.append(0)
     return items
 """
+MORE_HELPERS = """\
+def add(x, y=1, z=2):
+    return x + 2 * y + 3 * z
+def second(x, y):
+    return y
+"""
 
 
-def program(seed: int) -> tuple[str, str, str, str]:
+class _Source(Random):
+    """Random choices, and what they are made from."""
+
+    forms, statements = FORMS, STATEMENTS
+
+
+def program(seed: int, has_stars: bool = False) -> tuple[str, str, str, str]:
     """The memory, the code for the start and for a timeout, and the helper functions."""
-    random = Random(seed)
+    random = _Source(seed)
+    if has_stars:
+        random.forms = {kind: forms + MORE_FORMS.get(kind, []) for kind, forms in FORMS.items()}
+        random.statements = STATEMENTS + MORE_STATEMENTS
     first = "i, k, p, q, u = 0, 0, [], [1], set()\n"
     lasts = (random.choice(["pass", "a += i + sum(p) + len(q) + len(u)"]) for _ in range(2))
     start, timer = (f"{first}{_block(random, 0, False)}\n{last}" for last in lasts)
+    if has_stars:  # They share so many values that most programs with two handlers would be refused.
+        return MEMORY, start, "pass", HELPERS + MORE_HELPERS
     return MEMORY, start, timer, HELPERS
 
 
-def _block(random: Random, depth: int, in_loop: bool) -> str:
+def _block(random: _Source, depth: int, in_loop: bool) -> str:
     lines = []
     for _ in range(random.randint(1, 4 - depth)):
         if depth < 2 and random.random() < 0.25:
@@ -83,12 +116,14 @@ def _block(random: Random, depth: int, in_loop: bool) -> str:
                 lines += ["else:", indent(_block(random, depth + 1, in_loop), "    ")]
         else:
             lines.append(
-                _filled(random, random.choice(STATEMENTS + ["if B: break", "if B: continue"] * in_loop), 2)
+                _filled(
+                    random, random.choice(random.statements + ["if B: break", "if B: continue"] * in_loop), 2
+                )
             )
     return "\n".join(lines)
 
 
-def _filled(random: Random, form: str, depth: int) -> str:
+def _filled(random: _Source, form: str, depth: int) -> str:
     text = ""
     for before, each in zip(" " + form, form, strict=False):
         if each not in "IKBLSDGR":
@@ -98,5 +133,5 @@ def _filled(random: Random, form: str, depth: int) -> str:
         else:
             simple = PLACES.get(each, []) + LEAVES.get(each, [])
             is_simple = each == "K" or (simple and (depth <= 0 or random.random() < 0.5))
-            text += _filled(random, random.choice(simple if is_simple else FORMS[each]), depth - 1)
+            text += _filled(random, random.choice(simple if is_simple else random.forms[each]), depth - 1)
     return text

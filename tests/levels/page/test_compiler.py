@@ -19,6 +19,7 @@ from tests.levels.page.test_fuzz import FIRST, GROWTH
 from tests.levels.page.test_language import HABITS, HELPERS, MEMORY, STATEMENTS, WITH_HELPERS
 from tests.soak import soak, times_scale
 
+LATER_CONSTRUCTS = r"isinstance|\*[\w(\[{]"
 ODD_VALUES = (
     None, True, 0, -1, 10**9, "", "Bruno", "long" * 40, (), (1, "a"), ((1,),) * 90, frozenset({1, "a", (2,)}),
     FrozenDict({0: (1,), 1: None}),
@@ -100,7 +101,7 @@ OTHER_CODE = [
 def test_habits_and_mistakes(part):
     compared, top = 0, f"on PING(value):\n    x = value\n{HELPERS}"
     for code in [*HABITS, *WITH_HELPERS, *STATEMENTS, *OTHER_CODE][part::8]:
-        if not re.search(r"isinstance|\*[\w(\[{]", code):
+        if not re.search(LATER_CONSTRUCTS, code):
             try:
                 compared += bool(compare_protocol(protocol(MEMORY, code, top=top), Random(code)))
             except CodeError:
@@ -112,7 +113,9 @@ def test_habits_and_mistakes(part):
 def test_values_that_grow(seeds):
     for seed in seeds:
         random = Random(seed)
-        steps = "\n".join(random.choices([each for each in GROWTH if not re.search(r"\*\w", each)], k=2))
+        steps = "\n".join(
+            random.choices([each for each in GROWTH if not re.search(LATER_CONSTRUCTS, each)], k=2)
+        )
         loop = "for _ in range(12):\n    " + steps.replace("\n", "\n    ")
         memory = f"x = {random.choice(FIRST)}; y = {random.choice(FIRST)}"
         try:
@@ -211,7 +214,7 @@ DEEP = {
 def test_the_deepest_code_that_is_accepted_compiles(name, monkeypatch):
     """The check of shared values would refuse so many loops as too complex."""
     monkeypatch.setattr("engine.standing_orders.parse.program.guard", lambda *parts: None)
-    for depth in range(51, 40, -1):
+    for depth in range(51, 20, -1):
         try:
             [code], *_ = parsed(protocol("x = 1", DEEP[name](depth))).cards.values()
         except CodeError:

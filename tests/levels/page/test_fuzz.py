@@ -31,15 +31,16 @@ def _give_up_early(monkeypatch):
 
 
 @pytest.mark.parametrize("seeds", [range(12), soak(range(12, times_scale(500)))], ids=str)
-def test_a_random_program_does_what_it_does_in_python_or_says_why_not(seeds):
+@pytest.mark.parametrize("has_stars", [False, True])
+def test_a_random_program_does_what_it_does_in_python_or_says_why_not(seeds, has_stars):
     outcomes = Counter()
     for seed in sorted(set(seeds) - CHANGES_A_LATER_ITEM):
-        parts = program(seed)
+        parts = program(seed, has_stars)
         try:
             found = in_the_game(*parts)
         except CodeError as error:
             if not REFUSALS.search(str(error)):
-                with pytest.raises((LookupError, ValueError)):
+                with pytest.raises(TypeError if "with *" in str(error) else (LookupError, ValueError)):
                     in_python(*parts)
             outcomes["refused"] += 1
         else:
@@ -96,7 +97,8 @@ GROWTH = [
     "x = list(zip(x, x, y))", "x = -x", "x = list(enumerate(x))", "x = sum([x, y], x)", "x = list(x.items())",
     "x = range(999999999)", "x, y = y, x", "x = [[y for a in x] for b in x]",
     "x = sorted([x, y], key=lambda a: [a] * 99)", "while x: x = [x]", "while True: send(OTHERS, PING, x)",
-    "for a in range(150):\n    for b in range(150): y = x == x", "y = x",
+    "for a in range(150):\n    for b in range(150): y = x == x", "y = x", "x = [*x, *x]", "x = {*x, y}",
+    "y, *x = [x, x, y]", "x = list(zip(*[x] * 99))",
 ]  # fmt: skip
 FIRST = ["2", "'ab'", "[1]", "[[1]]", "{1}", "{1: [2]}"]
 
@@ -139,6 +141,8 @@ HUGE = {
     "targets": protocol("x = 0", "x = [1 for " + "(" * 90 + "a" + ",)" * 90 + " in []]"),
     "branches": protocol("x = 0", "if x: pass\n" + "elif x: pass\n" * 900),
     "conditions": protocol("x = 0", "pass\n" + "x if x else " * 900 + "x"),
+    "stars": protocol("x = 0", "x = [0] * 150; x = [" + "*x, " * 4_000 + "]"),
+    "types": protocol("x = 0", "x = isinstance(x, " + "int|" * 400 + "int)"),
     "a heading": "city" + " " * 19_000 + "on",
     "helpers": protocol("x = 0", "f0()", top=_doubling(20)),
     "handlers": "".join(f"on A{at}(): f0()\n" for at in range(900)) + _doubling(10),

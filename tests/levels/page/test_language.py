@@ -13,6 +13,7 @@ from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.page.rulings import fingerprint, rule, tidied
+from tests.levels.page.doorbell import judged
 from tests.levels.page.language import in_python, in_the_game, parsed, protocol
 from tests.levels.page.treaty import PAGE
 
@@ -57,9 +58,20 @@ HABITS = [
     "x = [0] * 2, 2 * [None], 0 <= n < 1, 1 if l else 2, l or 3",
     "l = [set() for _ in range(2)]; l[0].add(1)",
     "l = [0] * 2; l[0] += 1",
+    "l = [1, 2]; x = [*l, 3], (0, *l), {*l, *{5}}, [*'ab', *{1: 2}], [*l][0]",
+    "l = [1, 2, 3]; n, *x = l; *l, n = l; first, *s, last = 1, 2; s = set(s) | {first + last}",
+    "(n, *l), *x = [1, 2], 3; *d[1], _ = 4, 5",
+    "for first, *rest in [(1, 2, 3), (4,)]:\n    l += rest + [first]",
+    "x = [rest for _, *rest in [(1, 2)]], list(zip(*[(1, 2), (3, 4)])), list(range(*(1, 3)))",
+    "l = [1, 5]; x = max(*l), max(*l, 7), min(*[l]), max(*[{1}, {2, 3}], key=len), s.union(*[{1}, l])",
+    "l = [1]; l.insert(*(0, 2)); print(*l, *[l.pop()])",
+    "x = [isinstance(k, int) for k in (1, True, '1', None)], [isinstance(k, bool) for k in (1, True)]",
+    "x = [isinstance(k, (str, (list, dict))) for k in (me, l, d, s, 0)], isinstance(s, set | int)",
     # A shared value is no problem as long as nothing could notice.
     "x = n; n += 1",
     "x = s.copy(); s.add(1)",
+    "x = [*l]; l.append(1)",
+    "l = [1, 2]; n, *x = l; x.append(1)",
     "x = list(OTHERS); x.remove(Bruno)",
     "x = s; s = set(); s.add(1)",
     "x = l; l = l + [1]",
@@ -75,6 +87,7 @@ HELPERS = """\
 QUORUM = len(OTHERS) // 2 + 1
 YES, NO = "yes", "no"
 EMPTY = []
+SIMPLE = (int, str)
 def is_quorum(votes, extra=0):
     return len(votes) + extra >= QUORUM
 def bump():
@@ -102,6 +115,9 @@ WITH_HELPERS = [
     "x, l = fresh(), fresh(); l.append(1)",
     "l = put(l)",
     "l = put([2])",
+    "x = is_quorum(*[[1]]), is_quorum(*[[1], 1]), is_quorum(*[[1]], extra=1), is_quorum([1], *[]), fresh(*l)",
+    "x = is_quorum(*[[is_quorum(*[l])]], *[bump()])",
+    "x = isinstance(n, SIMPLE), isinstance(l, SIMPLE)",
 ]
 
 
@@ -118,6 +134,7 @@ def test_sets_and_dictionaries_are_read_in_sorted_order():
 
 def test_lists_are_tuples_and_truth_values_are_numbers():
     assert in_the_game(MEMORY, "x = [1] == (1,), n is False")["x"] == (True, True)
+    assert in_the_game(MEMORY, "x = isinstance(l, tuple), isinstance(s, frozenset)")["x"] == (True, True)
 
 
 def test_a_value_is_shown_as_a_list_unless_it_looks_like_a_tuple():
@@ -191,7 +208,16 @@ STATEMENTS = {
     "x = len(l) / 2": "write //",
     "x = 0.5": "only whole numbers",
     "x = float('inf')": "only whole numbers",
-    "x = [*l]": "* is not available",
+    "x = *l": "* is not available",
+    "x = d.get(*l)": "* is not available",
+    "x = next((k for k in l), *l)": "* is not available",
+    "send(*OTHERS, PING, 1)": "* is not available",
+    "*x, *l = 1, 2": "only one name can take the rest",
+    "x = [1 for *a, *b in l]": "only one name can take the rest",
+    "x = type(n)": "write isinstance(x, int)",
+    "x = isinstance(n)": "a value and a type",
+    "x = isinstance(n, float)": "isinstance can test for bool, dict",
+    "x = isinstance(n, (int, type(None)))": "write x is None",
     "x = {**d}": "join dictionaries with |",
     "x = l[1:2, 3]": "not part of the language",
     "x = f'{n:>2}'": "only have plain values",
@@ -235,6 +261,13 @@ STATEMENTS = {
     "n = x > 1": "test for None first",
     "l += 1": "can only concatenate list",
     "x = next(k for k in l)": "give a default",
+    "x = [*n]": "give a list or a set",
+    "n, *x = l": "too few values",
+    "x = is_quorum(*l)": "gets 0 values instead of 2",
+    "sign(*OTHERS)": "gets 2 values instead of 0",
+    "send(Bruno, PING, *OTHERS)": "gets 2 values instead of 1",
+    "send(Bruno, *l)": "nobody reads the letter None",
+    "d = {2: 0, 1: 0}; x = [*d][0]": "does not remember what came first",
     "x = l is l": "write ==",
     "d = {2: 0, 1: 0}; x = list(d.values())[0]": "does not remember what came first",
     "d = {2: 0, 1: 0}; x = next(iter(d))": "does not remember what came first",
@@ -252,6 +285,11 @@ STATEMENTS = {
     "l = [[]] * 2\nl[0].append(1)": "several items of “l” at once",
     "empty = set(); d = {k: empty for k in OTHERS}\nd[Bruno].add(1)": "several items of “d” at once",
     "l = [[]]; l = [l[0], l[0]]\nl[0].append(1)": "several items of “l” at once",
+    "l = [[]]; x = [*l]\nx[0].append(1)": "would also change “l”",
+    "l = [1]; x = [*OTHERS, l]\nx[2].append(1)": "would also change “l”",
+    "l = [[], []]; _, *x = l\nx[0].append(1)": "would also change “l”",
+    "l = [1]; *_, x = 1, 2, l\nx.append(1)": "would also change “l”",
+    "l = [[]]; l = [*l, *l]\nl[0].append(1)": "several items of “l” at once",
     "d.get(1, set()).add(1)": "would change a temporary value",
     "l = [1, 2]\nfor each in l: l.remove(each)": "loop over a copy",
     "d = {1: 2}\nfor key in d.keys(): del d[key]": "loop over a copy",
@@ -405,3 +443,12 @@ def test_a_letter_goes_to_a_name_or_to_several(to):
     ruling = rule(PAGE, f"{START}    send({to}, GO)\non GO():\n    refuse()")
     assert ruling.error is None
     assert not ruling.verdict.holds
+
+
+@pytest.mark.parametrize(
+    "call", ["send(Bruno, RING, *pair)", "send(Bruno, RING, *pair[:1], b=2)", "send(Bruno, *[RING, *pair])"]
+)
+def test_a_star_spreads_the_values_of_a_letter_and_of_a_deed(call):
+    text = f"visitor, on start():\n    pair = 1, 2\n    {call}\nhost, on RING(a, b):\n    note(*[(a, b)])"
+    ruling = judged(text, never="Bruno.note == ((1, 2),)", at_the_end="False")
+    assert (ruling.error, ruling.verdict.attack.failure.goal) == (None, "unsafe")

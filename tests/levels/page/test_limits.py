@@ -143,12 +143,13 @@ host, on RING():
         ("1", "True", "str(x) == '1'"),
         ("False", "0", "f'{x}' == 'False'"),
         ("[(1,)]", "[(True,)]", "str(x[0][0]) == '1'"),
+        ("1", "True", "not isinstance(x, (str, bool))"),
         ("{True}", "{1}", "str(min(x)) == 'True'"),
         ("{'a': 0}", "{'a': False}", "str(x['a']) == '0'"),
     ],
     ids=lambda values: values[1],
 )
-def test_text_tells_a_boolean_from_the_number_that_it_equals(protocol, values):
+def test_text_and_isinstance_tell_a_boolean_from_the_number_that_it_equals(protocol, values):
     first, second, test = values
     assert judged(protocol.format(first, first, test), at_the_end="False").verdict.holds
     assert (
@@ -170,8 +171,18 @@ def test_a_traitor_can_send_a_number_in_place_of_a_boolean():
     assert (ruling.passed, str(ruling.error)) == (1, "this assertion is false")
 
 
-@pytest.mark.parametrize(("last", "is_sorted"), [("len(set(votes))", True), ("str(min(set(votes)))", False)])
-def test_a_list_keeps_its_order_if_text_can_tell_which_equal_item_a_set_took(last, is_sorted):
+@pytest.mark.parametrize(
+    ("last", "is_sorted"),
+    [
+        ("len(set(votes))", True),
+        ("str(min(set(votes)))", False),
+        ("isinstance(min(set(votes)), int)", True),
+        ("isinstance(min(set(votes)), bool)", False),
+        ("[*votes]", False),
+        ("len(*votes)", False),
+    ],
+)
+def test_a_list_keeps_its_order_if_the_code_can_tell_which_equal_item_a_set_took(last, is_sorted):
     page = doorbell(weather="traitors = 1", page="rounds = 1")
     protocol = f"host, memory:\n    votes = []\nhost, on RING(x):\n    votes.append(x)\n    note({last})\n"
     assert bool(bag_places(read(page, protocol).within(page.scored), "host")) is is_sorted

@@ -13,9 +13,9 @@ def bag_places(setup: Setup, role_id: str) -> tuple[int, ...]:
     role = setup.roles[role_id]
     codes = [*role.variables.values(), *(code for own in setup.cards.values() for code in own)]
     nodes = [node for code in codes for node in code.nodes]
-    # Of `True` and `1`, a set keeps whichever comes first, and text can tell which.
-    makes_text = any(code.makes_text for code in codes)
-    harmless = {each for node in nodes if not (makes_text and _makes_set(node)) for each in _unordered(node)}
+    # Of `True` and `1`, a set keeps whichever comes first, and some code can tell which.
+    can_tell = any(code.tells_true_from_one for code in codes)
+    harmless = {each for node in nodes if not (can_tell and _makes_set(node)) for each in _unordered(node)}
     ordered = {each.id for each in nodes if isinstance(each, ast.Name) and each not in harmless}
     ordered.update((ERROR, DEED_LOG, *role.knows, *role.deeds))  # Goals can read these.
     return tuple(at for at, name in enumerate(role.variables) if name not in ordered)
