@@ -105,9 +105,10 @@ def _language(page: Page) -> Iterator[tuple[str, str]]:
     yield (
         "",
         (
-            "You can use if, for, return, sets, lists, dictionaries, comprehensions, len, max, min, sorted "
-            "and the like, and def at the left margin. Unlike in Python, sets and dictionaries are always "
-            "read in sorted order. A comment on the first line names your protocol."
+            "You can use if, for, return, sets, lists, dictionaries, comprehensions, * unpacking, len, max, "
+            "sorted, isinstance and the like, and def at the left margin. Unlike in Python, sets and "
+            "dictionaries are always read in sorted order, and lists and tuples are one type. A comment on the "
+            "first line names your protocol."
         ),
     )
 

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from engine.standing_orders.library import FUNCTIONS, NO_ORDER
+from engine.standing_orders.library import ARGUMENTS, FUNCTIONS, NO_ORDER, TYPES
 from engine.standing_orders.parse.outline import MAX_CHARACTERS
 from engine.standing_orders.parse.program import MAX_VARIABLES
 from engine.standing_orders.parse.syntax import MAX_NUMBER, MAX_SIZE
@@ -32,7 +32,12 @@ def test_the_headings_are_accepted():
 
 def test_every_function_is_listed():
     listed = TEXT.partition("**Functions:**")[2].partition("\n\n")[0]
-    assert set(re.findall(r"`(\w+)`", listed)) == FUNCTIONS.keys() - {NO_ORDER, "count"}
+    assert set(re.findall(r"`(\w+)`", listed)) == {"isinstance", *FUNCTIONS} - {ARGUMENTS, NO_ORDER, "count"}
+
+
+def test_every_type_is_listed():
+    listed = TEXT.partition("`isinstance` takes")[2].partition(".")[0]
+    assert re.findall(r"`(\w+)`", listed) == list(TYPES)
 
 
 @pytest.mark.parametrize(("example", "result"), re.findall(r"\| `([^`]*)` \| `([^`]*)` \|", TEXT))

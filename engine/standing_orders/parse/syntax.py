@@ -1,7 +1,7 @@
 """Parses the code of cards and goals: a small part of Python, which `interpreter` runs.
 
-Level files come from other people. Their code is only ever parsed, and every construct that is not listed here
-is refused.
+Level files come from other people. Their text is never run as Python, and every construct that is not listed
+here is refused.
 """
 
 import ast

@@ -67,6 +67,9 @@ class _Run(NamedTuple):
     touched: frozenset[str]
 
 
+_NO_RUN: Final = _Run((), {}, frozenset())
+
+
 class _Handler(NamedTuple):
     """What a process needs to run a handler.
 
@@ -232,9 +235,11 @@ class TypedMachine(OrdersMachine):
 
     def _run_of(self, process: int, event: str, used: tuple[Any, ...], given: tuple[Any, ...]) -> _Run:
         handler = self._handler(process, event)
+        if handler.code is None:
+            return _NO_RUN
         names = dict(zip(handler.names, handler.constants + given + used, strict=True))
-        if handler.code is None or names[ERROR]:
-            return _Run((), {}, frozenset())
+        if names[ERROR]:
+            return _NO_RUN
         run = (
             run_boxed_handler(handler.code, names) if self.boxes_booleans else run_handler(handler.code, names)
         )

@@ -452,3 +452,9 @@ def test_a_star_spreads_the_values_of_a_letter_and_of_a_deed(call):
     text = f"visitor, on start():\n    pair = 1, 2\n    {call}\nhost, on RING(a, b):\n    note(*[(a, b)])"
     ruling = judged(text, never="Bruno.note == ((1, 2),)", at_the_end="False")
     assert (ruling.error, ruling.verdict.attack.failure.goal) == (None, "unsafe")
+
+
+def test_a_letter_does_nothing_to_a_role_that_has_no_heading_for_it():
+    ruling = judged("visitor, on start():\n    send(Carla, RING, 1)\nhost, on RING(x):\n    open()")
+    machine = ruling.verdict.attack.world.machine
+    assert machine.run_block(2, machine.begin(2), "RING", {"x": 1, "sender": "Anna"}) == ()
