@@ -187,8 +187,8 @@ class _Analysis:
             case ast.Tuple(parts) | ast.List(parts):
                 places = zip(_positions(parts), parts, strict=True)
                 return {each for key, part in places for each in _inside(self._value(part), key)}
-            case ast.Starred(items):
-                return _item(self._value(items))
+            case ast.Starred(spread):
+                return _item(self._value(spread))
             case ast.Dict(keys, parts):
                 self._all(keys)
                 pairs = zip(keys, parts, strict=True)

@@ -82,7 +82,7 @@ class _Compiler(FunctionWriter):
                     with self._branch("else:"):
                         self.statements(otherwise)
             case ast.For() | ast.While():
-                loop = _Compiler(defined=self._defined)._loop(node)
+                loop = _Compiler(defined=self._defined)._loop_function(node)
                 self.write(f"if {self.call(loop, 'frame')}: return {self.constant(Jump.RETURN)}")
             case ast.Break():
                 self.write("break" if self._in_loop else f"return {self.constant(Jump.BREAK)}")
@@ -132,8 +132,7 @@ class _Compiler(FunctionWriter):
         if name == "stop":
             self.write(f"raise {self.constant(Stop)}")
 
-    def _loop(self, node: ast.For | ast.While) -> Body:
-        """The whole function is this loop."""
+    def _loop_function(self, node: ast.For | ast.While) -> Body:
         self._in_loop = True
         at_loop = f"frame.line = {self.constant(node.lineno)}"
         if isinstance(node, ast.For):
@@ -316,10 +315,10 @@ class _Compiler(FunctionWriter):
         raise AssertionError(node)
 
     def _generator(self, item: ast.AST, loops: Sequence[ast.comprehension]) -> str:
-        return self.call(_Compiler(self._bound, self._defined)._comprehension(item, loops), "frame")
+        return self.call(_Compiler(self._bound, self._defined)._generator_function(item, loops), "frame")
 
-    def _comprehension(self, item: ast.AST, loops: Sequence[ast.comprehension]) -> Value:
-        """The whole function is a generator for the first loop, which calls those for the others."""
+    def _generator_function(self, item: ast.AST, loops: Sequence[ast.comprehension]) -> Value:
+        """That of the first loop of a comprehension, which calls those of the others."""
         first, *others = loops
         with self.block(f"for item in frame.items({self.value(first.iter)}):"):
             variables = {each.id: each for each in ast.walk(first.target) if isinstance(each, ast.Name)}

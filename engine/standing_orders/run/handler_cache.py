@@ -6,7 +6,7 @@ A handler reads few of the names that it mentions, so one run serves many states
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
-from operator import itemgetter
+from operator import attrgetter
 from typing import Any, Final
 
 from engine.standing_orders.parse.syntax import Code
@@ -108,7 +108,7 @@ def _shared(read: tuple[str, ...], touched: tuple[str, ...]) -> tuple[tuple[str,
     return read, frozenset(touched)
 
 
-_command_of: Final = itemgetter(Statement._fields.index("command"))
+_command_of: Final = attrgetter("command")
 _CACHE: Final = _Cache(_Watched)
 _BOXED_CACHE: Final = _Cache(_Unboxing)
 run_handler: Final = _CACHE.run

@@ -240,9 +240,8 @@ class TypedMachine(OrdersMachine):
         names = dict(zip(handler.names, handler.constants + given + used, strict=True))
         if names[ERROR]:
             return _NO_RUN
-        run = (
-            run_boxed_handler(handler.code, names) if self.boxes_booleans else run_handler(handler.code, names)
-        )
+        run_cached = run_boxed_handler if self.boxes_booleans else run_handler
+        run = run_cached(handler.code, names)
         self.runs.add(run)
         self.meter.used += run.work
         log, error, changes = run.log, run.error, {}

@@ -30,8 +30,16 @@ def _give_up_early(monkeypatch):
     monkeypatch.setattr(aliasing, "MAX_STEPS", 300_000)
 
 
-@pytest.mark.parametrize("seeds", [range(12), soak(range(12, times_scale(500)))], ids=str)
-@pytest.mark.parametrize("has_stars", [False, True])
+@pytest.mark.parametrize(
+    ("seeds", "has_stars"),
+    [
+        (range(12), False),
+        (range(30), True),
+        soak(range(12, times_scale(500)), False),
+        soak(range(30, times_scale(500)), True),
+    ],
+    ids=str,
+)
 def test_a_random_program_does_what_it_does_in_python_or_says_why_not(seeds, has_stars):
     outcomes = Counter()
     for seed in sorted(set(seeds) - CHANGES_A_LATER_ITEM):
