@@ -3,6 +3,7 @@
 import ast
 import hashlib
 import re
+from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import lru_cache
@@ -26,6 +27,7 @@ from engine.standing_orders.world.transitions import World
 from levels.format.page.page import Page, Weather
 from levels.format.page.tables import NameTable
 from levels.format.verdict_store import VerdictStore
+from levels.io.errors import LevelError, LevelErrors
 from levels.io.sanitize import clean
 from levels.page.explain.story import Story
 from levels.stage.job_limits import run_search
@@ -113,6 +115,14 @@ class Ruling:
         is_own_comment = first.startswith("#") and first not in self.page.file.page.starter
         own = first.lstrip("# ") if is_own_comment else ""
         return own or (self.name.title if self.name else "Unnamed")
+
+
+class ErrorInRun(LevelErrors):
+    """An error in a protocol's code that only some run causes. The `ruling` has that run."""
+
+    def __init__(self, errors: Iterable[LevelError], ruling: Ruling) -> None:
+        super().__init__(errors)
+        self.ruling = ruling
 
 
 def cleaned(text: str) -> str:
@@ -205,11 +215,12 @@ def as_typed(ruling: Ruling, text: OrdersText) -> Ruling:
 
 
 def rule_file(page: Page, file: str, limits: SearchLimits = DEFAULT_LIMITS) -> Ruling:
-    """Raises `LevelErrors` for a mistake in the code, or `Stopped`."""
+    """Raises `LevelErrors` for a mistake in the code (an `ErrorInRun` if a run causes it), or `Stopped`."""
     text = read_text(file)
     ruling = rule(page, tidied("\n".join(text.lines)), limits)
     if error := ruling.error:
-        raise text.error(error.line, text.message_for(error, error.line))
+        errors = text.error(error.line, text.message_for(error, error.line))
+        raise ErrorInRun(errors.errors, ruling) if ruling.verdict.attack else errors
     return ruling
 
 

@@ -7,7 +7,7 @@ from engine.oracle.question import DEFAULT_LIMITS
 from levels.format.level import Level
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
-from levels.page.rulings import rule_file
+from levels.page.rulings import ErrorInRun, rule_file
 from levels.standing_orders.text.check import LIMITS, check
 from levels.standing_orders.text.file import read_text
 from tui.apps.challenge_watcher import FileWatcher
@@ -35,5 +35,7 @@ class OrdersWatcher(FileWatcher):
                 )
                 return page_slides.result_slides(self._level.id, ruling)
             return result_slides(Report(check(self._level, read_text(self._file), self._night, limits)))
+        except ErrorInRun as error:
+            return page_slides.result_slides(self._level.id, error.ruling, str(error.errors[0]))
         except LevelErrors as mistake:
             return mistake_slides(self._level.id, str(mistake.errors[0]), ())

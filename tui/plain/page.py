@@ -23,9 +23,10 @@ from levels.session.session import Session
 from levels.standing_orders.text.file import OrdersText, read_text, text_of
 from tui.external_editor import edit_file
 from tui.plain.console import Console, Ended
-from tui.view.page.report import paragraphs, steps
+from tui.view.page.report import report, steps
 from tui.view.page.results import saved_texts
 
+_TABLE_WIDTH: Final = 79
 _SECTIONS: Final = {"task": slice(0, 3), "language": slice(3, 4), "records": slice(4, 5), "rules": slice(5, 6)}
 
 
@@ -107,8 +108,12 @@ class PlainPage:
         self._play(moves.Write("\n".join(source.lines)))
         self._play(moves.Dispatch())
         ruling = as_typed(self._match.run.now.last, source)
-        for text in paragraphs(ruling):
-            self._console.say(text)
+        for part in report(ruling, self._console.terminal or _TABLE_WIDTH):
+            if isinstance(part, str):
+                self._console.say(part)
+            else:
+                for line in part:
+                    self._console.line(line)
         if ruling.verdict.holds:
             earned = sum(each.earned for each in self._match.stars)
             self._console.say(f"{self._level.text.won} You have {earned} of 3 stars.")

@@ -42,6 +42,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         super().__init__()
         self._ruling, self._title, self._note = ruling, title, note
         self._steps_at: dict[int, int] = {}
+        self._shows_table = False
         self.line = 0
         self._load(trace)
 
@@ -68,7 +69,8 @@ class RunScreen(GameScreen, ClosesOnce[None]):
 
     def _picture(self, width: int, height: int) -> Sequence[InkLine]:
         caption = [*run.explanation(self.narrator), (self._note, "gold")]
-        picture = run.draw(self.narrator, self._step, caption, width, height, self.game.glyphs)
+        draw = run.draw_table if self._shows_table else run.draw
+        picture = draw(self.narrator, self._step, caption, width, height, self.game.glyphs)
         self._steps_at = picture.steps
         return picture.lines
 
@@ -85,7 +87,12 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         return self.inactive_commands()
 
     def footer_keys(self) -> list[tuple[str, str]]:
-        return [("up down", "step"), *super().footer_keys()]
+        switch = self.game.keyring.key("who-held-what")
+        keys = [
+            (key, "chart" if key == switch and self._shows_table else text)
+            for key, text in super().footer_keys()
+        ]
+        return [("up down", "step"), *keys]
 
     def signs(self) -> list[tuple[str, str]]:
         glyphs = self.game.glyphs
@@ -137,8 +144,12 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         if offset is not None and offset.y in self._steps_at:
             self._move(self._steps_at[offset.y] - self._step)
 
+    def do_who_held_what(self) -> None:
+        self._shows_table = not self._shows_table
+        self._move(0)
+
     def do_describe(self) -> None:
-        lines = [*steps(self.narrator, folded=True), "", self.narrator.text]
+        lines = [*steps(self.narrator, folded=True), "", f"{self.narrator.text} {self._note}".strip()]
         self.app.push_screen(Notice("The run in words", lines).add_class("-wide"))
 
     def do_edit_here(self) -> None:

@@ -1,5 +1,5 @@
 """Step 4 for a typed protocol: says what went wrong in a run.
 
-`story` retells the run as its processes see it, `causes` picks the facts that matter, and `narrator` words
-them. `mistakes` classifies the run for the class report.
+`story` retells the run as its processes see it, `facts` picks what to say about it, and `narrator` puts the
+text together. `holdings` lists who held what, and `mistakes` classifies the run for the class report.
 """

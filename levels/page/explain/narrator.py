@@ -12,18 +12,23 @@ from engine.standing_orders.setup import DAWN, RESTART, START, TIMER, Block
 from engine.standing_orders.values import brief
 from engine.standing_orders.world.goals import JAM
 from levels.format.page.page import Page
-from levels.page.explain.causes import causes
+from levels.page.explain.facts import breaking_step, facts
 from levels.page.explain.folds import LONG_RUN, folds
+from levels.page.explain.holdings import Holding, holdings
 from levels.page.explain.story import CALM, DEATH, ROUND, Scene, Sent, Story
 
 _MAX_FORGOTTEN = 3
+_MAX_CHARACTERS = 500
+"""An explanation of this length takes seven lines at 80x24."""
 
 
 class Narrator:
     def __init__(self, page: Page, story: Story) -> None:
         self.story, self.words, self._page = story, page.file.words, page
         self._steps = story.steps
-        self._causes = causes(story, self.crash)
+        room = _MAX_CHARACTERS - len(self.consequence) - len(self.ending)
+        self._facts = facts(story, self.crash, self.words.crashes, room)
+        self._decisive = breaking_step(story) if story.trace.failure else story.steps[0]
         self.folds = folds(story, self._mentioned) if len(self._steps) > LONG_RUN else []
         """The numbers of the steps that can be left out."""
 
@@ -163,33 +168,42 @@ class Narrator:
             return f"Steps {first.number} {link} {last.number} repeat forever."
         if trace.states[-1].road:
             return "The letters keep coming, and the work is not done."
-        return f"This pattern continues: after {MAX_TIMEOUTS} timeouts, the work is still not done."
+        return f"The run goes on: after {MAX_TIMEOUTS} timeouts, the work is still not done."
 
     @property
     def cause(self) -> str:
-        in_order = sorted(self._causes, key=lambda each: each.step.number)
-        return " ".join(filter(None, (*(each.text for each in in_order), self.ending)))
+        """The facts that explain the `consequence`."""
+        return " ".join(filter(None, (*(each.text for each in self._facts), self.ending)))
 
     @property
     def text(self) -> str:
         return f"{upper(self.consequence)} {self.cause}".strip()
 
     @property
+    def holdings(self) -> list[Holding]:
+        """Who held what. The steps that the facts are about are included."""
+        return holdings(self.story, {each.step.number for each in self._facts if each.topic != "faults"})
+
+    @property
     def _mentioned(self) -> set[int]:
         """The numbers of the steps that the explanation refers to."""
-        mentions = re.findall(r"[Ss]teps? (\d+)(?: (?:and|to) (\d+))?", self.cause)
-        named = {int(number) for pair in mentions for number in pair if number}
+        mentions = re.findall(r"[Ss]teps? (\d+(?:(?:,| and| to) \d+)*)", self.cause)
+        named = {int(number) for each in mentions for number in re.findall(r"\d+", each)}
         return {*named, self.decisive.number}
 
     @property
     def decisive(self) -> Scene:
-        """The step to look at first."""
-        if self._causes and not self.story.mistake:
-            return self._causes[0].step
-        return self._steps[-1 if self.story.trace.failure else 0]
+        """The step to look at first: where the promise breaks, which need not be where the mistake is."""
+        return self._decisive
 
     def line_of(self, scene: Scene) -> int | None:
-        """The last line that does something in a step, or that a crash prevents, or else the heading."""
+        """The last line that does something in a step, or that a crash prevents, or else the heading.
+
+        In the step that breaks a promise, it is the line of the last deed.
+        """
+        deeds = [each.line for each in scene.lines if self.story.done(scene.process, each.assigned)]
+        if deeds and scene is self.decisive and self.story.is_violation and not self.story.mistake:
+            return deeds[-1]
         heading = self.story.program.headings.get(
             Block(self.story.machine.role_ids[scene.process], scene.event)
         )

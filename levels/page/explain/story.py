@@ -213,6 +213,15 @@ class Story:
             states[scene.process] = scene.after
         return states
 
+    def first_values(self, process: int) -> dict[str, Any]:
+        return self.variables(process, self.trace.world.variables(self.trace.states[0])[process])
+
+    def changes(self, scene: Scene) -> dict[str, tuple[Any, Any]]:
+        """The old and the new value of each variable that a scene's code changes."""
+        old = self.variables(scene.process, scene.before)
+        new = self.variables(scene.process, self.during(scene, len(scene.lines)))
+        return {name: (value, new[name]) for name, value in old.items() if new[name] != value}
+
     def erased(self, scene: Scene) -> dict[str, Any]:
         """The values that a scene's crash erases."""
         last, after = (

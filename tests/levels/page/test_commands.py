@@ -64,6 +64,25 @@ def test_a_mistake_in_the_code_has_its_place_and_exit_code_2(file, place, capsys
     assert place in capsys.readouterr().err
 
 
+def test_an_error_in_the_code_comes_with_the_run_that_causes_it(play, capsys):
+    assert run(["challenge", "treaty", "zero.txt"]) == 2
+    out, err = capsys.readouterr()
+    assert "with votes = [True], stops at line 13" in " ".join(out.split())
+    assert "Who held what:" in out
+    assert run(["challenge", "treaty", "zero.txt", "--json"]) == 2
+    result = json.loads(capsys.readouterr().out)
+    assert (result["file"], result["line"], result["error"]) == ("zero.txt", 13, err.strip())
+    assert len(result["run"]["simplest"]) == result["run"]["held"][-1]["step"] == 5
+    watcher = OrdersWatcher(LEVEL, "zero.txt", None)
+    watcher.poll()
+    first, *steps = watcher.job.result()
+    watcher.close()
+    assert (first.board.status, len(steps)) == (err.strip(), 5)
+    said = play("treaty", "run zero.txt")
+    assert "Who held what:" in said
+    assert "with votes = [True], stops at line 13" in " ".join(said.split())
+
+
 def test_challenge_prints_the_task_with_its_names(capsys):
     assert run(["challenge", "treaty"]) == 0
     assert {"OTHERS", "sign()", "Fever"} <= set(capsys.readouterr().out.split())
@@ -75,7 +94,7 @@ def test_watch_shows_the_decisive_step_first():
     first, *steps = watcher.job.result()
     watcher.close()
     assert "fails in Fever" in first.board.header.title
-    assert first.board.scene == steps[-2].board.scene  # The crash, before the restart.
+    assert first.board.scene == steps[-1].board.scene
 
 
 def test_plain_mode_runs_the_draft_or_any_file(play, monkeypatch):

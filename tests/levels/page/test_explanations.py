@@ -5,17 +5,19 @@ import re
 import pytest
 
 from engine.events import Send
-from engine.oracle.question import SearchLimits
-from engine.standing_orders.search.weathers import judge
-from levels.page.explain.causes.waiting import stalls
+from engine.standing_orders.world.trace import play
+from engine.standing_orders.world.transitions import World
+from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.finale import finale_run, with_death, worse_moment
 from levels.page.hints import hints_to_take
-from levels.page.rulings import Ruling, rule, tidied
+from levels.page.rulings import Ruling, read, rule, tidied
 from tests.levels.page import treaty
-from tests.levels.page.samples import NAMES, page_for, text_of
+from tests.levels.page.samples import page_for, text_of
+from tests.levels.page.sentences import assert_is_true, sentences_of
 from tests.soak import soak_except
 from tui.view.page import run
+from tui.view.page.holdings import plain_table
 from tui.view.page.report import steps
 from tui.view.page.results import narrator_of, victory
 from tui.view.panels.glyphs import ASCII, UNICODE
@@ -23,8 +25,8 @@ from tui.view.panels.lines import plain, width_of
 
 FAILURES = {
     "STARTER": r"Anna never signs or refuses\. \w+'s VOTE \w+ to .* \(step \d\) is lost, and is not sent again",
-    "COUNTS_COPIES": r"reads \w+'s VOTE True twice, in steps \d and \d",
-    "NO_DISK": r"faints, and forgets willing = True.* calls refuse\(\) on restarting",
+    "COUNTS_COPIES": r"Anna reads \w+'s VOTE True again and, with yes = 2, calls sign\(\)",
+    "NO_DISK": r"faints, and forgets willing = True.* restarts and, with willing = False, calls refuse\(\)",
     "WRITES_TOO_LATE": r"both signed and refused.* before line \d+ writes committed = True to disk",
     "DIVIDES_BY_ZERO": r"code stops at line 13: ",
 }
@@ -36,7 +38,52 @@ def narrator(name):
 
 @pytest.mark.parametrize("name", FAILURES)
 def test_a_failure_is_explained_by_its_cause(name):
-    assert re.search(FAILURES[name], narrator(name).text)
+    told = narrator(name)
+    assert re.search(FAILURES[name], told.text)
+    assert_is_true(told)
+
+
+@pytest.mark.parametrize("name", ["COUNTS_COPIES", "NO_DISK", "WRITES_TOO_LATE"])
+def test_a_sentence_with_another_step_name_or_value_is_found_to_be_false(name):
+    told, swaps = narrator(name), {"Anna": "Bruno", "Bruno": "Carla", "True": "False", "False": "True"}
+    for sentence in sentences_of(told):
+        for word in re.finditer(r"Anna|Bruno|True|False|(?<=step )\d+", sentence):
+            other = swaps.get(word[0]) or int(word[0]) - 1
+            with pytest.raises(AssertionError, match="not true"):
+                assert_is_true(told, [f"{sentence[: word.start()]}{other}{sentence[word.end() :]}"])
+
+
+def test_the_selected_step_and_line_are_those_of_the_deed_that_breaks_the_promise():
+    told = narrator("NO_DISK")
+    assert told.decisive is told.story.steps[-1]
+    assert "refuse()" in told.story.program.text.split("\n")[told.line_of(told.decisive) - 1]
+
+
+def test_the_table_shows_what_a_crash_erases():
+    assert [each.split() for each in plain_table(narrator("NO_DISK"))[2:-1]] == [
+        each.split()
+        for each in (
+            "step |Anna          |Bruno                 |Carla",
+            "     |willing yes   |willing yes           |willing yes",
+            "start|True    set() |True    set()         |True    set()",
+            "   5 |              |True    {Anna}        |",
+            "   7 |              |True    {Anna, Carla} |",
+            "     |              |sign()                |",
+            "   7 |              |x faints              |",
+            "     |              |False   set()         |",
+            "   8 |              |False   set()         |",
+            "     |              |refuse()              |",
+        )
+    ]
+
+
+def test_a_table_that_is_too_wide_names_its_variables_in_a_legend_and_says_what_it_leaves_out():
+    told = sample_narrator("road-wrong-counts-copies")
+    narrow, wide = plain_table(told, 79), plain_table(told, 200)
+    assert max(map(len, narrow)) <= 79
+    assert "No room for reports" in " ".join(narrow)
+    assert "No room" not in " ".join(wide)
+    assert "{(0, '', S1), (0, '', S2)}" in " ".join(wide)
 
 
 @pytest.mark.soak
@@ -61,7 +108,7 @@ def test_an_input_that_is_none_takes_no_room():
 def test_a_letter_that_is_overtaken_is_named():
     name = "same-page-wrong-shows-on-arrival"
     told = narrator_of(rule(page_for(name), tidied(text_of(name))))
-    assert re.search(r"reads LINE 1 '.+', but LINE 0 '.+', which Carla sent earlier, has not", told.text)
+    assert re.search(r"LINE 1 '.+' overtakes LINE 0 '.+' in step", told.text)
 
 
 @pytest.mark.parametrize("name", [*FAILURES, "TWO_PHASE"])
@@ -94,6 +141,10 @@ def test_every_step_fits_and_shows_its_row_and_its_last_line(name, width, height
         text = "\n".join(map(plain, lines))
         assert f"{glyphs.cursor}{step.number:>3} " in text
         assert not step.lines or f"{step.lines[-1].line}{glyphs.cursor}" in text
+        table = run.draw_table(told, at, run.explanation(told), width, height, glyphs).lines
+        assert len(table) == height
+        assert max(map(width_of, table)) <= width
+        assert f"{glyphs.cursor}{step.number:>3} " in "\n".join(map(plain, table))
 
 
 def test_two_phase_commit_blocks_unless_the_victim_has_already_voted():
@@ -115,31 +166,31 @@ def test_the_finale_asks_for_a_worse_moment_until_the_victim_has_signed():
 
 
 CAUSES = {
-    "first-page-wrong-by-shop": r"cake is never paid for.* \(step 2\), but not for PAY baker 5 \(step 3\)",
-    "first-page-wrong-by-contents": r"paid for one.* \(step 2\), but not for the second PAY baker 3 \(step 3\)",
-    "first-page-wrong-one-receipt": r"round his shop\. With no further faults, Anna gets RECEIPT",
-    "first-page-wrong-counts-round": r"reads Anna's PAY .* 4 times, and acts on the duplicate in step 5",
-    "treaty-wrong-aborts-in-doubt": r"restarts and overwrites state = prepared on disk with abort",
-    "treaty-wrong-late-prepare": r"answers the PREPARE of step \d+, from before Anna's last restart",
-    "treaty-wrong-cancels-on-deciding": r"is not sent again: \w+ calls cancel_timer\(\) in step",
-    "treaty-wrong-tests-the-keys": r"all\(votes\) tests the dictionary's keys",
-    "road-wrong-late-report": r"changes road from (\w+) to \w+, after sending WRITE \d \1",
-    "road-wrong-shared-ranks": r"Anna and Bruno use the same number: WRITE 2 north in step",
-    "road-wrong-proposes-twice": r"uses one number twice",
-    "road-wrong-lowest-report": r"reads REPORT \d \d (\w+) and REPORT \d \d (\w+), and sends WRITE \d \2",
-    "road-wrong-write-is-no-promise": r"reads WRITE (\d) \w+ and changes held\w* from .+ to ",
-    "road-wrong-holds-not-reset": r"calls march\(\w+\) with holds = .* still counts S\d's HOLDS",
-    "road-wrong-holds-outlive-a-refusal": r"still counts S\d's OK .* changed rank from \d to \d\.$",
-    "road-wrong-stale-votes": r"south\. In step \d+, \w+ acts on ACCEPTED \d, which answers [^.]*\.$",
-    "road-wrong-reports-outlive-a-refusal": r"one answer to ASK \d: reps also counts S\d's REPORT [^.]*\.$",
-    "road-wrong-proposes-again": r"uses one number twice",
-    "road-wrong-marches-when-tired": r"calls march\(\w+\) on reading NO",
-    "road-wrong-old-report-after-refusal": r"which answers the ASK \d of step \d+, although rank is now",
-    "road-wrong-old-report": r"acts on REPORT 1 0 '', which answers the ASK 1 of step 1",
-    "road-wrong-ballots-have-a-ceiling": r"Anna answers one NO 8 with 3 letters \(ASK 7\)",
-    "road-wrong-ballots-wrap": r"marches\. From step [^.]* S1 reads PREPARE \d+ with promised = \d+\. Steps",
-    "road-wrong-deaf-to-high-ranks": r"marches\. From step [^.]* S1 reads ASK 4 with noted = 99\.",
-    "road-wrong-no-new-ballot": r"Anna gets PROMISE 1 0 None from S1, S2 and S3\. Steps \d+ to \d+ repeat",
+    "first-page-wrong-by-shop": r"reads Anna's PAY baker 5 and, with paid = {baker}, changes nothing",
+    "first-page-wrong-by-contents": r"In step 3, Bank reads Anna's PAY baker 3 again and, .* changes nothing",
+    "first-page-wrong-one-receipt": r"no answer from Bank\. .* PAY 1 smith 5 again .* does nothing",
+    "first-page-wrong-counts-round": r"again and, with n = 3, calls pay",
+    "first-page-wrong-cancels-early": r"is not sent again\. In step 3, .* calls cancel_timer\(\)",
+    "first-page-wrong-receipt-first": r"In step 2, Bank reads .* with paid = set\(\), sends RECEIPT baker",
+    "council-wrong-late-call": r"{Anna: {Dora}, .* retreat\(\).* {Anna: {Carla, Dora}, .* attack\(\)",
+    "same-page-wrong-same-words": r"Carla reads Bruno's POSTS .* does no deed\. Bruno keeps sending that",
+    "same-page-wrong-friend-chooses": r"Bruno keeps sending POSTS to Anna, who has stopped",
+    "treaty-wrong-aborts-in-doubt": r"restarts and, with state = prepared and willing = False, calls refuse",
+    "treaty-wrong-cancels-on-deciding": r"Anna keeps sending VOTE, and gets no answer from Bruno or Carla",
+    "treaty-wrong-tests-the-keys": r"with votes = {Anna: True, Bruno: False}, calls sign",
+    "archive-wrong-reads-one": r"sends WRITE green \(0, None\) with replies = {S\d: \(0, None\)}",
+    "road-wrong-late-report": r"overwrites road = north with south",
+    "road-wrong-shared-ranks": r"Anna sends WRITE 2 north .* Bruno sends WRITE 2 south",
+    "road-wrong-lowest-report": r"sends WRITE 3 north with reports = {\(1, north, .*, \(2, south",
+    "road-wrong-write-is-no-promise": r"WRITE 1 north, and held goes back from \(2, south\) to",
+    "road-wrong-holds-not-reset": r"a reply to WRITE 4 south .* a reply to WRITE 8 south .* both in holds",
+    "road-wrong-stale-votes": r"a reply to ACCEPT 5 north .* ACCEPT 7 north .* both in accepts",
+    "road-wrong-proposes-again": r"Bruno sends ACC 2 south .* sends ACC 2 north",
+    "road-wrong-old-report-after-refusal": r"a reply to ASK 1 .* a reply to ASK 3 .* both in reports",
+    "road-wrong-ballots-have-a-ceiling": r"NO 8 and, with b = 7 and done = False, sends 3 letters \(ASK\)",
+    "road-wrong-ballots-wrap": r"no answer from S1, S2 or S3\. .* PREPARE \d+ and, with promised = \d+, does",
+    "road-wrong-deaf-to-high-ranks": r"From step .* ASK 4 and, with noted = 99, does nothing",
+    "road-wrong-no-new-ballot": r"Anna keeps sending PREPARE, .* with promised = 2, does nothing",
 }
 
 
@@ -154,26 +205,69 @@ def sample_narrator(name):
 
 @pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
-    "name", soak_except(CAUSES, *(each for each in CAUSES if "road" not in each), "road-wrong-no-new-ballot")
+    "name",
+    soak_except(CAUSES, *(e for e in CAUSES if e.startswith(("first", "treaty"))), "road-wrong-no-new-ballot"),
 )
-def test_a_classic_mistake_is_named(name):
-    assert re.search(CAUSES[name], sample_narrator(name).text)
+def test_the_facts_show_a_classic_mistake(name):
+    told = sample_narrator(name)
+    assert re.search(CAUSES[name], told.text)
+    assert_is_true(told)
+
+
+def edited(name, *replacements):
+    text = text_of(name)
+    for old, new in replacements:
+        assert old in text
+        text = text.replace(old, new)
+    told = narrator_of(rule(page_for(name), tidied(text)))
+    assert_is_true(told)
+    return told
 
 
 @pytest.mark.soak
-def test_a_lost_letter_is_not_blamed_if_a_later_one_brings_its_contents():
-    """In one chat, Bruno misses a LOG and gets a longer one. Then his own POST is lost."""
-    page = page_for(name := "same-page-wrong-stops-asking")
-    program = rule(page, text_of(name)).program
-    chats = zip(*(map(program.within, each.setups) for each in page.weathers), strict=True)
-    verdicts = (judge([[each] for each in chat], program.orders, SearchLimits())[1] for chat in chats)
-    stories = (Story(program, each.attack) for each in verdicts if each.attack)
-    story = next(each for each in stories if lost_kinds(each) == ["LOG", "POST"])
-    assert next(stalls(story)).text.startswith("Bruno's POST")
+def test_a_number_that_a_process_does_not_store_is_named():
+    told = edited(
+        "road-wrong-stale-promises",
+        ("    promises[sender] =", "    if n != ballot:\n        return\n    promises[sender] ="),
+        ("= n, n, value", "= n, accepted_n if value == accepted_value else n, value"),
+    )
+    assert re.search(r"ACCEPT 4 \w+ and sends ACCEPTED 4, but keeps accepted_n = 1", told.cause)
 
 
-def lost_kinds(story):
-    return [each.envelope.letter.kind for step in story.steps for each in step.sent if each.lost]
+def test_an_overtaking_is_mentioned_only_if_the_order_makes_a_difference():
+    text = """
+customer, memory:
+    has_news = False
+customer, on start():
+    send(Bank, PAY, bills)
+    start_timer()
+customer, on timer():
+    send(Bank, PAY, bills)
+    start_timer()
+customer, on NEWS():
+    has_news = True
+customer, on DONE():
+    for shop, amount in bills:
+        tick_off(shop if CONDITION else "nobody")
+bank, memory:
+    has_paid = False
+bank, on PAY(items):
+    if not has_paid:
+        has_paid = True
+        for shop, amount in items:
+            pay(shop, amount)
+    send(sender, NEWS)
+    send(sender, DONE)
+"""
+    page = page_for("first-page")
+    ruling = rule(page, tidied(text.replace("CONDITION", "has_news")))
+    assert "DONE overtakes NEWS in step 3" in narrator_of(ruling).cause
+    # The same run, of a protocol that goes wrong in either order.
+    program = read(page, tidied(text.replace("CONDITION", "has_news and False")))
+    world = World(program.within(ruling.verdict.attack.world.setup), program.orders)
+    told = Narrator(page, Story(program, play(world, ruling.verdict.attack.moves)))
+    assert "calls tick_off(nobody)" in told.cause
+    assert "overtakes" not in told.cause
 
 
 def test_a_long_run_folds_only_what_it_has_shown_before():
@@ -188,6 +282,14 @@ def test_a_long_run_folds_only_what_it_has_shown_before():
 
 def drawn(told, step):
     return "\n".join(map(plain, run.draw(told, step, run.explanation(told), 78, 21, UNICODE).lines))
+
+
+def test_a_long_explanation_leaves_room_for_the_note_after_it():
+    told = narrator("WRITES_TOO_LATE")
+    caption = [*run.explanation(told), ("Storm had too many runs to try.", "gold")]
+    text = " ".join(" ".join(map(plain, run.draw(told, 0, caption, 58, 17, UNICODE).lines)).split())
+    assert told.consequence in text
+    assert text.endswith(f". {UNICODE.more} Storm had too many runs to try.")
 
 
 def test_the_faces_show_the_traitor_and_who_is_harmed():
@@ -211,19 +313,7 @@ def test_a_repeated_vote_is_not_called_an_old_answer():
     text += "city, on timer():\n    send(OTHERS, VOTE, willing); start_timer()\n"
     cause = narrator_of(rule(treaty.PAGE, tidied(text))).cause
     assert "faints" in cause
-    assert "answers the" not in cause
-
-
-@pytest.mark.parametrize(
-    "name", soak_except([each for each in NAMES if "-wrong-" in each], "treaty-wrong-no-disk")
-)
-def test_what_is_said_about_a_step_happens_in_it(name):
-    told = sample_narrator(name)
-    for number, who, rest in re.findall(r"In step (\d+), (\w+) ([^.]*)", told.cause):
-        sentence = told.sentence(told.story.steps[int(number) - 1])
-        assert sentence.startswith(who)
-        for claim in re.findall(r"(?:sends|reads|acts on|reading) ([A-Z_]{2,})|calls (\w+\()|(faints)", rest):
-            assert "".join(claim) in sentence
+    assert "a reply to" not in cause
 
 
 @pytest.mark.parametrize(("passed", "taken", "count"), [(1, 0, 1), (2, 0, 3), (2, 3, 1), (3, 1, 4), (3, 6, 0)])
@@ -249,7 +339,7 @@ def test_a_jam_is_not_blamed_on_letters_that_it_cuts_off():
     told = narrator_of(rule(treaty.PAGE, text))
     assert "jammed" in told.consequence
     assert re.fullmatch(
-        r"In step \d+, \w+ answers one ECHO with 2 letters \(ECHO\)\. That .* times\.", told.cause
+        r"In step \d+, \w+ reads \w+'s ECHO and sends 2 letters \(ECHO\)\. That .* times\.", told.cause
     )
 
 
@@ -265,9 +355,8 @@ def test_a_long_line_of_code_is_broken_between_names():
 
 @pytest.mark.soak
 @pytest.mark.parametrize("condition", ["b < 7", "b != 7"])
-def test_a_bug_at_a_late_ballot_gets_a_short_run_that_blames_the_write(condition):
+def test_a_bug_at_a_late_ballot_gets_a_short_run_that_shows_the_write(condition):
     name = "road-wrong-careless-from-seven"
     told = narrator_of(rule(page_for(name), tidied(text_of(name).replace("b < 7", condition))))
     assert len(told.story.steps) < 100
-    assert "acts on NO" not in told.text
-    assert re.search(r"reads REPORT \d+ \d+ south, and sends WRITE \d+ north", told.text)
+    assert re.search(r"sends WRITE \d+ north with \w+ = {[^}]*south", told.text)

@@ -1,4 +1,4 @@
-"""Every sample protocol gets the verdict in its name, and every failing run is a real one."""
+"""Every sample protocol gets the verdict in its name, and every failing run is real and truly explained."""
 
 import re
 
@@ -11,8 +11,10 @@ from engine.standing_orders.search.weathers import judge
 from levels.page.certify import summary
 from levels.page.rulings import rule, tidied
 from tests.levels.page.samples import NAMES, page_for, text_of
+from tests.levels.page.sentences import assert_is_true
 from tests.levels.page.treaty import COUNTS_COPIES, PAGE
 from tests.soak import soak_except
+from tui.view.page.results import narrator_of
 
 QUICK = (
     "road-wrong-counts-copies",
@@ -46,6 +48,7 @@ def test_a_sample_gets_the_verdict_in_its_name(name):
     assert ruling.verdict.holds is ("-right-" in name), summary(ruling)
     if not ruling.verdict.holds:
         assert_is_real(ruling.verdict.attack)
+        assert_is_true(narrator_of(ruling))
 
 
 @pytest.mark.parametrize("name", soak_except(SMALL, "first-page-right-textbook"))

@@ -135,6 +135,7 @@ SHOTS = {
     "page-mistake": Shot(blank_page("treaty", treaty.STARTER.replace("send(", "sned(")), "f2"),
     "page-run": Shot(blank_page("treaty", treaty.STARTER), "f2"),
     "page-run-large": Shot(blank_page("treaty", treaty.NO_DISK), "f2", size=LARGE),
+    "page-run-table": Shot(blank_page("treaty", treaty.NO_DISK), "f2", "t"),
     "page-run-smallest": Shot(blank_page("treaty", treaty.COUNTS_COPIES), "f2", size=SMALLEST, ascii=True),
     "page-puzzle": Shot(typed_puzzle("treaty-wrong-votes-then-writes"), "enter", "down", "k"),
     "page-victory": Shot(blank_page("treaty", treaty.TWO_PHASE), "f2"),

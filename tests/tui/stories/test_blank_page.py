@@ -63,7 +63,7 @@ async def test_treaty_is_won_by_keys_and_ends_with_the_players_own_protocol_bloc
         assert "They sign only if all three were willing" in screen_text(you)
         await you.press("enter f2")
         assert "Storm: your protocol fails" in screen_text(you)
-        assert "(step 2) is lost, and is not sent again" in screen_text(you)
+        assert "(step 3) is lost, and is not sent again" in screen_text(you)
         await you.press("enter")
         assert you.screen.editor.cursor_location == (8, 4)
 
@@ -80,6 +80,18 @@ async def test_treaty_is_won_by_keys_and_ends_with_the_players_own_protocol_bloc
         assert "cannot tell a dead city from a slow one" in screen_text(you)
         await you.press("enter n")
         assert not isinstance(you.screen, PageScreen)
+
+
+async def test_one_key_switches_between_the_chart_and_the_table_of_who_held_what(tmp_path):
+    async with treaty(tmp_path) as you:
+        await you.press("enter")
+        await run(you, NO_DISK)
+        await you.press("t up")
+        assert "who held what, at step 7 of 8" in screen_text(you)
+        assert "True {Anna, Carla}" in screen_text(you)
+        assert "t chart" in screen_text(you)
+        await you.press("t")
+        assert "after step 7 of 8" in screen_text(you)
 
 
 @pytest.mark.soak

@@ -12,10 +12,10 @@ from levels.io.file_errors import file_error
 from levels.io.sanitize import clean
 from levels.page.briefing import sections
 from levels.page.certify import level_mistake
-from levels.page.rulings import rule_file
+from levels.page.rulings import ErrorInRun, Ruling, rule_file
 from levels.standing_orders.text.writing import command_for, create
 from tui.cli.commands.output import print_json, progress_line
-from tui.view.page.report import as_object, paragraphs
+from tui.view.page.report import as_object, report
 from tui.view.page.results import section_lines
 from tui.view.panels.glyphs import UNICODE
 from tui.view.panels.lines import plain
@@ -46,13 +46,29 @@ def write_starter(level: Level, file: str, *, as_json: bool, out: TextIO) -> int
 
 
 def check_file(level: Level, file: str, *, as_json: bool, out: TextIO, err: TextIO) -> int:
-    with progress_line("states", _PROGRESS_STATES, err) as progress:
-        ruling = rule_file(page_of(level), file, replace(DEFAULT_LIMITS, on_progress=progress))
+    try:
+        with progress_line("states", _PROGRESS_STATES, err) as progress:
+            ruling = rule_file(page_of(level), file, replace(DEFAULT_LIMITS, on_progress=progress))
+    except ErrorInRun as stopped:
+        if as_json:
+            print_json({**stopped.errors[0].as_object(), "run": as_object(level.id, stopped.ruling)}, out)
+        else:
+            _print_report(stopped.ruling, out)
+        out.flush()
+        print(stopped.errors[0], file=err)
+        return 2
     if error := ruling.verdict.error:
         raise file_error(level.file, f"{file} {level_mistake(error)}")
     if as_json:
         print_json(as_object(level.id, ruling), out)
     else:
-        for text in paragraphs(ruling):
-            print(fill(text, _WIDTH, subsequent_indent=" " * 5 * text.startswith(" ")), file=out)
+        _print_report(ruling, out)
     return 0 if ruling.verdict.holds else 1
+
+
+def _print_report(ruling: Ruling, out: TextIO) -> None:
+    for part in report(ruling, _WIDTH):
+        if isinstance(part, str):
+            print(fill(part, _WIDTH, subsequent_indent=" " * 5 if part.startswith(" ") else ""), file=out)
+        elif part:
+            print(*part, sep="\n", file=out)

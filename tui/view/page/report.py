@@ -7,6 +7,7 @@ from levels.page.briefing import bounds, proof
 from levels.page.caveats import caveats
 from levels.page.explain.narrator import Narrator
 from levels.page.rulings import Ruling
+from tui.view.page.holdings import plain_table
 from tui.view.page.results import amounts, headline, narrator_of, score_note, tried
 
 
@@ -15,16 +16,23 @@ def steps(narrator: Narrator, folded: bool = False) -> Iterator[str]:
 
 
 def paragraphs(ruling: Ruling) -> Iterator[str]:
-    """The steps of a run begin with a space, or with a number of three digits."""
+    """The `report` without its table."""
+    return (each for each in report(ruling) if isinstance(each, str))
+
+
+def report(ruling: Ruling, width: int = 79) -> Iterator[str | list[str]]:
+    """Paragraphs to wrap, and for a failing run, the lines of a table of this width.
+
+    The steps of a run begin with a space, or with a number of three digits.
+    """
     if not ruling.mistake:
         yield from (f"{each.title}: {_result(ruling, each)}." for each in ruling.page.weathers[: ruling.passed])
     if ruling.verdict.attack and (narrator := narrator_of(ruling)):
-        yield from (
-            f"{ruling.weather.title}: fails. {ruling.weather.rule}",
-            *steps(narrator, folded=True),
-            narrator.text,
-            *caveats(ruling),
-        )
+        yield f"{ruling.weather.title}: fails. {ruling.weather.rule}"
+        yield from steps(narrator, folded=True)
+        yield plain_table(narrator, width)
+        yield narrator.text
+        yield from caveats(ruling)
         return
     yield headline(ruling)[0]
     if ruling.verdict.holds:
@@ -65,6 +73,7 @@ def as_object(level: str, ruling: Ruling) -> dict[str, object]:
         "consequence": narrator.consequence if narrator else "",
         "cause": narrator.cause if narrator else ruling.verdict.grew,
         "line": narrator.line_of(narrator.decisive) if narrator else None,
+        "held": [each._asdict() for each in narrator.holdings] if narrator else [],
         "trusted_lines": [],
         "assumptions": " ".join((ruling.weather.rule, *proof(ruling.page))),
         "undecided": [each.title for each in ruling.undecided],

@@ -13,6 +13,7 @@ from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import DEATH, Scene
 from tui.view.page.chart import Chart
 from tui.view.page.highlight import highlighted
+from tui.view.page.holdings import Table
 from tui.view.panels.canvas import Canvas
 from tui.view.panels.cells import cell_len
 from tui.view.panels.glyphs import Glyphs
@@ -36,7 +37,7 @@ def draw(
 ) -> Picture:
     """`step` is an index of the story's steps. `caption` has the texts to show below, with their styles."""
     story, scene = narrator.story, narrator.story.steps[step]
-    text = _paragraph(caption, width)[: height // 3 + 1]
+    text = _caption(caption, width, height // 3 + 1, glyphs)
     facts = list(_variables(narrator, scene, range(len(story.names)), width))
     if height - len(text) - len(facts) - 2 < _MIN_CHART:
         facts = list(_variables(narrator, scene, [scene.process], width))[:3]
@@ -61,6 +62,23 @@ def draw(
     lines += [_rule(f"after step {scene.number} of {len(story.steps)}", width, glyphs), *facts]
     lines += [_rule("", width, glyphs), *text]
     return Picture(lines, {y: row.scene.number - 1 for y, row in enumerate(shown, 1) if row.scene.number})
+
+
+def draw_table(
+    narrator: Narrator, step: int, caption: Sequence[tuple[str, str]], width: int, height: int, glyphs: Glyphs
+) -> Picture:
+    """Like `draw`, with the table of who held what in place of the chart, the code and the variables."""
+    text, table = _caption(caption, width, height // 3 + 1, glyphs), Table(narrator, width, glyphs)
+    heading, rows = table.heading(), list(table.rows(step + 1))
+    room = max(1, height - len(text) - len(heading) - 1)
+    own = [at for at, row in enumerate(rows) if row.step == step + 1]
+    top = _top(len(rows), own[0], own[-1], room)
+    shown = rows[top : top + room]
+    lines = [restyle(fill(row.line, width), "chosen") if row.step == step + 1 else row.line for row in shown]
+    more = f"{glyphs.up if top else ''}{glyphs.down if top + room < len(rows) else ''}"
+    label = f"who held what, at step {step + 1} of {len(narrator.story.steps)} {more}".rstrip()
+    lines = [*heading, *lines, *[()] * (room - len(lines)), _rule(label, width, glyphs), *text]
+    return Picture(lines[:height], {y: row.step - 1 for y, row in enumerate(shown, len(heading)) if row.step})
 
 
 def _top(count: int, first: int, last: int, room: int) -> int:
@@ -104,6 +122,20 @@ def _without_broken_name(part: str, following: str) -> str:
 
 def _paragraph(parts: Sequence[tuple[str, str]], width: int) -> list[InkLine]:
     return list(_wrapped(tuple((f"{text} ", style) for text, style in parts if text), width))
+
+
+def _caption(parts: Sequence[tuple[str, str]], width: int, height: int, glyphs: Glyphs) -> list[InkLine]:
+    """If the texts do not fit, the longest loses its last sentences, so that a note after it is still seen."""
+    shown, lines = list(parts), _paragraph(parts, width)
+    while len(lines) > height:
+        at = max(range(len(shown)), key=lambda each: len(shown[each][0]))
+        text, style = shown[at]
+        start = text.removesuffix(f" {glyphs.more}").rpartition(". ")[0]
+        if not start:
+            break
+        shown[at] = f"{start}. {glyphs.more}", style
+        lines = _paragraph(shown, width)
+    return lines[:height]
 
 
 def _variables(narrator: Narrator, scene: Scene, processes: Sequence[int], width: int) -> Iterator[InkLine]:

@@ -27,7 +27,7 @@ class _Step(Scene):
         return Drawing(run.draw(self.narrator, self.shown, caption, room.width, room.height, room.glyphs).lines)
 
 
-def result_slides(name: str, ruling: Ruling) -> list[Slide]:
+def result_slides(name: str, ruling: Ruling, status: str = "") -> list[Slide]:
     """A failure begins with its decisive step, which is all that one needs to see after a save."""
     lines = tuple(map(Line, paragraphs(ruling)))
     if not ruling.verdict.attack or (narrator := narrator_of(ruling)) is None:
@@ -37,6 +37,6 @@ def result_slides(name: str, ruling: Ruling) -> list[Slide]:
     header = Header("", "", f"{name}: your protocol fails in {ruling.weather.title}", "")
 
     def slide(shown: int) -> Slide:
-        return Slide(Board(header, (panel,), build_scene=lambda: _Step(narrator, shown)))
+        return Slide(Board(header, (panel,), status=status, build_scene=lambda: _Step(narrator, shown)))
 
     return [slide(narrator.decisive.number - 1), *map(slide, range(len(narrator.story.steps)))]

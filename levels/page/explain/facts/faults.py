@@ -1,0 +1,106 @@
+"""What the enemy did in a run."""
+
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
+from typing import Final
+
+from engine.grammar import join_names
+from levels.page.explain.facts.deeds import breaks_goal
+from levels.page.explain.facts.steps import Fact, words
+from levels.page.explain.story import DEATH, Scene, Sent, Story
+
+_MAX_STEPS: Final = 4
+
+
+def costly_crashes(story: Story, crash: Callable[[Scene], str]) -> Iterator[Fact]:
+    """The last crash that prevents a write to disk, or else that cuts a handler short or erases a value.
+
+    A process without a disk has no way to save anything, so its crashes are only listed.
+    """
+    crashed = [each for each in story.steps if each.crashed and story.role(each.process).has_disk]
+    if costly := [each for each in crashed if each.skipped or story.erased(each)]:
+        step = max(costly, key=lambda each: (prevents_write(story, each), each.number))
+        sent = [words(story, each) for each in step.sent if story.is_read(each)]
+        first = f"sends {sent[0]}, then " if sent else ""
+        yield Fact(step, f"In step {step.number}, {story.names[step.process]} {first}{crash(step)}.", "crash")
+
+
+def deaths(story: Story) -> Iterator[Fact]:
+    for step in story.steps:
+        if step.event == DEATH:
+            yield Fact(step, f"{story.names[step.process]} stops for good in step {step.number}.", "crash")
+
+
+def prevents_write(story: Story, step: Scene) -> bool:
+    disk = story.on_disk(step.process, step.before)
+    return step.skipped is not None and not disk.keys().isdisjoint(step.skipped.assigned)
+
+
+def others(story: Story, told: Sequence[Fact], crash: str) -> Iterator[Fact]:
+    """The faults that are not among the facts `told`, except delays. `crash` is the level's verb for one."""
+    yield from lies(story)
+    crashes = [each.step for each in told if each.topic == "crash"]
+    found = []
+    for process, name in enumerate(story.names):
+        own = [each for each in story.steps if each.process == process]
+        if crashed := [each for each in own if each.crashed and each not in crashes]:
+            found.append(f"{name} {crash} in {_steps(crashed)}")
+        if died := [each for each in own if each.event == DEATH and each not in crashes]:
+            found.append(f"{name} stops for good in {_steps(died)}")
+    # The enemy may copy a letter only to have a step to crash in.
+    if copies := [each for each in story.steps if each.is_repeat and (each.sent or not each.crashed)]:
+        found.append(f"a letter is repeated in {_steps(copies)}")
+    lost = [each for step in story.steps for each in step.sent if is_captured(story, each)]
+    if len(lost) > 1:
+        found.append(f"{len(lost)} letters are lost in all")
+    elif lost and all(each.topic != "loss" for each in told):
+        found.append("1 letter is lost")
+    found += overtakings(story)
+    if found:
+        title = "Other faults" if crashes else "Faults"
+        yield Fact(story.steps[-1], f"{title}: {'; '.join(found)}.", "faults")
+
+
+def _steps(steps: Sequence[Scene]) -> str:
+    if len(steps) > _MAX_STEPS:
+        return f"{len(steps)} of the steps"
+    return f"{'step' if len(steps) == 1 else 'steps'} {join_names([str(each.number) for each in steps])}"
+
+
+def is_captured(story: Story, letter: Sent) -> bool:
+    """Whether a letter is lost, although its receiver lives."""
+    return letter.lost and letter.envelope.receiver not in story.trace.states[-1].down
+
+
+def lies(story: Story) -> Iterator[Fact]:
+    for traitor in story.trace.world.traitors:
+        own = [(s, s.letter) for s in story.steps if s.letter and s.letter.envelope.sender == traitor]
+        each_lie = (f"{words(story, lie)} to {story.names[s.process]} in round {s.round}" for s, lie in own)
+        told = [f"{text} ({times} times)" if times > 1 else text for text, times in Counter(each_lie).items()]
+        what = f"only {join_names(told)}" if told else "nothing at all"
+        step = own[0][0] if own else story.steps[-1]
+        yield Fact(step, f"The traitor {story.names[traitor]} sends {what}.", "faults")
+
+
+def overtakings(story: Story) -> Iterator[str]:
+    """The last step's letter overtakes another, and the goal would not fail if that one were read first."""
+    last = story.steps[-1]
+    if not (story.is_violation and last.letter and last.letter.scene) or story.trace.world.setup.rounds:
+        return
+    sent = [each for step in story.steps for each in step.sent]
+    read = [each.letter.envelope for each in (*story.earlier(last), last) if each.letter]
+    for letter in reversed(sent[: sent.index(last.letter)]):
+        if letter.envelope[:2] == last.letter.envelope[:2] and letter.envelope not in read:
+            if not (story.mistake or _fails_in_order(story, last, [letter, last.letter])):
+                yield f"{words(story, last.letter)} overtakes {words(story, letter)} in step {last.number}"
+            return
+
+
+def _fails_in_order(story: Story, step: Scene, letters: list[Sent]) -> bool:
+    """Whether the goal fails if the last step is replaced by reading these letters."""
+    states = story.trace.world.variables(story.trace.states[step.at])
+    for sender, receiver, letter in (each.envelope for each in letters):
+        given = story.machine.fields_of(sender, letter)
+        for line in story.machine.run_block(receiver, states[receiver], letter.kind, given):
+            states[receiver] = line.variables
+    return breaks_goal(story, states)

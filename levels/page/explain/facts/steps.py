@@ -1,0 +1,136 @@
+"""Describes one step: its trigger, the variables that its code looks at, and what it does."""
+
+import ast
+from collections.abc import Iterator
+from functools import lru_cache
+from typing import Any, Final, Literal, NamedTuple
+
+from engine.grammar import join_names
+from engine.standing_orders.parse.syntax import Code
+from engine.standing_orders.setup import DAWN, RESTART, START, TIMER, Block
+from engine.standing_orders.values import brief
+from levels.page.explain.story import Scene, Sent, Story
+
+_MAX_VALUE: Final = 70
+_MAX_VARIABLES: Final = 3
+_TRIGGERS: Final = {START: "begins", TIMER: "times out", RESTART: "restarts", DAWN: "sees the dawn"}
+
+
+class Fact(NamedTuple):
+    """A sentence, and the step that it is about. An explanation has one fact on each `topic` of a step."""
+
+    step: Scene
+    text: str
+    topic: Literal["action", "value", "crash", "loss", "faults"] = "action"
+
+
+def short(text: str) -> str:
+    """A long value without its middle. A log has its news at the end."""
+    return text if len(text) <= _MAX_VALUE else f"{text[:25]}...{text[28 - _MAX_VALUE :]}"
+
+
+def words(story: Story, letter: Sent) -> str:
+    return short(story.words(letter))
+
+
+def has_read_before(story: Story, step: Scene) -> bool:
+    """Whether the process has already read an equal letter from the same sender."""
+    earlier = (each.letter.envelope for each in story.earlier(step) if each.letter)
+    return step.letter is not None and step.letter.envelope in earlier
+
+
+def opening(story: Story, step: Scene) -> str:
+    """As in "In step 4, Anna reads Bruno's VOTE True"."""
+    start = f"In step {step.number}, {story.names[step.process]}"
+    if step.letter is None:
+        return f"{start} {_TRIGGERS[step.event]}"
+    again = " again" if has_read_before(story, step) else ""
+    return f"{start} reads {story.names[step.letter.envelope.sender]}'s {words(story, step.letter)}{again}"
+
+
+def described(story: Story, step: Scene, action: str, lines: int | None = None) -> Fact:
+    """The fact that a step does `action`, after this many of its lines (by default, all)."""
+    seen = [f"{name} = {short(brief(value))}" for name, value in looked_at(story, step, lines).items()]
+    collects = any(type(each) is not int for each in tallies(story, step, lines).values())
+    if not seen:
+        text = f"{opening(story, step)} and {action}."
+    elif collects and _reads_expected_reply(story, step):
+        text = f"In step {step.number}, {story.names[step.process]} {action} with {join_names(seen)}."
+    else:
+        text = f"{opening(story, step)} and, with {join_names(seen)}, {action}."
+    return Fact(step, text)
+
+
+def request_of(step: Scene) -> Sent | None:
+    """The letter to which the one that a step reads is a reply."""
+    return step.letter.scene.letter if step.letter and step.letter.scene else None
+
+
+def _reads_expected_reply(story: Story, step: Scene) -> bool:
+    """Whether a step reads, for the first time, a reply to what its process sent last."""
+    request, sending = request_of(step), [each for each in story.earlier(step) if each.sent]
+    if request is None or not sending or has_read_before(story, step):
+        return False
+    return any(each.envelope == request.envelope for each in sending[-1].sent)
+
+
+def looked_at(story: Story, step: Scene, lines: int | None = None) -> dict[str, Any]:
+    """The most telling variables that these lines of a step use, with the values that they find.
+
+    Those are its `tallies`, if it has any. Otherwise, conditions and collections are preferred.
+    """
+    tested, used = dict[str, Any](), dict[str, Any]()
+    for is_test, name, value in uses(story, step, lines):
+        (tested if is_test else used).setdefault(name, value)
+    collections = {name: value for name, value in used.items() if isinstance(value, dict | frozenset | tuple)}
+    found = (collections | tested) if tested else used
+    return tallies(story, step, lines) or dict(list(found.items())[-_MAX_VARIABLES:])
+
+
+def tallies(story: Story, step: Scene, lines: int | None = None) -> dict[str, Any]:
+    """The variables that a step adds to and then tests, as when it counts votes."""
+    before = story.variables(step.process, step.before)
+    tested = ((name, value) for is_test, name, value in uses(story, step, lines) if is_test)
+    return {name: value for name, value in tested if _has_grown(before[name], value)}
+
+
+def _has_grown(old: Any, new: Any) -> bool:
+    if type(old) is int and type(new) is int:
+        return new == old + 1
+    return isinstance(old, dict | frozenset | tuple) and bool(new) and new != old
+
+
+def uses(story: Story, step: Scene, lines: int | None = None) -> Iterator[tuple[bool, str, Any]]:
+    """For each variable in each line that runs: whether the line is a condition, the name, and its value."""
+    handler = story.program.cards.get(str(Block(story.machine.role_ids[step.process], step.event)))
+    if not handler:
+        return
+    names, now = _names_by_line(handler[0]), story.variables(step.process, step.before)
+    for effect in step.lines[:lines]:
+        # A condition can share its line with the statements that it guards.
+        is_test = (effect.line, True) in names and not (effect.assigned or effect.commands)
+        for name in names.get((effect.line, is_test), ()):
+            if name in now:
+                yield is_test, name, now[name]
+        now.update((name, value) for name, value in effect.assigned.items() if name in now)
+
+
+@lru_cache(maxsize=64)
+def _names_by_line(code: Code) -> dict[tuple[int, bool], list[str]]:
+    """(line, whether it is a condition) -> the names that it reads."""
+    found: dict[tuple[int, bool], list[str]] = {}
+    for node in code.nodes:
+        if isinstance(node, ast.stmt):
+            is_test = isinstance(node, ast.If | ast.While | ast.Assert)
+            found.setdefault((getattr(node, "lineno", 0), is_test), []).extend(_names_in(node))
+    return found
+
+
+def _names_in(node: ast.AST) -> Iterator[str]:
+    """Leaves out nested statements, which have lines of their own, and names that are only assigned to."""
+    if isinstance(node, ast.Name):
+        yield node.id
+    for child in ast.iter_child_nodes(node):
+        is_target = isinstance(node, ast.Assign) and child in node.targets
+        if not (isinstance(child, ast.stmt) or (is_target and isinstance(child, ast.Name | ast.Tuple))):
+            yield from _names_in(child)

@@ -1,0 +1,141 @@
+"""Finds where a value went backwards, was left behind, passed over or overwritten, or was mixed with others."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from engine.standing_orders.values import brief, items_of
+from levels.page.explain.facts import deeds
+from levels.page.explain.facts.steps import Fact, opening, request_of, short, tallies, words
+from levels.page.explain.story import Scene, Sent, Story
+
+
+def setbacks(story: Story) -> Iterator[Fact]:
+    """The first time that a number which had risen falls again.
+
+    A return to its first value is a mere reset, unless a letter brings that value and no other number changes.
+    """
+    for step in story.steps:
+        changes = story.changes(step)
+        for name, (old, new) in changes.items():
+            first = story.first_values(step.process)[name]
+            was, now = _number(old), _number(new)
+            if was is None or now is None or was <= max(now, _number(first) or 0):
+                continue
+            numbers = [each for each, _ in changes.values() if type(each) is int]
+            if new != first or (new in _given(step) and len(numbers) == 1):
+                change = f"{name} goes back from {short(brief(old))} to {short(brief(new))}"
+                yield Fact(step, f"{opening(story, step)}, and {change}.", "value")
+                return
+
+
+def _given(step: Scene) -> tuple[Any, ...]:
+    return step.letter.envelope.letter.values if step.letter else ()
+
+
+def numbers_not_taken(story: Story, acts: list[Scene]) -> Iterator[Fact]:
+    """A process replies to a letter but keeps a lower number, where other such steps store the letter's."""
+    stored = {
+        (_exchange(step), name, at)
+        for step in story.steps
+        for name, (_, new) in story.changes(step).items()
+        for at, value in enumerate(_given(step))
+        if type(new) is int and new == value
+    }
+    for step in story.steps:
+        if step.crashed or not step.sent or not any(step in each.past for each in acts):
+            continue
+        after = story.variables(step.process, step.after)
+        for exchange, name, at in sorted(stored):
+            if exchange != _exchange(step) or name in story.changes(step):
+                continue
+            kept, offered = after.get(name), _given(step)[at]
+            if type(kept) is int and type(offered) is int and kept < offered:
+                reply = f"sends {words(story, step.sent[0])}, but keeps {name} = {kept}"
+                yield Fact(step, f"{opening(story, step)} and {reply}.")
+                return
+
+
+def _exchange(step: Scene) -> tuple[str, ...]:
+    """The kind of letter that a step reads, and the kinds that it sends."""
+    return step.event, *(each.envelope.letter.kind for each in step.sent)
+
+
+def _number(value: Any) -> int | None:
+    """A number, or the one that a tuple begins with, which is what orders tuples."""
+    if isinstance(value, tuple) and value:
+        return _number(value[0])
+    return value if type(value) is int else None
+
+
+def _deed_values(story: Story, acts: list[Scene]) -> list[Any]:
+    return [arguments for step in acts for _, arguments in deeds.calls(story, step)]
+
+
+def contains(value: Any, wanted: Any) -> bool:
+    """Whether a value is another, or has it anywhere inside."""
+    if isinstance(value, dict):
+        return any(contains(each, wanted) for each in value.items())
+    is_nested = isinstance(value, tuple | frozenset)
+    return bool(value == wanted) or (is_nested and any(contains(each, wanted) for each in items_of(value)))
+
+
+def choices(story: Story, acts: list[Scene]) -> Iterator[Fact]:
+    """The last step that has the value of one of these deeds in a tally, and sends on that of another."""
+    rivals = _deed_values(story, acts)
+    for step in reversed(story.steps):
+        if step.sent and any(step in each.past for each in acts):
+            sent = [each for each in rivals if contains(step.sent[0].envelope.letter.values, each)]
+            if sent and any(contains(tallies(story, step), each) for each in rivals if each not in sent):
+                yield deeds.sending(story, step, step.sent[0])
+                return
+
+
+def overwrites(story: Story, acts: list[Scene]) -> Iterator[Fact]:
+    """The last time that a variable with the value of one of these deeds gets another value."""
+    chosen = _deed_values(story, acts)
+    for step in reversed(story.steps):
+        for name, (old, new) in story.changes(step).items():
+            is_lost = any(contains(old, each) and not contains(new, each) for each in chosen)
+            if is_lost and any(contains(new, each) for each in chosen):
+                change = f"overwrites {name} = {short(brief(old))} with {short(brief(new))}"
+                yield Fact(step, f"{opening(story, step)} and {change}.")
+                return
+
+
+def mixed_replies(story: Story, acts: list[Scene]) -> Iterator[Fact]:
+    """One of these steps, or its origin, tests a tally that has replies to two different letters."""
+    sources = filter(None, (deeds.source_of(story, each) for each in acts))
+    for step in (*reversed(acts), *(deeds.first_sending(story, each) for each in sources)):
+        request = request_of(step)
+        for name in tallies(story, step):
+            counted = ((each, request_of(each)) for each in _counted(story, step, name))
+            others = [(each, old) for each, old in counted if request and old and _differ(old, request)]
+            if request and others:
+                earlier, old = max(others, key=lambda each: _shared_values(each[1], request))
+                one = f"a reply to {words(story, old)} in step {earlier.number}"
+                two = f"a reply to {words(story, request)} in step {step.number}"
+                yield Fact(
+                    earlier, f"{story.names[step.process]} records {one} and {two}, both in {name}.", "value"
+                )
+                return
+
+
+def _counted(story: Story, step: Scene, name: str) -> Iterator[Scene]:
+    """The earlier runs of a step's handler that changed a variable, back to when anything else did."""
+    for earlier in reversed(story.earlier(step)):
+        before, after = (story.variables(step.process, each)[name] for each in (earlier.before, earlier.after))
+        if before != after:
+            if earlier.event != step.event or earlier.crashed or not after:
+                return
+            yield earlier
+
+
+def _differ(one: Sent, other: Sent) -> bool:
+    """Letters that one step sends count as the same, since each receiver may get its own version."""
+    if one.envelope.letter == other.envelope.letter:
+        return False
+    return one.scene is None or all(each.envelope != other.envelope for each in one.scene.sent)
+
+
+def _shared_values(one: Sent, other: Sent) -> int:
+    return sum(each in other.envelope.letter.values for each in one.envelope.letter.values)
