@@ -1097,6 +1097,10 @@ RENAMED = {
     "engine.oracle.signed.search": {"Whispers": "SignedSearch"},
     "levels": {"OldNames": "strategikon.released.modules:Finder"},
     "levels.advice.losing_move": {"last_chance": "strategikon.released.history:last_chance"},
+    # After a pull, Git leaves this package's `__pycache__`, which Python imports instead of asking `MOVED`.
+    "levels.page.explain.causes": {
+        name: f"strategikon.released.page_causes:{name}" for name in ("MAX_CAUSES", "causes")
+    },
     "levels.session.level_session": {"Thought": "strategikon.released.sessions:Thought"},
     "levels.session.moments": {"short": "strategikon.released.plays:short"},
     "levels.session.move_rules": {"refusal": "strategikon.released.plays:refusal_at"},
