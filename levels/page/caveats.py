@@ -48,7 +48,7 @@ def _counts(ruling: Ruling) -> Iterator[str]:
     setups = [setup for each in ruling.page.weathers[: ruling.passed + 1] for setup in each.setups]
     for deed in ruling.verdict.saturated:
         limit = min(map(repeat_limit, setups))
-        yield f"Some runs call {deed}() {limit} times with the same values. Goals may not see further calls."
+        yield f"Some runs call {deed}() {limit} times with the same values. The goals might miss further calls."
     counting = (each for each in setups if any(CRASHES in role.kept for role in each.roles.values()))
     if limits := [each.limit for each in map(crash_limit, counting) if not each.is_exact]:
         yield f"The level counts only the first {min(limits)} crashes of each process."
