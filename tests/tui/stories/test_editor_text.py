@@ -195,4 +195,5 @@ async def test_keys_change_only_what_they_are_meant_to(tmp_path, file):
         assert you.says("ctrl+/ does nothing here. Press esc for the menu, or F1 for help.")
         editor.set_text("city, on start():\n    if willing:\n\tsign()")
         await you.strike("f2")
+        await you.settled()
         assert you.says("tabs and spaces are mixed here")
