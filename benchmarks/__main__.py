@@ -27,6 +27,7 @@ from benchmarks import (
     page,
     phones,
     screens,
+    solutions,
     standing_orders,
 )
 from benchmarks.compare import compared
@@ -45,6 +46,7 @@ PARTS = {
     ),
     "standing-orders": (standing_orders,),
     "blank-pages": (blank_pages,),
+    "solutions": (solutions,),
     "chronicle": (chronicle,),
     "handlers": (handlers,),
     "challenges": (challenges,),
