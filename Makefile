@@ -49,8 +49,9 @@ endif
 HALF = $(BIN)/python -m pytest -o cache_dir=.pytest_cache/$@
 run-half = $(HALF) --assert=plain $1 || { $(HALF) --last-failed --last-failed-no-failures=none --maxfail=10 $1; exit 1; }
 
+# Given paths as arguments, syrupy would compare every snapshot's location with every test that ran.
 test-first-half:
-	@$(call run-half,$(FIRST_HALF))
+	@$(call run-half,-o "testpaths=$(FIRST_HALF)")
 
 test-second-half:
 	@$(call run-half,$(addprefix --ignore=,$(FIRST_HALF)))
@@ -110,8 +111,9 @@ clean:
 	@$(COMPILE)
 	@touch $@
 
+# Most modules of the test tools are never imported, so Python compiles the others when it needs them.
 .venv/test.stamp: pyproject.toml constraints.txt
-	$(PIP) install --quiet -c constraints.txt -e ".[test]"
+	$(PIP) install --quiet --no-compile -c constraints.txt -e ".[test]"
 	@$(COMPILE)
 	@touch $@ .venv/play.stamp
 
