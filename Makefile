@@ -91,7 +91,7 @@ mutants: ready
 # Review every changed snapshot before you commit it.
 snapshots: STAMP = test
 snapshots: ready
-	$(BIN)/python -m pytest tests/tui/snapshots --snapshot-update
+	$(BIN)/python -m pytest tests/tui/snapshots -m "" --snapshot-update
 
 # Regenerate the screenshots in docs/.
 pictures: STAMP = play

@@ -19,6 +19,7 @@ from tui.view.ending import ending
 WAX, FRIEND, THIRD_ROUND, VARUS = nights_of(shipped().level("chain-of-seals"))
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("cards", ["sealed tardy drop forward", soak("tell forward tardy signed sealed drop")])
 def test_orders_that_beat_a_lone_traitor_carry_over_and_fall_to_his_friend(cards):
     orders = WAX.solution | {Block("lieutenant", "ORDER"): tuple(Line(card, 0) for card in cards.split())}

@@ -186,6 +186,7 @@ def buried(stage: int, captured: tuple[int, ...]) -> bool:
     return not find_property(model, "accuracy").judge(model, run.now).holds
 
 
+@pytest.mark.soak
 def test_declaring_a_live_node_dead_takes_two_failed_probes() -> None:
     assert not any(buried(0, (letter,)) for letter in range(1, 13))
     pairs = [pair for pair in combinations(range(1, 17), 2) if buried(0, pair)]

@@ -54,6 +54,7 @@ def test_each_price_is_once_the_only_one_that_differs_from_the_scored_run():
     assert {town for each in changes for town, _ in each} == set(LINKS)
 
 
+@pytest.mark.soak
 def test_each_record_takes_another_design():
     assert scores_if_won(PAGE, protocol("Flooding")) == {"hours": 3}
     assert scores_if_won(PAGE, protocol("Gather")) == {"letters": 16, "hours": 5, "effort": 80}
@@ -97,6 +98,7 @@ def test_a_town_dies_in_the_storm_after_a_win():
     assert last.caption.text.endswith("has met every goal.")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("width", "heading"), [(80, "A B C D E F G H I"), (120, "Ash Bay Cam Dee Elm")])
 def test_the_chart_has_room_for_its_labels(width, heading):
     narrator = starter_run()

@@ -120,6 +120,7 @@ def positions(stage):
             stack += [(picks + late, each) for each, late in following.items()]
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("stage", [2, 3])
 def test_the_board_shows_the_possible_decisions_and_why_one_is_gone(stage):
     wins = 0
@@ -159,6 +160,7 @@ def test_the_survivors_of_a_crash_decide_alike(stage):
         assert state[2][0] == state[2][1] != "unsure"
 
 
+@pytest.mark.soak
 async def test_the_vote_is_kept_open_with_keys(tmp_path):
     async with player(tmp_path) as someone:
         await someone.play("ballot-after-ballot")

@@ -56,6 +56,7 @@ def test_other_correct_orders_are_accepted(night, news):
     assert night.verdict(on_news(night, news)).holds
 
 
+@pytest.mark.sample(every=4)
 @pytest.mark.parametrize(
     ("night", "design", "cause"),
     [

@@ -48,7 +48,7 @@ def run(source):
     return names, execute(parse_statements(source, WORDS), names)
 
 
-@pytest.mark.parametrize("count", [1_500, soak(times_scale(10_000))])
+@pytest.mark.parametrize("count", [500, soak(times_scale(10_000))])
 def test_random_expressions_have_the_value_that_python_gives_them(count):
     rng, agreed, refused = Random(count), 0, []
     for _ in range(count):

@@ -31,7 +31,7 @@ CORRECTED = {
 SCRIPTS = [file.relative_to(HERE).as_posix() for file in sorted(HERE.glob("data-*/orders/*.script"))]
 
 
-@pytest.mark.sample(every=3)
+@pytest.mark.sample(every=12)
 @pytest.mark.parametrize("file", soak_except(VERDICTS, *(each for each in VERDICTS if "-1-" in each)))
 def test_a_file_of_orders_keeps_its_verdict(file):
     level, holds = VERDICTS[file]

@@ -18,6 +18,7 @@ from levels.player_data.transcript import read_transcript
 from levels.session.opening import replay
 from levels.war_room.opening import replay_war_room
 from tests.released.record import COURSE, outcome
+from tests.soak import soak, soak_except
 from tui.cli.entry import run
 
 pytestmark = pytest.mark.usefixtures("quick_course")
@@ -69,8 +70,8 @@ def test_a_war_room_game_replays_to_the_same_position(file, expected):
     assert (found.reason, outcome(found.match)) == ("", expected)
 
 
-@pytest.mark.sample(every=4)
-@pytest.mark.parametrize("levels", ["week-3.pack", "week-3"])
+@pytest.mark.parametrize("data", soak_except(FOLDERS, "7db26e8c"), indirect=True)
+@pytest.mark.parametrize("levels", ["week-3.pack", soak("week-3")])
 def test_a_course_gets_the_same_marks_and_feedback(course, levels):
     feedback = Path("feedback/cleo.txt")
     [total] = [line for line in feedback.read_text(encoding="utf-8").splitlines() if line.startswith("Total:")]

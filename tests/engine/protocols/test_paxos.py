@@ -163,6 +163,7 @@ def papers_logs(own: dict[int, str], acceptors: int) -> set[tuple[tuple[tuple[in
 
 
 class TestMutants:
+    @pytest.mark.soak
     @pytest.mark.sample(every=2)
     @pytest.mark.parametrize(
         ("mutant", "steps"), [("ignore-accepted", 12), soak("accept-below-promise", 12), ("small-quorum", 8)]

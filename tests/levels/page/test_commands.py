@@ -40,6 +40,7 @@ def play(monkeypatch, capsys):
     return typing
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("file", "code", "weather", "scores"),
     [

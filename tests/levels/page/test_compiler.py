@@ -109,7 +109,7 @@ def test_habits_and_mistakes(part):
     assert compared > 8
 
 
-@pytest.mark.parametrize("seeds", [range(3), soak(range(3, times_scale(100)))], ids=str)
+@pytest.mark.parametrize("seeds", [range(1), soak(range(1, times_scale(100)))], ids=str)
 def test_values_that_grow(seeds):
     for seed in seeds:
         random = Random(seed)
@@ -214,6 +214,7 @@ DEEP = {
 }
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("name", DEEP)
 def test_the_deepest_code_that_is_accepted_compiles(name, monkeypatch):
     """The check of shared values would refuse so many loops as too complex."""

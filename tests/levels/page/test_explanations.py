@@ -36,6 +36,7 @@ def narrator(name):
     return narrator_of(rule(treaty.PAGE, tidied(getattr(treaty, name))))
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("name", FAILURES)
 def test_a_failure_is_explained_by_its_cause(name):
     told = narrator(name)

@@ -111,7 +111,7 @@ GROWTH = [
 FIRST = ["2", "'ab'", "[1]", "[[1]]", "{1}", "{1: [2]}"]
 
 
-@pytest.mark.parametrize("seeds", [range(100), soak(range(100, times_scale(500)))], ids=str)
+@pytest.mark.parametrize("seeds", [range(30), soak(range(30, times_scale(500)))], ids=str)
 def test_values_that_grow_stay_within_the_limits(seeds):
     for seed in seeds:
         random = Random(seed)
@@ -164,6 +164,7 @@ HUGE = {
 }
 
 
+@pytest.mark.sample(every=4)
 @pytest.mark.parametrize(
     "name", [soak(each) if each in ("aliases", "loops", "helpers", "handlers") else each for each in HUGE]
 )

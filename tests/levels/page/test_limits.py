@@ -57,7 +57,7 @@ def test_a_count_is_compared_with_a_constant():
     assert [judged(opens(times), **parts).verdict.holds for times in (5, 6)] == [True, False]
 
 
-@pytest.mark.parametrize("weather", [STORM, "traitors = 1"])
+@pytest.mark.parametrize("weather", [STORM, soak("traitors = 1")])
 def test_a_count_that_reaches_its_limit_is_reported(weather):
     parts = {"weather": weather, "page": "" if weather == STORM else "rounds = 1"}
     ruling = judged(opens(26), never="len(Bruno.open) > 5 * 5", at_the_end="False", **parts)

@@ -73,7 +73,7 @@ def assert_plays_as_told(page, story):
         assert told(film, at)
 
 
-@pytest.mark.sample(every=4)
+@pytest.mark.sample(every=12)
 @pytest.mark.parametrize("name", WRONG)
 def test_a_failing_run_plays_as_the_checker_ran_it_and_the_right_code_survives_it(name):
     assert_plays_as_told(PAGE, story := stored_story(name))
@@ -135,6 +135,7 @@ def test_the_player_can_take_over_at_every_step_of_an_attack():
         open_protocol(film.clock, "", frame.time).play(moves.RunTo(frame.time + 1))
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("name", RIGHT)
 def test_each_design_answers_through_a_partition_and_a_crash(name):
     session = live(text_of(name))
@@ -211,5 +212,6 @@ def test_a_solution_survives_the_faults_of_its_storm(level):
     assert any(each.lost for each in film.clock.frames) == enemy.asynchronous
 
 
+@pytest.mark.soak
 def test_a_storm_says_so_if_the_protocol_does_not_survive_it():
     assert "the work is not done yet" in told(storm_film(treaty.PAGE, program(treaty.STARTER, treaty.PAGE), ""))

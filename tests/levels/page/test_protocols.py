@@ -24,8 +24,6 @@ QUICK = (
     "first-page-right-textbook",
     "first-page-wrong-no-memory",
     "first-page-wrong-by-contents",
-    "council-wrong-own-witness",
-    "archive-wrong-reads-one",
 )
 ONLY_TESTED = ("road-right-keeps-old-ballots", "road-right-learners", "same-page-right-clock-ticks-on-copies")
 """They have too many states for a proof. Every other right sample is proved."""

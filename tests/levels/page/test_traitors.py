@@ -94,6 +94,7 @@ FAMILY = product(BOTH, BOTH, ("me not in votes", "votes.get(me) is None", "True"
 QUICK = (Variant(), Variant(on_time=False))
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     "variant",
     [pytest.param(Variant(*each), marks=[pytest.mark.soak] * (each not in QUICK)) for each in FAMILY],
@@ -105,7 +106,7 @@ def test_the_verdict_is_that_of_brute_force(variant: Variant) -> None:
     assert rule(PAGE, variant.text).verdict.holds is all(survives(variant, *each) for each in situations)
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.sample(every=4)
 @pytest.mark.parametrize(
     ("handler", "lie"),
     [

@@ -216,6 +216,7 @@ def test_a_custom_level_keeps_its_games_when_a_text_changes(tmp_path: Path) -> N
         resume(path, harder, home)
 
 
+@pytest.mark.soak
 def test_every_old_version_loads_and_is_named_after_its_play_digest() -> None:
     for file in earlier_versions.FOLDER.glob("*.*.toml"):
         level = load(file)

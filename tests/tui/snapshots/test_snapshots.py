@@ -226,10 +226,11 @@ SHOTS = {
     "screen-file-errors": Shot(GATE, states.file_errors),
     "screen-too-small": Shot(size=(50, 12)),
 }
+SLOW = ("orders-number", "page-finale-away", "page-puzzle", "page-run-large-cast", "scene-PokeScene-won")
+"""It takes a long search to reach these screens, so `make soak` compares them."""
 
 
-@pytest.mark.parametrize("name", SHOTS)
-async def test_screen(name, compare, tmp_path, monkeypatch, request):
+async def screenshot(name, tmp_path, monkeypatch, request) -> str:
     def without_colour(**options) -> StrategikonApp:
         monkeypatch.setenv("NO_COLOR", "1")  # The studio has just unset it.
         return StrategikonApp(**options)
@@ -264,7 +265,19 @@ async def test_screen(name, compare, tmp_path, monkeypatch, request):
             assert (
                 type(scene.view if isinstance(scene, KnobScene | CaseScene) else scene).__name__ == shot.scene
             )
-    compare(svg)
+    return svg
+
+
+@pytest.mark.parametrize("name", [name for name in SHOTS if name not in SLOW])
+async def test_screen(name, compare, tmp_path, monkeypatch, request):
+    compare(await screenshot(name, tmp_path, monkeypatch, request))
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("name", SLOW)
+async def test_slow_screen(name, compare, tmp_path, monkeypatch, request):
+    """A test of its own, because syrupy fails a run that leaves out only some snapshots of a test."""
+    compare(await screenshot(name, tmp_path, monkeypatch, request))
 
 
 def test_every_scene_has_a_snapshot():
@@ -286,4 +299,4 @@ def test_every_stored_snapshot_is_used(pytestconfig):
     if pytestconfig.getoption("update_snapshots"):
         pytest.skip("unused snapshots are deleted after this run")
     stored = {file.stem for file in Path(__file__).with_name("__snapshots__").glob("*/*")}
-    assert stored == {f"test_screen[{name}]" for name in SHOTS}
+    assert stored == {f"test_{'slow_' if name in SLOW else ''}screen[{name}]" for name in SHOTS}

@@ -77,6 +77,7 @@ async def test_a_number_is_typed_corrected_or_clicked(tmp_path):
         assert "yes" not in you.shown()  # The line that crashes is not a question.
 
 
+@pytest.mark.soak
 def test_plain_mode_asks_for_the_number():
     you = PlainPlayer(opened("autopilot", 2))
 

@@ -19,7 +19,7 @@ WHOLE_VERDICT = ("slots-right", "backup-wrong-read-alone", "raft-wrong-commits-a
 """`make soak` tries these in every weather. The milder ones take most of the time."""
 
 
-@pytest.mark.sample(every=4)
+@pytest.mark.sample(every=12)
 @pytest.mark.parametrize("name", WRONG)
 def test_the_stored_run_proves_a_sample_wrong(name):
     world = Game(LAST, text_of(name)).world
@@ -41,6 +41,7 @@ def test_the_stored_run_proves_a_sample_wrong(name):
     assert failure.goal == WRONG[name].goal
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("name", RIGHT)
 def test_a_right_sample_serves_calm_clients_and_survives_a_death(name):
     assert scores_if_won(PAGE, text_of(name)).keys() == PAGE.records.keys()

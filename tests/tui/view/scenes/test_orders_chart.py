@@ -148,6 +148,7 @@ def test_each_letter_has_its_own_arrow_between_two_faces(level, glyphs):
                     assert colours.setdefault(payload.kind, style_at(line, start)) == style_at(line, start)
 
 
+@pytest.mark.sample(every=3)
 @each_level
 def test_letters_leave_in_the_order_sent_and_before_what_their_sender_does_next(level):
     for run in runs(level):
