@@ -13,14 +13,13 @@ from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import diagnose, steps_of
 from levels.standing_orders.explain.victory import victory_runs
 from tests.levels.stages import at_stage, win
-from tests.soak import soak
 from tui.view.ending import ending
 
 WAX, FRIEND, THIRD_ROUND, VARUS = nights_of(shipped().level("chain-of-seals"))
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("cards", ["sealed tardy drop forward", soak("tell forward tardy signed sealed drop")])
+@pytest.mark.parametrize("cards", ["sealed tardy drop forward", "tell forward tardy signed sealed drop"])
 def test_orders_that_beat_a_lone_traitor_carry_over_and_fall_to_his_friend(cards):
     orders = WAX.solution | {Block("lieutenant", "ORDER"): tuple(Line(card, 0) for card in cards.split())}
     assert WAX.verdict(orders).holds

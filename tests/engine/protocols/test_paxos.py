@@ -164,9 +164,8 @@ def papers_logs(own: dict[int, str], acceptors: int) -> set[tuple[tuple[tuple[in
 
 class TestMutants:
     @pytest.mark.soak
-    @pytest.mark.sample(every=2)
     @pytest.mark.parametrize(
-        ("mutant", "steps"), [("ignore-accepted", 12), soak("accept-below-promise", 12), ("small-quorum", 8)]
+        ("mutant", "steps"), [("ignore-accepted", 12), ("accept-below-promise", 12), ("small-quorum", 8)]
     )
     def test_the_shortest_schedule_that_chooses_two_values(self, mutant: str, steps: int) -> None:
         found = walked(("agreement",), ballots=1, mutant=mutant).found

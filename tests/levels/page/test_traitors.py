@@ -91,10 +91,9 @@ def survives(variant: Variant, traitor: str, order: str) -> bool:
 
 BOTH = (True, False)
 FAMILY = product(BOTH, BOTH, ("me not in votes", "votes.get(me) is None", "True"), BOTH, (1, 2, 3))
-QUICK = (Variant(), Variant(on_time=False))
+QUICK = (Variant(),)
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     "variant",
     [pytest.param(Variant(*each), marks=[pytest.mark.soak] * (each not in QUICK)) for each in FAMILY],
