@@ -111,7 +111,7 @@ clean:
 	@$(COMPILE)
 	@touch $@
 
-# Most modules of the test tools are never imported, so Python compiles the others when it needs them.
+# Most modules of the test tools are never imported, so do not precompile them.
 .venv/test.stamp: pyproject.toml constraints.txt
 	$(PIP) install --quiet --no-compile -c constraints.txt -e ".[test]"
 	@$(COMPILE)
