@@ -96,6 +96,11 @@ def accepted_arguments(value: Any) -> Iterator[str]:
         yield arguments_of(resolve_name(f"strategikon.released.{home}:{value.__name__}._convert_arguments"))
 
 
+def inherits(kind: type, base: type) -> bool:
+    """Like `issubclass`, but also accepts a class that inherits from a `Protocol`."""
+    return base in kind.__mro__ or issubclass(kind, base)
+
+
 def complaints(lines: list[str]) -> Iterator[str]:
     # Base classes come last, because importing one uses up its module's warning.
     for line in sorted(lines, key=lambda line: "\tsubclass\t" in line):
@@ -122,7 +127,7 @@ def complaints(lines: list[str]) -> Iterator[str]:
                 yield f"{where}: nobody says where it is now"
         elif kind == "subclass":
             with warnings.catch_warnings(action="ignore"):
-                lost = [base for base in arguments.split() if not issubclass(value, resolve_name(base))]
+                lost = [base for base in arguments.split() if not inherits(value, resolve_name(base))]
             if lost:
                 yield f"{where} {name}: is no longer a subclass of {', '.join(lost)}"
         elif kind == "writable":

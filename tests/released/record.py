@@ -13,6 +13,7 @@ import tempfile
 import tomllib
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 
 from levels.certification.reference_play import follow
@@ -54,6 +55,17 @@ time_zone = "Europe/Berlin"
 solved = 4
 per_star = 2
 """
+PAGE_PACK = """\
+format = 4
+id = "week-4"
+title = "Week 4"
+order = ["treaty", "town-crier", "one-gate"]
+
+[points]
+solved = 4
+per_star = 2
+"""
+"""The solution of `treaty` is proved, that of `town-crier` is only tested, and `one-gate` is a service."""
 ROSTER = """\
 id,name,email
 ada,Ada Lovelace,ada@example.org
@@ -63,6 +75,7 @@ dan,Dan Ngata,dan@example.org
 fin,Fin Lee,fin@example.org
 """
 COURSE = ["--levels", "week-3.pack", "--roster", "students.csv", "--key-file", "course.key"]
+PAGE_COURSE = ["--levels", "week-4.pack", *COURSE[2:]]
 CARD_WITH_SETTINGS = """\
 ring = { role = "host", text = "Ring …", code = "sure = …", settings = [["once", "False"], ["twice", "True"]] }
 """
@@ -147,18 +160,30 @@ def record_orders(out):
 
 
 def record_pages(out, scratch):
-    """For each blank page: a data folder with a draft and an unfinished game, and a code for a friend."""
-    home, codes = Home(scratch), {}
+    """For each blank page: a draft, an unfinished game with its cached verdicts, and a code for a friend."""
+    home, codes, tries = Home(scratch), {}, {}
     for level in (each for each in shipped().levels if each.is_page):
         session, starter = open_match(level, home=home), page_of(level).file.page.starter
-        run_protocol(session, starter)
+        tries[level.id] = []
+        # Release 7be87469 crashes when it saves a failing run in which a traitor sends a seal.
+        wrong = [] if level.id == "sealed-orders" else wrong_protocols(page_of(level))
+        for text in (starter, *wrong):
+            run_protocol(session, text)
+            tries[level.id].append(session.run.now.last.passed)
         session.play(moves.Write(f"# Not run yet\n{starter}"))
         home.draft(level.id).save(f"# A draft\n{starter}")
         with suppress(NoPuzzleError):
             code = code_of_text(level, starter).line
             codes[level.id] = [code, tomllib.loads(puzzle_text(parse_friend_code(code)))["night"][0]]
-    shutil.copytree(scratch, out, ignore=shutil.ignore_patterns("verdicts"))
+    shutil.copytree(scratch, out)
     write_table(out / "codes.json", codes)
+    write_table(out / "weathers-passed.json", tries)
+
+
+def wrong_protocols(page):
+    """One of the page's own wrong protocols for each weather that has any, mildest first."""
+    texts = {each.fails: each.text for each in page.file.protocol}
+    return [texts[weather.title] for weather in page.weathers if weather.title in texts]
 
 
 def run_protocol(session, text):
@@ -203,10 +228,34 @@ def play_homework(session, student):
         return
     page = page_of(shipped().level(session.level.id))
     run_protocol(session, page.file.page.starter)
-    if student == "dan":
-        run_protocol(session, next(each.text for each in page.file.protocol if each.fails == "Fever"))
-    else:
-        run_protocol(session, page.solutions[0])
+    run_protocol(session, wrong_protocols(page)[-1] if student == "dan" else page.solutions[0])
+
+
+def run_command(scratch, *arguments, cwd, home="lecturer"):
+    env = {**os.environ, "STRATEGIKON_HOME": str(scratch / home)}
+    done = subprocess.run([sys.executable, "-m", "strategikon", *arguments], cwd=cwd, env=env, check=False)
+    assert done.returncode in (0, 1), arguments
+
+
+def submit(out, scratch, student):
+    """Play a student's assignment, and export it."""
+    file = f"out/{student}.assignment"
+    assignment, home = open_pack(out / file), Home(scratch / student)
+    home.pack = assignment.id
+    for level in map(assignment.level, assignment.ids):
+        if student == "cleo":
+            hinted = open_match(level, student=student, home=home)
+            hinted.play(moves.Hint())
+            play_homework(hinted, student)
+        play_homework(open_match(level, student=student, home=home), student)
+    run_command(scratch, "export", file, "-o", f"submissions/{student}.jsonl", cwd=out, home=student)
+
+
+def record_autograder(out, scratch, course):
+    run_command(scratch, "grade", "--autograder", "classroom50", str(scratch / "autograder"), *course, cwd=out)
+    shutil.copytree(
+        scratch / "autograder", out / "autograder", ignore=shutil.ignore_patterns("*.zip", "*.py", "*.txt")
+    )
 
 
 def record_course(out, scratch):
@@ -215,12 +264,7 @@ def record_course(out, scratch):
     Bob submits a copy of Ada's work. Cleo first tries each level with hints. Dan wins only first stages.
     Fin submits nothing.
     """
-
-    def run(*arguments, cwd=out, home="lecturer"):
-        env = {**os.environ, "STRATEGIKON_HOME": str(scratch / home)}
-        done = subprocess.run([sys.executable, "-m", "strategikon", *arguments], cwd=cwd, env=env, check=False)
-        assert done.returncode in (0, 1), arguments
-
+    run = partial(run_command, scratch, cwd=out)
     (out / "week-3").mkdir(parents=True)
     (out / "submissions").mkdir()
     (out / "week-3/pack.toml").write_text(PACK, encoding="utf-8")
@@ -233,16 +277,7 @@ def record_course(out, scratch):
     # The mail merge table has absolute paths.
     shutil.rmtree(out / "out/handout")
     for student in ("ada", "cleo", "dan"):
-        assignment = open_pack(out / f"out/{student}.assignment")
-        home = Home(scratch / student)
-        home.pack = assignment.id
-        for level in map(assignment.level, assignment.ids):
-            if student == "cleo":
-                hinted = open_match(level, student=student, home=home)
-                hinted.play(moves.Hint())
-                play_homework(hinted, student)
-            play_homework(open_match(level, student=student, home=home), student)
-        run("export", f"out/{student}.assignment", "-o", f"submissions/{student}.jsonl", home=student)
+        submit(out, scratch, student)
     shutil.copy(out / "submissions/ada.jsonl", out / "submissions/bob.jsonl")
     grade = ["grade", "submissions", *COURSE, "--decisions", "decisions.csv", "--late-penalty", "10%"]
     run(*grade)
@@ -250,14 +285,27 @@ def record_course(out, scratch):
     decisions = decisions.replace("\nada,,", "\nada,accepted,").replace("\nbob,,", "\nbob,confirmed,")
     (out / "decisions.csv").write_text(decisions + "cleo,late,2\ncleo,extension,1\nfin,mark,12.5\n", "utf-8")
     run(*grade, "--feedback", "feedback", "--format", "csv", "-o", "marks.csv")
-    run("grade", "--autograder", "classroom50", str(scratch / "autograder"), *COURSE)
-    shutil.copytree(
-        scratch / "autograder", out / "autograder", ignore=shutil.ignore_patterns("*.zip", "*.py", "*.txt")
-    )
+    record_autograder(out, scratch, COURSE)
     for file in out.rglob("*.applied"):
         # These name the decisions file by its absolute path.
         file.write_text(file.read_text(encoding="utf-8").replace(str(out), "/course"), encoding="utf-8")
     (out.parent / "browser-progress.json").write_text(save_backup(scratch / "cleo"), encoding="utf-8")
+
+
+def record_page_course(out, scratch):
+    """A homework of blank pages in format 4. Ada runs their solutions, and Dan wrong protocols."""
+    run = partial(run_command, scratch, cwd=out)
+    (out / "week-4").mkdir(parents=True)
+    (out / "submissions").mkdir()
+    (out / "week-4/pack.toml").write_text(PAGE_PACK, encoding="utf-8")
+    (out / "students.csv").write_text("id,name\nada,Ada Lovelace\ndan,Dan Ngata\n", encoding="utf-8")
+    run("pack", "week-4", "-o", "week-4.pack")
+    run("assign", "week-4.pack", *COURSE[2:], "-o", "out")
+    shutil.rmtree(out / "out/handout")
+    for student in ("ada", "dan"):
+        submit(out, scratch, student)
+    run("grade", "submissions", *PAGE_COURSE, "--feedback", "feedback", "--format", "csv", "-o", "marks.csv")
+    record_autograder(out, scratch, PAGE_COURSE)
 
 
 def record_room(file):
@@ -278,6 +326,7 @@ if __name__ == "__main__":
         record_war_room(folder / "war-room", Path(temporary, "war-room"))
         record_clusters(folder / "clusters", Path(temporary, "clusters"))
         record_course(folder / "course", Path(temporary, "course"))
+        record_page_course(folder / "page-course", Path(temporary, "page-course"))
         record_room(folder / "room.json")
         record_orders(folder / "orders")
         record_pages(folder / "pages", Path(temporary, "pages"))

@@ -5,7 +5,7 @@ This runs on the code of any release. With a checkout of that release in FOLDER:
     python tests/released/record_scripts.py FOLDER tests/released/scripts/COMMIT.tsv [WINS]
 
 WINS is the number of wins for each level of cards, which are slow to replay. It was 2 for 1912e0c9, and 1
-for 40c156d8. Levels that are already in the file are skipped.
+for later releases. Levels that are already in the file are skipped.
 
 Each row has a level, a seed, the lines and the moves. A question mark, which is not typed, marks the answer to
 a bet or a prediction. Blank pages are left out, because they have no numbered choices.

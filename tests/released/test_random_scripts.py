@@ -19,8 +19,8 @@ from tui.cli.entry import run
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
-RELEASES = ("40c156d8", "1912e0c9", "e05eec07", "7db26e8c", "d6e8fee8", "2807cc6")
-FIRST_RELEASES = RELEASES[3:]
+RELEASES = ("7be87469", "40c156d8", "1912e0c9", "e05eec07", "7db26e8c", "d6e8fee8", "2807cc6")
+FIRST_RELEASES = RELEASES[-3:]
 """These have bets, predictions that were removed, and no function `play` in the package `strategikon`."""
 QUICK = {("1912e0c9", "last-word"), ("1912e0c9", "march-at-dawn"), ("7db26e8c", "the-order")}
 SLOW = "two-traitors watchtowers chain-of-seals autopilot flight-computers scribes three-scribes"
@@ -128,7 +128,7 @@ def test_random_wins_still_win(release, id, tmp_path, monkeypatch):
 
 
 def test_every_level_with_numbered_choices_has_wins():
-    for release in RELEASES[:4]:
+    for release in RELEASES[:-2]:
         games = Path(__file__).with_name(f"data-{release}").glob("games/*-0001.jsonl")
         ids = {file.name.removesuffix("-0001.jsonl") for file in games}
         assert all(shipped().level(id).is_page for id in ids if (release, id) not in WINS)

@@ -9,15 +9,17 @@ import pytest
 
 from levels.classroom.grading.assigned_variants import read_table
 from levels.classroom.grading.homework import homework_of
+from levels.classroom.grading.platform_runs import grade_submission
 from levels.classroom.pack import open_pack, read_assignment
 from levels.classroom.room.saving import restore
 from levels.format.campaign import shipped
+from levels.format.page.page import page_of
 from levels.player_data.backup import load_backup
 from levels.player_data.home import Home
 from levels.player_data.transcript import read_transcript
 from levels.session.opening import replay
 from levels.war_room.opening import replay_war_room
-from tests.released.record import COURSE, outcome
+from tests.released.record import COURSE, PAGE_COURSE, outcome
 from tests.soak import soak, soak_except
 from tui.cli.entry import run
 
@@ -47,6 +49,12 @@ def data(request):
 def course(data, tmp_path, monkeypatch):
     monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
     monkeypatch.chdir(shutil.copytree(data / "course", tmp_path / "course"))
+
+
+@pytest.fixture(params=[release for release, folder in FOLDERS.items() if (folder / "page-course").is_dir()])
+def page_course(request, tmp_path, monkeypatch):
+    monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
+    monkeypatch.chdir(shutil.copytree(FOLDERS[request.param] / "page-course", tmp_path / "course"))
 
 
 def marks(path):
@@ -81,6 +89,42 @@ def test_a_course_gets_the_same_marks_and_feedback(course, levels):
     assert run([*command, "-o", "new.csv"]) == 0
     assert marks("new.csv") == marks("marks.csv")
     assert total in feedback.read_text(encoding="utf-8").splitlines()
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("levels", ["week-4.pack", "week-4"])
+def test_tested_wins_and_services_get_the_same_marks_and_feedback(page_course, levels):
+    def totals():
+        lines = (
+            line for file in Path("feedback").glob("*.txt") for line in file.read_text("utf-8").split("\n")
+        )
+        return sorted(line for line in lines if line.startswith("Total:"))
+
+    before = totals()
+    command = ["grade", "submissions", "--levels", levels, *PAGE_COURSE[2:], "--feedback", "feedback"]
+    assert run([*command, "--format", "csv", "-o", "new.csv"]) == 0
+    assert (marks("new.csv"), totals()) == (marks("marks.csv"), before)
+    assert Path("new.csv").read_text(encoding="utf-8").count("tested, not proved") == 2
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("student", ["ada", "dan"])
+def test_the_autograder_of_a_page_course_gives_the_same_points(page_course, student):
+    Path("upload").mkdir()
+    shutil.copy(f"submissions/{student}.jsonl", "upload")
+    scores, _ = grade_submission(Path("autograder"), Path("upload"), [student])
+    expected = [float(points) for id, _, points, *_ in marks("marks.csv") if id == student]
+    assert [points for _, _, _, points, _, _ in scores] == pytest.approx(expected, abs=0.005)
+
+
+def test_a_pack_of_format_4_and_its_assignments_open(page_course):
+    for file in ("week-4.pack", "out/ada.assignment"):
+        pages = [page_of(level) for level in open_pack(file).levels]
+        assert [(page.proofs, page.is_service) for page in pages] == [
+            ("optional", False),
+            ("optional", False),
+            ("optional", True),
+        ]
 
 
 @pytest.mark.soak
