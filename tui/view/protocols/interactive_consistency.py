@@ -2,6 +2,7 @@
 
 from engine.ballot import Ballot
 from levels.phrases import shown
+from tui.view._missing_reports import missing_reports
 from tui.view.protocols.base import Presenter
 from tui.view.scenes.ring.accounts.base import Account, Cause, score, tally
 from tui.view.scenes.ring.picture import CAMP_WIDTH, Caption, wording_for
@@ -11,7 +12,7 @@ class VectorAccount(Account):
     def evidence(self, process: int) -> tuple[Caption, ...]:
         if self._passing_on and not self._vector(process):
             return self._your_vote(process)
-        return self.by_sender(enumerate(self._vector(process)))
+        return self.by_sender(enumerate(self._vector(process)), missing_reports(self, process, ()))
 
     def story(self) -> str:
         if not self._passing_on:
@@ -26,19 +27,17 @@ class VectorAccount(Account):
 
     def _your_vote(self, process: int) -> tuple[Caption, ...]:
         """The two reports of the player's vote that a tent will compare."""
-        mine = (t for t in self.sight.visible_messages if t.round == 1 and t.sender in self.sight.seats)
+        mine = [t for t in self.sight.visible_messages if t.round == 1 and t.sender in self.sight.seats]
         votes = {t.receiver: shown(self.vote(t)[1]) for t in mine}
         if set(votes) != set(self.followers):
             return ()
         (other,) = set(votes) - {process}
-        name = self.label(other)
+        name, silent = self.label(other), {t.receiver for t in mine if self.mishap(t)}
+        here = "silence counts as" if process in silent else "your vote here:"
+        relayed = "your " * (other not in silent) + votes[other]
         return (
-            (f"your vote here: {votes[process]}", f"you: {votes[process]}"),
-            (
-                f"{name} passes on your {votes[other]}",
-                f"{name} relays your {votes[other]}",
-                f"{name}: {votes[other]}",
-            ),
+            (f"{here} {votes[process]}", f"you: {votes[process]}"),
+            (f"{name} passes on {relayed}", f"{name} relays {relayed}", f"{name}: {votes[other]}"),
         )
 
     def reason(self, process: int) -> Caption:
@@ -52,7 +51,8 @@ class VectorAccount(Account):
             return ""
         voter = ballot.about[0]
         reports = zip((voter if p == process else p for p in ballot.voters), ballot.votes, strict=True)
-        lines = (wording_for(each, CAMP_WIDTH - 1) for each in self.by_sender(reports))
+        captions = self.by_sender(reports, missing_reports(self, process, ballot.about))
+        lines = (wording_for(each, CAMP_WIDTH - 1) for each in captions)
         title = f"{self.label(process)} checks {self._whose(self.label(voter))} vote:"
         return "\n".join((title, *lines, f"tie, counts as {shown(ballot.result)}"))
 
@@ -60,14 +60,16 @@ class VectorAccount(Account):
         if not self.united or not all(map(self._vector, self.followers)):
             return None
         process = min(self.followers, key=lambda p: self._tie(p) is None)
-        start = f"The loyal generals {self.does(process, many=True)} together. {self.names(process)}"
+        start = f"The loyal generals {self.does(process, many=True)} together."
+        if silent := [t for t in self.sight.visible_messages if t.payload is None]:
+            start += f" Silence counts as {shown(self.sight.default(silent[0].receiver))}."
         if ballot := self._tie(process):
             whose = self._whose(self.names(ballot.about[0]))
             what = f"has conflicting reports on {whose} vote, so he counts it as {shown(ballot.result)}"
         else:
             order = self.now.decisions[process]
             what = f"counts {score(self._vector(process), order)} for {shown(order)}"
-        return Cause(process, f"{start} {what}.")
+        return Cause(process, f"{start} {self.names(process)} {what}.")
 
     def _vector(self, process: int) -> tuple[str, ...]:
         """The vote that a tent counts for each general; empty until it has decided."""

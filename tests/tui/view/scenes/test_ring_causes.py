@@ -11,9 +11,12 @@ from levels.given_names import given_name
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from levels.session.moves import Dispatch, Draft, NextStage, SkipPrediction
+from tests.levels.stages import at_stage
 from tests.soak import scaled, soak
 from tests.tui.snapshots.states import solved
 from tui.view.game_board import board_of
+from tui.view.panels.body import RenderContext
+from tui.view.panels.lines import plain
 
 NUMBERS = ["none", "one", "two", "three", "four", "five", "six", "seven"]
 SCORE = rf"({'|'.join(NUMBERS)}) to ({'|'.join(NUMBERS)})"
@@ -219,3 +222,25 @@ def test_a_cause_agrees_with_a_recount(level, stage, check):
             check(scene.cause, Recount(session.run, scene.mine), tent)
             checked += 1
     assert checked
+
+
+def tents_after(stage, *rounds):
+    """The board of `the-three-tents` after these picks, as text, and its cause."""
+    session = at_stage("the-three-tents", stage)
+    for picks in rounds:
+        for place, label in enumerate(picks.split()):
+            session.play(Draft(place, label))
+        session.play(Dispatch())
+    scene = board_of(session).scene
+    return "\n".join(map(plain, scene.draw(RenderContext(80, 17)).lines)), scene.cause
+
+
+def test_a_vote_that_was_never_sent_is_shown_as_silence():
+    waiting, _ = tents_after(3, "silence attack")
+    assert "silence counts as RETREAT" in waiting
+    assert "L1 passes on RETREAT" in waiting
+    text, cause = tents_after(3, "silence attack", "")
+    assert "RETREAT from you (silent)" in text
+    assert "Silence counts as RETREAT." in cause
+    assert "you (silent)" in tents_after(2, "L3", "silence retreat")[0]
+    assert "ilen" not in "".join(tents_after(3, "retreat attack", ""))

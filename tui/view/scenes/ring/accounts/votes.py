@@ -4,6 +4,7 @@ from engine.ballot import Ballot
 from engine.orders import ATTACK, RETREAT
 from levels.given_names import given_name
 from levels.phrases import number_word, shown, upper
+from tui.view._missing_reports import missing_reports
 from tui.view.boards.visibility import VisibleMessage
 from tui.view.scenes.ring.accounts.base import Account, Cause, Vote, score, tally
 from tui.view.scenes.ring.picture import CAMP_WIDTH, Caption, wording_for
@@ -31,7 +32,8 @@ class Votes(Account):
         if ballot is None:
             return ""
         whose = "your" if self.sight.seats == ballot.about[1:] else f"{self.label(ballot.about[1])}'s"
-        lines = (wording_for(each, CAMP_WIDTH - 1) for each in self.by_sender(_votes(process, ballot)))
+        reports = self.by_sender(_votes(process, ballot), missing_reports(self, process, ballot.about))
+        lines = (wording_for(each, CAMP_WIDTH - 1) for each in reports)
         title = f"{self.label(process)} checks {whose} note:"
         result = f"{'tie' if ballot.tie else tally(ballot.votes)}, counts as {shown(ballot.result)}"
         return "\n".join((title, *lines, result))
