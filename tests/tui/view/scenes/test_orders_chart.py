@@ -8,6 +8,7 @@ from random import Random
 import pytest
 
 from engine.oracle.question import SearchLimits
+from engine.standing_orders.setup import Block, Line
 from engine.standing_orders.world.trace import play
 from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
@@ -220,6 +221,22 @@ def test_a_long_run_shows_the_evidence_for_its_diagnosis(level, number, design, 
     text = text_of(drawing := drawn(failure(level, number, design), SIZES[0]))
     assert [each for each in evidence if each not in text] == []
     assert len(drawing.lines) == SIZES[0][1]
+
+
+@pytest.mark.parametrize("size", SIZES)
+def test_letters_that_are_still_on_their_way_hide_no_lifeline(size):
+    night = nights_of(shipped().level("watchtowers"))[0]
+    orders = night.solution | {Block("captain", "NEWS"): (Line("majority"), Line("act"))}
+    run = Run(night, night.verdict(orders).attack)
+    drawing = drawn(run, size)
+    rows = [text for text in map(plain, drawing.lines) if "on its way" in text]
+    assert len(rows) == 4
+    for text in rows:
+        start, end = sorted(map(text.index, (UNICODE.bullet, UNICODE.hollow)))
+        others = [x for x in lanes_of(run, drawing) if not start <= x <= end]
+        assert {start, end} <= set(lanes_of(run, drawing))
+        assert "NEWS sheep" in text[start:end]
+        assert all(text[x] == UNICODE.wall for x in others)
 
 
 def test_a_broadcast_leaves_in_one_row():

@@ -191,11 +191,13 @@ class _Layout:
         if event.kind in ("heading", "option"):
             return [_Piece(_GUTTER + 1, f" {self._text} ", event.tone, self._end.at)]
         labelled, bare = list(self._labelled(label)), self._marks(self._mark(self._end))
-        for marks in labelled:
-            if text := self._beside(marks):
-                return [text, *marks]
-        if text := self._beside(bare):
-            return [text, *bare, *self._below(label, self._lane, "plain", 1)]
+        rows = [[text, *marks] for marks in labelled for text in self._beside(marks, self._text)]
+        if label and event.targets and not self._end.at:
+            rows += self._with_fate(bare, label)
+        if rows:
+            return min(rows, key=self._hidden_lifelines)
+        if rows := [[text, *bare] for text in self._beside(bare, self._text)]:
+            return [*min(rows, key=self._hidden_lifelines), *self._below(label, self._lane, "plain", 1)]
         lines = self._below(self._text, (self._start + self._lane) // 2, event.tone, 1)
         if labelled:
             return [*labelled[0], *lines]
@@ -232,9 +234,24 @@ class _Layout:
             if is_clear and x + size <= self._width:
                 yield self._marks(mark._replace(x=x))
 
-    def _beside(self, marks: list[_Piece]) -> _Piece | None:
-        """The event's text on its arrow if it fits there, or else next to it."""
-        text = f" {self._text} "
+    def _with_fate(self, marks: list[_Piece], fate: str) -> Iterator[list[_Piece]]:
+        """The rows in which a letter's fate is written off the lifeline: after its text, or by its arrow."""
+        yield from ([text, *marks] for text in self._beside(marks, f"{self._text}, {fate}"))
+        for text in self._beside(marks, self._text):
+            if marks[0].x < text.x < marks[-1].x:
+                notes = (each for each in self._beside(marks, fate) if not marks[0].x < each.x < marks[-1].x)
+                yield from ([text, note, *marks] for note in reversed(list(notes)))
+
+    def _hidden_lifelines(self, row: list[_Piece]) -> int:
+        """How many lifelines a row writes over, except those that its arrow crosses or its marks stand for."""
+        low, high = sorted((self._start, self._lane))
+        words = [each for each in row if each.at is None and len(each.text) > 1]
+        hidden = (x for x in self._lanes if any(each.x <= x < each.right for each in words))
+        return sum(not low < x < high for x in hidden)
+
+    def _beside(self, marks: list[_Piece], text: str) -> list[_Piece]:
+        """The places for a text, best first: on the arrow, and then next to it."""
+        text = f" {text} "
         size, style = cell_len(text), self._event.tone
         between = [(a.right + b.x - size) // 2 for a, b in pairwise(marks) if b.x - a.right >= size]
         left = [marks[0].x - size] * (marks[0].x - size >= _GUTTER)
@@ -243,9 +260,7 @@ class _Layout:
             places = right + left + between
         else:
             places = between + (left + right if self._start < self._lane else right + left)
-        return (
-            _Piece(places[0], text[: -1 if places[0] + size > self._width else None], style) if places else None
-        )
+        return [_Piece(x, text[: -1 if x + size > self._width else None], style) for x in places]
 
     def _below(self, text: str, x: int, style: str, down: int) -> list[_Piece]:
         lines = [f" {each} " for each in wrap(text, self._width - _GUTTER - 2)] if text else []
