@@ -1,11 +1,12 @@
 """The keys with which you edit and run your standing orders."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from itertools import groupby, takewhile
 from typing import Final
 
 from engine.standing_orders.setup import Line, Orders
-from levels.format.orders.night import MAX_LINES
+from levels.format.orders.night import MAX_LINES, Night
+from levels.format.orders.stages import nights_of
 from levels.key_text import KeyText
 from levels.standing_orders.edits import Edit, move_out, next_setting
 from levels.tasks.orders import Action
@@ -34,6 +35,24 @@ _NO_EDIT: Final = {
     "up": "Nothing can move up here.",
     "down": "Nothing can move down here.",
 }
+
+
+def _usable(night: Night) -> dict[str, str]:
+    """Id -> text of each card that fits an open block, in the order of the hand."""
+    offered = {line.card for block in night.open for line in night.offered(block)}
+    return {id: card_text(night.cards[id]) for id in night.hand if id in offered}
+
+
+def _dealt(nights: Sequence[Night]) -> dict[str, str]:
+    """Each card offered in these nights, oldest first -> the first card that read the same.
+
+    Retired cards stay, so that the others keep their keys. Two roles may have cards that read alike.
+    """
+    twins, by_text = dict[str, str](), dict[str, str]()
+    for night in nights:
+        for id, text in _usable(night).items():
+            by_text[text] = twins.setdefault(id, by_text.get(text, id))
+    return twins
 
 
 class Editing(OrdersMode):
@@ -141,12 +160,14 @@ class Editing(OrdersMode):
         orders = replaced.applied_to(self._scene.now.orders) if replaced else self._scene.now.orders
         gap = Gap(night.headings[block], [night.text(each) for each in orders[block]], at, not replaced)
         offered, below = night.offered(block), self._screen.size.height - self._view.stage.region.bottom
+        level = self._screen.match.level
+        twins = _dealt([*(nights_of(level)[: night.number - 1] if level else ()), night])
+        hand = list(dict.fromkeys(twins.values()))
         cards = [list(own) for _, own in groupby(offered, lambda line: line.card)]
-
+        cards.sort(key=lambda own: hand.index(twins[own[0].card]))
+        keys = card_keys([twins[own[0].card] for own in cards], hand)
         texts = [card_text(night.cards[own[0].card]) for own in cards]
-        usable = {line.card for each in night.open for line in night.offered(each)}
-        hand = list(dict.fromkeys(card_text(night.cards[id]) for id in night.hand if id in usable))
-        others = [text for text in hand if text not in texts]  # Two roles may have cards that read alike.
+        others = [text for text in _usable(night).values() if text not in texts]
 
         def ask(menu: CardMenu, then: Callable[[int], None], back: Callable[[], None]) -> None:
             self._screen.app.push_screen(menu, lambda n: back() if n is None else then(n))
@@ -162,7 +183,7 @@ class Editing(OrdersMode):
                 ask(menu, lambda n: add(own[n]), choose_card)
 
         def choose_card() -> None:
-            menu = CardMenu("Choose a card", gap, texts, below, card_keys(texts, hand), others)
+            menu = CardMenu("Choose a card", gap, texts, below, keys, others)
             ask(menu, choose_setting, lambda: None)
 
         choose_card()

@@ -46,20 +46,8 @@ def card_text(card: Card) -> str:
 
 
 def card_keys(cards: Sequence[str], hand: Sequence[str]) -> str:
-    """A card's key is its place in the night's `hand`, so it is the same in every block."""
+    """A card's key is its place in the `hand`, so it is the same in every block."""
     return "".join(_SHORTCUTS[at] if at < len(_SHORTCUTS) else " " for at in map(hand.index, cards))
-
-
-def _in_order(keys: str) -> str:
-    """Cards that two roles share can put the keys out of order, as in 5, 2, 3, 6. Those are numbered from 1.
-
-    That is not done if it would give one of the keys to another card.
-    """
-    numbered = _SHORTCUTS[: len(keys)]
-    if list(keys) == sorted(keys) or len(numbered) < len(keys):
-        return keys
-    clashes = any(old != new and old in numbered for old, new in zip(keys, numbered, strict=True))
-    return keys if clashes else numbered
 
 
 def _key_ranges(keys: str) -> str:
@@ -244,9 +232,7 @@ class CardMenu(BlockMenu):
         if others:
             title += " that fits this block"
         verb = "add" if gap.movable else "replace"
-        super().__init__(title, gap, options, verb, uncovered, _in_order(shortcuts))
-        self._hand_keys = list(shortcuts)
-        """These work even if the menu shows other numbers."""
+        super().__init__(title, gap, options, verb, uncovered, shortcuts)
         self._shifts: dict[str, int] = {}
         if gap.movable and gap.lines:
             up, down = map(self.game.keyring.key, ("line-up", "line-down"))
@@ -269,9 +255,6 @@ class CardMenu(BlockMenu):
         elif self._shifts and event.key in self._silent_shifts:
             event.stop()
             self.action_shift(self._silent_shifts[event.key])
-        elif event.key in self._hand_keys and event.key not in self._shortcuts:
-            event.stop()
-            self.dismiss(self._hand_keys.index(event.key))
 
     def action_shift(self, step: int) -> None:
         if self.gap.movable:

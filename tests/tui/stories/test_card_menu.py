@@ -3,8 +3,12 @@
 import pytest
 
 from engine.standing_orders.setup import Block
+from levels.format.campaign import shipped
+from levels.format.orders.stages import nights_of
+from tests.levels.standing_orders.test_whole_enemy import LEVELS
 from tests.tui.stories.player import player
-from tui.screens.card_menu import CardMenu, Gap
+from tui.screens._orders_editing import _dealt
+from tui.screens.card_menu import CardMenu, Gap, card_keys
 
 
 async def test_one_key_adds_a_card_and_w_puts_it_above_the_selected_line(tmp_path):
@@ -43,19 +47,37 @@ async def test_a_card_has_one_key_in_every_block_and_the_cursor_stays_where_it_w
         assert (you.panel.cursor, len(you.match.run.now.orders[dawn])) == (line, 1)
 
 
-async def test_cards_are_numbered_in_order_and_their_keys_in_the_hand_still_work(tmp_path):
+async def test_a_card_that_two_roles_share_has_one_key_and_the_keys_are_in_order(tmp_path):
     async with player(tmp_path, start="march-at-dawn") as you:
-        await you.press("right a")
-        assert all(map(you.says, ("1 Send a NOTE", "2 Decide to march", "1-3 add", "that fits this block")))
+        await you.press("a")
+        assert you.says("2 Decide to march")
+        await you.press("escape right a")
+        assert all(map(you.says, ("› 2 Decide to march", "5 Send a NOTE", "2-3 5 add", "that fits this block")))
         assert not you.says("● Send an ORDER")
-        await you.press("1 a 5")
+        await you.press("5")
         cards = [each.card for each in you.match.run.now.orders[Block("partner", "ORDER")]]
-        assert cards == ["join", "note", "note", "note"]
+        assert cards == ["join", "note", "note"]
 
-        you.app.push_screen(CardMenu("Cards", Gap("A block", [], 0, True), "abcde", 6, "21789"))
-        await you.settled()
-        assert you.says("2 a"), "numbering these from 1 would change what 1 and 2 do"
-        assert you.says("1-2 7-9 add")
+
+async def test_a_card_keeps_its_key_when_others_are_retired(tmp_path):
+    async with player(tmp_path, start="chain-of-seals") as you:
+        await you.press("a")
+        assert all(map(you.says, ("2 Copy it out", "3 If it lacks my seal")))
+        await you.press("escape")
+        you.skip_stage()
+        you.skip_stage()
+        await you.press("a")
+        assert all(map(you.says, ("3 If it lacks my seal", "8 If under", "1 3 5-9 a add")))
+
+
+@pytest.mark.sample(every=4)
+@pytest.mark.parametrize("id", LEVELS)
+def test_every_card_of_the_campaign_has_a_key_of_its_own(id):
+    twins = _dealt(nights := nights_of(shipped().level(id)))
+    hand = list(dict.fromkeys(twins.values()))
+    for lines in (night.offered(block) for night in nights for block in night.open):
+        cards = dict.fromkeys(line.card for line in lines)
+        assert len(set(card_keys([twins[each] for each in cards], hand)) - {" "}) == len(cards)
 
 
 async def test_the_menu_of_crashes_starts_on_a_moment_that_keeps_an_earlier_move(tmp_path):
