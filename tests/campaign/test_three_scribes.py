@@ -64,6 +64,20 @@ def test_each_classic_mistake_is_explained(night, wrong, cause):
     assert cause in diagnose(night, night.verdict(night.wrong[wrong]).attack).cause
 
 
+@pytest.mark.parametrize(
+    ("orders", "cause", "row"),
+    [
+        (QUORUM.opening(QUORUM.solution), "So S1 voted for both roads.", "All three wrote it over NORTH."),
+        (QUORUM.wrong["one scribe is enough"], "on the word of S2 alone.", "S2 wrote it down."),
+    ],
+    ids=["the first run", "one scribe is enough"],
+)
+def test_a_lone_scribe_is_blamed_only_if_the_table_shows_one(orders, cause, row):
+    attack = QUORUM.verdict(orders).attack
+    assert cause in diagnose(QUORUM, attack).cause
+    assert row in " ".join(story(QUORUM, attack))
+
+
 @pytest.mark.soak
 @pytest.mark.parametrize(
     ("at", "count"),

@@ -56,6 +56,13 @@ def test_other_correct_orders_are_accepted(night, news):
     assert night.verdict(on_news(night, news)).holds
 
 
+def test_the_card_for_the_majority_does_not_promise_to_wait():
+    found = diagnose(FOG, FOG.verdict(on_news(FOG, "majority, act")).attack)
+    assert FOG.text(Line("majority")).startswith("If ")
+    assert found.cause.startswith("Anna had no letter from Carla yet, so there was no majority")
+    assert "never waits" in found.assumption
+
+
 @pytest.mark.sample(every=4)
 @pytest.mark.parametrize(
     ("night", "design", "cause"),

@@ -319,7 +319,7 @@ COMMANDS: tuple[Command, ...] = (
             "The game", ("campaign",)),
     Command("codex", ("c",), "codex", "Open the codex",
             "The lecture's ideas, each with its levels, papers and real systems.",
-            "The game", ("campaign",)),
+            "The game", ("campaign",), rank=30),
     Command("look-up", ("enter",), "levels", "Go to the entry's levels, and open one",
             "Moves to the entry's levels, then opens the selected one. Type to search.",
             "The game", ("codex",), rank=1),
@@ -399,7 +399,7 @@ COMMANDS: tuple[Command, ...] = (
              "Goes to the end of the next branch of the history.", "Time"),
     # Standing orders.
     _orders("add-line", "plus", "insert", "Insert a line",
-            "Inserts a line below the selected one. A card has the same number in every block.", silent="a"),
+            "Inserts a line below the selected one. A card has the same key throughout a level.", silent="a"),
     _orders("add-above", "A", "insert above", "Insert a line above", "Inserts a line above the selected one."),
     _orders("delete-line", "minus", "delete", "Delete the line or the lie",
             "Deletes the selected line, or a lie of yours."),

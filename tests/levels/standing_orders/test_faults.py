@@ -35,6 +35,20 @@ def test_every_night_of_the_campaign_has_a_fault_model():
     assert all(setup.whole for night in NIGHTS.values() for setup in night.setups)
 
 
+@pytest.mark.parametrize("id", LEVELS)
+def test_an_enemy_with_a_name_is_introduced_before_the_first_run(id):
+    level = shipped().level(id)
+    first = nights_of(level)[0]
+    is_in_the_picture = len(first.setups[0].cast) == 2
+    stem = first.words.enemy.split()[-1].removesuffix("keeper")
+    assert stem == "enemy" or is_in_the_picture or stem in f"{level.text.before} {first.story}"
+
+
+def test_a_traitor_with_one_letter_for_each_receiver_is_said_to_lie():
+    rule = nights_of(shipped().level("flight-computers"))[0].rule
+    assert rule == "Radar, GPS or Laser may lie, at most once to each receiver."
+
+
 @pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("faults", "rule"),

@@ -135,3 +135,17 @@ async def test_the_help_leads_from_a_debrief_to_its_entry() -> None:
         await there.pilot.pause()
         await there.pilot.press("question_mark", "c")
         assert codex(there.app).found[codex(there.app).cursor].id == "oral-messages"
+
+
+@pytest.mark.soak
+async def test_the_result_of_ballot_after_ballot_leads_to_the_proof_in_the_codex(tmp_path):
+    async with player(tmp_path, start="ballot-after-ballot") as you:
+        win(you.match)
+        you.screen.redraw()
+        await you.settled()
+        assert "open the help, and from there the codex" in you.match.level.text.won
+        assert you.says("? help")
+        await you.press("?")
+        assert you.says("c opens the codex: FLP")
+        await you.press("c")
+        assert you.says("Some start is bivalent")

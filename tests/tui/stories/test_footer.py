@@ -47,3 +47,9 @@ async def test_no_offered_key_is_refused(tmp_path: Path, level: str) -> None:
             if screen.board is board and status._tone == "gold" and status.text not in standing:
                 refused.add((key, status.text))
     assert not refused, refused
+
+
+async def test_the_title_screen_has_a_key_for_the_codex(tmp_path):
+    async with player(tmp_path) as you:
+        assert you.says("c codex")
+        assert you.says("q quit")
