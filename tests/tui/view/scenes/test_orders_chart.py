@@ -214,7 +214,7 @@ def failure(level, number, design):
     [
         ("three-scribes", 3, "lowest rank", ["REPORT SOUTH 2", "REPORT NORTH 1", "WRITE NORTH 3"]),
         ("three-scribes", 4, "note the rank only on writes", ["ASK 2", "WRITE NORTH 1 late"]),
-        soak("watchtowers", 4, "15 quiet minutes", ["→ on its way"]),
+        soak("watchtowers", 4, "15 quiet minutes", ["on its way"]),
     ],
 )
 def test_a_long_run_shows_the_evidence_for_its_diagnosis(level, number, design, evidence):
