@@ -1107,13 +1107,30 @@ RENAMED = {
     "levels.advice.losing_move": {"last_chance": "strategikon.released.history:last_chance"},
     # After a pull, Git leaves this package's `__pycache__`, which Python imports instead of asking `MOVED`.
     "levels.page.explain.causes": {
-        name: f"strategikon.released.page_causes:{name}" for name in ("MAX_CAUSES", "causes")
+        name: f"strategikon.released.page_causes:{name}"
+        for name in ("JAM", "MAX_CAUSES", "Cause", "Scene", "Story", "causes")
     },
     "levels.session.level_session": {"Thought": "strategikon.released.sessions:Thought"},
     "levels.session.moments": {"short": "strategikon.released.plays:short"},
     "levels.session.move_rules": {"refusal": "strategikon.released.plays:refusal_at"},
     "levels.session.session": {"Thought": "strategikon.released.sessions:Thought"},
     "strategikon.released": {"OldModule": "strategikon.released.loader:OldModule"},
+    "tui.view.cluster": {
+        "PaxosDetails": "tui.view.protocols.paxos:PaxosDetails",
+        "PbftDetails": "tui.view.protocols.pbft:PbftDetails",
+        "RaftDetails": "tui.view.protocols.raft:RaftDetails",
+    },
+    "tui.view.scenes.schedule.narrators": {
+        "GroupNarrator": "tui.view.protocols.group_communication:GroupNarrator",
+        "LockNarrator": "tui.view.protocols.lock_service:LockNarrator",
+        "MutexNarrator": "tui.view.protocols.ricart_agrawala:MutexNarrator",
+        "PaxosNarrator": "tui.view.protocols.paxos:PaxosNarrator",
+        "PbftNarrator": "tui.view.protocols.pbft:PbftNarrator",
+        "PubSubNarrator": "tui.view.protocols.publish_subscribe:PubSubNarrator",
+        "RaftNarrator": "tui.view.protocols.raft:RaftNarrator",
+        "RemoteCallNarrator": "tui.view.protocols.remote_call:RemoteCallNarrator",
+        "SlotNarrator": "tui.view.protocols.landing_slots:SlotNarrator",
+    },
     "tui.screens.campaign_banner": {"war_room_row": "strategikon.released.interface:war_room_row"},
     "tui": {"OldNames": "strategikon.released.modules:Finder"},
     "engine.network": {"Networked": "Rounds", "THROUGH": "engine.timing._links:THROUGH"},

@@ -118,8 +118,20 @@ def bases_of(kind: type) -> list[str]:
     ]
 
 
+def re_exported(module: ModuleType, line: ast.ImportFrom) -> set[str]:
+    """The names of an import that programs may rely on. Modules and the names of libraries never count.
+
+    A public package without `__all__` re-exports all that it imports, and any other module only `X as X`.
+    """
+    if not line.level and str(line.module).partition(".")[0] not in PACKAGES:
+        return set()
+    exports_all = "__path__" in vars(module) and "__all__" not in vars(module) and "._" not in module.__name__
+    names = {each.asname or each.name for each in line.names if exports_all or each.asname == each.name}
+    return {name for name in names if not inspect.ismodule(getattr(module, name))}
+
+
 def names_in(module: ModuleType) -> list[str]:
-    """What a module exports, and everything else that it defines without an underscore."""
+    """What a module exports or re-exports, and everything else that it defines without an underscore."""
     names = {
         name for name, value in vars(module).items() if getattr(value, "__module__", "") == module.__name__
     }
@@ -127,9 +139,8 @@ def names_in(module: ModuleType) -> list[str]:
         if isinstance(line, ast.Assign | ast.AnnAssign):
             targets = line.targets if isinstance(line, ast.Assign) else [line.target]
             names |= {each.id for target in targets for each in ast.walk(target) if isinstance(each, ast.Name)}
-        elif isinstance(line, ast.ImportFrom) and module.__name__ == "strategikon.released":
-            # This package exports the names that it imports from its own modules.
-            names |= {each.asname or each.name for each in line.names if module.__name__ in str(line.module)}
+        elif isinstance(line, ast.ImportFrom):
+            names |= re_exported(module, line)
     return sorted({*vars(module).get("__all__", ()), *(name for name in names if not name.startswith("_"))})
 
 
