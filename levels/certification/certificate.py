@@ -14,7 +14,7 @@ from levels.certification.limits import REFERENCE, Limits
 from levels.certification.random_plays import PLAYS, OutOfLimits, RandomPlayout
 from levels.certification.reference_play import NoReference, follow
 from levels.format.level import Level, Stage
-from levels.io.problems import join_words
+from levels.io.problems import Problem, join_words
 from levels.session.carry import Planner, carry_over
 from levels.session.level_cache import LevelCache
 from levels.session.level_session import LevelSession
@@ -142,8 +142,10 @@ def _page_findings(level: Level, limits: Limits) -> Iterator[Finding]:
     try:
         with limits.stage(0) as patience:
             problems = list(problems_of(page_of(level), patience))
-    except Stopped:
-        yield Finding(("page",), f"not every protocol was decided: {limits.sentence} Raise --seconds")
+    except Stopped as stopped:
+        where = next(iter(stopped.args), Problem(("page",), "not every protocol was decided"))
+        remedy = "Raise --seconds, which is the CPU time for all of a page's protocols together"
+        yield Finding(where.path, f"{where.message}: {limits.sentence} {remedy}")
     else:
         for each in problems:
             yield Finding(

@@ -1,6 +1,7 @@
 """Checks a page's claims: each protocol gets its stated verdict, each record is achieved, and no cheat wins."""
 
 from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from itertools import permutations
 
@@ -20,6 +21,7 @@ from levels.page.explain.story import Story
 from levels.page.finale import blocking_runs, finale_run
 from levels.page.odd_deeds import goal_errors
 from levels.page.rulings import Ruling, name_for, rule, tidied
+from levels.stage.turns import Stopped
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,9 +50,16 @@ def summary(ruling: Ruling) -> str:
 
 
 def problems_of(page: Page, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[Problem]:
-    """Each problem has the path of the key to change. Raises `Stopped` if the limits cancel a search."""
-    texts = (page.file.page.starter, *(each.text for each in page.file.protocol))
-    starter, *rulings = every = [rule(page, tidied(text), limits) for text in texts]
+    """Each problem has the path of the key to change.
+
+    Raises `Stopped` if the limits cancel a search, with a `Problem` that says which.
+    """
+    with _searching(page, ("page", "starter"), "the starter"):
+        starter, rulings = rule(page, tidied(page.file.page.starter), limits), []
+    for at, table in enumerate(page.file.protocol):
+        with _searching(page, ("protocol", at, "text"), _described(page, at)):
+            rulings.append(rule(page, tidied(table.text), limits))
+    every = [starter, *rulings]
     errors = [each.verdict.error for each in every if each.verdict.error]
     errors += goal_errors(page, filter(None, (each.verdict.attack or each.calm for each in every)))
     errors += _name_errors(page, rulings)
@@ -69,17 +78,35 @@ def problems_of(page: Page, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[P
     solutions = [each.program for each in rulings if each.verdict.holds and each.program]
     yield from _cheat_problems(page, solutions, limits)
     if not page.solutions:
-        yield Problem(("page",), "nothing shows that this page can be won: add a [[protocol]] that wins")
+        missing = "nothing shows that this page can be won: add a [[protocol]] that wins"
+        yield Problem(("page",), f"{missing}. `new --like` copies the original's only with --with-solutions")
     if winners := [each for each in rulings if each.verdict.holds]:
         yield from _record_problems(page, winners)
         yield from _finale_problems(page, winners, limits)
+
+
+@contextmanager
+def _searching(page: Page, path: tuple[str | int, ...], subject: str) -> Iterator[None]:
+    """If the search in this block is stopped, say what it was about, and in which weather."""
+    try:
+        yield
+    except Stopped as stopped:
+        where = "".join(f" in the weather “{page.weathers[at].title}”" for at in stopped.args)
+        raise Stopped(Problem(path, f"{subject} was not decided{where}")) from None
+
+
+def _described(page: Page, at: int) -> str:
+    """Name a protocol by its place, and by the comment on its first line."""
+    title = Ruling(page, page.file.protocol[at].text).title.rstrip(".")
+    return f"protocol {at + 1} of {len(page.file.protocol)}" + f" (“{title}”)" * (title != "Unnamed")
 
 
 def _cheat_problems(page: Page, solutions: Sequence[Program], limits: SearchLimits) -> Iterator[Problem]:
     """Only the first cheat that wins, since a win takes a full search."""
     runs = calm_runs(page, solutions)
     for what, text, remedy in cheats(page, solutions, runs):
-        ruling = rule(page, tidied(text), limits, rough=True)
+        with _searching(page, ("goals",), f"a usual cheat ({what.rstrip(',')})"):
+            ruling = rule(page, tidied(text), limits, rough=True)
         if ruling.verdict.holds:
             yield WinningCheat(("goals",), f"{what} wins: {remedy}", protocol=ruling.text.strip())
             break
@@ -129,7 +156,8 @@ def _record_problems(page: Page, winners: Sequence[Ruling]) -> Iterator[Problem]
 def _finale_problems(page: Page, winners: Sequence[Ruling], limits: SearchLimits) -> Iterator[Problem]:
     for ruling in winners:
         try:
-            survives = page.file.finale and not _finale_fails(ruling, limits)
+            with _searching(page, ("finale",), f"the finale of the protocol “{ruling.title}”"):
+                survives = page.file.finale and not _finale_fails(ruling, limits)
         except CodeError as error:
             if error.origin[:1] == (IN_PROTOCOL,):
                 yield Problem(("finale",), f"the protocol “{ruling.title}” stops at line {error.line}: {error}")

@@ -218,7 +218,10 @@ def rule(
     rough: bool = False,
     effort: int = 1,
 ) -> Ruling:
-    """`text` is `tidied`. If `rough`, a failing run need not be short. Raises `Stopped` if cancelled."""
+    """`text` is `tidied`. If `rough`, a failing run need not be short.
+
+    Raises `Stopped` if cancelled, with the number of the weather if a search was in one.
+    """
     try:
         program = read(page, text)
         weathers = [situations(program, each.setups) for each in page.weathers]
@@ -304,7 +307,7 @@ def _judged(
     if not (result := parsed(_searched.get(key))):
         result = run_search(search, limits)
         if limits.stopped:
-            raise Stopped
+            raise Stopped(*(result[1].undecided if result[1].holds is None else ()))
         if len(_searched) >= MAX_CACHED:
             _searched.clear()
         _searched[key] = {**to_data(result[1], setups), "passed": result[0]}

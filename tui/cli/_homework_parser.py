@@ -66,7 +66,7 @@ def whoami(id: str | None, mine: bool | None, as_json: bool) -> int:
 @click.argument("folder", metavar="DIR")
 @output_option(help="Output file. [ID.pack]")
 @json_flag(help="Print a JSON object.")
-@seconds_option(default=300.0, help="Time limit per stage. [300]")
+@seconds_option(default=300.0, help="CPU time limit per stage. [300]")
 @states_option
 @click.option("--move-hints/--no-move-hints", default=True, help="Whether hints may give a move away. [yes]")
 def pack(folder: str, **options: Any) -> int:

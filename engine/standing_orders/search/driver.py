@@ -75,13 +75,13 @@ def check(
         verdict = _Driver(weathers, orders, limits, options).run()
     except CodeError as error:
         return 0, Verdict(None, 0, error=error)
-    except _CancelledError:
-        return 0, Verdict(None, 0)
+    except _CancelledError as cancelled:
+        return 0, Verdict(None, 0, undecided=cancelled.args)
     return len(verdict.results) - verdict.results.count("fails"), verdict
 
 
 class _CancelledError(Exception):
-    pass
+    """The limits have stopped the search. The argument is the number of the weather that it was in."""
 
 
 class _Driver:
@@ -123,6 +123,8 @@ class _Driver:
             if self._has_unproved_runs(number) and not any(includes(each, setup) for each in survived):
                 if failure := self._test_longer(number):
                     self._record(number, failure)
+                elif self._limits.stopped:
+                    raise _CancelledError(number)
                 else:
                     survived.append(setup)
 
@@ -189,7 +191,7 @@ class _Driver:
 
     def _record(self, number: int, found: Finding | Trace) -> None:
         if self._limits.stopped:
-            raise _CancelledError
+            raise _CancelledError(number)
         if isinstance(found, Counterexample):
             number, found = self._in_mildest_weather(number, found)
         result: Result = "proved" if isinstance(found, Proved) else "tested"
@@ -224,7 +226,7 @@ class _Driver:
             failure = trace_of(failure, self._orders)
             assert failure.failure is not None
         if self._limits.stopped:
-            raise _CancelledError
+            raise _CancelledError(len(results) - 1)
         tested = tuple(at for at, result in enumerate(results) if result == "tested")
         return Verdict(
             holds=failure is None,

@@ -32,7 +32,8 @@ class Verdict:
     `grew` says what kept a search from ending, if that is known. The rest is for typed protocols.
 
     Attributes:
-        undecided: the numbers of the weathers that are only tested, if a harder one fails.
+        undecided: the numbers of the weathers that are only tested, if a harder one fails; or of the one in
+            which the search was stopped.
         saturated: the deeds that were counted to their limit.
         results: one for each weather, up to the first that fails.
         simulated: the number of steps that the simulator has taken.

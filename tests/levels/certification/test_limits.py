@@ -2,11 +2,14 @@
 
 import io
 import json
+from dataclasses import replace
 
 import pytest
 
 from levels.certification.limits import Limits
 from levels.format.campaign import shipped
+from levels.format.page.page import page_of
+from levels.page import rulings
 from tests.earlier_levels import earlier_file
 from tui.cli.commands.check import check_paths
 from tui.cli.entry import run
@@ -37,6 +40,32 @@ def test_a_partly_checked_level_is_not_reported_as_correct() -> None:
     assert [line.partition(":")[0] for line in said] == [
         f"stage {number} is winnable, but not all of it was checked" for number in (1, 2, 3)
     ]
+
+
+def test_only_cpu_time_counts(monkeypatch: pytest.MonkeyPatch) -> None:
+    used = [0.0]
+    monkeypatch.setattr("levels.certification.limits.process_time", lambda: used[0])
+    with Limits(1e-9).stage(0) as limits:
+        assert not limits.stopped
+        used[0] = 1
+        assert limits.stopped
+
+
+def test_a_page_names_the_protocol_and_the_weather_that_ran_out(monkeypatch: pytest.MonkeyPatch) -> None:
+    level, real, searches = shipped().level("first-page"), rulings.check, []
+
+    def check(weathers, orders, limits, options):
+        searches.append(results := [])
+        return real(weathers, orders, limits, replace(options, on_result=lambda *each: results.append(each)))
+
+    # The time runs out once the second search, the first after the starter's, is past its first weather.
+    monkeypatch.setattr("levels.certification.limits.process_time", lambda: 9 * any(searches[1:]))
+    monkeypatch.setattr(rulings, "check", check)
+    monkeypatch.setattr(rulings, "_searched", {})
+    [finding] = certify(level, limits=Limits(5)).findings
+    assert finding.path == ("protocol", 0, "text")
+    assert finding.message.startswith("protocol 1 of ")
+    assert f"in the weather “{page_of(level).weathers[1].title}”: The time limit of 5 s" in finding.message
 
 
 def test_generous_limits_change_nothing() -> None:
