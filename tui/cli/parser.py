@@ -331,7 +331,7 @@ def solve(files: tuple[str, ...], **options: Any) -> int:
 @json_flag(help="Print one JSON object per level and per error.")
 @flag("--fix", help="Fill in pars, claim numbers and missing reference solutions.")
 @seconds_option(
-    default=300.0, help="Time limit per stage; a stage that exceeds it is reported as undecided. [300]"
+    default=300.0, help="CPU time limit per stage; a stage that exceeds it is reported as undecided. [300]"
 )
 @states_option
 def check(paths: tuple[str, ...], style: str, as_json: bool, **options: Any) -> int:
@@ -401,6 +401,7 @@ def replay(
 @commands.command()
 @click.argument("id", metavar="[NAME]", required=False)
 @click.option("--like", metavar="LEVEL", help="Start from a built-in level, a level file or a scenario file.")
+@flag("--with-solutions", help="With --like: also copy a blank page's protocols, including those that win.")
 @json_flag(help="Print a JSON object.")
 def new(id: str | None, **options: Any) -> int:
     """Create a working level for you to edit. The file is named after NAME, which is optional with --like."""

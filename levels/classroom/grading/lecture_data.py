@@ -12,6 +12,7 @@ from typing import Any, Final
 from engine.standing_orders.setup import Block, Line, Orders
 from levels.classroom.grading.failed_tries import FailedTry
 from levels.classroom.grading.misconceptions import Mistake, NightMistakes, most_common
+from levels.format.level import Level
 from levels.format.load import loads
 from levels.io.file_errors import file_error, read_file
 from levels.io.sanitize import clean
@@ -30,13 +31,18 @@ def meta_tag(nights: Sequence[NightMistakes]) -> str:
     chosen = most_common(nights, PRESENTED)
     shown = [(night, own) for night in nights if (own := [each for where, each in chosen if where is night])]
     data = {
-        "levels": {night.level.id: toml_text(night.level.data) for night, _ in shown},
+        "levels": {night.level.id: _level_text(night.level) for night, _ in shown},
         "nights": [
             [night.level.id, night.night, night.title, night.students, list(map(_data, own))]
             for night, own in shown
         ],
     }
     return _TAG.format(b64encode(json.dumps(data).encode()).decode()) if chosen else ""
+
+
+def _level_text(level: Level) -> str:
+    """The slides need a night's solution, but none of a page's protocols."""
+    return toml_text({key: value for key, value in level.data.items() if key != "protocol"})
 
 
 def _data(mistake: Mistake) -> list[Any]:

@@ -122,7 +122,7 @@ def test_plain_mode_runs_the_draft_or_any_file(play, monkeypatch):
 
 @pytest.mark.soak
 def test_a_copy_of_treaty_is_a_working_level(play, capsys):
-    assert run(["new", "pact", "--like", "treaty"]) == 0
+    assert run(["new", "pact", "--like", "treaty", "--with-solutions"]) == 0
     assert run(["check", "pact.toml"]) == 0
     assert run(["challenge", "pact.toml", "two.txt"]) == 0
     assert "You have 2 of 3 stars" in play("pact.toml", "run two.txt")
@@ -157,7 +157,7 @@ def test_homework_is_marked_by_weather_and_by_record_and_has_no_solution(play, m
 
 @pytest.mark.soak
 def test_plain_mode_says_so_if_no_hint_applies(play):
-    assert run(["new", "pact", "--like", "treaty"]) == 0
+    assert run(["new", "pact", "--like", "treaty", "--with-solutions"]) == 0
     text = re.sub(
         r"\[\[hint\]\]\n(goal.*\n)?(until.*\n)?",
         '[[hint]]\nuntil = "Calm"\n',

@@ -27,9 +27,32 @@ def test_any_shipped_level_can_be_used_as_a_template() -> None:
             assert (new.play_digest, new.data["night"]) == (old.play_digest, old.data["night"])
         elif old.is_page:
             assert (new.play_digest, new.data["page"]) == (old.play_digest, old.data["page"])
+            assert old.data.keys() - new.data.keys() == {"protocol"}
         else:
             assert new.stages == old.stages
         assert (new.id, new.title, new.twin) == (f"like-{old.id}", f"Like {old.id.replace('-', ' ')}", None)
+
+
+@pytest.mark.soak
+def test_a_copy_of_a_page_has_protocols_only_on_request(capsys: pytest.CaptureFixture[str]) -> None:
+    assert run(["new", "bare", "--like", "first-page"]) == 0
+    assert "--with-solutions" in capsys.readouterr().out
+    assert run(["new", "whole", "--like", "first-page", "--with-solutions"]) == 0
+    bare, whole = load("bare.toml").data, load("whole.toml").data
+    assert whole["protocol"] == shipped().level("first-page").data["protocol"]
+    assert {key for key in whole if bare.get(key) != whole[key]} == {"id", "title", "protocol"}
+    assert run(["check", "bare.toml"]) == 1
+    [problem] = capsys.readouterr().err.splitlines()
+    assert "add a [[protocol]] that wins" in problem
+
+
+def test_protocols_in_inline_tables_are_left_out_too() -> None:
+    assert run(["new", "bare", "--like", "first-page"]) == 0
+    text = Path("bare.toml").read_text("utf-8")
+    Path("bare.toml").write_text(f'protocol = [{{ text = "# secret" }}, {{ text = "" }}]\n{text}', "utf-8")
+    assert run(["new", "copy", "--like", "bare.toml"]) == 0
+    assert "secret" not in Path("copy.toml").read_text("utf-8")
+    assert load("copy.toml").play_digest == load("bare.toml").play_digest
 
 
 def test_copy_of_a_copy_passes_check() -> None:

@@ -71,9 +71,14 @@ def _with_oracle_results(
 
 def without_references(source: Source) -> Source | None:
     """Remove the references from a level. Return None if that fails or leaves an invalid level."""
+    return _without(source, [path for path in source.positions.keys if path[-1:] == ("reference",)])
+
+
+def _without(source: Source, paths: Sequence[tuple[str | int, ...]]) -> Source | None:
+    """Remove the lines of these tables, which are in file order. None if that leaves no valid level."""
     lines, places = source.text.split("\n"), source.positions.keys
     numbers = sorted({place.line for place in places.values()})
-    for path in [path for path in places if path[-1:] == ("reference",)][::-1]:
+    for path in reversed(paths):
         first = places[path].line
         inside = {place.line for key, place in places.items() if key[: len(path)] == path}
         last = next((line for line in numbers if line > first and line not in inside), len(lines) + 1)

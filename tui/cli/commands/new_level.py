@@ -13,6 +13,9 @@ from levels.io.errors import LevelErrors
 from levels.io.file_errors import file_error
 from levels.io.files import reason
 from levels.io.toml_source import read_source, source_of
+from levels.io.toml_text import toml_text
+from levels.phrases import count
+from tui.cli.commands.fix_level import _without
 from tui.cli.commands.output import print_errors
 
 _STRING: Final = re.compile(r"""("[^"\n]*"|'[^'\n]*')""")
@@ -63,13 +66,36 @@ says = [
 ]
 """
 
+_LEFT_OUT: Final = '''
+# The original's protocols are left out: `new --with-solutions` copies them.
+# `check` and `pack` need one that wins:
+# [[protocol]]
+# text = """
+# ...
+# """
+'''
 
-def write_template(id: str, *, like: str | None = None, as_json: bool = False, out: TextIO, err: TextIO) -> int:
-    """Create a level file in the current folder, deriving its ID and file name from `id`."""
+
+def write_template(
+    id: str,
+    *,
+    like: str | None = None,
+    with_solutions: bool = False,
+    as_json: bool = False,
+    out: TextIO,
+    err: TextIO,
+) -> int:
+    """Create a level file in the current folder, deriving its ID and file name from `id`.
+
+    The copy of a blank page has the original's protocols only `with_solutions`.
+    """
     try:
         id, title = id_and_title(id)
         file, quoted = Path(f"{id}.toml"), json.dumps(title, ensure_ascii=False)
         text = TEMPLATE.format(id=id, title=quoted[1:-1]) if like is None else _copy_level(like, id, quoted)
+        left_out = 0
+        if not with_solutions:
+            text, left_out = _without_protocols(text, str(file))
         with file.open("x", encoding="utf-8", newline="\n") as stream:
             stream.write(text)
     except ValueError as wrong:
@@ -82,9 +108,18 @@ def write_template(id: str, *, like: str | None = None, as_json: bool = False, o
         errors = wrong
     else:
         if as_json:
-            print(json.dumps({"file": str(file), "id": id}), file=out)
+            print(
+                json.dumps({"file": str(file), "id": id} | ({"left_out": left_out} if left_out else {})),
+                file=out,
+            )
         else:
             print(f"{file} created. Preview it as you edit: strategikon play {file} --watch", file=out)
+            if left_out:
+                print(
+                    f"Left out: {count(left_out, 'protocol')}, with the solutions. `check` needs a "
+                    "[[protocol]] that wins: add yours, or make the copy with --with-solutions",
+                    file=out,
+                )
         return 0
     print_errors(errors.errors, as_json, out, err)
     return 2
@@ -113,6 +148,19 @@ def _copy_level(name: str, id: str, title: str) -> str:
     if lines[0].startswith("#") and f"{source.level}.toml" in lines[0]:
         del lines[0]
     return f"# Based on {source.level}. Validate it with `strategikon check {id}.toml`.\n" + "\n".join(lines)
+
+
+def _without_protocols(text: str, file: str) -> tuple[str, int]:
+    """A blank page without its `[[protocol]]` tables, and their number. Wrong ones are almost solutions."""
+    source = source_of(text.encode(), file)
+    if not (total := len(source.data.get("protocol", ()))):
+        return text, 0
+    stripped = _without(source, [("protocol", at) for at in range(total)])
+    if stripped is None or "protocol" in stripped.data:  # They are inline tables.
+        text = toml_text({key: value for key, value in source.data.items() if key != "protocol"})
+    else:
+        text = stripped.text
+    return f"{text.rstrip()}\n{_LEFT_OUT}", total
 
 
 def _from_scenario(file: str, title: str) -> str:
