@@ -5,13 +5,16 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Final
 
+from engine.grammar import full_stop
 from engine.standing_orders.search.verdict_data import to_data
 from engine.standing_orders.search.verdicts import Verdict
 from engine.standing_orders.setup import Orders
 from engine.standing_orders.world.trace import Trace
 from levels.classroom.grading.analysis_errors import AnalysisErrors
 from levels.format.orders.night import Night
+from levels.format.page.page import Page
 from levels.page.explain.mistakes import kind_of_mistake
+from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.rulings import Ruling, without_comments
 from levels.session.position import Position
@@ -30,7 +33,7 @@ class FailedTry:
 
     Attributes:
         cause: the same for all tries with this mistake.
-        title: the mistake in words. On cards, it may quote values from this run.
+        title: the mistake in words. It may quote values from this run.
         orders: cards, or a typed protocol without its comments. Its lines keep their numbers.
         attack: the failing run, as JSON for `verdict_data.from_data`; "" if the orders are undecided.
         size: the lines of the orders and the steps of the run, together.
@@ -108,9 +111,17 @@ class Tries:
             yield NightTries(number, seen.night.title if seen.night else "", seen.won, tuple(failed))
 
 
+def _page_mistake(page: Page, story: Story) -> tuple[str, str]:
+    """The cause and the title. The title begins with the page's own sentence for the broken goal."""
+    kind, failure = kind_of_mistake(story), story.trace.failure
+    if failure is None or story.mistake or failure.goal not in page.consequences:
+        return kind, kind
+    return f"{kind} (goal: {failure.goal})", f"{full_stop(Narrator(page, story).consequence)} {kind}."
+
+
 def _failed_try(night: Night | None, orders: Orders | str, result: Trace | Ruling | None) -> FailedTry:
     if isinstance(result, Ruling) and result.program and (trace := result.verdict.attack):
-        cause = title = kind_of_mistake(Story(result.program, trace))
+        cause, title = _page_mistake(result.page, Story(result.program, trace))
         lines, setups = sum(bool(line.strip()) for line in str(orders).split("\n")), result.setups
     elif isinstance(result, Trace) and night:
         trace, found, lines, setups = result, explain(night, result), len(orders), night.setups

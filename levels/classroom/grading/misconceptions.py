@@ -84,7 +84,8 @@ class _Cause:
         rank = min(self.candidates, key=lambda each: (each[:2], -len(self.candidates[each][1]), each))
         typical = self.candidates[rank][0]
         example = None if rank.is_outdated else typical
-        return Mistake(typical.title, len(self.students), stuck, example, not rank.names_author)
+        title = typical.cause if rank.names_author else typical.title  # A title may quote the code's strings.
+        return Mistake(title, len(self.students), stuck, example, not rank.names_author)
 
 
 @dataclass

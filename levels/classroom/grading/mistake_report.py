@@ -21,7 +21,8 @@ _ABOUT_ORDERS: Final = (
     " if it was their last one in a night that they did not win."
 )
 _ABOUT_PROTOCOLS: Final = (
-    "Failed protocols, grouped by the cause of a run in the mildest weather that breaks them. Percentages are"
+    "Failed protocols, grouped by the goal that they break in the mildest weather, and by a fact of that"
+    " run. A title has the names and values of one typical run. Percentages are"
     " of the students who ran a protocol in that level, and a team counts as one student. A student never got"
     " past a mistake if it was their last one, and none of their protocols won."
 )

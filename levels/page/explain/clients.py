@@ -49,7 +49,8 @@ class ClientView:
         goal = next(
             (each for each in story.trace.world.setup.goals if failure and each.id == failure.goal), None
         )
-        self._operations = self._history.conflict() if goal and "linearizable" in goal.fails.reads else []
+        self._is_about_order = bool(goal and "linearizable" in goal.fails.reads)
+        self._operations = self._history.conflict() if self._is_about_order else []
         self._conflict = sorted(each.answered or 0 for each in self._operations)
         if goal and not self._operations:
             self._conflict = self._needed_outputs(goal.id)

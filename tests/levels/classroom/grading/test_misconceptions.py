@@ -15,7 +15,7 @@ from levels.format.orders.stages import nights_of
 from levels.page import rulings
 from levels.page.rulings import rule, tidied, without_comments
 from levels.session.level_session import LevelSession
-from levels.session.moves import Dispatch, Draft
+from levels.session.moves import Dispatch, Draft, Write
 from levels.standing_orders.edits import edit_towards
 from tests.levels.classroom.grading.plays import shipped
 from tests.levels.classroom.grading.tries import submission, typed
@@ -51,8 +51,17 @@ def treaty_class():
 def test_protocols_are_grouped_by_mistake_and_not_by_their_names():
     (night,) = nights(treaty_class())
     assert (night.students, analysis_errors_note(treaty_class())) == (3, "")
-    assert [(each.title, each.students, each.stuck) for each in night.mistakes] == [(COPY, 2, 1), (LATE, 1, 1)]
+    found = [(each.title.split(". ")[-1], each.students, each.stuck) for each in night.mistakes]
+    assert found == [(f"{COPY}.", 2, 1), (f"{LATE}.", 1, 1)]
     assert nights(treaty_class()[::-1]) == [night]
+
+
+def test_a_mistake_is_named_in_the_words_of_the_pages_goal():
+    level = shipped("one-gate")
+    early = next(each.text for each in page_for("one-gate").file.protocol if each.fails == "Crowd")
+    (night,) = nights(graded(submission(level, "ada", [Write(early).record, Dispatch().record])))
+    assert night.mistakes[0].title.startswith("Two carts are in the gate")
+    assert "order of the requests" not in night.mistakes[0].title
 
 
 def test_typical_orders_have_no_comments():

@@ -51,11 +51,12 @@ def test_the_report_shows_mistakes_as_text_and_present_opens_them_without_names(
     assert "&lt;/pre&gt;&lt;script&gt;" in page
     assert not re.search("<script|x{500}|Rao", page)
     assert page.count("Typical orders, and their run") == page.count("A typical protocol, and its run") == 1
-    assert not re.search(b"(?i)nila|omar", b64decode(re.search('mistakes" content="(.*?)"', page)[1]))
+    slides = b64decode(re.search('mistakes" content="(.*?)"', page)[1])
+    assert not re.search(rb"(?i)nila|omar|\[\[protocol", slides)
 
     monkeypatch.setattr("sys.stdin", StringIO("\n" * 40))
     assert run(["present", "my report.html", "--plain"]) == 0
-    said = capsys.readouterr().out
+    said = " ".join(capsys.readouterr().out.split())
     assert all(each in said for each in (COPY, "city, on VOTE(agrees):", night.title, "Questions?"))
     show = MistakeShow(read_mistakes("my report.html"))
     while show.forward():
