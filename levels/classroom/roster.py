@@ -203,8 +203,9 @@ def _roster(file: str, table: Table) -> Roster:
         elif earlier is None:
             students[same_id(student.id)] = student
         else:
+            twice = f"{student.id} is listed twice, in lines {earlier.row.line} and {row.line}, and counts once"
             notes.append(
-                f"{student.id} is listed twice, in lines {earlier.row.line} and {row.line}, and counts once"
+                twice + ". If these are two students, add an “id” column" * (student.id == student.name)
             )
     if errors:
         raise LevelErrors(errors)

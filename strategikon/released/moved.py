@@ -198,6 +198,7 @@ MOVED = {
     "levels.cast": "levels.format.cast",
     "levels.casting": "levels.stage.agents",
     "levels.catalogue": "tui.cli.commands.list_protocols",
+    "levels.classroom.grading.matches": "strategikon.released.matching_work",
     "levels.certify": "levels.certification.certificate",
     "levels.checks": "levels.io.faults",
     "levels.claims": "levels.advice.claims",

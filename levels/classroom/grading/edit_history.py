@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from typing import Final, Literal, NamedTuple
+from typing import Final
 
 from engine.standing_orders.setup import Orders
+from levels.classroom.grading._signatures import Signature as Signature
+from levels.classroom.grading._signatures import signatures_of, too_short
 from levels.classroom.grading.failed_tries import MAX_TRIES
-from levels.classroom.grading.protocol_shape import digest_of, shape_of
-from levels.format import campaign
-from levels.format.page.page import Page, page_of
+from levels.classroom.grading.protocol_shape import digest_of
 from levels.page.rulings import without_comments
 from levels.session.position import Position
 from levels.tasks.orders import OrdersState, StandingOrders
@@ -16,14 +16,8 @@ from levels.tasks.page import PageState
 
 MAX_WINNERS: Final = 5
 """How many of the latest winning protocols are compared."""
-
-
-class Signature(NamedTuple):
-    """`size` is the number of wrong turns in a history, or of new statements in a protocol."""
-
-    kind: Literal["history", "protocol"]
-    digest: str
-    size: int
+_LATEST: Final = 20
+"""How many of the latest protocols are compared too, unless they are short."""
 
 
 @dataclass
@@ -36,13 +30,21 @@ class _Stage:
 
 
 class EditHistory:
-    """Watches a replay. A wrong turn is a failed version that is not on the way from the first to the last."""
+    """Watches a replay. A wrong turn is a failed version that is not on the way from the first to the last.
+
+    The grader skips tries that cannot raise the mark, unless a report needs them. The result is the same
+    either way, because a try counts as failed unless it was the one to win.
+    """
 
     def __init__(self) -> None:
         self._digest = ""
         self._stages: dict[int, _Stage] = {}
         self._now: object = None
         self._hints, self._hinted = 0, False
+        self._texts: dict[str, None] = {}
+        """The protocols that were run, oldest first."""
+        self._scoring: dict[int, str] = {}
+        """The first winner, and each one that matched more records, by the number of records."""
 
     def watch(self, position: Position) -> None:
         task, now = position.turns.model, position.run.now
@@ -54,11 +56,17 @@ class EditHistory:
         if isinstance(task, StandingOrders) and isinstance(now, OrdersState):
             # In an impossible night, everybody has to fail in the same ways.
             if not task.night.impossible:
-                self._add(position.stage, task.initial().orders, now.orders, now.news == "refuted")
+                has_failed = now.news in ("refuted", "unknown") and not now.error
+                self._add(position.stage, task.initial().orders, now.orders, has_failed)
             self._hinted &= not now.news and now.phase != "won"
         elif isinstance(now, PageState) and now.last and now.last is not getattr(before, "last", None):
-            self._add(0, now.last.page.file.page.starter, now.last.text, not now.last.verdict.holds)
+            self._add(0, now.last.page.file.page.starter, now.last.text, not now.winners)
             self._hinted = False
+            if now.last.program:
+                self._texts.pop(now.last.text, None)
+                self._texts[now.last.text] = None
+            if now.winners:
+                self._scoring.setdefault(len(now.records), now.last.text)
 
     def _add(self, number: int, first: Orders | str, version: Orders | str, has_failed: bool) -> None:
         first, version = (_code(each) if isinstance(each, str) else each for each in (first, version))
@@ -74,23 +82,16 @@ class EditHistory:
         return Signature("history", self._digest, turns), *self._protocols()
 
     def _protocols(self) -> Iterator[Signature]:
+        """The scoring protocols or else the last one, at any size, and the latest that are long enough."""
         if isinstance(now := self._now, PageState) and now.last:
-            page = now.last.page
-            known = {shape_of(page, text).digest for text in _solutions(page)}
-            texts = {each.text for each in (*now.winners[-MAX_WINNERS:], now.last) if each.program}
-            shapes = {shape_of(page, text) for text in texts}
-            yield from (Signature("protocol", *each) for each in sorted(shapes) if each.digest not in known)
+            latest = list(self._texts)[-_LATEST:]
+            final = list(self._scoring.values())[-MAX_WINNERS:] or latest[-1:]
+            found = ((text, each) for text in {*final, *latest} for each in signatures_of(now.last.page, text))
+            yield from sorted({each for text, each in found if text in final or not too_short(each)})
 
 
 def _code(text: str) -> str:
     return "\n".join(filter(None, ("".join(line.split()) for line in without_comments(text).split("\n"))))
-
-
-def _solutions(page: Page) -> tuple[str, ...]:
-    """The author's protocols, which the hints lead to. A pack leaves them out, but the campaign has its own."""
-    shipped = campaign.shipped()
-    level = shipped.level(page.file.id) if shipped.has(page.file.id) else None
-    return page.solutions or (page_of(level).solutions if level and level.is_page else ())
 
 
 def _is_wrong_turn(version: Orders | str, stage: _Stage) -> bool:

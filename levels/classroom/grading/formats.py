@@ -1,7 +1,7 @@
 """Results as a table for the terminal, as CSV and as JSON Lines."""
 
 import json
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict
 from typing import Any, Final
 
@@ -31,10 +31,12 @@ TIDY_COLUMNS: Final = (
 """The columns of the tidy table. Unverified values are labelled “as reported”."""
 
 
-def formatted(results: Sequence[Result], style: str) -> str:
+def formatted(results: Sequence[Result], style: str, extra: Mapping[Mark, Any] | None = None) -> str:
+    """Render the results. `extra` has more JSON fields for some of the rows."""
     rows = [(row, result) for result in results for row in result.rows]
     if style == "json":
-        return "".join(json.dumps(_record(*each), ensure_ascii=False) + "\n" for each in rows)
+        records = (_record(row, result) | (extra or {}).get(row, {}) for row, result in rows)
+        return "".join(json.dumps(each, ensure_ascii=False) + "\n" for each in records)
     if style == "csv":
         return table(
             [(*TIDY_COLUMNS, *FIELDS), *((*_tidy_row(row), *result.cells(row)) for row, result in rows)]

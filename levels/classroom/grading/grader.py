@@ -98,7 +98,7 @@ class Grader:
         self._level_cache = SharedLevelCache()
 
     def __reduce__(self) -> tuple[Any, ...]:
-        options = {"feedback": self.feedback, "exact_scores": self.exact_scores, "best_only": self.best_only}
+        options = {name: getattr(self, name) for name in ("feedback", "exact_scores", "best_only", "compares")}
         return type(self), (self.homework, self.roster, self.given, self.courses), options
 
     def grade(self, hand_in: Submission) -> Graded:

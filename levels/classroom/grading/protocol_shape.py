@@ -4,6 +4,7 @@ import ast
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from hashlib import sha256
+from itertools import count
 from typing import Final, NamedTuple
 
 from engine.standing_orders.parse.outline import Outline, outline_of
@@ -81,7 +82,8 @@ def _tokens(outline: Outline, role: str, given: Sequence[str], body: Sequence[as
         *outline.helpers,
         *(event for _, event in outline.handlers if event.isupper()),
     }
-    numbers = {name: at for at, name in enumerate(given)}
+    counter = count()
+    numbers = {name: next(counter) for name in given}
     pending: list[object] = [list(body)]
     while pending:
         match pending.pop():
@@ -90,20 +92,36 @@ def _tokens(outline: Outline, role: str, given: Sequence[str], body: Sequence[as
                 pending += reversed(kept)
             case ast.Name(name) | ast.arg(name):
                 if name in numbers or (name in assigned and name not in variables):
-                    yield f"local {numbers.setdefault(name, len(numbers))}"
+                    yield f"local {numbers.setdefault(name, next(counter))}"
                 else:
                     yield _Own(name, variables.get(name, "")) if name in variables or name in shared else name
             case ast.Constant(str(word)):
-                yield _Own(word)
+                yield _Own(word, "" if word.isupper() else "a string")  # A letter's name may be in quotes.
+            case ast.JoinedStr(parts):  # Python versions split the text of an f-string differently.
+                pending.append([each.value for each in parts if isinstance(each, ast.FormattedValue)])
+            case dict(outer):  # The end of a scope.
+                numbers = {name: at for name, at in numbers.items() if name not in outer}
+                numbers |= {name: at for name, at in outer.items() if at is not None}
             case ast.keyword(value=value):
                 pending.append(value)
             case ast.AnnAssign(target, _, value):
                 pending.append(ast.Assign([target], value or target))
             case ast.AST() as node:
                 yield type(node).__name__
+                if bound := _bound_in(node):
+                    pending.append({name: numbers.get(name) for name in bound})
+                    numbers |= {name: next(counter) for name in bound}
                 pending += reversed([value for key, value in ast.iter_fields(node) if key not in _IGNORED])
             case other:
                 yield ascii(other)
+
+
+def _bound_in(node: ast.AST) -> list[str]:
+    """The names that exist only inside a comprehension or a lambda."""
+    if isinstance(node, ast.Lambda):
+        return [each.arg for each in node.args.args]
+    targets = (each for loop in getattr(node, "generators", ()) for each in ast.walk(loop.target))
+    return [each.id for each in targets if isinstance(each, ast.Name)]
 
 
 def _does_nothing(node: object) -> bool:

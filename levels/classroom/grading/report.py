@@ -20,6 +20,8 @@ h2 { font-size: 1.25rem; margin-top: 2.5rem }
 table { border-collapse: collapse; width: 100% }
 th, td { text-align: left; padding: .3rem .6rem; vertical-align: top }
 tbody tr { border-top: 1px solid var(--line) }
+.matches td:first-child { width: 10rem }
+.matches td:last-child { width: 50% }
 td.mark { white-space: nowrap }
 .wide { overflow-x: auto }
 .bar { display: flex; height: .9rem; border-radius: .45rem; overflow: hidden; margin: .6rem 0 }
@@ -74,7 +76,8 @@ def _text(text: str) -> str:
 
 
 def _student_label(mark: Mark) -> str:
-    return _text(mark.name or mark.student or mark.file)
+    """The name with the ID, since two students can have the same name."""
+    return _text(f"{mark.name} ({mark.student})" if mark.name else mark.student or mark.file)
 
 
 def _review_table(marks: Sequence[Mark]) -> Iterator[str]:

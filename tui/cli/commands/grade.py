@@ -8,6 +8,9 @@ from time import monotonic
 from typing import Any, Final, Literal, TextIO
 
 from levels.classroom.course_key import read_key
+from levels.classroom.grading._match_report import match_fields, match_html, match_summary
+from levels.classroom.grading._matches import compare
+from levels.classroom.grading._namesakes import with_namesakes_apart
 from levels.classroom.grading.assigned_variants import ByKey, VariantLookup
 from levels.classroom.grading.autograders import Platform, write_autograder
 from levels.classroom.grading.corrections import (
@@ -28,7 +31,6 @@ from levels.classroom.grading.lateness import penalty_warning, points_per_day
 from levels.classroom.grading.lecture_data import meta_tag
 from levels.classroom.grading.ledger import Enrollment, Ledger
 from levels.classroom.grading.marks import Marks
-from levels.classroom.grading.matches import match_section, matches_in
 from levels.classroom.grading.misconceptions import Misconceptions
 from levels.classroom.grading.mistake_report import analysis_errors_note, mistakes_html, mistakes_summary
 from levels.classroom.grading.publishing import publishing_warnings
@@ -121,6 +123,7 @@ def grade(
     given = None if key is None else ByKey(homework, key)
     grader = (CorrectedGrader if earlier else Grader)(homework, students, given, courses=html is not None)
     grader.feedback = grader.exact_scores = feedback is not None
+    grader.compares = not homework.student  # With an assignment, a student is checking their own marks.
     # A confirmed case gives way to the student's next best attempt.
     grader.best_only = decisions is None or not has_confirmed_case(DecisionsFile(decisions))
     marks, insights, diagnosis = Marks(homework, students, last), Insights(), Diagnosis(homework)
@@ -130,8 +133,7 @@ def grade(
     # Without a roster, the rows follow this order. It must not depend on which worker finished first.
     by_number = dict(sorted(by_number.items()))
     files = list(by_number.values())
-    if students is not None:
-        files = shared_with_groups(files, students)
+    files = with_namesakes_apart(files) if students is None else shared_with_groups(files, students)
     for number, graded in zip(by_number, files, strict=True):
         if enrollment is not None and enrollment.is_late(graded.account):
             graded = replace(graded, late=True)
@@ -162,10 +164,12 @@ def grade(
     notes.append("" if late_penalty is None else penalty_warning(late_penalty, homework))
     notes += () if students is None else team_notes(files, students)
     notes += [groups, *recorded, *time_warnings(results), *exceptions_summary(results, decisions)]
+    comparison = compare(files, homework)
+    notes += match_summary(homework, comparison, results)
     if cause and (feedback is not None or (upload is not None and not as_json)):
         raise file_error("", f"no marks were written: {cause}")
     if upload is None or enrollment is None or as_json:
-        text = formatted(results, "json" if as_json else style)
+        text = formatted(results, "json" if as_json else style, match_fields(comparison, results))
     else:
         totals = {result.student: result.total for result in results if result.total is not None}
         ledger = Ledger(upload, enrollment, totals, marks.accounts())
@@ -186,7 +190,7 @@ def grade(
 
         nights = list(misconceptions.nights())
         notes[:0] = mistakes_summary(nights, html)
-        overview = [*match_section(homework, matches_in(files), results), *spread_section(spreads)]
+        overview = [*match_html(homework, comparison, results), *spread_section(spreads)]
         overview += mistakes_html(nights, example_text, html)
         for left_out in filter(None, (earlier_work_note(files), analysis_errors_note(files))):
             notes.append(left_out)

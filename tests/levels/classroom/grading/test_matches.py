@@ -2,23 +2,31 @@
 
 import re
 from json import dumps
+from json import loads as from_json
+from pathlib import Path
 
 import pytest
 
+from levels.classroom.grading._match_report import match_html, match_summary
+from levels.classroom.grading._matches import compare
+from levels.classroom.grading._signatures import MIN_SIZE, signatures_of
 from levels.classroom.grading.edit_history import EditHistory, Signature
 from levels.classroom.grading.graded import Attempt, Graded
 from levels.classroom.grading.grader import Grader
 from levels.classroom.grading.homework import homework_of
-from levels.classroom.grading.matches import MIN_SIZE, match_section, matches_in
 from levels.classroom.grading.protocol_shape import shape_of
 from levels.classroom.grading.submissions import Submission
 from levels.format.load import loads
+from levels.format.page.page import page_of
 from levels.player_data.transcript import Header
 from levels.session.level_session import LevelSession
 from levels.session.moves import Dispatch, Draft, Hint, Write
 from tests.levels.classroom.grading.plays import shipped
+from tests.levels.classroom.grading.tries import typed
+from tests.levels.page.samples import NAMES as SAMPLES
 from tests.levels.page.samples import page_for, text_of
 from tests.levels.standing_orders.examples import SUPPER
+from tui.cli.entry import run
 
 LECTURE = text_of("treaty-right-lecture")
 NAMES = {"votes": "acks", "acks": "v", "finish": "end", "outcome": "o", "VOTE": "ACK", "ACK": "OK", "yes": "y"}
@@ -46,8 +54,33 @@ def test_any_other_change_does(old, new):
 
 
 @pytest.mark.parametrize(
-    "name", ["first-page-right-textbook", "treaty-right-all-to-all", "council-right-two-urns"]
+    "codes",
+    [
+        ("x = [a for a in CITIES] + [a for a in CITIES]", "x = [a for a in CITIES] + [b for b in CITIES]"),
+        ("x = min(CITIES, key=lambda x: x)", "x = min(CITIES, key=lambda y: y)"),
+        ("go('go')\ndef go(x): return x", "leave('go')\ndef leave(x): return x"),
+        ("x = f'{me:>3}'", "x = f'I am {me:>3}!'"),
+    ],
 )
+def test_each_name_can_be_changed_on_its_own(codes):
+    one, other = (shape_of(page_for("treaty"), f"city, on start():\n    {code}") for code in codes)
+    assert one == other
+
+
+def test_a_shape_is_the_same_on_every_python():
+    text = (
+        LECTURE + "\ndef extra(x: int = 1) -> str:\n    y: str = f'{x:>{x}}!'\n    return [z for z in y][1:]\n"
+    )
+    assert shape_of(page_for("treaty"), text) == ("0d5ccf325dbccb5d", 28)
+
+
+@pytest.mark.soak
+def test_protocols_that_were_written_separately_do_not_match():
+    right = [name for name in SAMPLES if "-right-" in name]
+    assert len({shape_of(page_for(name), text_of(name)).digest for name in right}) == len(right)
+
+
+@pytest.mark.parametrize("name", ["first-page-right-textbook", "council-right-two-urns"])
 def test_the_starter_and_short_solutions_are_too_small(name):
     page = page_for(name)
     assert shape_of(page, page.file.page.starter).size == 0
@@ -83,32 +116,126 @@ def test_adding_one_right_line_after_another_is_no_wrong_turn_on_a_page():
     assert played(right.replace("not in paid", "in paid"), right).size == 1
 
 
-def test_the_grader_compares_protocols_except_the_one_that_hints_lead_to():
-    def kinds(name):
-        level, moves = shipped("first-page"), (Write(text_of(name)).record, Dispatch().record)
-        raw = Header(level.id, level.play_digest, 0, "ada").line() + "".join(f"{dumps(m)}\n" for m in moves)
-        [attempt] = Grader(homework_of(None), courses=True).grade(Submission("ada", raw.encode())).attempts
-        return [each.kind for each in attempt.signatures]
-
-    assert kinds("first-page-right-stop-and-wait") == ["history", "protocol"]
-    assert kinds("first-page-right-textbook") == ["history"]
+def signatures(*texts, level="first-page", **options):
+    level, moves = shipped(level), [move.record for text in texts for move in (Write(text), Dispatch())]
+    raw = Header(level.id, level.play_digest, 0, "ada").line() + "".join(f"{dumps(m)}\n" for m in moves)
+    grader = Grader(homework_of(None), **options)
+    grader.compares = True
+    return grader.grade(Submission("ada", raw.encode())).attempts[0].signatures
 
 
-def submitted(student, *teammates, size=15):
-    attempt = Attempt("treaty", "ok", "", counts=True, signatures=(Signature("protocol", "same", size),))
+@pytest.mark.soak
+def test_the_signatures_do_not_depend_on_the_searches_for_a_report():
+    names = "wrong-no-retry", "right-textbook", "wrong-by-shop", "right-only-open-bills", "right-batch"
+    texts = [text_of(f"first-page-{name}") for name in names]
+    assert signatures(*texts) == signatures(*texts, courses=True)
+
+
+@pytest.mark.soak
+def test_a_copy_that_was_run_and_then_changed_is_still_compared():
+    copy = Signature("protocol", *shape_of(page_for("treaty"), LECTURE))
+    assert copy in signatures(LECTURE, LECTURE.replace("== 2", "== 3"), level="treaty")
+
+
+def test_the_starter_is_nobodys_work():
+    page = page_for("treaty")
+    assert not list(signatures_of(page, f"# Group 7\n{page.file.page.starter}"))
+
+
+def submitted(student, *teammates, size=10, kind="protocol"):
+    attempt = Attempt("treaty", "ok", "", counts=True, signatures=(Signature(kind, "same", size),))
     return Graded(f"{student}.jsonl", student, attempts=(attempt,), teammates=teammates)
 
 
-def test_teams_and_short_or_common_work_are_not_listed():
-    assert not matches_in([submitted("ada"), submitted("Ada"), submitted("bob"), submitted("bob", "ada")])
-    assert not matches_in([submitted(id, size=14) for id in "ab"])
-    assert not matches_in([submitted(id) for id in "abcde"])
-    assert matches_in([submitted(id, size=30) for id in "abcde"])
+def test_teams_are_not_listed():
+    files = [submitted("ada"), submitted("Ada"), submitted("bob"), submitted("bob", "ada")]
+    assert not compare(files).matches
+
+
+@pytest.mark.parametrize(
+    ("ids", "size", "kind", "is_short"),
+    [
+        ("ab", 9, "protocol", True),
+        ("ab", 10, "protocol", False),
+        ("abcde", 19, "protocol", True),
+        ("abcde", 20, "protocol", False),
+        ("abcde", 5, "text", False),
+    ],
+)
+def test_short_or_common_work_is_too_short_to_tell(ids, size, kind, is_short):
+    found = compare([submitted(id, size=size, kind=kind) for id in ids])
+    assert [(each.students, each.is_short) for each in found.matches] == [(tuple(ids), is_short)]
+    assert found.short == ({"treaty": list(ids)} if is_short else {})
+
+
+def test_a_short_protocol_without_a_match_is_still_too_short_to_tell():
+    found = compare([submitted("ada", size=3)])
+    assert list(match_summary(homework_of(None), found, ())) == [
+        "treaty: too short to tell a copy from independent work: 1 student"
+    ]
 
 
 def test_a_match_names_the_students_as_text():
-    html = "".join(match_section(homework_of(None), matches_in([submitted("<i>"), submitted("b", "c")]), ()))
+    html = "".join(match_html(homework_of(None), compare([submitted("<i>"), submitted("b", "c")]), ()))
     assert "<td>&lt;i&gt;, b and c</td>" in html
     assert "changes no mark" in html
-    # Members of a roster's group are listed, unless they share a submission.
-    assert "nor are students who were graded as one team" in html
+
+
+def holding(student, level, text):
+    attempt = Attempt(level.id, "ok", "", counts=True, signatures=tuple(signatures_of(page_of(level), text)))
+    return Graded(f"{student}.jsonl", student, attempts=(attempt,))
+
+
+@pytest.mark.parametrize("id", ["one-gate", "chronicle"])
+def test_a_built_in_solution_is_found_as_it_is_and_in_disguise(id):
+    level = shipped(id)
+    text = page_of(level).solutions[0]
+    found = compare([holding("ada", level, text), holding("bob", level, disguised(text))], homework_of(None))
+    assert {each.source for each in found.matches} == {f"a built-in solution ({id}, protocol 1)"}
+    assert {each.students: each.is_short for each in found.matches} == {
+        ("ada",): False,
+        ("ada", "bob"): id == "one-gate",
+    }
+
+
+@pytest.fixture
+def folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
+
+
+@pytest.mark.soak
+@pytest.mark.usefixtures("folder")
+def test_a_lecturers_page_is_compared_with_its_own_solutions_and_the_campaigns():
+    assert run(["new", "pact", "--like", "treaty"]) == 0
+    bare, original = homework_of("pact.toml"), page_for("treaty").solutions[1]
+    files = [holding("ada", bare.level("pact"), original), holding("bob", bare.level("pact"), LECTURE)]
+    found = compare(files, bare)
+    assert [each.source for each in found.matches] == ["a built-in solution (treaty, protocol 2)"]
+    assert "not compared with your solutions" in list(match_summary(bare, found, ()))[-1]
+
+    with open("pact.toml", "a", encoding="utf-8") as file:
+        file.write(f"[[protocol]]\ntext = {dumps(disguised(LECTURE))}\n")
+    found = compare(files, homework_of("pact.toml"))
+    assert (found.matches[1].source, found.without_solutions) == ("your solution (pact, protocol 1)", [])
+
+
+@pytest.mark.soak
+@pytest.mark.usefixtures("folder")
+def test_every_output_lists_a_match_and_no_mark_changes(capsys):
+    def grade(*arguments):
+        code = run(["grade", *arguments, "--roster", "class.csv", "--json"])
+        out, err = capsys.readouterr()
+        return code, [row for row in map(from_json, out.splitlines()) if row["level"]], err
+
+    Path("class.csv").write_text("id,name\nn1,Kim Lee\nN2,Kim Lee\n")
+    Path("a.jsonl").write_bytes(typed("n1", LECTURE).raw)
+    Path("b.jsonl").write_bytes(typed("N2", disguised(LECTURE)).raw)
+    code, (first, second), said = grade("a.jsonl", "b.jsonl", "--html", "report.html")
+    size = shape_of(page_for("treaty"), LECTURE).size
+    match = {"students": ["N2"], "source": None, "same": {"protocol": size}, "too_short": False}
+    assert (first.pop("matches"), second["matches"][0]["students"]) == ([match], ["n1"])
+    assert grade("a.jsonl") == (code, [first], "")
+    assert "treaty: Kim Lee (n1), Kim Lee (N2): the same protocol if names are ignored" in said
+    assert said == grade("a.jsonl", "b.jsonl")[2]
+    assert "<td>Kim Lee (n1) and Kim Lee (N2)</td>" in Path("report.html").read_text("utf-8")
