@@ -72,10 +72,10 @@ def test_the_page_says_who_is_stuck_where(course):
     text = re.sub(r"<style>.*?</style>", "", page(course), flags=re.DOTALL)
     said = " ".join(re.sub(r"<[^>]*>", " ", text).split())
     assert "1 solved it, 2 did not, 1 submitted nothing." in said
-    assert "Not solved: Bob Kahn: lost in stage 1 of 3 Cleo Özdemir: lost in stage 1 of 3" in said
+    assert "Not solved: Bob Kahn (bob): lost in stage 1 of 3 Cleo Özdemir (cleo): lost in stage 1 of 3" in said
     assert "The most common losing move, made by 2 of 2 who lost: order: honest answers only" in said
     assert "1 of 1 predicted correctly." in said
-    assert "Needs your review Dan Ng the-order other-student the attempt names" in said
+    assert "Needs your review Dan Ng (dan) the-order other-student the attempt names" in said
 
 
 def test_names_are_escaped_and_no_external_resources_load(course):
