@@ -1,13 +1,15 @@
 """The first interface to matching work."""
 
-from importlib import import_module
+import pytest
 
 from levels.classroom.grading.homework import homework_of
 from tests.levels.classroom.grading.test_matches import submitted
 
 
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
 def test_it_lists_classmates_with_long_work():
-    old = import_module("levels.classroom.grading.matches")
+    import levels.classroom.grading.matches as old
+
     assert not old.matches_in([submitted(id, size=old.MIN_SIZE["protocol"] - 1) for id in "ab"])
     assert not list(old.match_section(homework_of(None), [], ()))
     found = old.matches_in([submitted(id, size=15) for id in "ab"])
