@@ -76,14 +76,17 @@ def test_there_is_no_import_cycle_even_inside_functions_or_for_types():
     order.prepare()
 
 
-def test_private_modules_and_names_are_imported_only_inside_their_package(sources):
+def test_private_names_are_imported_only_inside_their_package(sources):
+    """A private module or package is hidden from users only, so any layer above may import it."""
     leaks = []
     for file, nodes in sources.items():
         for node in (node for node in nodes if isinstance(node, ast.ImportFrom)):
             for alias in node.names:
                 parts = [*node.module.split("."), alias.name]
                 for index, part in enumerate(parts):
-                    if parts[0] not in LAYERS or not is_private(part):
+                    path = ROOT.joinpath(*parts[: index + 1])
+                    is_module = path.is_dir() or path.with_suffix(".py").is_file()
+                    if parts[0] not in LAYERS or not is_private(part) or is_module:
                         continue
                     owner = Path(*parts[:index])
                     package = owner if (ROOT / owner).is_dir() else owner.parent
