@@ -6,7 +6,8 @@ from collections.abc import Callable, Iterable, Mapping
 from itertools import chain, islice
 from typing import Any, Final
 
-from engine.standing_orders.parse.syntax import PROTOCOL_LIMITS
+from engine.standing_orders.parse._changes import Extend
+from engine.standing_orders.parse.syntax import MAX_NUMBER, PROTOCOL_LIMITS
 from engine.standing_orders.seals import MAX_SEALED, Seal, sealer
 from engine.standing_orders.values import FrozenDict, brief, items_of
 
@@ -23,6 +24,7 @@ TYPES: Final[Mapping[str, type]] = {
     "str": str, "tuple": tuple,
 }  # fmt: skip
 """Those that `isinstance` can test for."""
+_NUMBER_TOO_LARGE: Final = f"a number grows beyond {MAX_NUMBER:,}: keep it smaller"
 
 
 class Misuse(Exception):
@@ -38,7 +40,7 @@ def _is(left: Any, right: Any) -> bool:
 
 def _text(value: Any = "") -> str:
     if type(value) in COLLECTIONS:
-        raise Misuse("a list, set or dictionary cannot be turned into text: use the value itself")
+        raise Misuse("a list, set or dictionary cannot be turned into text here: use the value itself")
     if isinstance(value, Seal):
         raise Misuse("a seal cannot be turned into text: ask sealer(seal, value) who made it")
     return str(value)
@@ -48,7 +50,21 @@ def _seal(signer: str, value: Any) -> Seal:
     seal = Seal(signer, value)
     if seal.size > MAX_SEALED:
         raise Misuse(f"one seal can cover {MAX_SEALED} items: seal a smaller value")
+    if not seal._fits(PROTOCOL_LIMITS.size, PROTOCOL_LIMITS.nesting):
+        raise Misuse("with the seals inside it, this is too large or too deeply nested: seal a smaller value")
     return seal
+
+
+def _pairs(items: Any) -> Any:
+    """The argument of `dict` or `.update`. Python would read a pair that is a set in hash order."""
+    return tuple(map(items_of, items_of(items))) if type(items) in (tuple, frozenset) else items
+
+
+def _enumerated(items: Iterable[Any], start: int = 0) -> tuple[tuple[int, Any], ...]:
+    pairs = tuple(enumerate(items, start))
+    if pairs and pairs[-1][0] > MAX_NUMBER:
+        raise Misuse(_NUMBER_TOO_LARGE)
+    return pairs
 
 
 def _next(items: Iterable[Any], *default: Any) -> Any:
@@ -79,6 +95,7 @@ def _listed(items: Iterable[Any]) -> tuple[Any, ...]:
 OPERATORS: Final[Mapping[type, Callable[[Any, Any], Any]]] = {
     ast.Add: operator.add, ast.Sub: operator.sub, ast.Mult: operator.mul, ast.FloorDiv: operator.floordiv,
     ast.Mod: operator.mod, ast.BitOr: operator.or_, ast.BitAnd: operator.and_, ast.BitXor: operator.xor,
+    Extend: operator.add,
     ast.Eq: operator.eq, ast.NotEq: operator.ne, ast.Lt: operator.lt, ast.LtE: operator.le,
     ast.Gt: operator.gt, ast.GtE: operator.ge,
     ast.Is: _is, ast.IsNot: lambda left, right: not _is(left, right),
@@ -86,11 +103,12 @@ OPERATORS: Final[Mapping[type, Callable[[Any, Any], Any]]] = {
 }  # fmt: skip
 
 FUNCTIONS: Final[Mapping[str, Function]] = {
-    "abs": abs, "all": all, "any": any, "bool": bool, "count": operator.countOf, "dict": FrozenDict,
+    "abs": abs, "all": all, "any": any, "bool": bool, "count": operator.countOf,
+    "dict": lambda pairs=(): FrozenDict(_pairs(pairs)),
     "frozenset": frozenset, "int": int, "len": len, "list": tuple, "max": max, "min": min, "set": frozenset,
     "next": _next, "str": _text, "sum": sum, "tuple": tuple, NO_ORDER: _without_order,
     ARGUMENTS: _arguments, MAKE_SEAL: _seal, FIND_SEALER: sealer,
-    "enumerate": lambda items, start=0: tuple(enumerate(items, start)),
+    "enumerate": _enumerated,
     "range": lambda *bounds: _listed(range(*bounds)),
     "reversed": lambda items: tuple(reversed(items)),
     "sorted": lambda items, **how: tuple(sorted(items, **how)),
@@ -129,11 +147,15 @@ def frozen(value: Any) -> Any:
 def call_method(owner: Any, name: str, arguments: list[Any]) -> tuple[Any, Any]:
     """Run one of `QUERIES` or `CHANGES` on a copy. Returns the copy, and the method's result."""
     if not hasattr(_MUTABLE.get(type(owner)), name):
+        if type(owner) is str and hasattr(owner, name):
+            raise Misuse(f"strings have no .{name} here: compare whole strings, with ==")
         kind = f"a {COLLECTIONS[type(owner)]}" if type(owner) in COLLECTIONS else brief(owner)
         remedy = _INSTEAD.get((type(owner), name), "check what the variable holds, and its first value")
         raise Misuse(f"{kind} has no .{name}: {remedy}")
     if name == "pop" and type(owner) is frozenset and owner and not arguments:
         return owner - {(first := items_of(owner)[0])}, first
+    if name == "update" and type(owner) is FrozenDict:
+        arguments = list(map(_pairs, arguments))
     copy = _MUTABLE[type(owner)](owner)
     result = getattr(copy, name)(*(map(items_of, arguments) if name in ("extend", "update") else arguments))
     return frozen(copy) if name in CHANGES else owner, frozen(result)
@@ -141,6 +163,8 @@ def call_method(owner: Any, name: str, arguments: list[Any]) -> tuple[Any, Any]:
 
 def with_item(owner: Any, key: Any, item: Any) -> Any:
     """The value after `owner[key] = item`."""
+    if type(key) is slice and type(owner) is not tuple:
+        raise Misuse("only a list can have a slice replaced: check what the variable holds")
     copy = _MUTABLE.get(type(owner), lambda same: same)(owner)
-    copy[key] = item
+    copy[key] = items_of(item) if type(key) is slice else item
     return frozen(copy)

@@ -3,11 +3,13 @@
 from collections.abc import Callable, Collection, Iterator, Mapping
 from typing import Any, Final
 
-from engine.standing_orders.values import FrozenDict, Opaque, brief
+from engine.standing_orders.values import FrozenDict, Opaque, brief, size_of
 
 MAX_SEALED: Final = 200
 """The most items under one seal, with those under the seals among them."""
 _SHOWN: Final = 20
+_MAX_SET_DEPTH: Final = 8
+"""How deeply sets may be nested. If their hashes collide, comparing them takes time exponential in this."""
 
 
 class Seal(Opaque):
@@ -15,10 +17,28 @@ class Seal(Opaque):
         super().__init__((signer, value))
         self.signer, self.value = signer, value
         self.size: int = 1 + sum(each.size if isinstance(each, Seal) else 1 for each in parts_of(value))
+        self._measure = _measure(self.value)
+
+    def _fits(self, size: int, nesting: int) -> bool:
+        """Whether it is within the limits of any value, if seals are counted like lists."""
+        own_size, own_nesting, sets = self._measure
+        return own_size <= size and own_nesting <= nesting and sets <= _MAX_SET_DEPTH
 
     def __repr__(self) -> str:
         text = brief(self.value)
         return f"<{self.signer}: {text if len(text) <= _SHOWN else '...'}>"
+
+
+def _measure(value: Any) -> tuple[int, int, int]:
+    """The size, the nesting and the nesting of sets and dictionaries, with all that is under seals."""
+    if isinstance(value, Seal):
+        size, nesting, sets = value._measure
+        return size + 1, nesting + 1, sets
+    if not isinstance(value, tuple | frozenset | dict):
+        return size_of(value), 0, 0
+    parts = map(_measure, (*value, *value.values()) if isinstance(value, dict) else value)
+    sizes, nestings, set_depths = zip((1, 0, 0), *parts, strict=True)
+    return sum(sizes), 1 + max(nestings), max(set_depths) + (not isinstance(value, tuple))
 
 
 def sealer(seal: Any, value: Any) -> str | None:

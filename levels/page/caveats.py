@@ -21,8 +21,6 @@ def caveats(ruling: Ruling) -> Iterator[str]:
         return
     yield from _searches_given_up(ruling)
     yield from _counts(ruling)
-    if ruling.program and not ruling.program.is_guarded:
-        yield "The code is too complex to check for lists that Python would share. Here they are copied."
     survived = [each.setups[0] for each in ruling.page.weathers[: ruling.passed]]
     if ruling.verdict.holds and any(each.bounds for each in survived):
         yield "Only some of the runs were checked for getting stuck."

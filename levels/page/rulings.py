@@ -8,8 +8,9 @@ from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
-from itertools import chain
+from itertools import chain, groupby
 from typing import Any, Final
+from unicodedata import category
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.standing_orders.parse.outline import MAX_CHARACTERS
@@ -166,7 +167,15 @@ class ErrorInRun(LevelErrors):
 def cleaned(text: str) -> str:
     """Replace tabs with spaces, and remove control characters."""
     lines = "\n".join(text_of(text, "").lines).expandtabs(4)
-    return clean(lines, len(lines) + 1, lines=True)
+    if lines.isascii():
+        return clean(lines, len(lines) + 1, lines=True)
+    # `clean` replaces the characters that are newer than this Python, but a text must be the same on all.
+    parts = ((is_new, "".join(each)) for is_new, each in groupby(lines, _is_unassigned))
+    return "".join(part if is_new else clean(part, len(part) + 1, lines=True) for is_new, part in parts)
+
+
+def _is_unassigned(character: str) -> bool:
+    return not character.isascii() and category(character) == "Cn" and ord(character) & 0xFFFE != 0xFFFE
 
 
 def tidied(text: str) -> str:

@@ -8,6 +8,7 @@ from engine.standing_orders.library import ARGUMENTS, FIND_SEALER, FUNCTIONS, MA
 from engine.standing_orders.parse.outline import MAX_CHARACTERS
 from engine.standing_orders.parse.program import MAX_VARIABLES
 from engine.standing_orders.parse.syntax import MAX_NUMBER, PROTOCOL_LIMITS
+from engine.standing_orders.run.typed_machine import TypedMachine
 from levels.page.rulings import rule
 from tests.docs.pages import blocks, text
 from tests.levels.page.language import in_the_game, parsed
@@ -46,10 +47,11 @@ def test_a_difference_from_python(example, result):
     assert repr(found["x"]) == repr(found["y"])
 
 
-def test_the_shared_value_is_refused_and_the_advice_works():
-    assert [f"{rule(PAGE, SHARED).error}\n"] == blocks(FILE, "text")
-    [advice] = re.findall(r"Write `(.*)` instead", TEXT)
-    assert rule(PAGE, SHARED.partition("group")[0] + advice).error is None
+def test_the_shared_value_is_changed():
+    program = parsed(SHARED)
+    machine = TypedMachine(program.within(PAGE.scored), program.orders)
+    after, _ = machine.outcome(0, machine.begin(0), "VOTE", {"agrees": True, "sender": "Bruno"})
+    assert {True: frozenset({"Bruno"})} in after
 
 
 def test_the_limits():

@@ -7,6 +7,7 @@ from textual.timer import Timer
 
 from engine.standing_orders.parse.syntax import CodeError, IndentError
 from levels.format.page.page import Page
+from levels.page._warnings import warnings_in
 from levels.page.rulings import Ruling, mistake_in, tidied
 from tui.platform import run_job
 from tui.screens.worker import Worker
@@ -26,10 +27,11 @@ class MistakeCheck:
         self._timer: Timer | None = None
         self._shown = ""
         self.found: Ruling | None = None
+        self._warnings: list[CodeError] = []
 
     def restart(self) -> None:
         """Call this whenever the text has changed."""
-        self.found = None
+        self.found, self._warnings = None, []
         if self._timer:
             self._timer.stop()
         self._timer = self._editor.set_timer(PAUSE_SECONDS, self.start)
@@ -41,14 +43,18 @@ class MistakeCheck:
         editor, text = self._editor, self._editor.text
 
         def work() -> None:
-            editor.call_later(finish, mistake_in(self._page, tidied(text)))
+            editor.call_later(
+                finish, mistake_in(self._page, tidied(text)), warnings_in(self._page, tidied(text))
+            )
 
-        def finish(ruling: Ruling | None) -> None:
+        def finish(ruling: Ruling | None, warnings: list[CodeError]) -> None:
             if text == editor.text and ruling and ruling.mistake:
                 self.found = ruling
                 self._on_found()
             elif text == editor.text:
-                self._shown = ""
+                self._shown, self._warnings = "", warnings
+                if warnings:
+                    self._on_found()
 
         run_job(editor, work, group="check", exit_on_error=False)
 
@@ -60,6 +66,11 @@ class MistakeCheck:
                 return None
             self._shown = str(ruling.mistake)
         return ruling
+
+    @property
+    def warning(self) -> CodeError | None:
+        """The first for the current text, other than for the line that is being typed or a later one."""
+        return next((each for each in self._warnings if not self._may_be_unfinished(each)), None)
 
     def _may_be_unfinished(self, mistake: CodeError) -> bool:
         """The line that is being typed can make itself or a later one look wrong, or leave a block empty."""

@@ -16,6 +16,7 @@ from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.world.trace import Trace
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
+from levels.page._warnings import warning_text
 from levels.page.briefing import sections
 from levels.page.completion import completion
 from levels.page.explain.story import Story
@@ -182,6 +183,8 @@ class PageScreen(GameScreen):
             return f"{victory(shown)}: {amounts(shown.scores)}. {open_records(self._page, self._now)}", "loyal"
         if shown:
             return headline(as_typed(shown, text_of(self.editor.text, "")))
+        if warning := self._check.warning:
+            return warning_text(warning), "gold"
         if last is None:
             return (
                 f"{self._level.text.before} Press {run} to let {self._page.file.words.enemy} attack it.",

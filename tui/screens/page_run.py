@@ -8,6 +8,7 @@ from textual.app import ComposeResult
 from engine.grammar import upper
 from engine.standing_orders.world.trace import Trace
 from levels.format.level import Level
+from levels.page._warnings import warning_texts
 from levels.page.caveats import caveats
 from levels.page.explain.facts.steps import short
 from levels.page.explain.narrator import Narrator
@@ -286,7 +287,12 @@ class FailureScreen(RunScreen):
 
     def __init__(self, level: Level, ruling: Ruling, trace: Trace) -> None:
         title = f"{ruling.weather.title}: your protocol fails"
-        super().__init__(ruling, trace, title, " ".join(filter(None, (effort_note(ruling), *caveats(ruling)))))
+        super().__init__(
+            ruling,
+            trace,
+            title,
+            " ".join(filter(None, (*warning_texts(ruling), effort_note(ruling), *caveats(ruling)))),
+        )
         self._level, self._may_dare = level, may_dare_with(level, ruling)
 
     def inactive_commands(self) -> set[str]:

@@ -7,6 +7,7 @@ from typing import Final
 
 from engine.standing_orders.library import ARGUMENTS, CHANGES, FIND_SEALER, FUNCTIONS, MAKE_SEAL, QUERIES, TYPES
 from engine.standing_orders.parse import advice
+from engine.standing_orders.parse._changes import root_of
 from engine.standing_orders.parse.expressions import (
     ExpressionChecker,
     Scope,
@@ -155,6 +156,8 @@ class CallChecker(ExpressionChecker):
         return Invoke([packed], [ast.Tuple(arguments)], [unpacking, *body], [packed, *own])
 
     def _method(self, call: ast.Call, owner: ast.expr, name: str, scope: Scope) -> ast.expr:
+        if name == "fromkeys" and getattr(owner, "id", "") == "dict":
+            return self._from_keys(call, scope)
         if name in advice.METHODS:
             refuse(call, f"there is no .{name} here: {advice.METHODS[name]}")
         checked = self._value(owner, scope)
@@ -165,20 +168,21 @@ class CallChecker(ExpressionChecker):
             refuse(call, f".{name} takes no named arguments here: {remedy}")
         if name in CHANGES:
             self._check_changeable(owner, scope)
-        has_key = name in ("get", "pop", "setdefault")  # `aliasing` must know which argument that is.
+        has_key = name in ("get", "pop", "setdefault")  # `_sharing` must know which argument that is.
         arguments = self._values(call.args, scope) if has_key else self._items(call.args, scope)
         return ast.Call(ast.Attribute(checked, name), arguments, [])
 
+    def _from_keys(self, call: ast.Call, scope: Scope) -> ast.expr:
+        """`dict.fromkeys`, as a comprehension. All keys get the same value, which is computed once."""
+        if call.keywords or has_star(call.args) or len(call.args) not in (1, 2):
+            refuse(call, "the arguments do not fit: write dict.fromkeys(keys, value)")
+        keys, value, *_ = self._values([*call.args, at(call, ast.Constant(None))], scope)
+        given = ast.comprehension(ast.Name("value '"), ast.Tuple([value]), [], 0)
+        each = ast.comprehension(ast.Name("key '"), keys, [], 0)
+        return ast.DictComp(ast.Name("key '"), ast.Name("value '"), [given, each])
+
     def _check_changeable(self, node: ast.expr, scope: Scope) -> None:
-        """Values are immutable, so a change must be made through a variable."""
-        match node:
-            case ast.Subscript(owner, index) if not isinstance(index, ast.Slice):
-                self._check_changeable(owner, scope)
-            case ast.Call(ast.Attribute(owner, "setdefault"), [_, _]):
-                self._check_changeable(owner, scope)
-            case ast.Name(name) if name not in scope.bound:
-                if name not in scope.locals and name not in self._words.variables:
-                    refuse(node, f"“{name}” cannot be changed: put a .copy() of it in a variable of your own")
-            case _:
-                remedy = "assign it to a variable first, or write votes.setdefault(key, set()).add(item)"
-                refuse(node, f"this would change a temporary value: {remedy}")
+        """Refuses a change to a constant, or to a name that the level gives."""
+        name = root_of(node)
+        if name and name not in (*scope.bound, *scope.locals, *self._words.variables):
+            refuse(node, f"“{name}” cannot be changed: put a .copy() of it in a variable of your own")

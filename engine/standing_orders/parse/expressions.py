@@ -14,6 +14,8 @@ from typing import Any, Final, NoReturn, TypeVar
 
 from engine.standing_orders.library import CHANGES, NO_ORDER, OPERATORS, QUERIES
 from engine.standing_orders.parse import advice
+from engine.standing_orders.parse._portable import is_printable
+from engine.standing_orders.parse._views import as_in_python
 from engine.standing_orders.parse.outline import Outline
 from engine.standing_orders.parse.syntax import (
     MAX_DEPTH,
@@ -84,6 +86,7 @@ class ExpressionChecker(ABC):
     def __init__(self, outline: Outline, words: Words) -> None:
         self._outline, self._words, self._nodes = outline, words, 0
         self._names = {*words.names, *words.variables}
+        self._warnings = set[tuple[int, str]]()
         self._declare = f"declare it under “{words.role}, memory:”"
 
     @abstractmethod
@@ -95,6 +98,9 @@ class ExpressionChecker(ABC):
     @abstractmethod
     def _method(self, call: ast.Call, owner: ast.expr, name: str, scope: Scope) -> ast.expr: ...
 
+    def _warn(self, node: ast.AST, message: str) -> None:
+        self._warnings.add((getattr(node, "lineno", 1), message))
+
     def _deeper(self, node: ast.AST, scope: Scope) -> Scope:
         self._nodes += 1
         if scope.depth > 2 * MAX_DEPTH or self._nodes > MAX_NODES:
@@ -102,7 +108,7 @@ class ExpressionChecker(ABC):
         return replace(scope, depth=scope.depth + 1)
 
     def _value(self, node: ast.AST, scope: Scope) -> ast.expr:
-        return at(node, self._expression(node, self._deeper(node, scope)))
+        return at(node, self._expression(as_in_python(node), self._deeper(node, scope)))
 
     def _plain_value(self, node: ast.expr, scope: Scope, unknown: Collection[str], message: str) -> ast.expr:
         """A value that has no effects, and reads none of `unknown`."""
@@ -114,9 +120,9 @@ class ExpressionChecker(ABC):
     def _expression(self, node: ast.AST, scope: Scope) -> ast.expr:
         match node:
             case ast.Constant(float()):
-                refuse(node, "there are only whole numbers: use // to divide")
+                refuse(node, "there are only whole numbers here: use // to divide")
             case ast.Constant(value):
-                is_text = isinstance(value, str) and len(value) <= MAX_SIZE and value.isprintable()
+                is_text = isinstance(value, str) and len(value) <= MAX_SIZE and is_printable(value)
                 if not (value is None or is_text or (isinstance(value, int) and value <= MAX_NUMBER)):
                     refuse(node, f"use a whole number up to {MAX_NUMBER:,}, or a short text on one line")
                 return node
@@ -157,8 +163,12 @@ class ExpressionChecker(ABC):
                     refuse(node, f"to call it, add brackets: .{name}()")
                 if getattr(owner, "id", "") in {*self._words.names, *scope.given}:
                     refuse(node, "write a variable's name alone: another process's must come in a letter")
-            case ast.Dict(keys) if None in keys:
-                refuse(node, "** is not available here: join dictionaries with |")
+            case ast.Dict(keys, values) if None in keys:
+                joined: ast.expr = at(node, ast.Dict([], []))
+                for key, item in zip(keys, values, strict=True):
+                    part = at(node, ast.Dict([key], [item])) if key else item
+                    joined = at(node, ast.BinOp(joined, ast.BitOr(), part))
+                return self._value(joined, scope)
             case _ if isinstance(node, (*PLAIN, ast.Dict)):
                 kind: Any = type(node)
                 copy: ast.expr = kind(*(self._part(getattr(node, each), node, scope) for each in node._fields))
@@ -184,7 +194,7 @@ class ExpressionChecker(ABC):
             message = f"a constant cannot depend on variables or helpers: write def {name.lower()}(): return …"
             inner, value = self._inside(node, name, scope), self._outline.constants[name]
             value = self._plain_value(value, inner, {*self._words.variables, *scope.given}, message)
-            return ast.NamedExpr(ast.Name(name), value)  # The name is for `aliasing`.
+            return ast.NamedExpr(ast.Name(name), value)  # An error can then name it.
         if name in self._words.letters:
             return ast.Constant(name)
         if name in self._words.deeds:

@@ -9,7 +9,7 @@ from difflib import get_close_matches
 from textwrap import dedent
 from typing import Final, NamedTuple
 
-from engine.standing_orders.parse import advice
+from engine.standing_orders.parse import _portable, advice
 from engine.standing_orders.parse.spelling import straightened
 from engine.standing_orders.parse.syntax import CodeError, parse_python, refuse
 from engine.standing_orders.setup import CLIENT_EVENTS, REQUEST, RESTART, START, TIMER, Block
@@ -151,6 +151,10 @@ def _add_section(
     events: Collection[str],
 ) -> None:
     role, event = heading["role"], heading["event"]
+    try:
+        _portable.check_letters(f"{event}{heading['fields']}", node.lineno)
+    except _portable.Unreadable as error:
+        refuse(node, str(error))
     if role in (None, "def") and len(roles) > 1:
         refuse(node, f"say whose this is: begin the heading with {' or '.join(f'“{each},”' for each in roles)}")
     role = next(iter(roles)) if role in (None, "def") else role

@@ -1,14 +1,14 @@
 """Turns the text of a protocol into orders, with one card for each handler."""
 
 import ast
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
-from typing import Any, Final
+from typing import Any, Final, cast
 
 from engine.standing_orders.library import FUNCTIONS
-from engine.standing_orders.parse.aliasing import guard
+from engine.standing_orders.parse._sharing.lowering import with_cells
+from engine.standing_orders.parse._sharing.nodes import SHARING
 from engine.standing_orders.parse.expressions import Words
-from engine.standing_orders.parse.guards import guards_of
 from engine.standing_orders.parse.outline import STORES, Handler, Outline, outline_of
 from engine.standing_orders.parse.statements import Checker
 from engine.standing_orders.parse.syntax import PROTOCOL_LIMITS, Code, CodeError, refuse
@@ -51,7 +51,7 @@ class Program:
         variables: role -> the names of the player's variables.
         headings: the line of each handler's heading. A missing `restart` has that of `start`, which it runs.
         cards, letters: as in `Setup`.
-        is_guarded: whether each change to a value that Python would share is an error.
+        is_guarded: always true, since shared values behave as in Python.
     """
 
     text: str
@@ -61,6 +61,7 @@ class Program:
     cards: Mapping[str, tuple[Code, ...]]
     letters: Mapping[str, tuple[str, ...]]
     is_guarded: bool = True
+    _warnings: frozenset[tuple[int, str]] = frozenset()
 
     @property
     def orders(self) -> Orders:
@@ -113,7 +114,7 @@ def program_of(text: str, setup: Setup, public: Collection[str]) -> Program:
     outline = outline_of(text, setup.roles, events_of(setup))
     letters = _letters(outline, setup, public)
     roles, variables, cards = dict(setup.roles), {}, dict[str, tuple[Code, ...]]()
-    is_guarded = True
+    warnings = set[tuple[int, str]]()
     for id_, role in setup.roles.items():
         words = Words(id_, {*public, *role.knows, "me"}, (), letters, role.deeds, _commands(setup))
         words = replace(words, has_seal=role.has_seal)
@@ -122,13 +123,14 @@ def program_of(text: str, setup: Setup, public: Collection[str]) -> Program:
         _check_definitions(outline, words)
         roles[id_] = _with_variables(role, outline, words)
         variables[id_] = tuple(name for name in roles[id_].variables if name not in role.variables)
-        own, has_finished = _handlers(outline, replace(words, variables=variables[id_]), roles[id_], setup)
-        cards, is_guarded = cards | own, is_guarded and has_finished
+        checker = Checker(outline, words := replace(words, variables=variables[id_]))
+        roles[id_], own = _with_handlers(roles[id_], words, dict(_checked(checker, outline, words, setup)))
+        cards, warnings = cards | own, warnings | checker._warnings
     headings = {block: handler.line for block, handler in outline.handlers.items()}
     for block in [each for each in headings if each.event == START]:
         if (restart := Block(block.role, RESTART)) not in headings:
             headings[restart], cards[str(restart)] = headings[block], cards[str(block)]
-    program = Program(text, roles, variables, headings, cards, letters, is_guarded)
+    program = Program(text, roles, variables, headings, cards, letters, _warnings=frozenset(warnings))
     machine = TypedMachine(program.within(setup), program.orders)
     for process in range(machine.processes):
         machine.begin(process)
@@ -202,11 +204,8 @@ def _with_variables(role: Role, outline: Outline, words: Words) -> Role:
     return replace(role, variables={**role.variables, **variables}, kept=role.kept | kept)
 
 
-def _handlers(
-    outline: Outline, words: Words, role: Role, setup: Setup
-) -> tuple[dict[str, tuple[Code, ...]], bool]:
-    """Their cards, and whether the check for shared values has finished."""
-    checker, bodies = Checker(outline, words), {}
+def _checked(checker: Checker, outline: Outline, words: Words, setup: Setup) -> Iterator[tuple[Block, Handler]]:
+    """A role's handlers, with checked bodies."""
     for block, handler in outline.handlers.items():
         if block.role != words.role:
             continue
@@ -214,24 +213,23 @@ def _handlers(
             message = f"“{name}” is both a variable and a value of the letter: rename one of them"
             raise CodeError(message, handler.line)
         given = ["sender"] * (block.event in words.letters) + ["round"] * bool(setup.rounds)
-        bodies[block] = checker.handler(handler, given)
-    first_values = {name: role.variables[name].body[0] for name in words.variables}
-    try:
-        guard(first_values, list(bodies.values()), outline.constants)
-        is_guarded = True
-    except CodeError:  # A textbook Multi-Paxos is enough to reach its limit, and the code runs without it.
-        is_guarded = False
-    headings = outline.handlers
-    cards: dict[str, tuple[Code, ...]] = {
-        str(each): (_code(body, headings[each].line, headings[each].fields),) for each, body in bodies.items()
-    }
-    return cards, is_guarded
+        yield block, handler._replace(body=checker.handler(handler, given))
+
+
+def _with_handlers(
+    role: Role, words: Words, handlers: Mapping[Block, Handler]
+) -> tuple[Role, dict[str, tuple[Code, ...]]]:
+    """The role, with one more variable if its own can share values, and the cards of its handlers."""
+    first_values = {name: cast(ast.expr, role.variables[name].body[0]) for name in words.variables}
+    bodies, sharing = with_cells(first_values, role.kept, list(handlers.values()))
+    if sharing:
+        line = min(each.lineno for each in first_values.values())
+        role = replace(role, variables={**role.variables, SHARING: _code([sharing], line)})
+    pairs = zip(handlers.items(), bodies, strict=True)
+    return role, {str(block): (_code(body, each.line, each.fields),) for (block, each), body in pairs}
 
 
 def _code(body: Iterable[ast.AST], line: int, fields: tuple[str, ...] = ()) -> Code:
     body = tuple(body)
-    used = [each for node in body for each in ast.walk(node) if isinstance(each, ast.Name)]
-    names = frozenset(
-        name for each in used for name in (each.id, *(one.other for one in guards_of(each))) if name
-    )
+    names = frozenset(each.id for node in body for each in ast.walk(node) if isinstance(each, ast.Name))
     return Code("", body, names, (IN_PROTOCOL, line, *fields), limits=PROTOCOL_LIMITS)

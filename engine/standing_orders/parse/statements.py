@@ -5,10 +5,17 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 from difflib import get_close_matches
 from functools import partial
-from typing import Any
+from typing import Any, Final
 
 from engine.standing_orders.library import CHANGES
 from engine.standing_orders.parse._calls import CallChecker
+from engine.standing_orders.parse._changes import Extend, root_of
+from engine.standing_orders.parse._views import (
+    as_set,
+    check_condition,
+    view_name,
+    written,
+)
 from engine.standing_orders.parse.expressions import (
     Scope,
     at,
@@ -19,6 +26,8 @@ from engine.standing_orders.parse.expressions import (
 )
 from engine.standing_orders.parse.outline import Handler
 from engine.standing_orders.parse.syntax import Action, Print, refuse
+
+_ADDED: Final = "added item"
 
 
 class Checker(CallChecker):
@@ -36,7 +45,7 @@ class Checker(CallChecker):
         for name, node in scope.unread.items():
             close = get_close_matches(name[:60], sorted(self._words.variables), 1, 0.75)
             remedy = f"did you mean “{close[0]}”?" if close else f"use it, or {self._declare}"
-            refuse(node, f"“{name}” is set here but never read: {remedy}")
+            self._warn(node, f"“{name}” is set here but never read: {remedy}")
         return checked
 
     def _body(self, nodes: Iterable[ast.stmt], scope: Scope) -> list[ast.stmt]:
@@ -49,11 +58,17 @@ class Checker(CallChecker):
             case ast.Return(ast.Call(ast.Name(name)) as call) if name in self._commands:
                 yield from (at(node, ast.Expr(call)), at(node, ast.Return()))
             case ast.Delete(targets):
-                for each in targets:
-                    if not isinstance(each, ast.Subscript) or isinstance(each.slice, ast.Slice):
-                        refuse(node, "del removes only one item: assign a new value, as in log = log[:at]")
-                    pop = at(node, ast.Attribute(each.value, "pop"))
-                    yield at(node, ast.Expr(at(node, ast.Call(pop, [each.slice], []))))
+                yield from (_in_place_of(node, _deletion(each)) for each in targets)
+            case ast.Expr(ast.Call(ast.Attribute(items, "sort"), [], [_, *_] as options)) if _is_plain(items):
+                result = ast.Call(ast.Name("sorted"), [items], options)
+                yield _in_place_of(node, ast.Assign([ast.Subscript(items, ast.Slice(), ast.Store())], result))
+            case ast.Expr(ast.Call(ast.Attribute(items, "extend"), [added], [])) | ast.AugAssign(
+                items, ast.Add(), added
+            ) if isinstance(added, ast.GeneratorExp) and _is_plain(items) and root_of(items) in _names([added]):
+                # The generator sees each item that it has added.
+                append = ast.Call(ast.Attribute(items, "append"), [ast.Name(_ADDED, ast.Load())], [])
+                loop = ast.For(ast.Name(_ADDED, ast.Store()), added, [ast.Expr(append)], [])
+                yield _in_place_of(node, loop)
             case ast.Expr(ast.IfExp(test, then, otherwise)):
                 yield at(node, ast.If(test, [at(node, ast.Expr(then))], [at(node, ast.Expr(otherwise))]))
             case _:
@@ -66,7 +81,7 @@ class Checker(CallChecker):
     def _statement(self, node: ast.stmt, scope: Scope) -> ast.stmt:
         match node:
             case ast.If(test, body, orelse):
-                return ast.If(self._value(test, scope), self._body(body, scope), self._body(orelse, scope))
+                return ast.If(self._condition(test, scope), self._body(body, scope), self._body(orelse, scope))
             case ast.For(orelse=[_, *_]) | ast.While(orelse=[_, *_]):
                 refuse(node, "a loop cannot have an “else” here: align that with its “if”, or use a flag")
             case ast.For(target, items, body):
@@ -77,13 +92,13 @@ class Checker(CallChecker):
                 items = self._value(items, scope)
                 return ast.For(self._target(target, scope), items, self._loop_body(body, body, scope), [])
             case ast.While(test, body):
-                return ast.While(self._value(test, scope), self._loop_body(body, [node], scope), [])
+                return ast.While(self._condition(test, scope), self._loop_body(body, [node], scope), [])
             case ast.Break() | ast.Continue():
                 return node if scope.in_loop else refuse(node, "this is not inside a loop: write return")
             case ast.Return(value):
                 return ast.Return(value and self._value(value, scope))
             case ast.Assert(test):
-                return ast.Assert(self._value(test, scope))
+                return ast.Assert(self._condition(test, scope))
             case ast.Assign(targets, value):
                 return self._assignment(targets, value, scope)
             case ast.AnnAssign(target, _, ast.expr() as value):
@@ -91,7 +106,10 @@ class Checker(CallChecker):
             case ast.AugAssign(target, op, value):
                 self._value(target, scope)
                 place: Any = self._target(target, scope)
-                return ast.AugAssign(place, checked_operator(op, node), self._value(value, scope))
+                operator = Extend() if isinstance(op, ast.Add) else checked_operator(op, node)
+                if isinstance(op, ast.Sub | ast.BitAnd | ast.BitXor) and view_name(value) == "items":
+                    value = as_set(value)
+                return ast.AugAssign(place, operator, self._value(value, scope))
             case ast.Expr(value):
                 return self._effect(value, scope)
             case ast.Global(names) | ast.Nonlocal(names):
@@ -102,6 +120,10 @@ class Checker(CallChecker):
                 return node
         return refuse_construct(node, node)
 
+    def _condition(self, node: ast.expr, scope: Scope) -> ast.expr:
+        check_condition(node)
+        return self._value(node, scope)
+
     def _loop_body(self, body: list[ast.stmt], repeated: Iterable[ast.AST], scope: Scope) -> list[ast.stmt]:
         """The next turn may read what this one assigns."""
         checked = self._body(body, replace(scope, in_loop=True))
@@ -110,10 +132,13 @@ class Checker(CallChecker):
 
     def _assignment(self, targets: list[ast.expr], value: ast.expr, scope: Scope) -> ast.stmt:
         if isinstance(value, ast.GeneratorExp):
-            refuse(value, "a generator cannot be stored: write a list, with [ and ]")
+            refuse(value, "a generator cannot be stored here: write a list, with [ and ]")
         checked, first = self._value(value, scope), targets[0]
         if isinstance(first, ast.Name) and first.id not in ("_", *scope.locals, *self._names):
             scope.unread[first.id] = first
+        if (view := view_name(value)) and root_of(first) in set(self._words.variables) - scope.locals:
+            difference = f"after this event, the variable holds a copy of {written(view)}, unlike in Python"
+            self._warn(first, f"{difference}: put list(…) or set(…) around it")
         return ast.Assign([self._target(each, scope) for each in targets], checked)
 
     def _target(self, node: ast.expr, scope: Scope) -> ast.expr:
@@ -131,9 +156,9 @@ class Checker(CallChecker):
                 check_stars(node, parts)
                 return ast.Tuple([self._part_of_target(each, self._deeper(each, scope)) for each in parts])
         checked = self._value(node, scope)
-        if not isinstance(node, ast.Subscript) or isinstance(node.slice, ast.Slice):
+        if not isinstance(node, ast.Subscript):
             refuse(node, "assign to a variable, or to an item such as votes[sender]")
-        self._check_changeable(node, scope)
+        self._check_changeable(node.value, scope)
         return checked
 
     def _part_of_target(self, node: ast.expr, scope: Scope) -> ast.expr:
@@ -234,6 +259,24 @@ class Checker(CallChecker):
         return Action("send", [self._value(to, scope), *arguments])
 
 
+def _in_place_of(old: ast.stmt, new: ast.stmt) -> ast.stmt:
+    return ast.fix_missing_locations(at(old, new))
+
+
+def _deletion(target: ast.expr) -> ast.stmt:
+    match target:
+        case ast.Subscript(_, ast.Slice(step=None)):
+            return ast.Assign([target], ast.List([], ast.Load()))
+        case ast.Subscript(owner, index) if not isinstance(index, ast.Slice):
+            return ast.Expr(ast.Call(ast.Attribute(owner, "pop"), [index], []))
+    return refuse(target, "here, del removes only an item, or a slice without a step: assign a new value")
+
+
+def _is_plain(place: ast.expr) -> bool:
+    """Whether it is a variable or an item of one, and can be evaluated twice."""
+    return bool(root_of(place)) and not any(isinstance(each, ast.Call) for each in ast.walk(place))
+
+
 def _written_name(node: ast.expr) -> str:
     """A name, with or without quotes; "" for any other expression."""
     return str(node.value) if isinstance(node, ast.Constant) else getattr(node, "id", "")
@@ -241,7 +284,7 @@ def _written_name(node: ast.expr) -> str:
 
 def _names(nodes: Iterable[ast.AST], context: type = ast.expr_context) -> set[str]:
     names = (each for node in nodes for each in ast.walk(node) if isinstance(each, ast.Name))
-    return {each.id for each in names if isinstance(each.ctx, context)}
+    return {each.id for each in names if isinstance(getattr(each, "ctx", ast.Load()), context)}
 
 
 def _mark_read(nodes: Iterable[ast.AST], scope: Scope) -> None:

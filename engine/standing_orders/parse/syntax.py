@@ -1,4 +1,4 @@
-"""Parses the code of cards and goals: a small part of Python, which `interpreter` runs.
+"""Parses the code of cards and their goals: a small part of Python, which `interpreter` runs.
 
 Level files come from other people. Their text is never run as Python, and every construct that is not listed
 here is refused.
@@ -13,6 +13,7 @@ from difflib import get_close_matches
 from typing import TYPE_CHECKING, Any, ClassVar, Final, NamedTuple, NoReturn
 
 from engine.cached import cached_property
+from engine.standing_orders.parse import _portable
 from engine.standing_orders.parse.spelling import CardSynonyms, syntax_message
 
 MAX_LENGTH: Final = 2_000
@@ -218,6 +219,12 @@ class Vocabulary:
     limits: CodeLimits = CARD_LIMITS
     functions: Mapping[str, tuple[int, int]] = field(default_factory=FUNCTIONS.copy)
 
+    def _checked(self, node: ast.expr) -> tuple[ast.expr, frozenset[str]]:
+        """An expression as the compiler needs it, and the names that it reads. Raises `CodeError`."""
+        checker = _Checker(self)
+        checker.expression(node, 0, frozenset())
+        return node, frozenset(checker.reads)
+
 
 def parse_statements(
     source: str, words: Vocabulary, origin: tuple[str | int, ...] = (), limit: int = MAX_LENGTH
@@ -234,9 +241,8 @@ def parse_expression(source: str, words: Vocabulary, origin: tuple[str | int, ..
     """Raises `CodeError`. An expression may run over several lines."""
     match _parse(" ".join(source.split("\n")).strip()):
         case [ast.Expr(value)]:
-            checker = _Checker(words)
-            checker.expression(value, 0, frozenset())
-            return Code(source, (value,), frozenset(checker.reads), origin, limits=words.limits)
+            checked, reads = words._checked(value)
+            return Code(source, (checked,), reads, origin, limits=words.limits)
     raise CodeError("this must be a single expression: to compare, write ==")
 
 
@@ -262,13 +268,15 @@ def parse_python(source: str, rewrite: ast.NodeTransformer | None = None) -> lis
     """The statements, not yet checked. Raises `CodeError`."""
     try:
         with warnings.catch_warnings(action="ignore"):
-            body = ast.parse(source).body
+            body = _portable.parse(source)
         return list(map(rewrite.visit, body)) if rewrite else body
     except SyntaxError as error:
         lines = source.split("\n")
         at = max(1, min(error.lineno or 1, len(lines)))
         kind = IndentError if isinstance(error, IndentationError) else CodeError
         raise kind(syntax_message(error, lines[at - 1]), at) from None
+    except _portable.Unreadable as error:
+        raise CodeError(str(error), error.line) from None
     except (ValueError, RecursionError, MemoryError):
         raise CodeError("this code cannot be read: write it more simply") from None
 
@@ -352,7 +360,7 @@ class _Checker:
                 pass
             case ast.Constant(int(number)) if abs(number) <= MAX_NUMBER:
                 pass
-            case ast.Constant(str(text)) if len(text) <= MAX_SIZE and text.isprintable():
+            case ast.Constant(str(text)) if len(text) <= MAX_SIZE and _portable.is_printable(text):
                 pass
             case ast.Constant():
                 refuse(
@@ -366,7 +374,7 @@ class _Checker:
                 pass
             case ast.Attribute(value, name):
                 if not self._words.attributes:
-                    refuse(node, "attributes are not allowed here: use variables, and functions such as len(x)")
+                    refuse(node, f"there is no .{name[:60]} here: use variables, and functions such as len(x)")
                 if name not in self._words.attributes:
                     refuse_unknown(node, "attribute", name, self._words.attributes)
                 children = (value,)

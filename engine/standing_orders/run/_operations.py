@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, Final
 
 from engine.standing_orders.library import Misuse, call_method
-from engine.standing_orders.run.assignment import Place, Value
+from engine.standing_orders.run._place import Place, Value
 from engine.standing_orders.run.call_frame import Frame
 from engine.standing_orders.values import size_of, text_of, total_size
 

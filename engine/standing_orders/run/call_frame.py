@@ -9,20 +9,20 @@ import re
 from collections.abc import Mapping
 from typing import Any, Final, NamedTuple
 
-from engine.standing_orders.library import OPERATORS, Misuse, frozen
+from engine.standing_orders.library import _NUMBER_TOO_LARGE, OPERATORS, Misuse, frozen
+from engine.standing_orders.parse._changes import Extend
 from engine.standing_orders.parse.syntax import CARD_LIMITS, MAX_NUMBER, PROTOCOL_LIMITS, Code, CodeError, Print
+from engine.standing_orders.seals import _MAX_SET_DEPTH
 from engine.standing_orders.values import brief, items_of, nesting, set_depth, size_of, total_size
 
 MAX_WORK: Final = CARD_LIMITS.work
 """The most operations in one run of a card."""
-MAX_SET_DEPTH: Final = 8
-"""How deeply sets may be nested. If their hashes collide, comparing them takes time exponential in this."""
+MAX_SET_DEPTH: Final = _MAX_SET_DEPTH
 
 _SCANS_PER_OPERATION: Final = 8
 FREE_TEXT: Final = (_SCANS_PER_OPERATION - 3) * 16
 """Two strings with fewer characters in all are free to `scan`: their size is 3, and 1 more for every 16."""
 _TOO_MUCH_WORK: Final = "this takes too much work: use smaller values, or fewer loops"
-_NUMBER_TOO_LARGE: Final = f"a number grows beyond {MAX_NUMBER:,}: keep it smaller"
 _VALUE_TOO_LARGE: Final = "a value grows beyond {:,} items: keep it smaller"
 _LISTS_TOO_DEEP: Final = "lists are nested more than {} deep: keep the items in one flat list"
 _SETS_TOO_DEEP: Final = f"sets are nested more than {MAX_SET_DEPTH} deep: join them with | instead"
@@ -43,8 +43,9 @@ _REMEDIES: Final = {
     r"for \+: '(set|dict)'": "join them with |",
     "'set' and '(int|str|bool)'": "put the item in braces, as in {sender}",
     "can only concatenate list": "add a list, as in [item]",
+    "is not in the list": "test with “in” first",
     "'set' object is not subscriptable": "write sorted(…) before the index",
-    "'(int|bool)' object is not iterable": "give a list or a set, or range(n) to count",
+    "'(int|bool)' object is not iterable": "give a list or a set, as in [item], or range(n) to count",
     "empty": "test first that it has an item",
     "index out of range": "test its len(…) first",
     "names cannot take": "give one name for each value",
@@ -85,7 +86,8 @@ class Frame:
     """As a context, it charges the meter, and turns Python's errors into a `CodeError`."""
 
     __slots__ = (
-        "_allowed", "_meter", "assigned", "bound", "code", "left", "line", "log", "logs_all", "names", "result",
+        "_allowed", "_changes", "_in_cells", "_meter", "assigned", "bound", "code", "left", "line", "log",
+        "logs_all", "names", "result",
     )  # fmt: skip
 
     def __init__(self, code: Code, names: Any, meter: Meter | None, logs_all: bool = True) -> None:
@@ -102,6 +104,9 @@ class Frame:
         self.log: list[Statement] = []
         self.result: Any = None
         """The value of the last `return`."""
+        self._changes = 0
+        self._in_cells: tuple[str, ...] = ()
+        """How often a cell has been changed, and the process's variables that are in cells."""
 
     def __enter__(self) -> "Frame":
         return self
@@ -197,15 +202,26 @@ class Frame:
         if operator in (ast.Mult, ast.Mod) and not (isinstance(left, int) and isinstance(right, int)):
             items, times = (right, left) if type(right) is tuple else (left, right)
             if operator is ast.Mod or type(items) is not tuple or not isinstance(times, int):
-                raise self.error("* and % work only on numbers: join tuples and strings with +")
+                raise self.error("* and % do not work on these values here: join lists and strings with +")
             left, right = items, min(times, self.code.limits.size // max(1, len(items)) + 1)
+        if operator is Extend and type(left) is tuple:
+            right = _added_items(self.items(right))
         self.scan(left, right)
         return self.made(frozen(OPERATORS[operator](left, right)))
+
+
+def _added_items(value: Any) -> Any:
+    """What `+=` adds to a list."""
+    if type(value) is str:
+        raise Misuse("in Python, += would add each character of this string: write .append(…)")
+    return tuple(value)
 
 
 def _cause(error: Exception) -> str:
     """Python's message, with the types that the player has written."""
     text = f"there is no key {brief(error.args[0], True)}" if isinstance(error, KeyError) else str(error)
+    if text.endswith("not in list"):  # Some versions of Python print the item, and a set in hash order.
+        return "the item is not in the list"
     for name, written in _TYPE_NAMES.items():
         text = text.replace(name, written)
     return text

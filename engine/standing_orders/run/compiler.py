@@ -13,20 +13,21 @@ from functools import partial
 from typing import Any, Final
 
 from engine.standing_orders.library import CHANGES, FUNCTIONS, OPERATORS, TYPES
+from engine.standing_orders.parse._changes import Extend
+from engine.standing_orders.parse._sharing.nodes import CellCall, CellTarget, Let, LoadCells
 from engine.standing_orders.parse.expressions import has_star
-from engine.standing_orders.parse.guards import guards_of
 from engine.standing_orders.parse.syntax import MAX_NUMBER, Action, CodeError, Invoke, IsInstance
-from engine.standing_orders.run import _operations
+from engine.standing_orders.run import _cells, _operations
 from engine.standing_orders.run._function_writer import FunctionWriter
-from engine.standing_orders.run.assignment import Place, Value
+from engine.standing_orders.run._place import Place, Value
 from engine.standing_orders.run.call_frame import FREE_TEXT, Frame, Statement, Stop
 from engine.standing_orders.values import FrozenDict, Record
 
 _ENDLESS_TURNS: Final = 1_000
 """A `while` loop that runs out of work in fewer turns may just have large values, and is not called endless."""
 _SYMBOLS: Final[Mapping[type, str]] = {
-    ast.Add: "+", ast.Sub: "-", ast.Eq: "==", ast.NotEq: "!=", ast.Lt: "<", ast.LtE: "<=", ast.Gt: ">",
-    ast.GtE: ">=", ast.In: "in", ast.NotIn: "not in",
+    ast.Add: "+", Extend: "+", ast.Sub: "-", ast.Eq: "==", ast.NotEq: "!=", ast.Lt: "<", ast.LtE: "<=",
+    ast.Gt: ">", ast.GtE: ">=", ast.In: "in", ast.NotIn: "not in",
 }  # fmt: skip
 """The operators that are written out, which saves a call."""
 
@@ -121,6 +122,10 @@ class _Compiler(FunctionWriter):
                 self.call(_operations.send, "frame", receivers, self.constant(kind), fields, f"[{values}]")
             case ast.Expr(ast.Call(ast.Name("stop" | "start_timer" | "cancel_timer" as command))):
                 self._command(command, [])
+            case LoadCells():
+                names = self.constant([each.id for each in node.variables])
+                shared = self.value(node.sharing) if node.sharing else "()"
+                self.call(_cells.load, "frame", names, self.constant(node.levels), shared)
             case Action():
                 self._command(node.name, node.arguments)
             case ast.Expr(value):
@@ -134,11 +139,21 @@ class _Compiler(FunctionWriter):
             self.write(f"frame.show({self.constant(call)}, {values})")
 
     def _logged_value(self, node: ast.AST, statement: ast.AST) -> str:
-        """The value that ends a statement. If nothing was assigned, the log's entry is always the same."""
+        """The value that ends a statement."""
         value = self.value(node)
+        self._log(statement)
+        return value
+
+    def _log(self, statement: ast.AST) -> None:
+        """If nothing was assigned, the log's entry is always the same."""
         entry = self.constant(Statement(getattr(statement, "lineno", 1), {}))
         self.write(f"if frame.logs_all: frame.note() if frame.assigned else frame.log.append({entry})")
-        return value
+
+    def _items(self, node: ast.AST) -> str:
+        """What a loop reads. As in Python, a generator computes each item only when the loop needs it."""
+        if isinstance(node, ast.GeneratorExp):
+            return self._generator(node.elt, node.generators)
+        return f"frame.items({self.value(node)})"
 
     def _command(self, name: str, arguments: Sequence[ast.AST]) -> None:
         if arguments:
@@ -152,7 +167,9 @@ class _Compiler(FunctionWriter):
         self._in_loop = True
         at_loop = f"frame.line = {self.constant(node.lineno)}"
         if isinstance(node, ast.For):
-            with self.block(f"for item in frame.items({self._logged_value(node.iter, node)}):"):
+            items = self._items(node.iter)
+            self._log(node)
+            with self.block(f"for item in {items}:"):
                 self.write(at_loop)
                 self._store(node.target, "item")
                 self.statements(node.body)
@@ -181,6 +198,10 @@ class _Compiler(FunctionWriter):
                     self._store(part, f"{items}[{at}]")
             case ast.Starred(rest):
                 self._store(rest, value)
+            case CellTarget():
+                result = self._cell_call(target.call, value)
+                if target.then:
+                    self._store(target.then, result)
             case _:
                 place, keys = self._place(target)
                 self.write(f"{place}.write(frame, {keys}, {value})")
@@ -232,6 +253,15 @@ class _Compiler(FunctionWriter):
                 return self._call(node)
             case Invoke():
                 return self._invoke(node)
+            case ast.Slice(lower, upper, step):
+                bounds = (each or ast.Constant(None) for each in (lower, upper, step))
+                return self.call(slice, self._values(bounds))
+            case CellCall():
+                return self._cell_call(node)
+            case Let():
+                for key, part in zip(node.keys, node.values, strict=True):
+                    self.write(f"names[{self.constant(key)}] = {self.value(part)}")
+                return self.value(node.result)
             case IsInstance():
                 types = tuple(TYPES[name] for name in node.types)
                 return self.call(isinstance, self.value(node.value), self.constant(types))
@@ -322,6 +352,10 @@ class _Compiler(FunctionWriter):
                 return self.call(_operations.query, "frame", whole, self.constant(name), given)
         raise AssertionError(node)
 
+    def _cell_call(self, node: CellCall, last: str = "") -> str:
+        arguments = self._values(node.arguments) + last
+        return self.call(getattr(_cells, node.operation), "frame", f"*{self.constant(node.options)}", arguments)
+
     def _invoke(self, node: Invoke) -> str:
         parameters = dict(zip(node.keys, node.arguments, strict=True))
         values = {key: self.value(argument) for key, argument in parameters.items()}
@@ -355,7 +389,7 @@ class _Compiler(FunctionWriter):
     def _generator_function(self, item: ast.AST, loops: Sequence[ast.comprehension]) -> Value:
         """That of the first loop of a comprehension, which calls those of the others."""
         first, *others = loops
-        with self.block(f"for item in frame.items({self.value(first.iter)}):"):
+        with self.block(f"for item in {self._items(first.iter)}:"):
             variables = {each.id: each for each in ast.walk(first.target) if isinstance(each, ast.Name)}
             self._bound = {**self._bound, **variables}
             self._store(first.target, "item")
@@ -387,7 +421,7 @@ def _place_of(node: ast.AST, bound: Bound) -> Place:
             default = value_of(given, bound)
         case _:
             assert isinstance(node, ast.Name)
-            return Place(node.id, value_of(node, bound), guards_of(node))
+            return Place(node.id, value_of(node, bound))
     place = _place_of(owner, bound)
     return replace(place, steps=(*place.steps, (value_of(index, bound), default)))
 

@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 from weakref import WeakKeyDictionary
 
 from engine.standing_orders.parse.syntax import Code, CodeError, Template
+from engine.standing_orders.run._cells import without_cells
 from engine.standing_orders.run.call_frame import MAX_WORK, Frame, Meter, Statement, Stop
 from engine.standing_orders.run.compiler import body_of, value_of
 from engine.standing_orders.values import Record, items_of, size_of, text_of
@@ -52,6 +53,9 @@ def logged(code: Code, names: dict[str, Any], meter: Meter | None) -> tuple[list
         run_statements(frame)
     except CodeError as error:
         return frame.log, error
+    finally:
+        if frame._in_cells or frame._changes:
+            names.update(without_cells(frame))
     return frame.log, None
 
 

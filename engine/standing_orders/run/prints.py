@@ -12,6 +12,7 @@ from typing import Any, Final, NamedTuple
 
 from engine.standing_orders.library import OPERATORS, Misuse
 from engine.standing_orders.parse.syntax import Code, CodeError, Print
+from engine.standing_orders.run._cells import without_cells
 from engine.standing_orders.run.call_frame import Frame, Stop
 from engine.standing_orders.run.compiler import value_of
 from engine.standing_orders.run.interpreter import run_statements
@@ -62,7 +63,7 @@ class _PrintingFrame(Frame):
         if self._prints > MAX_LINES + 1:
             return
         try:
-            with Frame(self.code, dict(self.names), None) as frame:
+            with Frame(self.code, without_cells(self), None) as frame:
                 text = _Printer(call, frame).text(values)
         except CodeError as error:
             text = f"(error in print: {error})"

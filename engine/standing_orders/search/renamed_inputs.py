@@ -5,11 +5,12 @@ when the words are swapped, the same search proves the other input. So they are 
 that sorts the words, or names one, gets a search for each input.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from functools import cache
 from typing import Any
 
 from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.run.call_frame import Statement
 from engine.standing_orders.run.handler_cache import HandlerRun, run_handler
 from engine.standing_orders.run.typed_machine import TypedMachine
 from engine.standing_orders.values import FrozenDict
@@ -72,6 +73,11 @@ class _Renaming:
         twin = run_handler(run.code, self._values(run.names))
         log = [
             (line, assigned and self._values(assigned), command, arguments and self.of(arguments))
-            for line, assigned, command, arguments in run.log
+            for line, assigned, command, arguments in _without_locals(run.log)
         ]
-        return (twin.read, twin.log, twin.error) == (run.read, log, run.error)
+        return (twin.read, _without_locals(twin.log), twin.error) == (run.read, log, run.error)
+
+
+def _without_locals(log: Iterable[Statement]) -> list[Statement]:
+    """No search reads a local variable, and one that is in a cell would never compare equal."""
+    return [each._replace(assigned={k: v for k, v in each.assigned.items() if "." not in k}) for each in log]

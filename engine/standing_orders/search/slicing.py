@@ -10,7 +10,6 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
-from engine.standing_orders.parse.guards import guards_of
 from engine.standing_orders.search.simulation.counterexample import translated
 from engine.standing_orders.search.simulation.run import FailingRunError, Run
 from engine.standing_orders.setup import CRASHES, DEED_LOG, ERROR, Role, Setup
@@ -27,9 +26,7 @@ def _unread(setup: Setup, role_id: str, role: Role) -> frozenset[str]:
     handlers = [code for block, own in setup.cards.items() if block.startswith(f"{role_id}.") for code in own]
     nodes = [node for code in (*handlers, *role.variables.values()) for node in code.nodes]
     names = [each for each in nodes if isinstance(each, ast.Name)]
-    # The check for shared lists reads variables too.
-    guarded = {name for each in names for guard in guards_of(each) for name in (each.id, guard.other)}
-    own = role.variables.keys() - {ERROR, CRASHES, DEED_LOG, *role.knows, *role.deeds, *guarded}
+    own = role.variables.keys() - {ERROR, CRASHES, DEED_LOG, *role.knows, *role.deeds}
 
     def is_unread(name: str) -> bool:
         uses, first = {each for each in names if each.id == name}, role.variables[name].body[0]

@@ -7,8 +7,8 @@ from math import comb, prod
 from typing import Any, Final
 
 from engine.standing_orders.parse.syntax import Code, Vocabulary, parse_expression
-from engine.standing_orders.run.interpreter import evaluate
 from engine.standing_orders.setup import ANY, Clock, Enemy, Narrow, Setup
+from levels.format.orders._constants import constants_of
 from levels.format.orders.mistakes import known, parsed, refuse
 from levels.format.orders.tables import CaseTable, EnemyTable, FaultsTable, NightTable
 from levels.io.toml_positions import Path
@@ -23,9 +23,7 @@ _LIMITED: Final = ("delays", "holds", "reorders", "crashes", "lies", "repeats")
 
 
 def values_of(constants: Mapping[str, str], people: Mapping[str, str], path: Path) -> dict[str, Any]:
-    words = Vocabulary(people)
-    codes = {name: parsed(parse_expression, constants[name], words, (*path, name)) for name in constants}
-    return {name: evaluate(code, people) for name, code in codes.items()}
+    return constants_of(constants, people, path, is_page=False)
 
 
 class Situations:
@@ -166,7 +164,8 @@ class Situations:
         )
 
     def _inputs(self) -> dict[str, tuple[Any, ...]]:
-        inputs = values_of(self._night.inputs or {}, self._people, self._paths.get("inputs", ()))
+        path = self._paths.get("inputs", ())
+        inputs = constants_of(self._night.inputs or {}, self._people, path, is_page=self._calm.typed)
         for name, values in inputs.items():
             if not (isinstance(values, tuple) and values):
                 refuse((*self._paths["inputs"], name), "give a tuple of values, as in (1, 2)")

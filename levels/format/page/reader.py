@@ -1,11 +1,11 @@
 """Turns the file of a blank page into a level, and reports each mistake at its place in the file."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final, Literal, get_args
 
+from engine.standing_orders.parse._level_code import PageVocabulary
 from engine.standing_orders.parse.syntax import (
-    PAGE_FUNCTIONS,
     PROTOCOL_LIMITS,
     Code,
     CodeError,
@@ -30,10 +30,11 @@ from engine.standing_orders.setup import (
 from engine.standing_orders.values import brief, items_of
 from engine.standing_orders.world.transitions import World
 from levels.format.level import Level, level_with
+from levels.format.orders._constants import constants_of
 from levels.format.orders.definitions import goal_of
 from levels.format.orders.mistakes import known, parsed, refuse
 from levels.format.orders.reader import problem_of
-from levels.format.orders.setups import Situations, values_of
+from levels.format.orders.setups import Situations
 from levels.format.orders.stages import stage_of, stage_with
 from levels.format.orders.tables import FaultsTable, NightTable
 from levels.format.page.page import Page, PageTask, Weather
@@ -56,7 +57,9 @@ _SMALL_CAST: Final = 8
 _RESERVED: Final = ("me", "sender", "round", "it", "name", "alive", "traitors", "send", "stop", CRASHES, ERROR)
 _NO_MIXING: Final = "a page cannot have both traitors and an asynchronous weather: make a page for each"
 _ORDERS: Final[dict[str, Literal["channel", "any"]]] = {"fifo": "channel", "reliable": "any"}
-_COST: Final = Vocabulary({"hours", "letters", "writers", "rounds"}, attributes={"sender", "receiver", "hour"})
+_COST: Final = PageVocabulary(
+    {"hours", "letters", "writers", "rounds"}, attributes={"sender", "receiver", "hour"}
+)
 
 
 def page_level(source: Source) -> Level:
@@ -75,7 +78,7 @@ def page_level(source: Source) -> Level:
 
 
 def _constant(source: str) -> Code:
-    return parse_expression(source, Vocabulary(()))
+    return parse_expression(source, PageVocabulary(()))
 
 
 class _Reader:
@@ -84,7 +87,8 @@ class _Reader:
     def __init__(self, file: PageFile) -> None:
         self._file, page = file, file.page
         self._people = {name: name for name in page.cast}
-        self._constants = {**self._people, **values_of(page.constants, self._people, ("page", "constants"))}
+        own = constants_of(page.constants, self._people, ("page", "constants"), is_page=True)
+        self._constants = {**self._people, **own}
         self._names = {*self._constants, *page.inputs}
         # Goals can read inputs and deeds, but never the player's variables.
         seen = {name for role in file.roles.values() for name in (*role.deeds, *role.knows)}
@@ -96,12 +100,11 @@ class _Reader:
                 name for role in file.roles.values() for each in role.deeds.values() for name in each.fields
             )
             seen.update(file.service.request, file.service.reply, RECORD_FIELDS)
-        self._goal_words = Vocabulary(
+        self._goal_words = PageVocabulary(
             {*self._names, *groups, *history, "traitors", "it"},
             (),
             {*seen, "name", "alive", CRASHES},
             limits=PROTOCOL_LIMITS,
-            functions=PAGE_FUNCTIONS,
         )
         self._goals = tuple(goal_of(id_, table, self._goal_words) for id_, table in file.goals.items())
         roles = {id_: self._role(id_, table) for id_, table in file.roles.items()}
@@ -116,7 +119,7 @@ class _Reader:
         self._calm = replace(calm, service=service, simulation=simulation, provable=not (service or is_large))
 
     def _links(self) -> dict[str, tuple[str, ...]]:
-        links, words = {}, Vocabulary({*self._constants, "me"})
+        links, words = {}, PageVocabulary({*self._constants, "me"})
         for name, role in self._file.page.cast.items():
             source = self._file.roles[known(role, self._file.roles, "role", ("page", "cast", name))].writes_to
             if source is not None:
@@ -134,7 +137,7 @@ class _Reader:
             for name in names:
                 if name in (*self._names, *_RESERVED, *others):
                     refuse(("roles", id_, key, name), f"“{name}” already means something else: rename it")
-        words = Vocabulary({*self._names, "me", CRASHES})
+        words = PageVocabulary({*self._names, "me", CRASHES})
         knows = {
             name: parsed(parse_expression, each.value, words, ("roles", id_, "knows", name, "value"))
             for name, each in table.knows.items()
@@ -227,7 +230,7 @@ class _Reader:
     def _situation(self, setup: Setup, table: SituationTable, key: str) -> Setup:
         for name in table.constants:
             known(name, self._names, "constant or input", (key, "constants", name))
-        constants: Mapping[str, object] = values_of(table.constants, self._people, (key, "constants"))
+        constants = constants_of(table.constants, self._people, (key, "constants"), is_page=True)
         away = tuple(known(name, self._people, "process", (key, "away")) for name in table.away)
         return replace(setup, constants={**setup.constants, **constants}, away=away)
 

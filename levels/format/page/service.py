@@ -4,8 +4,9 @@ from collections.abc import Collection
 from dataclasses import replace
 from typing import Any, Final
 
+from engine.standing_orders.parse._level_code import PageVocabulary
 from engine.standing_orders.parse.program import program_of
-from engine.standing_orders.parse.syntax import CodeError, Vocabulary, parse_expression
+from engine.standing_orders.parse.syntax import CodeError, parse_expression
 from engine.standing_orders.run.interpreter import evaluate
 from engine.standing_orders.run.model import model_of
 from engine.standing_orders.run.typed_machine import TypedMachine
@@ -97,14 +98,17 @@ def scored_service(calm: Setup, hardest: Setup, has_failover: bool) -> Setup:
 
 def _requests(table: ServiceTable, operation: str, calm: Setup) -> list[Letter]:
     path = "service", "operations", operation
-    code = parsed(parse_expression, table.operations[operation], Vocabulary({*calm.constants, "number"}), path)
+    words = PageVocabulary({*calm.constants, "number"})
+    code = parsed(parse_expression, table.operations[operation], words, path)
     values = (evaluate(code, {**calm.constants, "number": number}) for number in range(len(TICKETS)))
     return [_request(table, ticket, own, path) for ticket, own in zip(TICKETS, values, strict=True)]
 
 
 def _script(table: ServiceTable, calm: Setup) -> tuple[Letter, ...]:
     path = "service", "script"
-    values = evaluate(parsed(parse_expression, table.script, Vocabulary(calm.constants), path), calm.constants)
+    values = evaluate(
+        parsed(parse_expression, table.script, PageVocabulary(calm.constants), path), calm.constants
+    )
     if not isinstance(values, tuple) or not 0 < len(values) < len(TICKETS):
         refuse(path, f"give a tuple of 1 to {len(TICKETS) - 1} requests")
     return tuple(_request(table, ticket, own, path) for ticket, own in zip(TICKETS, values, strict=False))

@@ -4,7 +4,8 @@ from collections.abc import Mapping
 from random import Random
 from typing import Any, Final
 
-from engine.standing_orders.parse.syntax import CodeError, Vocabulary, parse_expression
+from engine.standing_orders.parse._level_code import PageVocabulary
+from engine.standing_orders.parse.syntax import CodeError, parse_expression
 from engine.standing_orders.run.interpreter import evaluate
 from engine.standing_orders.search.simulation.playbook import parse_play
 from engine.standing_orders.setup import Service, Simulation
@@ -27,7 +28,7 @@ def simulation_of(file: PageFile, constants: Mapping[str, Any], service: Service
             parse_play(play, tuple(file.page.cast), service)
         except CodeError as error:
             refuse(("simulation", "plays", at), str(error))
-    codes, words = {}, Vocabulary({*constants, "dice"})
+    codes, words = {}, PageVocabulary({*constants, "dice"})
     for name, source in table.inputs.items():
         path = "simulation", "inputs", name
         codes[known(name, file.page.inputs, "input", path)] = parsed(parse_expression, source, words, path)

@@ -4,8 +4,8 @@ import re
 from textwrap import dedent, indent
 from typing import Any
 
+from engine.standing_orders.parse._sharing.nodes import SHARING
 from engine.standing_orders.parse.program import Program, program_of
-from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.run.interpreter import evaluate, logged
 from engine.standing_orders.values import FrozenDict
 from levels.page.rulings import tidied
@@ -27,16 +27,22 @@ def protocol(memory: str, start: str, timer: str = "pass", top: str = "") -> str
 def in_the_game(memory: str, start: str, timer: str = "pass", top: str = "") -> dict[str, Any]:
     """Anna's variables after her start and one timeout. Raises `CodeError`."""
     program, names = parsed(protocol(memory, start, timer, top)), {**GIVEN, "OTHERS": ("Bruno", "Carla")}
-    if not program.is_guarded:
-        raise CodeError("this is too complex to compare with Python")
-    for name in program.variables["city"]:
-        names[name] = evaluate(program.roles["city"].variables[name], names)
+    names |= first_values(program, names)
     for event in ("start", "timer"):
         [code] = program.cards[str(next(each for each in program.headings if each.event == event))]
         names = {name: value for name, value in names.items() if "." not in name}
         if error := logged(code, names, None)[1]:
             raise error
     return {name: names[name] for name in program.variables["city"]}
+
+
+def first_values(program: Program, given: dict[str, Any]) -> dict[str, Any]:
+    """Those of the player's variables, and of the record of what they share."""
+    names, variables = dict(given), program.roles["city"].variables
+    own = [name for name in variables if name in (*program.variables["city"], SHARING)]
+    for name in own:
+        names[name] = evaluate(variables[name], names)
+    return {name: names[name] for name in own}
 
 
 def in_python(memory: str, start: str, timer: str = "pass", top: str = "") -> dict[str, Any]:

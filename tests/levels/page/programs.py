@@ -98,9 +98,7 @@ def program(seed: int, has_stars: bool = False) -> tuple[str, str, str, str]:
     first = "i, k, p, q, u = 0, 0, [], [1], set()\n"
     lasts = (random.choice(["pass", "a += i + sum(p) + len(q) + len(u)"]) for _ in range(2))
     start, timer = (f"{first}{_block(random, 0, False)}\n{last}" for last in lasts)
-    if has_stars:  # They share so many values that most programs with two handlers would be refused.
-        return MEMORY, start, "pass", HELPERS + MORE_HELPERS
-    return MEMORY, start, timer, HELPERS
+    return MEMORY, start, timer, HELPERS + MORE_HELPERS * has_stars
 
 
 def _block(random: _Source, depth: int, in_loop: bool) -> str:

@@ -1,7 +1,8 @@
 """The tree-walking interpreter of release 40c156d8, which the compiler is compared with.
 
 It has its own copy of all that decides the work, the log and the order of reads.
-It does not know `isinstance` or `*`. It has today's limits, and today's rule for calling a loop endless.
+It does not know `isinstance`, `*`, cells, the assignment of slices, or a loop over a generator.
+ It has today's limits, and today's rule for calling a loop endless.
 """
 
 import ast
@@ -20,7 +21,7 @@ from engine.standing_orders.library import (
     frozen,
     with_item,
 )
-from engine.standing_orders.parse.guards import Guard, guards_of
+from engine.standing_orders.parse._changes import Extend
 from engine.standing_orders.parse.syntax import (
     MAX_NUMBER,
     Action,
@@ -29,7 +30,7 @@ from engine.standing_orders.parse.syntax import (
     cannot_be_undone,
 )
 from engine.standing_orders.run import call_frame
-from engine.standing_orders.run.call_frame import MAX_SET_DEPTH, Statement, Stop
+from engine.standing_orders.run.call_frame import MAX_SET_DEPTH, Statement, Stop, _added_items
 from engine.standing_orders.run.compiler import Body, Bound, Jump, Store, Value
 from engine.standing_orders.values import FrozenDict, Record, items_of, text_of
 
@@ -119,8 +120,10 @@ class Frame(call_frame.Frame):
         if operator in (ast.Mult, ast.Mod) and not (isinstance(left, int) and isinstance(right, int)):
             items, times = (right, left) if type(right) is tuple else (left, right)
             if operator is ast.Mod or type(items) is not tuple or not isinstance(times, int):
-                raise self.error("* and % work only on numbers: join tuples and strings with +")
+                raise self.error("* and % do not work on these values here: join lists and strings with +")
             left, right = items, min(times, self.code.limits.size // max(1, len(items)) + 1)
+        if operator is Extend and type(left) is tuple:
+            right = _added_items(self.items(right))
         self.scan(left, right)
         return self.made(frozen(OPERATORS[operator](left, right)))
 
@@ -131,7 +134,6 @@ class Place:
 
     name: str
     variable: Value
-    guards: Sequence[Guard]
     steps: tuple[tuple[Value, Value | None], ...] = ()
 
     def keys(self, frame: Frame) -> list[Any]:
@@ -153,19 +155,9 @@ class Place:
         return value
 
     def write(self, frame: Frame, keys: Sequence[Any], value: Any) -> None:
-        for depth, other, message in self.guards:
-            if depth <= len(keys) and type(old := self.read(frame, keys[:depth])) in COLLECTIONS:
-                frame.scan(held := frame.names.get(other))
-                if not other or _occurrences(old, held) > (other == self.name):
-                    raise frame.error(message)
         for depth in reversed(range(len(keys))):
             value = frame.made(with_item(self.read(frame, keys[:depth]), keys[depth], value))
         frame.names[self.name] = frame.assigned[self.name] = value
-
-
-def _occurrences(part: Any, whole: Any) -> int:
-    items = whole.values() if isinstance(whole, dict) else whole if isinstance(whole, tuple) else ()
-    return 1 if part == whole else sum(_occurrences(part, each) for each in items)
 
 
 # Statements.
@@ -343,7 +335,7 @@ def _place(node: ast.AST, bound: Bound) -> Place:
             default = value_of(given, bound)
         case _:
             assert isinstance(node, ast.Name)
-            return Place(node.id, value_of(node, bound), guards_of(node))
+            return Place(node.id, value_of(node, bound))
     place = _place(owner, bound)
     return replace(place, steps=(*place.steps, (value_of(index, bound), default)))
 

@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from engine.standing_orders.parse import aliasing
+from engine.standing_orders.parse._sharing.lowering import Lowered
 from engine.standing_orders.parse.syntax import CodeError, Vocabulary, parse_expression, parse_statements
 from engine.standing_orders.run import _function_writer, interpreter
 from engine.standing_orders.run.call_frame import MAX_WORK, Meter
@@ -19,7 +19,9 @@ from tests.levels.page.test_fuzz import FIRST, GROWTH
 from tests.levels.page.test_language import HABITS, HELPERS, MEMORY, STATEMENTS, WITH_HELPERS
 from tests.soak import soak, times_scale
 
-LATER_CONSTRUCTS = r"isinstance|\*[\w(\[{]"
+LATER_CONSTRUCTS = (
+    r"isinstance|\*[\w(\[{]|:\] =|del \w\[\d*:|\.sort\(\w|\(k for k in \(|items\(\) [-<]|\(\)\.sort"
+)
 ODD_VALUES = (
     None, True, 0, -1, 10**9, "", "Bruno", "long" * 40, (), (1, "a"), ((1,),) * 90, frozenset({1, "a", (2,)}),
     FrozenDict({0: (1,), 1: None}),
@@ -27,8 +29,12 @@ ODD_VALUES = (
 
 
 @pytest.fixture(autouse=True)
-def _give_up_early(monkeypatch):
-    monkeypatch.setattr(aliasing, "MAX_STEPS", 300_000)
+def _without_cells(monkeypatch):
+    """The reference knows no cells. `test_sharing` compares those with Python itself."""
+    monkeypatch.setattr(
+        "engine.standing_orders.parse.program.with_cells",
+        lambda first_values, disk, handlers: Lowered([each.body for each in handlers], None),
+    )
 
 
 def outcome(engine, code, names, limit):
@@ -72,10 +78,7 @@ def compare_protocol(text, random):
 def test_random_programs(seeds):
     outcomes = Counter()
     for seed in seeds:
-        try:
-            errors = compare_protocol(protocol(*program(seed)), Random(seed))
-        except CodeError:  # It is too complex for the check of shared values.
-            continue
+        errors = compare_protocol(protocol(*program(seed)), Random(seed))
         outcomes.update("error" if each else "done" for each in errors)
     assert min(outcomes["done"], outcomes["error"]) > len(seeds) / 2
 
@@ -118,10 +121,7 @@ def test_values_that_grow(seeds):
         )
         loop = "for _ in range(12):\n    " + steps.replace("\n", "\n    ")
         memory = f"x = {random.choice(FIRST)}; y = {random.choice(FIRST)}"
-        try:
-            assert compare_protocol(protocol(memory, loop, top="on PING(value):"), random)
-        except CodeError as refusal:
-            assert "too complex" in str(refusal)  # noqa: PT017
+        assert compare_protocol(protocol(memory, loop, top="on PING(value):"), random)
 
 
 CARDS = [
@@ -216,9 +216,7 @@ DEEP = {
 
 @pytest.mark.sample(every=3)
 @pytest.mark.parametrize("name", DEEP)
-def test_the_deepest_code_that_is_accepted_compiles(name, monkeypatch):
-    """The check of shared values would refuse so many loops as too complex."""
-    monkeypatch.setattr("engine.standing_orders.parse.program.guard", lambda *parts: None)
+def test_the_deepest_code_that_is_accepted_compiles(name):
     for depth in range(51, 20, -1):
         try:
             [code], *_ = parsed(protocol("x = 1", DEEP[name](depth))).cards.values()

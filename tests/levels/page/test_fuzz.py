@@ -6,28 +6,19 @@ from random import Random
 
 import pytest
 
-from engine.standing_orders.parse import aliasing
 from engine.standing_orders.parse.syntax import PROTOCOL_LIMITS, CodeError
 from engine.standing_orders.run.call_frame import Meter
 from engine.standing_orders.run.interpreter import logged
 from engine.standing_orders.run.typed_machine import TypedMachine
 from engine.standing_orders.values import brief, size_of
 from levels.page.rulings import fingerprint, tidied
-from tests.levels.page.language import in_python, in_the_game, parsed, protocol
+from tests.levels.page.language import first_values, in_python, in_the_game, parsed, protocol
 from tests.levels.page.programs import program
 from tests.levels.page.test_language import HABITS, HELPERS, MEMORY, STATEMENTS
 from tests.levels.page.treaty import PAGE
 from tests.soak import soak, times_scale
 
-REFUSALS = re.compile("in Python, this would|loop over a copy|grows beyond|too much work|too complex")
-CHANGES_A_LATER_ITEM = {2393, 3903}
-"""A loop reads its items as they were when it began, which is a documented difference from Python."""
-
-
-@pytest.fixture(autouse=True)
-def _give_up_early(monkeypatch):
-    """Random programs share far more values than protocols do."""
-    monkeypatch.setattr(aliasing, "MAX_STEPS", 300_000)
+REFUSALS = re.compile("loop over a copy|grows beyond|too much work")
 
 
 @pytest.mark.parametrize(
@@ -42,7 +33,7 @@ def _give_up_early(monkeypatch):
 )
 def test_a_random_program_does_what_it_does_in_python_or_says_why_not(seeds, has_stars):
     outcomes = Counter()
-    for seed in sorted(set(seeds) - CHANGES_A_LATER_ITEM):
+    for seed in seeds:
         parts = program(seed, has_stars)
         try:
             found = in_the_game(*parts)
@@ -54,7 +45,7 @@ def test_a_random_program_does_what_it_does_in_python_or_says_why_not(seeds, has
         else:
             assert found == in_python(*parts), f"seed {seed}:\n{protocol(*parts)}"
             outcomes["same"] += 1
-    assert outcomes["same"] > outcomes["refused"] > 0
+    assert outcomes["same"] > 3 * outcomes["refused"]
 
 
 TOKEN = re.compile(r"\w+|\n *|.")
@@ -117,18 +108,13 @@ def test_values_that_grow_stay_within_the_limits(seeds):
         random = Random(seed)
         first = f"x = {random.choice(FIRST)}; y = {random.choice(FIRST)}"
         steps = "\n".join(random.choices(GROWTH, k=random.randint(1, 2)))
-        try:
-            found = parsed(protocol("x = 0; y = 0", first, steps, "on PING(value):"))
-        except CodeError as refusal:
-            if REFUSALS.search(str(refusal)):
-                continue
-            raise
+        found = parsed(protocol("x = 0; y = 0", first, steps, "on PING(value):"))
         start, timer = (found.cards[str(block)][0] for block in list(found.headings)[:2])
-        names = {"OTHERS": ("Bruno", "Carla")}
+        names = {"OTHERS": ("Bruno", "Carla")} | first_values(found, {})
         for code in (start, *[timer] * (PROTOCOL_LIMITS.nesting + 1)):
             before, (_, error) = dict(names), logged(code, names, meter := Meter(10**9))
             assert meter.used < 2 * PROTOCOL_LIMITS.work
-            assert max(map(size_of, names.values())) <= PROTOCOL_LIMITS.size
+            assert max(size_of(names.get(each)) for each in "xy") <= PROTOCOL_LIMITS.size
             if error or names == before or meter.used > 2_000:
                 break
         assert brief(names["x"])

@@ -4,7 +4,6 @@ from pathlib import Path
 
 import pytest
 
-from engine.standing_orders.parse import aliasing
 from engine.standing_orders.parse.program import program_of
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.search.calm_runs import calm_run
@@ -13,11 +12,11 @@ from engine.standing_orders.values import brief
 from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
-from levels.page.caveats import caveats
 from levels.page.rulings import fingerprint, rule, tidied
 from tests.levels.page.doorbell import judged
 from tests.levels.page.language import in_python, in_the_game, parsed, protocol
 from tests.levels.page.treaty import PAGE
+from tui.view.page.report import as_object, paragraphs
 
 MEMORY = "x = None; n = 0; s = set(); l = []; d = {}"
 
@@ -69,7 +68,14 @@ HABITS = [
     "l = [1]; l.insert(*(0, 2)); print(*l, *[l.pop()])",
     "x = [isinstance(k, int) for k in (1, True, '1', None)], [isinstance(k, bool) for k in (1, True)]",
     "x = [isinstance(k, (str, (list, dict))) for k in (me, l, d, s, 0)], isinstance(s, set | int)",
-    # A shared value is no problem as long as nothing could notice.
+    "l = [1, 2, 3, 4]; del l[3:]; del l[:1]; x = list(l); l[1:] = [7, 8]; l[:0] = {9}; l[::2] = 0, 0; del x[:]",
+    "d = {1: 2}; x = {**d, 3: 4, **{1: 5}}, dict.fromkeys(OTHERS, 0), dict.fromkeys({1})",
+    "l += {1}; l += {2: 0}; l += range(2); l += (k for k in (7, 7) if k not in l)",
+    "l = [1]; l.extend(k for k in (1, 2, 2) if k not in l); l.sort(reverse=True); l.sort(key=lambda k: k % 2)",
+    "d = {1: 2, 3: 4}; x = d.items() - {1: 2}.items(), d.items() & [(1, 2)], d.keys() - [1], [5] | d.keys()",
+    "d = {1: 2, 3: 4}; x = {3: 4}.items() <= d.items(), {0: 0}.items() < d.items(), d.items() == {(1, 2)}",
+    "for k in (k for k in (1, 1, 2) if k not in s):\n    s.add(k)\n    l.append(k)",
+    # Few of these values are shared.
     "x = n; n += 1",
     "x = s.copy(); s.add(1)",
     "x = [*l]; l.append(1)",
@@ -194,7 +200,6 @@ STATEMENTS = {
     "break": "not inside a loop",
     # Variables.
     "self.n = 1": "leave out “self.”",
-    "done = True": "declare it under “city, memory:”",
     "total += 1": "declare it under “city, memory:”",
     "global done": "declare it under “city, memory:”",
     "willing = False": "cannot be changed",
@@ -202,9 +207,9 @@ STATEMENTS = {
     "for n in l: pass": "would overwrite the variable “n”",
     "x = sender": "only a letter's handler has a sender",
     "if sign: pass": "a deed cannot be read back",
-    "del x": "del removes only one item",
-    "del l[1:]": "del removes only one item",
-    "l[1:] = []": "assign to a variable",
+    "del x": "del removes only an item",
+    "del l[::2]": "a slice without a step",
+    "d[1:] = []": "only a list can have a slice replaced",
     # What the language lacks.
     "import random": "nothing to import",
     "time.sleep(1)": "no clocks or dice",
@@ -221,12 +226,12 @@ STATEMENTS = {
     "x = isinstance(n)": "a value and a type",
     "x = isinstance(n, float)": "isinstance can test for bool, dict",
     "x = isinstance(n, (int, type(None)))": "write x is None",
-    "x = {**d}": "join dictionaries with |",
     "x = l[1:2, 3]": "not part of the language",
     "x = f'{n:>2}'": "only have plain values",
     "x = str(l)": "cannot be turned into text",
-    "x = dict.fromkeys(OTHERS, 0)": "{key: value for key in keys}",
-    "l.sort(reverse=True)": "write items = sorted(",
+    "x = dict.fromkeys()": "write dict.fromkeys(keys, value)",
+    "fresh().sort(reverse=True)": "write items = sorted(",
+    "x = me.count('a')": "strings have no .count here",
     "x = (k for k in l)": "a generator cannot be stored",
     "x = next(l)": "write next(iter(items))",
     "def inner(): pass": "at the left margin",
@@ -262,7 +267,10 @@ STATEMENTS = {
     "x = s[0]": "write sorted(…)",
     "x = max(l)": "test first that it has an item",
     "n = x > 1": "test for None first",
-    "l += 1": "can only concatenate list",
+    "l += 1": "as in [item]",
+    "l += me": "would add each character",
+    "x = l.index({'a', 'b'})": "(the item is not in the list)",
+    "x = list(enumerate([1, 2], 1_000_000_000))": "a number grows beyond",
     "x = next(k for k in l)": "give a default",
     "x = [*n]": "give a list or a set",
     "n, *x = l": "too few values",
@@ -274,26 +282,17 @@ STATEMENTS = {
     "x = l is l": "write ==",
     "d = {2: 0, 1: 0}; x = list(d.values())[0]": "does not remember what came first",
     "d = {2: 0, 1: 0}; x = next(iter(d))": "does not remember what came first",
-    # Python would share these values.
-    "x = s\nx.add(1)": "would also change “s”",
-    "x = s\ns |= {1}": "would also change “x”",
-    "x = l = []\nl += [1]": "would also change “x”",
-    "old = s\ns.add(1); x = len(old)": "would also change “old”",
-    "group = d.setdefault(1, set())\ngroup.add(1)": "would also change “d”",
-    "group = set(); d[1] = group\ngroup.add(1)": "would also change “d”",
-    "l = [[]]; x = l.copy()\nx[0].append(1)": "would also change “l”",
-    "d = {1: [1]}\nfor each in d.values(): each.clear()": "would also change “d”",
-    "x = OTHERS\nx.remove(Bruno)": "would also change “OTHERS”",
-    "x = EMPTY\nx.append(1)": "would also change “EMPTY”",
-    "l = [[]] * 2\nl[0].append(1)": "several items of “l” at once",
-    "empty = set(); d = {k: empty for k in OTHERS}\nd[Bruno].add(1)": "several items of “d” at once",
-    "l = [[]]; l = [l[0], l[0]]\nl[0].append(1)": "several items of “l” at once",
-    "l = [[]]; x = [*l]\nx[0].append(1)": "would also change “l”",
-    "l = [1]; x = [*OTHERS, l]\nx[2].append(1)": "would also change “l”",
-    "l = [[], []]; _, *x = l\nx[0].append(1)": "would also change “l”",
-    "l = [1]; *_, x = 1, 2, l\nx.append(1)": "would also change “l”",
-    "l = [[]]; l = [*l, *l]\nl[0].append(1)": "several items of “l” at once",
-    "d.get(1, set()).add(1)": "would change a temporary value",
+    # Python would do something else.
+    "x = OTHERS\nx.remove(Bruno)": "would change “OTHERS”, which is a constant",
+    "x = EMPTY\nx.append(1)": "would change “EMPTY”, which is a constant",
+    "x = d.values() == [1]": "does not compare the items of .values()",
+    "values = d.values()\nx = values == []": "does not compare the items of .values()",
+    "x = [] != reversed(l)": "does not compare the items of reversed(…)",
+    "if zip(l, l): pass": "zip(…) is always true",
+    "if not (k for k in l): pass": "a generator is always true",
+    "pairs = zip(l, l); x = list(pairs)\nx = list(pairs)": "zip(…) can be read only once",
+    "l.append(l)": "nested more than 100 deep",
+    "l = [1, 2]\nfor at, each in enumerate(l): l[1] = 5": "loop over a copy",
     "l = [1, 2]\nfor each in l: l.remove(each)": "loop over a copy",
     "d = {1: 2}\nfor key in d.keys(): del d[key]": "loop over a copy",
     "l = [1, 2]\nx = [l.pop() for each in l]": "loop over a copy",
@@ -339,10 +338,7 @@ TEXTS = [
     ("memory:\n    n = 1 // 0", 2, "division"),
     ("disk:\n    vote = willing", 2, "the disk is prepared before"),
     ("memory:\n    vote = 0\non VOTE(vote):\n    pass", 3, "rename one of them"),
-    (f"memory:\n    committed = 0\n{START}    comitted = 1", 4, "did you mean “committed”?"),
     (f"{START}    n = 1\n    print(n)\non timer():\n    if n: sign()", 5, "“n” is set in line 2"),
-    (f"memory:\n    a = []\n    b = a\n{START}    a.append(1)", 5, "would also change “b”"),
-    (f"memory:\n    a = []\ndef put(items):\n    items.append(1)\n{START}    put(a)", 4, "also change “a”"),
     (f"memory:\n    a = []\nN = len(a)\n{START}    if N: sign()", 3, "a constant cannot depend on variables"),
     ("OTHERS = [Anna]", 1, "“OTHERS” already exists"),
     ("def sign():\n    pass", 1, "“sign” already exists"),
@@ -359,25 +355,31 @@ def test_a_text_gets_advice_at_the_right_line(text, line, advice):
     assert found == line
 
 
-def test_a_value_stays_shared_from_one_event_to_the_next():
-    with pytest.raises(CodeError, match="would also change “x”"):
-        in_the_game(MEMORY, "x = l", "l.append(1)")
+@pytest.mark.parametrize(
+    ("code", "warning"),
+    [
+        ("done = True", "“done” is set here but never read: use it, or declare it under “city, memory:”."),
+        ("comitted = 1", "“comitted” is set here but never read: did you mean “committed”?"),
+        ("committed = {}.keys()", "after this event, the variable holds a copy of .keys(), unlike in Python"),
+    ],
+)
+def test_a_warning_does_not_stop_the_run(code, warning):
+    ruling = rule(PAGE, protocol("committed = 0", code))
+    assert (ruling.error, ruling.verdict.holds) == (None, False)
+    assert next(paragraphs(ruling)).startswith(f"Warning, line 4: {warning}")
+    assert as_object("treaty", ruling)["warnings"] == [next(paragraphs(ruling))]
 
 
-def test_a_long_protocol_is_far_from_too_complex_to_check(monkeypatch):
-    monkeypatch.setattr(aliasing, "MAX_STEPS", aliasing.MAX_STEPS // 10)
+def test_a_long_protocol_in_the_style_of_a_student_runs():
     road, text = page_of(shipped().level("road")), Path(__file__).with_name("paxos_by_habit.txt").read_text()
     program = program_of(text, road.scored, road.public)
-    assert program.is_guarded
     assert cost_of(calm_run(World(program.within(road.scored), program.orders)))
 
 
-def test_a_protocol_that_is_too_complex_to_check_still_runs_and_the_verdict_says_so(monkeypatch):
-    monkeypatch.setattr(aliasing, "MAX_STEPS", 10)
-    page = page_of(shipped().level("first-page"))
-    ruling = rule(page, f"{page.solutions[0]}\n# Too complex.")
-    assert ruling.verdict.holds
-    assert any("too complex" in each for each in caveats(ruling))
+def test_a_pair_that_is_a_set_is_read_in_sorted_order():
+    pairs = "[{'a', 'b'}, {'d', 'c'}, {'e', 'f'}, {'h', 'g'}]"
+    found = in_the_game(MEMORY, f"x = dict({pairs}); d.update({pairs})")
+    assert found["x"] == found["d"] == {"a": "b", "c": "d", "e": "f", "g": "h"}
 
 
 def test_a_helper_forgets_its_variables_between_calls():

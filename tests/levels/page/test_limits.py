@@ -12,9 +12,11 @@ from engine.standing_orders.run.counters import crash_limit
 from engine.standing_orders.run.interpreter import evaluate
 from engine.standing_orders.search.rounds.bags import bag_places
 from engine.standing_orders.values import Record
+from levels.format.load import loads
+from levels.format.page.page import page_of
 from levels.page.caveats import caveats
 from levels.page.rulings import read, rule, tidied
-from tests.levels.page.doorbell import RINGS, STORM, doorbell, judged
+from tests.levels.page.doorbell import RINGS, STORM, doorbell, doorbell_text, judged
 from tests.levels.page.samples import page_for, text_of
 from tests.levels.page.test_protocols import assert_is_real
 from tests.levels.page.treaty import PAGE
@@ -244,3 +246,13 @@ def test_the_reference_lists_every_limit():
     }
     assert "MAX_TIMEOUTS" in names
     assert sorted(name for name in names - no_limits if f"`{name}`" not in page) == []
+
+
+# Seals.
+
+
+@pytest.mark.parametrize("growth", ["[[[[[[[[[[x]]]]]]]]]]", "{x}", "(x, [()] * 400)"])
+def test_the_limits_on_a_value_hold_under_seals(growth):
+    text = doorbell_text().replace("neighbour = {}", "neighbour = { seal = true }")
+    code = f"neighbour, on start():\n    x = 0\n    for _ in range(30):\n        x = seal({growth})"
+    assert "too large or too deeply nested: seal a smaller value" in str(rule(page_of(loads(text)), code).error)

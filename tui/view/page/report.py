@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from engine.grammar import upper
 from engine.standing_orders.values import brief
+from levels.page._warnings import warning_texts
 from levels.page.briefing import proof
 from levels.page.caveats import caveats
 from levels.page.explain.narrator import Narrator
@@ -31,6 +32,7 @@ def report(ruling: Ruling, width: int = 79) -> Iterator[str | list[str]]:
 
     The steps of a run begin with a space, or with a number of three digits.
     """
+    yield from warning_texts(ruling)
     yield from (result_text(weather, result) for weather, result in ruling.results.items() if result != "fails")
     if ruling.verdict.attack and (narrator := narrator_of(ruling)):
         yield f"{ruling.weather.title}: fails. {ruling.weather.rule}"
@@ -135,5 +137,6 @@ def as_object(level: str, ruling: Ruling) -> dict[str, object]:
         "undecided": [each.title for each in ruling.tested],
         "simulated": ruling.verdict.simulated,
         "caveats": list(caveats(ruling)),
+        "warnings": warning_texts(ruling),
         **(_service_fields(narrator) if ruling.page.scored.service else {}),
     }

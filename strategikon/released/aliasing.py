@@ -12,8 +12,8 @@ from typing import Final, NamedTuple, cast
 
 from engine.standing_orders.library import ARGUMENTS, CHANGES, NO_ORDER
 from engine.standing_orders.parse.expressions import has_star
-from engine.standing_orders.parse.guards import Guard, guards_of
 from engine.standing_orders.parse.syntax import Action, Invoke, refuse
+from strategikon.released.guards import Guard, guards_of
 
 MAX_STEPS: Final = 2_000_000
 MAX_PATH: Final = 5

@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from typing import Any
 
 from engine.standing_orders.library import COLLECTIONS, call_method, with_item
-from engine.standing_orders.parse.guards import Guard
 from engine.standing_orders.parse.syntax import cannot_be_undone
 from engine.standing_orders.run.call_frame import Frame
+from strategikon.released.guards import Guard
 
 Value = Callable[[Frame], Any]
 

@@ -1,0 +1,73 @@
+"""The nodes that `lowering` adds to a checked tree."""
+
+import ast
+from typing import TYPE_CHECKING, Any, ClassVar, Final, Literal
+
+SHARING: Final = "shared values"
+"""The variable that records, between events, which places in the other variables hold the same cell."""
+
+Operation = Literal[
+    "new", "constant", "view", "open", "open_each", "pairs", "arguments", "freeze", "loop", "change",
+    "set_item", "update", "bind", "restore", "sharing",
+]  # fmt: skip
+"""Each is a function in `run/_cells.py`, which documents it."""
+
+
+class CellCall(ast.expr):
+    """An operation on cells. It gets its `options`, which are constants, before its `arguments`."""
+
+    _field_types: ClassVar = {"operation": str, "options": tuple[Any, ...], "arguments": list[ast.expr]}
+    _fields = __match_args__ = ("operation", "options", "arguments")
+    operation: Operation
+    options: tuple[Any, ...]
+    arguments: list[ast.expr]
+
+    if TYPE_CHECKING:
+
+        def __init__(
+            self, operation: Operation, options: tuple[Any, ...], arguments: list[ast.expr]
+        ) -> None: ...
+
+
+class CellTarget(ast.expr):
+    """An assignment target that gives the value to `call`, as its last argument. `then` gets the result."""
+
+    _field_types: ClassVar = {"call": CellCall, "then": ast.expr | None}
+    _fields = tuple(_field_types)
+    call: CellCall
+    then: ast.expr | None
+
+    if TYPE_CHECKING:
+
+        def __init__(self, call: CellCall, then: ast.expr | None) -> None: ...
+
+
+class Let(ast.expr):
+    """Assigns `values` to temporary variables, one after another, and then computes `result`."""
+
+    _field_types: ClassVar = {"keys": list[str], "values": list[ast.expr], "result": ast.expr}
+    _fields = tuple(_field_types)
+    keys: list[str]
+    values: list[ast.expr]
+    result: ast.expr
+
+    if TYPE_CHECKING:
+
+        def __init__(self, keys: list[str], values: list[ast.expr], result: ast.expr) -> None: ...
+
+
+class LoadCells(ast.stmt):
+    """Begins a handler: puts each of `variables` in `levels` of cells, and shares them as `sharing` says.
+
+    It is no line of the handler, so it is neither counted nor shown.
+    """
+
+    _field_types: ClassVar = {"variables": list[ast.Name], "levels": list[int], "sharing": ast.Name | None}
+    _fields = tuple(_field_types)
+    variables: list[ast.Name]
+    levels: list[int]
+    sharing: ast.Name | None
+
+    if TYPE_CHECKING:
+
+        def __init__(self, variables: list[ast.Name], levels: list[int], sharing: ast.Name | None) -> None: ...
