@@ -2,7 +2,8 @@
 
 They exist only while a handler runs. After each change, the process's variables are logged as immutable values,
 along with a record of the places that hold the same cell. `parse/_sharing` decides which values are in cells,
-and calls the public functions here. Each takes the frame first, and charges for its work.
+and calls the public functions here. Each takes the frame first, and charges for its work. No charge may depend on
+the identity of an immutable value.
 """
 
 import ast
@@ -14,7 +15,7 @@ from engine.standing_orders.parse._sharing.nodes import SHARING
 from engine.standing_orders.parse._views import GENERATOR, VIEWS, cannot_be_compared, written
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.run.call_frame import _LISTS_TOO_DEEP, Frame
-from engine.standing_orders.values import FrozenDict, items_of
+from engine.standing_orders.values import FrozenDict, items_of, size_of
 
 How = Literal["read", "peek", "compare"]
 """A "read" uses an iterator up, and a "peek" does not. To "compare" a view is to treat it as a set."""
@@ -27,11 +28,11 @@ _SET_METHODS: Final = ("add", "difference_update", "discard", "intersection_upda
 
 
 class _View(NamedTuple):
-    """A view or an iterator. It has made `items` from the contents of its sources, which were `seen`."""
+    """A view or an iterator. It has made `items` from its sources, when the sum of their versions was `seen`."""
 
     name: str
     sources: tuple[Any, ...]
-    seen: tuple[Any, ...]
+    seen: int
     items: Any
 
 
@@ -40,14 +41,26 @@ class Cell:
 
     Attributes:
         constant: the name of the constant that it belongs to, if any.
+        version: how often it has been filled.
         view: what it is a view of, until it is changed itself.
         frozen: the value without cells, as of the frame's `_changes` number `frozen_at`.
     """
 
-    __slots__ = ("constant", "content", "frozen", "frozen_at", "frozen_parts", "is_used", "levels", "view")
+    __slots__ = (
+        "constant",
+        "content",
+        "frozen",
+        "frozen_at",
+        "frozen_parts",
+        "is_used",
+        "levels",
+        "version",
+        "view",
+    )
 
     def __init__(self, levels: int, constant: str = "") -> None:
         self.levels, self.constant, self.is_used = levels, constant, False
+        self.version = 0
         self.view: _View | None = None
         self.content: Any = ()
         self.frozen: Any = None
@@ -75,6 +88,7 @@ def _are_same(these: Any, those: Any) -> bool:
 
 def _fill(frame: Frame, cell: Cell, content: Any) -> Cell:
     cell.content, cell.frozen_at, cell.frozen_parts = content, -1, None
+    cell.version += 1
     if cell.levels > 1 and (parts := _parts(content)):
         frame.charge(len(parts))
         in_cells = [constant(frame, cell.levels - 1, cell.constant, each) for each in parts]
@@ -102,12 +116,16 @@ def view(frame: Frame, levels: int, name: str, *sources: Any) -> Cell:
     return _look(frame, Cell(levels), name, sources, tuple(open(frame, "read", each) for each in sources))
 
 
-def _look(frame: Frame, cell: Cell, name: str, sources: tuple[Any, ...], seen: tuple[Any, ...]) -> Cell:
+def _versions(values: Sequence[Any]) -> int:
+    return sum(each.version for each in values if type(each) is Cell)
+
+
+def _look(frame: Frame, cell: Cell, name: str, sources: tuple[Any, ...], contents: tuple[Any, ...]) -> Cell:
     if name in VIEWS:
-        items = call_method(seen[0], name, [])[1]
+        items = call_method(contents[0], name, [])[1]
     else:
-        items = seen[0] if name == GENERATOR else FUNCTIONS[name](*map(items_of, seen))
-    cell.view = _View(name, sources, seen, frame.made(items))
+        items = contents[0] if name == GENERATOR else FUNCTIONS[name](*map(items_of, contents))
+    cell.view = _View(name, sources, _versions(sources), frame.made(items))
     return _fill(frame, cell, items)
 
 
@@ -120,8 +138,9 @@ def _content(frame: Frame, value: Any) -> Any:
     if value.view:
         name, sources, seen, _ = value.view
         frame.charge(1)
-        if not _are_same(now := tuple(_content(frame, each) for each in sources), seen):
-            _look(frame, value, name, sources, now)
+        contents = tuple(_content(frame, each) for each in sources)
+        if _versions(sources) != seen:
+            _look(frame, value, name, sources, contents)
     return value.content
 
 
@@ -183,9 +202,10 @@ def _frozen(frame: Frame, value: Any, depth: int) -> Any:
         if depth > (limit := frame.code.limits.nesting):  # A list can also be put inside itself.
             raise frame.error(_LISTS_TOO_DEEP.format(limit))
         parts = [_frozen(frame, each, depth + 1) for each in _parts(content)]
-        frame.charge(1 + len(parts) // 8)
+        frame.charge(len(parts))
         if value.frozen_parts is None or not _are_same(parts, value.frozen_parts):
-            value.frozen, value.frozen_parts = frame.made(_with_parts(content, parts)), parts
+            value.frozen, value.frozen_parts = _with_parts(content, parts), parts
+            frame._check_limits(value.frozen, size_of(value.frozen))
         value.frozen_at = frame._changes
     return value.frozen
 
@@ -193,17 +213,22 @@ def _frozen(frame: Frame, value: Any, depth: int) -> Any:
 def loop(frame: Frame, line: int, value: Any) -> Iterator[Any]:
     """The items for a loop, which may change neither their number nor one that is still to come."""
 
-    def items() -> tuple[Any, ...]:
-        return tuple(frame.items(value.view.items if getattr(value, "view", None) else content))
+    if type(value) is not Cell:
+        yield from frame.items(value)
+        return
 
-    content = open(frame, "read", value)
-    first = items()
+    def items() -> tuple[Any, ...]:
+        return tuple(frame.items(value.view.items if value.view else value.content))
+
+    open(frame, "read", value)
+    first, version = items(), value.version
     for at, item in enumerate(first, 1):
         yield item
-        if (now := _content(frame, value)) is not content:
-            content = now
-            frame.scan(first)
-            if len(content) != len(first) or items()[at:] != first[at:]:
+        _content(frame, value)
+        if value.version != version:
+            now, version = items(), value.version
+            frame.scan(now)
+            if len(now) != len(first) or now[at:] != first[at:]:
                 raise CodeError("this loop changes what it reads: loop over a copy, list(…)", line)
 
 

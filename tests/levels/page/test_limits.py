@@ -251,7 +251,7 @@ def test_the_reference_lists_every_limit():
 # Seals.
 
 
-@pytest.mark.parametrize("growth", ["[[[[[[[[[[x]]]]]]]]]]", "{x}", "(x, [()] * 400)"])
+@pytest.mark.parametrize("growth", ["[[[[[[[[[[x]]]]]]]]]]", "[{x}]", "(x, [()] * 400)"])
 def test_the_limits_on_a_value_hold_under_seals(growth):
     text = doorbell_text().replace("neighbour = {}", "neighbour = { seal = true }")
     code = f"neighbour, on start():\n    x = 0\n    for _ in range(30):\n        x = seal({growth})"
