@@ -2,8 +2,8 @@
 
 They exist only while a handler runs. After each change, the process's variables are logged as immutable values,
 along with a record of the places that hold the same cell. `parse/_sharing` decides which values are in cells,
-and calls the public functions here. Each takes the frame first, and charges for its work. No charge may depend on
-the identity of an immutable value.
+and calls the public functions here. Each takes the frame first, and charges for its work. No charge may depend
+on the identity of an immutable value.
 """
 
 import ast
@@ -28,7 +28,7 @@ _SET_METHODS: Final = ("add", "difference_update", "discard", "intersection_upda
 
 
 class _View(NamedTuple):
-    """A view or an iterator. It has made `items` from its sources, when the sum of their versions was `seen`."""
+    """A view or an iterator. It made `items` from its sources when the sum of their versions was `seen`."""
 
     name: str
     sources: tuple[Any, ...]
