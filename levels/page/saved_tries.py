@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from engine.standing_orders.search.calm_runs import calm_run
+from engine.standing_orders.search._judging import judged_from
 from engine.standing_orders.search.rounds.forgery import situations
 from engine.standing_orders.search.verdict_data import from_data, to_data
 from engine.standing_orders.search.verdicts import Verdict
@@ -120,4 +120,4 @@ def _fails(run: Trace) -> bool:
         return run.ending == "violation" and run.failure == world.violation(last)
     if run.ending == "quiet" and calm_move(world, last):
         return False
-    return calm_run(world, run.moves).failure is not None
+    return judged_from(world, last).trace.failure is not None

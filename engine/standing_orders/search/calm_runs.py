@@ -3,15 +3,16 @@
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
+from engine.standing_orders.search._judging import judged_from
 from engine.standing_orders.search.asynchronous.progress import (
     MAX_LETTERS,
     MAX_TIMEOUTS,
-    PATIENCE,
     PATIENT_STEPS,
     SHOWN_TIMEOUTS,
 )
+from engine.standing_orders.world._calm import Limits, follow, relapses, up_to
 from engine.standing_orders.world.state import Move, State
-from engine.standing_orders.world.trace import Ending, Trace, calm_steps, play
+from engine.standing_orders.world.trace import Trace, play
 from engine.standing_orders.world.transitions import World
 
 
@@ -37,62 +38,35 @@ def calm_run_from(
     in_turn: bool = False,
     on_step: Callable[[], None] | None = None,
 ) -> Trace:
-    """The rest of a calm run. It is cut after so many `timeouts`, or so many `letters` without a timeout."""
-    states, moves, seen = list[State](), list[Move](), set[tuple[State, int]]()
-    turn, last_timeout = -1, 0
-    ending: Ending = "cut"
-    for state, move in calm_steps(world, start, in_turn):
-        states.append(state)
-        if on_step:
-            on_step()
-        if world.violation(state):
-            ending = "violation"
-        elif move is None or (move.kind == "timeout" and not world.unmet(state)):
-            ending = "quiet"
-        elif (state, turn) in seen:
-            ending = "loop"
-        elif (
-            (timeouts >= 0 or state.road)
-            and len(moves) - last_timeout <= letters
-            and len(moves) <= PATIENT_STEPS
-        ):
-            seen.add((state, turn))
-            if move.kind == "timeout" or (move.kind == "request" and not state.timers):
-                timeouts, last_timeout, turn = timeouts - 1, len(moves), move.subject if in_turn else -1
-            moves.append(move)
-            continue
-        break
-    failure = world.violation(states[-1]) or world.unmet(states[-1])
-    return Trace(world, tuple(moves), tuple(states), ending, failure)
+    """The rest of a calm run, until its work is first done. See `Limits` for `timeouts` and `letters`."""
+    return follow(world, start, Limits(timeouts, letters, PATIENT_STEPS, watched=0), in_turn, on_step).trace
 
 
 def abridged(run: Trace) -> Trace:
-    """Cuts an endless run after its first few timeouts, which are all that is worth showing."""
+    """Cuts an endless run after its first few timeouts, or once its work has been undone twice."""
+    if run.ending != "cut":
+        return run
+    if run.failure and relapses(run, min(len(run.moves) // 2, MAX_LETTERS)):
+        return up_to(run, relapses(run)[:2][-1] + 1)
     timeouts = [at for at, move in enumerate(run.moves) if move.kind == "timeout"]
     timeouts = timeouts or [at for at, move in enumerate(run.moves) if move.kind == "request"]
     timers = min(len(run.states[-1].timers), 2 * run.world.machine.processes)  # Named timers can multiply.
-    shown = SHOWN_TIMEOUTS * max(1, timers)
-    if run.ending != "cut" or run.states[-1].road or len(timeouts) <= shown:
-        return run
-    end = timeouts[shown]
-    failure = run.failure and run.world.unmet(run.states[end])
-    return replace(run, moves=run.moves[:end], states=run.states[: end + 1], failure=failure)
+    ends = () if run.states[-1].road else timeouts[SHOWN_TIMEOUTS * max(1, timers) :]
+    # The work may be done for a while, before it is undone for good.
+    end = next((at for at in ends if run.failure and run.world.unmet(run.states[at])), None)
+    return run if end is None else up_to(run, end)
 
 
 def judged_run(world: World) -> Trace:
-    """The run in calm weather. If it is cut with work left to do, it gets more time before it fails."""
-    run = calm_run(world)
-    if run.ending == "cut" and run.failure:
-        longer = calm_run(world, patience=PATIENCE)
-        return run if longer.failure else longer
-    return run
+    """The run in calm weather, in which the work must also stay done."""
+    return abridged(judged_from(world, world.initial()).trace)
 
 
 def board_run(world: World, given: Sequence[Move] = ()) -> Trace:
     """The run that an attacking player sees after these moves. A typed protocol's ends as its judge says.
 
     Once its work is done, one more timer runs out, so that the player can still interfere after that. If that
-    alone breaks a goal, it is left out: such a protocol passes in calm weather, where the run would be over.
+    alone breaks a goal, it is left out: such a protocol does not fail in calm weather.
     """
     if not world.setup.typed:
         return play(world, given)

@@ -82,9 +82,6 @@ class _Step(NamedTuple):
 def scored_run(world: World) -> Trace:
     """The calm run. If a service can lose a server, the one that replied last dies before the last request."""
     run = judged_run(world)
-    if run.ending == "cut" and not (run.failure or world.setup.service):  # A large cast sends many letters.
-        longer = calm_run(world, patience=PATIENCE)
-        run = longer if longer.ending == "quiet" else run
     if run.failure or not (world.setup.service and world.enemy.deaths):
         return run
     last = world.service.script[-1].values[0]

@@ -7,6 +7,7 @@ A weather is a fault model, with a setup for each input. All of the policy is in
 2. From the hardest weather down, the full exact search tries to prove what is only tested. A proof also holds
    for each milder weather whose runs are all among those of the harder one.
 3. The simulator attacks for longer wherever a proof is missing, or has bounds.
+4. If the calm run was cut, it is only tested, unless a proof for a harder weather has survived.
 
 Every limit counts work, and every choice is seeded, so a verdict is the same on every machine.
 """
@@ -17,7 +18,8 @@ from typing import Final
 
 from engine.oracle.question import SearchLimits
 from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search.calm_runs import judged_run
+from engine.standing_orders.search._judging import judged_from
+from engine.standing_orders.search.calm_runs import abridged
 from engine.standing_orders.search.fault_models import (
     has_as_many_states,
     has_bounds,
@@ -93,6 +95,8 @@ class _Driver:
         self._simulator = Simulator(orders, lambda: limits.stopped)
         self._results: list[Result] = []
         self._failure: Counterexample | Trace | None = None
+        self._late_violation: Trace | None = None
+        """A calm run that breaks a goal after its work is done. It is shown if the next weather passes."""
         self._has_tried_outages = False
         self._gave_up: dict[int, GaveUp] = {}
         """The weathers whose full search has reached its limits."""
@@ -101,6 +105,7 @@ class _Driver:
         self._test_each_weather()
         self._prove_what_is_tested()
         self._attack_for_longer()
+        self._settle_calm()
         return self._verdict()
 
     def _test_each_weather(self) -> None:
@@ -113,7 +118,7 @@ class _Driver:
         """With rounds it goes up instead: no proof carries over, but giving up does."""
         numbers = range(len(self._results))
         for number in numbers if self._weathers[0][0].rounds else reversed(numbers):
-            if self._result(number) == "tested":
+            if self._result(number) == "tested" and not is_calm(self._weathers[number][0]):
                 self._record(number, self._prove(number))
 
     def _attack_for_longer(self) -> None:
@@ -128,19 +133,32 @@ class _Driver:
                 else:
                     survived.append(setup)
 
+    def _settle_calm(self) -> None:
+        """A calm run that was not followed to its end is among the runs of each weather without traitors."""
+        if self._result(0) != "tested" or not is_calm(self._weathers[0][0]):
+            return
+        proved = [own[0] for number, own in enumerate(self._weathers) if self._result(number) == "proved"]
+        if self._late_violation and self._result(1) != "fails":
+            self._record(0, self._late_violation)
+        elif any(not each.enemy.traitors for each in proved):
+            self._record(0, Proved())
+
     def _result(self, number: int) -> Result | None:
         """None if a milder weather fails, or this one has not had its turn."""
         return self._results[number] if number < len(self._results) else None
 
-    def _calm(self, weather: Weather) -> Trace | Proved:
-        """Checks the one run of each input, which is a proof. The listed inputs are shown first."""
-        setups = (*weather, *weather[0].with_generated_inputs)
-        runs = [judged_run(World(setup, self._orders)) for setup in setups]
-        self._prover.states += sum(len(each.states) for each in runs)
-        self._prover.saturated.update(*(each.world.saturated_deeds for each in runs))
-        failed = [each for each in runs if each.failure]
-        failed = [each for each in failed if each.world.setup in weather] or failed
-        return min(failed, key=lambda each: len(each.moves)) if failed else Proved()
+    def _calm(self, weather: Weather) -> Trace | Proved | GaveUp:
+        """Checks the one run of each input. That is a proof, unless the run of a listed input is cut."""
+        worlds = [World(setup, self._orders) for setup in (*weather, *weather[0].with_generated_inputs)]
+        runs = [judged_from(world, world.initial(), self._options.effort) for world in worlds]
+        traces = [abridged(each.trace) for each in runs]
+        self._prover.states += sum(len(each.states) for each in traces)
+        self._prover.saturated.update(*(world.saturated_deeds for world in worlds))
+        failed = [each for each in traces if each.failure]
+        if failed := [each for each in failed if each.world.setup in weather] or failed:
+            return min(failed, key=lambda each: len(each.moves))
+        self._late_violation = next((each.late_violation for each in runs if each.late_violation), None)
+        return Proved() if all(each.is_whole for each in runs[: len(weather)]) else GaveUp()
 
     def _test(self, weather: Weather) -> Finding:
         simulator = self._simulator

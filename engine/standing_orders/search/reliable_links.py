@@ -57,7 +57,10 @@ class ReliableSearch:
         return None
 
     def _stall(self) -> State | None:
-        """The latest states come first, so that most others are one delivery away from one that finishes."""
+        """The latest states come first, so that most others are one delivery away from one that finishes.
+
+        It is enough that each state gets the work done once, for the reason given in `progress`.
+        """
         finishing = set[Hashable]()
         for state in self._states[::-1]:
             if self._limits.stopped:

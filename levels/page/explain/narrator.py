@@ -11,6 +11,7 @@ from engine.standing_orders.run.interpreter import Record, fill
 from engine.standing_orders.search.asynchronous.progress import MAX_TIMEOUTS
 from engine.standing_orders.setup import CLIENT, DAWN, RESTART, START, TIMER, Block
 from engine.standing_orders.values import brief
+from engine.standing_orders.world._calm import relapses
 from engine.standing_orders.world.goals import JAM, MAX_TIMERS, TIMER_FLOOD, UNASKED
 from levels.format.page.page import Page
 from levels.page.explain.clients import ClientView
@@ -218,12 +219,18 @@ class Narrator:
             return (
                 f"No letter is on the road and no {self.words.timer} is running, so nothing more will happen."
             )
-        if loop := self.story.loop:
+        loop, relapse = self.story.loop, ""
+        undoing = relapses(trace, loop[0].at if loop else max(0, len(trace.moves) - 1))
+        for step in (each for each in self._steps if each.at in undoing[:1]):
+            relapse = f"All goals are met before step {step.number}, but they do not stay met."
+        if loop:
             first, last = loop[0], loop[-1]
             if first is last:
                 return f"Step {last.number} repeats forever."
             link = "and" if last.number == first.number + 1 else "to"
-            return f"Steps {first.number} {link} {last.number} repeat forever."
+            return f"{relapse} Steps {first.number} {link} {last.number} repeat forever.".lstrip()
+        if relapse:
+            return relapse
         if trace.states[-1].road:
             return "The letters keep coming, and the work is not done."
         if self.story.service:

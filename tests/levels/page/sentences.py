@@ -365,6 +365,12 @@ class Run:
     def is_cut(self):
         assert self.trace.ending in ("cut", "loop")
 
+    def is_undone(self, number):
+        at, unmet = self.steps[int(number)].at, self.trace.world.unmet
+        assert self.trace.ending in ("cut", "loop")
+        assert not unmet(self.trace.states[at])
+        assert unmet(self.trace.states[at + 1])
+
     def fails_to_restart(self, number, who, values, line):
         step = self.step(number, who)
         assert step.move.crash is not None
@@ -493,6 +499,7 @@ class Run:
         (r"Steps? (\d+)(?: (?:and|to) (\d+))? repeats? forever\.", repeats),
         (r"No letter is on the road and no \w+ is running, so nothing more will happen\.", is_quiet),
         (r"(?:The letters keep coming|The run goes on).+\.", is_cut),
+        (r"All goals are met before step (\d+), but they do not stay met\.", is_undone),
     )  # fmt: skip
 
 

@@ -53,7 +53,14 @@ def test_weathers_are_reported_in_order_up_to_the_first_that_fails(text, results
 def test_weathers_with_bounds_are_first_tested_and_then_proved_from_the_hardest_down():
     bounds = "\nbounds = { visitor = 2 }"
     _, reported = checked(COUNTS_RINGS, doorbell(weather=STORM + bounds, rest=FEVER + bounds))
-    assert reported == [(0, "proved"), (1, "tested"), (2, "tested"), (2, "proved"), (1, "proved")]
+    assert reported == [
+        (0, "tested"),
+        (1, "tested"),
+        (2, "tested"),
+        (2, "proved"),
+        (1, "proved"),
+        (0, "proved"),
+    ]
 
 
 @pytest.mark.soak
@@ -74,7 +81,7 @@ def test_a_cancelled_check_has_no_verdict_and_takes_few_more_steps(after, monkey
 
     monkeypatch.setattr(Budget, "spend", counted)
     verdict, reported = checked(COUNTS_RINGS, stop=lambda: steps[0] >= after, effort=100)
-    assert (verdict.holds, verdict.results, reported[0]) == (None, (), (0, "proved"))
+    assert (verdict.holds, verdict.results, reported[0]) == (None, (), (0, "tested"))
     assert after <= steps[0] < after + 200
 
 

@@ -84,7 +84,7 @@ def test_a_restart_undoes_a_deed_before_anybody_else_acts(restart, holds):
 
 
 def test_a_win_says_that_a_goal_about_the_dead_does_not_see_each_deed():
-    protocol = "host, on start():\n    start_timer()\nhost, on timer():\n    open()\n    close()\n"
+    protocol = "host, on start():\n    open()\n    close()\n"
     parts = {"at_the_end": "False", "weather": f"{STORM}\ndeaths = {{ visitor = 1 }}"}
     ruling = judged(protocol, never=f"{IS_OPEN} and not Anna.alive", **parts)
     assert "After a death, goals were checked only between handlers" in " ".join(paragraphs(ruling))

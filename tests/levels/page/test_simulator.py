@@ -160,7 +160,7 @@ host, on RING():
 @pytest.mark.usefixtures("short_attacks")
 def test_a_log_that_a_short_run_fills_is_an_error():
     ruling = judged(LOGS.format(items=1_000, retry="send(Bruno, RING)"))
-    assert (ruling.verdict.results, ruling.wrong_line) == (("proved", "fails"), 7)
+    assert (ruling.verdict.results, ruling.wrong_line) == (("tested", "fails"), 7)
     assert "5,000" in str(ruling.error)
     assert_is_real(ruling.verdict.attack)
 

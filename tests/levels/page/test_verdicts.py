@@ -83,14 +83,14 @@ def ruled(text, proofs="optional"):
 def test_a_tested_protocol_wins_and_is_never_called_proved():
     ruling = ruled(COUNTS_RINGS)
     said = list(paragraphs(ruling))
-    assert said[:2] == ["Calm: proved.", "Storm: tested, which is no proof."]
+    assert said[:2] == ["Calm: tested, which is no proof.", "Storm: tested, which is no proof."]
     assert said[3] == "Your protocol passed every test, but is not proved."
     assert f"no failing run in {ruling.verdict.simulated:,} simulated steps" in said[4]
     assert "every run" not in " ".join(said)
-    assert summary(ruling) == "wins, though it is only tested in “Storm”"
+    assert summary(ruling) == "wins, though it is only tested in “Calm”"
     found = as_object("doorbell", ruling)
-    assert (found["holds"], found["undecided"]) == (True, ["Storm", "Fever"])
-    assert [each["verdict"] for each in found["verdicts"]] == ["proved", "tested", "tested"]
+    assert (found["holds"], found["undecided"]) == (True, ["Calm", "Storm", "Fever"])
+    assert [each["verdict"] for each in found["verdicts"]] == ["tested"] * 3
 
 
 def test_a_level_without_an_exact_search_gives_no_reason_for_the_missing_proof():

@@ -163,9 +163,11 @@ def _record_note(ruling: Ruling) -> str:
         return "This level has no records, so a win earns every star."
     if ruling.keeps_sending and "letters" in best:
         return "It keeps sending after the work is done, so its letters cannot be counted."
-    if not ruling.scores and ruling.page.is_service:
+    never_stops = ruling.calm and not ruling.calm.failure and ruling.calm.states[-1].road
+    if not ruling.scores and ruling.page.is_service and not never_stops:
         return "It has no score, because it does not finish the scored run."
-    if not ruling.scores and ruling.calm and any(move.kind == "timeout" for move in ruling.calm.moves):
+    is_timed = ruling.calm and any(move.kind == "timeout" for move in ruling.calm.moves)
+    if not ruling.scores and is_timed and not never_stops:
         return "It has no score, because it waits for a timer even in calm weather. Send at once, to get one."
     if not ruling.scores:
         return "It has no score, because even in calm weather its letters never stop."

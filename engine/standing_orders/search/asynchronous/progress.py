@@ -2,6 +2,9 @@
 
 The letters that are under way then are lost. From there on the run is calm: the timers run out in turn, and
 after each, all letters arrive in order. Asking for more would be asking for what FLP proves impossible.
+
+For a typed protocol, it is enough that the work gets done once from every state. Its goals read only deeds,
+which accumulate, so in a finite search every run has a last one. What is met after that stays met.
 """
 
 from collections.abc import Callable, Iterator

@@ -7,6 +7,7 @@ from operator import itemgetter
 from sys import maxsize
 from typing import NamedTuple
 
+from engine.standing_orders.search.asynchronous.progress import PATIENCE
 from engine.standing_orders.search.calm_runs import abridged
 from engine.standing_orders.search.simulation.plans import Plan, PlannedStep
 from engine.standing_orders.search.simulation.recovery import Outcome, calm_rest, possible_deaths
@@ -56,7 +57,8 @@ def trace_of(found: Counterexample, orders: Orders) -> Trace:
         return _trace_in_rounds(world, acts)
     letters = (world.envelope(each.event) for each in acts if isinstance(each.event, int))
     _invent(world, [each.letter for each in letters if each.sender in world.traitors])
-    rest = abridged(calm_rest(run))
+    rest = calm_rest(run)
+    rest = abridged(rest if rest.failure else calm_rest(run, PATIENCE))
     calm = [act_of(simulated, *each) for each in zip(rest.states, rest.moves, strict=False)]
     replay = _replay(world, acts, is_violation=outcome is Outcome.VIOLATION)
     replay.continue_calmly(translated(calm, simulated, world))

@@ -16,8 +16,8 @@ from engine.standing_orders.search.asynchronous.progress import (
     PATIENCE,
     PATIENT_STEPS,
 )
-from engine.standing_orders.search.calm_runs import calm_run_from
 from engine.standing_orders.search.simulation.run import LONG_RUN, FailingRunError, Run
+from engine.standing_orders.world._calm import WATCHED_STEPS, CalmRun, Limits, follow
 from engine.standing_orders.world.acts import DEATH, Act, act_of
 from engine.standing_orders.world.goals import MAX_TIMERS
 from engine.standing_orders.world.state import State
@@ -29,6 +29,8 @@ TIMEOUTS_PER_STEP: Final = 2
 may have that far to catch up. This too is multiplied by `PATIENCE` before it counts against a protocol."""
 SERVICE_HURRY: Final = 4
 """A service gets this many times fewer timeouts, since its clients ask again after each."""
+_WATCHED_SHARE: Final = 0.15
+"""A recovery is watched, to see that its work stays done, unless that has already added this to the steps."""
 
 
 class Outcome(IntEnum):
@@ -43,14 +45,17 @@ class Outcome(IntEnum):
 
 def calm_rest(run: Run, patience: int = 1) -> Trace:
     """What happens if the faults stop now."""
+    return _followed(run, patience, WATCHED_STEPS).trace
+
+
+def _followed(run: Run, patience: int, watched: int) -> CalmRun:
     earned = TIMEOUTS_PER_STEP * len(run.acts)
     timeouts, letters = patience * max(MAX_TIMEOUTS, earned), patience * max(MAX_LETTERS, earned)
     is_service = run.state.history is not None
     if is_service:
         timeouts //= SERVICE_HURRY
-    return calm_run_from(
-        run.world, _start(run), timeouts, letters, not is_service, run.budget.stop_if_cancelled
-    )
+    limits = Limits(timeouts, letters, PATIENT_STEPS, watched)
+    return follow(run.world, _start(run), limits, not is_service, run.budget.stop_if_cancelled)
 
 
 def _start(run: Run) -> State:
@@ -74,14 +79,16 @@ class Recovery:
     """Judges the runs of one world, and remembers the states that recover."""
 
     def __init__(self) -> None:
-        self._finishing, self.steps = set[State](), 0
+        self._finishing, self.steps, self._watched = set[State](), 0, 0
 
     def outcome(self, run: Run, patience: int = PATIENCE) -> Outcome:
         """If the calm run breaks a goal, its steps are taken in `run`, which raises `FailingRunError`."""
         if _start(run) in self._finishing:
             return Outcome.FINISHES
-        rest = calm_rest(run, patience)
-        self.steps += len(rest.moves)
+        may_watch = self._watched <= _WATCHED_SHARE * run.budget.steps
+        rest, _, watched, late_violation = _followed(run, patience, WATCHED_STEPS * may_watch)
+        rest = late_violation or rest
+        self.steps, self._watched = self.steps + len(rest.moves), self._watched + watched
         if not rest.failure:
             self._finishing.add(rest.states[0])
             run.budget.spend(len(rest.moves))

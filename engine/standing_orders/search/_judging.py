@@ -1,0 +1,25 @@
+"""Judges a calm run within the limits of a verdict."""
+
+from engine.standing_orders.search.asynchronous.progress import (
+    MAX_LETTERS,
+    MAX_TIMEOUTS,
+    PATIENCE,
+    PATIENT_STEPS,
+)
+from engine.standing_orders.world._calm import WATCHED_STEPS, CalmRun, Limits, follow
+from engine.standing_orders.world.state import State
+from engine.standing_orders.world.transitions import World
+
+
+def judged_from(world: World, start: State, effort: int = 1) -> CalmRun:
+    """A run that is cut gets more time. If it fails either way, the shorter one is returned.
+
+    `effort` multiplies the steps for which finished work is watched.
+    """
+    limits = Limits(MAX_TIMEOUTS, MAX_LETTERS, PATIENT_STEPS, effort * WATCHED_STEPS)
+    run = follow(world, start, limits)
+    if run.trace.ending != "cut":
+        return run
+    patient = limits._replace(timeouts=PATIENCE * MAX_TIMEOUTS, letters=PATIENCE * MAX_LETTERS)
+    longer = follow(world, start, patient)
+    return run if run.trace.failure and longer.trace.failure else longer
