@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from engine.grammar import join_names
+from engine.standing_orders._origins import level_variables
 from engine.standing_orders.run.counters import crash_limit, repeat_limit
 from engine.standing_orders.search.asynchronous.progress import (
     MAX_LETTERS,
@@ -54,6 +55,8 @@ def _counts(ruling: Ruling) -> Iterator[str]:
     for deed in ruling.verdict.saturated:
         limit = min(map(repeat_limit, setups))
         yield f"Some runs call {deed}() {limit} times with the same values. The goals might miss further calls."
-    counting = (each for each in setups if any(CRASHES in role.kept for role in each.roles.values()))
+    counting = (
+        each for each in setups if any(CRASHES in level_variables(role) for role in each.roles.values())
+    )
     if limits := [each.limit for each in map(crash_limit, counting) if not each.is_exact]:
         yield f"The level counts only the first {min(limits)} crashes of each process."

@@ -15,6 +15,7 @@ from engine.standing_orders.world.trace import Trace
 from levels.format.orders.reader import problem_of
 from levels.format.page.page import Page
 from levels.io.problems import Problem
+from levels.page._name_clashes import name_clashes
 from levels.page.cheats import calm_runs, cheats
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
@@ -54,6 +55,9 @@ def problems_of(page: Page, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[P
 
     Raises `Stopped` if the limits cancel a search, with a `Problem` that says which.
     """
+    if clashes := list(name_clashes(page.file)):
+        yield from clashes
+        return
     with _searching(page, ("page", "starter"), "the starter"):
         starter, rulings = rule(page, tidied(page.file.page.starter), limits), []
     for at, table in enumerate(page.file.protocol):

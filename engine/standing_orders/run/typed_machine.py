@@ -9,6 +9,8 @@ from typing import Any, Final, NamedTuple
 
 from engine.cached import cached_property
 from engine.events import CancelTimer, Command, RestartTimer, Send
+from engine.standing_orders._origins import IN_PROTOCOL as IN_PROTOCOL
+from engine.standing_orders._origins import level_variables
 from engine.standing_orders.parse.syntax import Action, Code, CodeError
 from engine.standing_orders.run.booleans import boxed, unboxed
 from engine.standing_orders.run.call_frame import Frame, Meter, Statement, _new_tuple, is_out_of_room
@@ -32,9 +34,6 @@ from engine.standing_orders.setup import (
     Setup,
 )
 from engine.standing_orders.values import brief, items_of
-
-IN_PROTOCOL: Final = "the player's protocol"
-"""The `Code.origin` of typed code. The line of its heading follows, and the names of its letter's values."""
 
 MAX_TOTAL_WORK: Final = 30_000_000
 """The most operations that one machine may spend."""
@@ -108,8 +107,8 @@ def _picker(keys: Sequence[Any]) -> Callable[[Any], tuple[Any, ...]]:
 
 
 def _key_of(field: str) -> str:
-    """A letter's value may be called `round`. It must not be mixed up with the number of the round."""
-    return ".round" if field == "round" else field
+    """Keeps a value of a letter or a request apart from the `round` and the `sender` that the game gives."""
+    return f".{field}" if field in ("round", "sender") else field
 
 
 class TypedMachine(OrdersMachine):
@@ -158,7 +157,7 @@ class TypedMachine(OrdersMachine):
     def after_crash(self, process: int, state: Variables) -> Variables:
         role = self._roles[process]
         kept = {name: value for name, value in zip(role.variables, state, strict=True) if name in role.kept}
-        if CRASHES in kept:
+        if CRASHES in kept and CRASHES in level_variables(role):
             kept[CRASHES] = min(self._crash_limit, kept[CRASHES] + 1)
         try:
             return self.first_values(process, tuple(kept.items()))
@@ -284,7 +283,8 @@ class TypedMachine(OrdersMachine):
         others = tuple(name for name in ("sender", "round") if name in needed)
         fields = [f".{name}" for name in (code.origin[2:] if code else ())]
         constants = {**self.setup.constants, "me": self.names[process]}
-        constants = {name: self.stored(value) for name, value in constants.items() if name in reads}
+        public = reads - used.keys()  # A variable may have the name of an input.
+        constants = {name: self.stored(value) for name, value in constants.items() if name in public}
         places = tuple(used.values())
         return _Handler(
             code,

@@ -10,9 +10,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
+from engine.standing_orders._origins import level_variables
 from engine.standing_orders.search.simulation.counterexample import translated
 from engine.standing_orders.search.simulation.run import FailingRunError, Run
-from engine.standing_orders.setup import CRASHES, DEED_LOG, ERROR, Role, Setup
+from engine.standing_orders.setup import Role, Setup
 from engine.standing_orders.world.acts import Act
 from engine.standing_orders.world.transitions import World
 
@@ -24,9 +25,10 @@ def sliced(setup: Setup) -> Setup:
 
 def _unread(setup: Setup, role_id: str, role: Role) -> frozenset[str]:
     handlers = [code for block, own in setup.cards.items() if block.startswith(f"{role_id}.") for code in own]
-    nodes = [node for code in (*handlers, *role.variables.values()) for node in code.nodes]
+    first_values = (code for name, code in role.variables.items() if name not in role.knows)
+    nodes = [node for code in (*handlers, *first_values) for node in code.nodes]
     names = [each for each in nodes if isinstance(each, ast.Name)]
-    own = role.variables.keys() - {ERROR, CRASHES, DEED_LOG, *role.knows, *role.deeds}
+    own = role.variables.keys() - level_variables(role)
 
     def is_unread(name: str) -> bool:
         uses, first = {each for each in names if each.id == name}, role.variables[name].body[0]

@@ -6,6 +6,7 @@ from itertools import count
 from typing import Any, Final
 
 from engine.cached import cached_property
+from engine.standing_orders._origins import level_variables
 from engine.standing_orders.parse.program import calls_in
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.run.machine import Variables
@@ -267,5 +268,6 @@ class Goals(Reactions, Clients):
 
     def _visible_places(self, process: int) -> tuple[int, ...]:
         """The places of the variables that the goals read."""
-        names = self.setup.roles[self.machine.role_ids[process]].variables
-        return tuple(at for at, name in enumerate(names) if name in self._read_by_goals)
+        role = self.setup.roles[self.machine.role_ids[process]]
+        read = self._read_by_goals & level_variables(role)
+        return tuple(at for at, name in enumerate(role.variables) if name in read)

@@ -3,9 +3,10 @@
 import ast
 from collections.abc import Iterator
 
+from engine.standing_orders._origins import level_variables
 from engine.standing_orders.parse.expressions import has_effect
 from engine.standing_orders.parse.syntax import Invoke
-from engine.standing_orders.setup import DEED_LOG, ERROR, Setup
+from engine.standing_orders.setup import Setup
 
 
 def bag_places(setup: Setup, role_id: str) -> tuple[int, ...]:
@@ -17,7 +18,7 @@ def bag_places(setup: Setup, role_id: str) -> tuple[int, ...]:
     can_tell = any(code.tells_true_from_one for code in codes)
     harmless = {each for node in nodes if not (can_tell and _makes_set(node)) for each in _unordered(node)}
     ordered = {each.id for each in nodes if isinstance(each, ast.Name) and each not in harmless}
-    ordered.update((ERROR, DEED_LOG, *role.knows, *role.deeds))  # Goals can read these.
+    ordered.update(level_variables(role))  # Goals can read these.
     return tuple(at for at, name in enumerate(role.variables) if name not in ordered)
 
 

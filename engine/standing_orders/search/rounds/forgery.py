@@ -36,8 +36,8 @@ _LONGEST_CHAIN: Final = 3
 """With seals: the most letters without odd values, and the most relays in a row if there are no rounds."""
 _VARIED: Final = 3
 
-_TRUSTED: Final = frozenset(("round", "len", "count", "sum"))
-"""A comparison that uses one of these is about a number that no traitor writes."""
+_TRUSTED: Final = frozenset(("len", "count", "sum"))
+"""A comparison that calls one of these, or reads `round`, is about a number that no traitor writes."""
 
 
 def situations(program: Program, setups: tuple[Setup, ...]) -> list[Setup]:
@@ -69,7 +69,9 @@ def possible_letters(setups: Sequence[Setup], orders: Orders) -> tuple[Letter, .
         while known < (known := len(letters)) < MAX_LETTERS:
             sent.update(*(_sent(machine, p, first, letters) for (p, first), machine in starts.items()))
             for kind, fields in setup.letters.items():
-                rows = mixer.rows([each.values for each in sent if each.kind == kind], len(fields))
+                rows = mixer.rows(
+                    [each.values for each in items_of(frozenset(sent)) if each.kind == kind], len(fields)
+                )
                 letters |= dict.fromkeys(Letter(kind, row) for row in rows)
     return tuple(letters)[:MAX_LETTERS]
 
@@ -118,9 +120,16 @@ def _odd_values(setup: Setup, stored: Callable[[Any], Any]) -> tuple[Any, ...]:
     nonsense = next(word for n in count() if (word := f"banana{n or ''}") not in literals)
     wanted: set[object] = {each for each in literals if isinstance(each, str) and each not in setup.letters}
     for parts in (list(ast.walk(each)) for each in nodes if isinstance(each, ast.Compare)):
-        if _TRUSTED.isdisjoint(getattr(each, "id", getattr(each, "attr", "")) for each in parts):
+        if not any(map(_is_trusted, parts)):
             wanted.update(stored(each.value) for each in parts if isinstance(each, ast.Constant))
     return nonsense, *items_of(frozenset({None, *wanted}))
+
+
+def _is_trusted(node: ast.AST) -> bool:
+    match node:
+        case ast.Call(ast.Name(name) | ast.Attribute(_, name)):
+            return name in _TRUSTED
+    return isinstance(node, ast.Name) and node.id == "round"
 
 
 class _Mixer(NamedTuple):

@@ -9,8 +9,9 @@ from functools import cache, partial
 from random import Random
 from typing import Any, Final
 
+from engine.standing_orders._origins import level_variables
 from engine.standing_orders.search.simulation.run import Run
-from engine.standing_orders.setup import CRASHES, ERROR, Role
+from engine.standing_orders.setup import Role
 from engine.standing_orders.world.transitions import World
 
 CANDIDATES: Final = 4
@@ -73,7 +74,7 @@ def _comparison(world: World, lasting: Sequence[list[int]], process: int, mine: 
 
 def _lasting_places(role: Role) -> list[int]:
     """The variables that are compared: those on disk, if there are any, since they matter for longest."""
-    on_disk = role.kept - {ERROR, CRASHES, *role.deeds}
+    on_disk = role.kept - level_variables(role)
     return [at for at, name in enumerate(role.variables) if name in role.kept or not on_disk]
 
 
