@@ -49,5 +49,7 @@ def test_the_lies_about_a_value_that_is_sent_as_true_and_as_one(tmp_path):
     sends = "".join(
         f"    send(Bruno, RING, {pair})\n" for pair in ("True, 'a'", "1, 'b'", "True, 'c'", "1, 'd'")
     )
-    protocol = f"visitor, on start():\n{sends}host, on RING(x, word):\n    if x and x - 1:\n        close()\n"
+    protocol = (
+        f"visitor, on start():\n{sends}host, on RING(x, word):\n    if x == len([me, me]):\n        close()\n"
+    )
     assert_seeds_agree(str(page), protocol, tmp_path)
