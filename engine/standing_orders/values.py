@@ -149,6 +149,8 @@ def text_of(value: Any) -> str:
     """A value as part of a sentence."""
     if isinstance(value, tuple | frozenset):
         return ", ".join(map(text_of, items_of(value))) or "nothing"
+    if isinstance(value, dict):
+        return brief(value)
     return value.name if isinstance(value, Record) else "nothing" if value is None else str(value)
 
 

@@ -7,6 +7,7 @@ from typing import Any, Final, get_args
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.run.booleans import unboxed
 from engine.standing_orders.run.typed_machine import TypedMachine
+from engine.standing_orders.seals import Seal
 from engine.standing_orders.search.verdicts import Result, Verdict
 from engine.standing_orders.setup import Letter, Narrow, Orders, Setup
 from engine.standing_orders.values import FrozenDict, items_of
@@ -14,7 +15,12 @@ from engine.standing_orders.world.state import Failure, Move
 from engine.standing_orders.world.trace import IDLE, Ending, Trace
 from engine.standing_orders.world.transitions import World
 
-_COLLECTIONS: Final[Mapping[str, Any]] = {"list": tuple, "set": frozenset, "dict": FrozenDict}
+_TYPES: Final[Mapping[str, Any]] = {
+    "list": tuple,
+    "set": frozenset,
+    "dict": FrozenDict,
+    "seal": lambda parts: Seal(*parts),
+}
 
 
 def to_data(verdict: Verdict, setups: Sequence[Setup]) -> dict[str, Any]:
@@ -80,6 +86,8 @@ def _name(failure: Failure) -> str:
 def _plain(value: Any) -> Any:
     """A value of the language as JSON. A list begins with the name of its type."""
     value = unboxed(value)
+    if isinstance(value, Seal):
+        return ["seal", value.signer, _plain(value.value)]
     if isinstance(value, FrozenDict):
         return ["dict", *map(_plain, value.items())]
     if isinstance(value, tuple | frozenset):
@@ -89,7 +97,7 @@ def _plain(value: Any) -> Any:
 
 def _value(data: Any) -> Any:
     if isinstance(data, list):
-        return _COLLECTIONS[data[0]](map(_value, data[1:]))
+        return _TYPES[data[0]](map(_value, data[1:]))
     if not isinstance(data, str | int | None):
         raise TypeError("no value of the language")
     return data
@@ -115,7 +123,10 @@ def _replayed(attack: Mapping[str, Any], setups: Sequence[Setup], orders: Orders
         states.append(world.after(states[-1], moves[-1]))
     unmet = list(filter(None, map(world.unmet, states)))
     failures = (world.violation(states[-1]), *unmet, *(Failure(IDLE, each.item) for each in unmet))
-    failure = {_name(each): each for each in failures if each}[attack["failure"]]
+    named = {_name(each): each for each in failures if each}
+    # Another process may have listed the items of a set in another order.
+    reordered = [each for name, each in named.items() if sorted(name) == sorted(attack["failure"])]
+    failure = named.get(attack["failure"]) or reordered[0]
     if attack["ending"] not in get_args(Ending):
         raise ValueError("unknown ending")
     return Trace(world, tuple(moves), tuple(states), attack["ending"], failure)

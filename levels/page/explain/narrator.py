@@ -26,6 +26,7 @@ from levels.page.explain.story import CALM, DEATH, HEAL, PARTITION, ROUND, Scene
 _MAX_FORGOTTEN = 3
 _MAX_CHARACTERS = 500
 """An explanation of this length takes seven lines at 80x24."""
+_MAX_CONSEQUENCE = 400
 _MAX_BELOW_LOGS = 300
 _MAX_ACTION = 200
 _MAX_CHANGED = 50
@@ -181,7 +182,11 @@ class Narrator:
 
     @property
     def consequence(self) -> str:
-        """What went wrong; "" if nothing did."""
+        """What went wrong; "" if nothing did. A long value in it must leave room for the cause."""
+        text, half = self._whole_consequence(), _MAX_CONSEQUENCE // 2
+        return text if len(text) <= _MAX_CONSEQUENCE else f"{text[:half]}...{text[3 - half :]}"
+
+    def _whole_consequence(self) -> str:
         trace = self.story.trace
         if trace.failure is None:
             return ""

@@ -13,6 +13,7 @@ from engine.oracle.question import SearchLimits
 from engine.standing_orders.search.driver import Options, check
 from engine.standing_orders.search.simulation.budget import Budget
 from engine.standing_orders.search.verdict_data import from_data, to_data
+from levels.page.rulings import rule
 from levels.page.saved_tries import SavedTry, saved_ruling
 from tests.levels.page.doorbell import COUNTS_RINGS, RINGS, STORM, doorbell, judged
 from tests.levels.page.samples import page_for, text_of
@@ -153,10 +154,21 @@ def test_an_invented_lie_is_saved(value, test):
     assert_is_saved(ruling)
 
 
+def test_a_failure_for_a_set_is_restored_under_any_hash_seed():
+    page = page_for("first-page")
+    ruling = rule(page, 'bank, on start():\n    pay({"x", "y"}, 1)\n')
+    data = assert_is_saved(ruling)
+    name = data["attack"]["failure"]
+    assert "frozenset" in name
+    data["attack"]["failure"] = name.translate(str.maketrans("xy", "yx"))
+    assert from_data(data, ruling.setups, ruling.program.orders).attack.failure == ruling.verdict.attack.failure
+
+
 def test_a_damaged_lie_is_ignored():
     ruling = lied_to("[me]", "isinstance(x, list) and len(x) > 1")
     data = assert_is_saved(ruling)
     values = (["list"], ["list", 1, 2], ["list", 0.5], ["list", {}], ["list", ["dict", 1]], ["queue"], [], 3)
+    values += (["list", ["seal", "Anna"]], ["list", ["seal", 1, 2, 3]])
     for lies in chain(([["RING", each]] for each in values), ([["NO", ["list", 1]]], [], 3, ["RING"])):
         damaged = data | {"attack": data["attack"] | {"invented": lies}}
         assert from_data(damaged, ruling.setups, ruling.program.orders) is None, lies
