@@ -21,7 +21,7 @@ from levels.page.briefing import sections
 from levels.page.completion import completion
 from levels.page.explain.story import Story
 from levels.page.finale import death_runs, finale_mistake, finale_run
-from levels.page.hints import NO_HINT, SKIPPED, hints_to_take
+from levels.page.hints import NO_HINT, hints_to_take
 from levels.page.live import Film, live_clock, live_setups, same_attack
 from levels.page.rulings import LONGER, Ruling, as_typed, read, rule, tidied
 from levels.page.versions import is_stored_whole
@@ -63,6 +63,8 @@ POLL_SECONDS: Final = 1.0
 """How often the draft's file is checked for changes by another program."""
 
 _EDITING: Final = ("find-text", "go-to-line", "toggle-comment")
+_LOOKING: Final = ("show-result", "help", *(() if IN_BROWSER else ("run-live", "same-attack")))
+"""The commands that work during an attack. A browser runs only one job at a time."""
 _FOOTER: Final = ("try-protocol", "run-live", "same-attack", "help", "show-result", "page-hint")
 _MENU: Final = (*_FOOTER, "protocols", "bring-orders", "own-editor")
 _SIDE_WIDTH: Final = 42
@@ -91,6 +93,8 @@ class PageScreen(GameScreen):
         assert match.level is not None
         self.match, self._level, self._page = match, match.level, page_of(match.level)
         self._draft, self._worker = draft or self.game.home.draft(self._level.id), Worker(self)
+        self._previews = Worker(self)
+        """Prepares the cluster and the finale, since a job of the other worker would cancel an attack."""
         text = self._draft.changed()
         self.editor = CodeEditor(self._now.text if text is None else text, partial(completion, self._page))
         self._check, self._query = MistakeCheck(self._page, self.editor, self._worker, self.redraw), ""
@@ -105,6 +109,10 @@ class PageScreen(GameScreen):
     def _now(self) -> PageState:
         now: PageState = self.match.run.now
         return now
+
+    @property
+    def _attacking(self) -> Attack | None:
+        return self._attack if self._attack and self._attack.wait is self._worker.wait else None
 
     @property
     def _last(self) -> Ruling | None:
@@ -156,8 +164,8 @@ class PageScreen(GameScreen):
     # Drawing.
 
     def _header(self, width: int, height: int) -> list[InkLine]:
-        goal, attack, so_far = self._page.file.page.goal, self._attack, None
-        if attack and attack.wait is self._worker.wait and attack.text == tidied(self.editor.text):
+        goal, attack, so_far = self._page.file.page.goal, self._attacking, None
+        if attack and attack.text == tidied(self.editor.text):
             so_far = attack.results
         return [title_line(self._level.title, goal, self._page, self._current, width, self.game.glyphs, so_far)]
 
@@ -173,8 +181,9 @@ class PageScreen(GameScreen):
 
     def _status(self, shown: Ruling | None) -> tuple[str, Tone]:
         last, run = self._last, self.game.keyring.key("try-protocol")
-        attack = self._attack
-        if attack and attack.wait is self._worker.wait and attack.text != tidied(self.editor.text):
+        if attack := self._attacking:
+            if attack.text == tidied(self.editor.text):
+                return f"{attack.wait.text} …; {{leave}} stops it.", "network"
             return "The attack on your text from before these edits goes on; {leave} stops it.", "network"
         if shown and shown.verdict.error:
             details = f"{self.game.keyring.key('show-result')} shows it."
@@ -210,8 +219,13 @@ class PageScreen(GameScreen):
         }
         return {id for id, does in applies.items() if not does}
 
+    def _must_wait(self, id: str) -> bool:
+        """Whether the attack rules out a command. Another run is not ruled out: it starts after this one."""
+        return bool(self._attacking) and id in _MENU and id not in (*_LOOKING, "try-protocol")
+
     def footer_keys(self) -> list[tuple[str, str]]:
-        ids = (each for each in (*_FOOTER, "page-menu") if each not in self.inactive_commands())
+        idle = self.inactive_commands()
+        ids = (each for each in (*_FOOTER, "page-menu") if each not in idle and not self._must_wait(each))
         key = self.game.keyring.key_while_typing
         return [(key(id), "task and language" if id == "help" else BY_ID[id].words) for id in ids]
 
@@ -256,14 +270,21 @@ class PageScreen(GameScreen):
     def _failed(self, error: Exception) -> None:
         if not isinstance(error, Refused | LevelErrors):
             raise error
-        self.announce(str(error).splitlines()[0])
+        self.redraw()
+        self._tell(str(error).splitlines()[0])
+
+    def _tell(self, text: str) -> None:
+        """Announce on the top screen, since a hint can be asked for from the screen of a run."""
+        self.game.notices.show(self.app.screen, text, timed=False)
 
     # Commands.
 
     def action_command(self, id: str) -> None:
         if id in self.inactive_commands():
-            self.announce(BY_ID[id].idle)
-        elif id in ("page-menu", *_EDITING):
+            self._tell(BY_ID[id].idle)
+        elif self._must_wait(id):
+            self._tell("That is not possible until the attack ends, or you stop it.")
+        elif id in ("page-menu", *_EDITING) or (self._attacking and id in _LOOKING):
             super().action_command(id)
         else:
             self._worker.after_current_job(partial(super().action_command, id))
@@ -273,6 +294,7 @@ class PageScreen(GameScreen):
         write, more = moves.Write(self.editor.text), [moves.Dispatch()]
         wait, ticking = self._begin_attack(tidied(self.editor.text), "Attacking")
         self._worker.play(self.match, write, self._judged, wait, self._failed, more=more, within=ticking)
+        self.redraw()
 
     def _attack_longer(self, ruling: Ruling) -> None:
         effort = ruling.effort * LONGER
@@ -284,20 +306,20 @@ class PageScreen(GameScreen):
 
         def done(longer: Ruling) -> None:
             self._longer[ruling.text] = longer
-            if self._last and self._last.mistake:
+            if self._last and self._last.mistake and self.app.screen is self:
+                self.redraw()
                 self.do_show_result()
             else:
                 self._judged(self.match.step)
 
         self._worker.start(attack, done, wait, self._failed)
+        self.redraw()
 
     def _begin_attack(self, text: str, doing: str) -> tuple[Wait, AbstractContextManager[None]]:
         """A search that runs within the returned context ticks each weather in the header."""
         tested, proved = (mark(each, self.game.glyphs)[0] for each in ("tested", "proved"))
         wait = Wait(f"{doing} ({tested} no failure yet, {proved} proved)", has_bar=False, has_count=False)
-        header = self.query_one("#page-header")
-        self._attack = Attack(text, wait, header)
-        header.refresh()
+        self._attack = Attack(text, wait, self.query_one("#page-header"))
         return wait, self._attack.ticking()
 
     def _judged(self, step: Step) -> None:
@@ -305,9 +327,11 @@ class PageScreen(GameScreen):
         assert last is not None
         self.redraw()
         has_result = not last.mistake
-        if not self._current:  # The player went on typing, and the next keys are meant for the editor too.
+        # If the player has turned to something else, the next keys are meant for that.
+        if not self._current or self.app.screen is not self or self._previews.busy:
+            what = "The attack" if self._current else "The run of your text before these edits"
             more = f" {self.game.keyring.key('show-result')} shows it." if has_result else ""
-            self.announce(f"The run of your text before these edits has ended.{more}")
+            self.announce(f"{what} has ended.{more}")
             return
         if last.wrong_line:
             self.editor.go_to(last.wrong_line)
@@ -342,6 +366,7 @@ class PageScreen(GameScreen):
             elif self._current and not self._current.mistake:
                 self.editor.go_to(screen.line)
 
+        screen._show_hint = partial(self.action_command, "page-hint")
         self.app.push_screen(screen, closed)
 
     def _go_on(self, ruling: Ruling, wanted: Next | None) -> None:
@@ -358,7 +383,7 @@ class PageScreen(GameScreen):
         elif wanted == "finale":
             self._is_finale_due = False
             wait = Wait("Preparing the finale", "input", has_bar=False)
-            self._worker.start(partial(_finale, ruling), partial(self._show_finale, ruling), wait)
+            self._previews.start(partial(_finale, ruling), partial(self._show_finale, ruling), wait)
         elif wanted == "onward":
             go_on(self, self._level.id)
 
@@ -404,13 +429,13 @@ class PageScreen(GameScreen):
 
         self._load_draft()
         text, wait = tidied(self.editor.text), Wait("Preparing the cluster", "input", has_count=False)
-        self._worker.start(prepare, show, wait, failed)
+        self._previews.start(prepare, show, wait, failed)
 
     def do_help(self) -> None:
         self.app.push_screen(Briefing(self._level, self._tab), lambda tab: setattr(self, "_tab", tab or 0))
 
     def do_page_menu(self) -> None:
-        if self._worker.interrupt():
+        if self._previews.interrupt() or self._worker.interrupt():
             self.redraw()
             return
         ids = [each for each in (*_MENU, *_EDITING) if each not in self.inactive_commands()]
@@ -442,11 +467,11 @@ class PageScreen(GameScreen):
 
         def show(step: Step) -> None:
             *earlier, newest = (" ".join(each.text.split()) for each in hints[: step.position.author_hints])
-            lines = [newest, *(("", SKIPPED) if count > 1 else ())]
+            lines = [newest]
             if last and last is not self._current:
                 lines += ["", "Hints follow your last run, and you have edited the code since."]
             if earlier:
-                lines += ["", "Earlier hints:"]
+                lines += ["", "Earlier hints, some not about your last run:" if count > 1 else "Earlier hints:"]
                 lines += (f"{at}. {text}" for at, text in enumerate(earlier, 1))
             self.app.push_screen(Notice(f"Hint {len(earlier) + 1} of {len(hints)}", lines).add_class("-wide"))
 
@@ -457,7 +482,7 @@ class PageScreen(GameScreen):
         elif position.author_hints:
             show(self.match.step)
         else:
-            self.announce(NO_HINT)
+            self._tell(NO_HINT)
 
     def do_protocols(self) -> None:
         saved = saved_texts(self._page, self.match.step.position, self._draft.copies())

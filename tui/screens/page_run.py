@@ -1,6 +1,6 @@
 """Steps through a run of the player's protocol."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 from textual import events
 from textual.app import ComposeResult
@@ -56,6 +56,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         self._view = 0
         self.line = 0
         self._worker = Worker(self)
+        self._show_hint: Callable[[], None] = lambda: self.announce(BY_ID["page-hint"].idle)
         self._load(trace)
 
     def _load(self, trace: Trace) -> None:
@@ -107,7 +108,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
     def footer_keys(self) -> list[tuple[str, str]]:
         switch, views = self.game.keyring.key("who-held-what"), run.views(self.narrator)
         following = views[(self._view + 1) % len(views)].name
-        labels = {switch: following}
+        labels = {switch: following, self.game.keyring.key("story"): "task"}
         if self._watched:
             labels[self.game.keyring.key("to-change")] = short(self._watched[1], 30)
         if not self._jumps:
@@ -145,6 +146,12 @@ class RunScreen(GameScreen, ClosesOnce[None]):
             (glyphs.wire_draft, "in the code, the rest of the line above"),
             (glyphs.dot * 3, f"hidden steps that repeat earlier ones; the {left} and {right} keys show them"),
         ]
+
+    def action_command(self, id: str) -> None:
+        if id == "page-hint":
+            self._show_hint()
+        else:
+            super().action_command(id)
 
     def do_up(self) -> None:
         self._skip(-1)

@@ -357,7 +357,8 @@ class Worker:
 
     def _report(self, job: _Job, searched: int) -> None:
         job.searched = searched
-        if job.announced:
+        # A text that has not changed would only hide the reply to a key.
+        if job.announced and (job.wait.has_bar or job.wait.has_count):
             self._announce(job)
         if job is self._job and job.wait.progress is not None:
             job.wait.progress(searched)

@@ -13,7 +13,7 @@ from levels.page import rulings
 from levels.page.proofs import with_proof_rule
 from tests.levels.page.doorbell import doorbell_text
 from tests.tui.stories.player import player
-from tests.tui.stories.test_blank_page import run, screen_text
+from tests.tui.stories.test_blank_page import paste, run, screen_text
 from tui.screens.blank_page import PageScreen
 
 LEVEL = loads(doorbell_text(), "doorbell.toml")
@@ -57,6 +57,66 @@ async def test_weathers_are_ticked_as_they_pass_and_escape_cancels(tmp_path, ans
         assert stopped.wait(60)
         assert "· Calm · Storm" in screen_text(you)
         assert you.screen.match.run.now.last is None
+
+
+@pytest.mark.soak
+async def test_the_last_run_and_the_cluster_open_during_an_attack_which_goes_on(tmp_path, answer):
+    ends = Event()
+
+    def slow(limits, options):
+        while not (limits.stopped or ends.wait(0.01)):
+            limits.on_progress(1)
+
+    async def press(key, until):
+        """Unlike `you.press`, it does not wait for the attack."""
+        you.app.post_message(events.Key(key, None))
+        for _ in range(1_000):
+            await you.pilot.pause()
+            if you.says(until):
+                return
+        raise AssertionError(you.shown())
+
+    async with player(tmp_path, start="first-page") as you:
+        await you.press("enter f2 escape")
+        page = you.screen
+        await paste(you, page.editor.text.replace("tick_off(shop)", "pass"))
+        answer(slow)
+        try:
+            await press("f2", "Attacking")
+            while not page._worker._job.announced:
+                await you.pilot.pause()
+            assert "F8" not in you.footer
+            await press("f8", "not possible until the attack ends")
+            await press("left", "Attacking")
+            for key, title in (
+                ("f3", "your protocol fails"),
+                ("f7", "The same attack"),
+                ("f1", "turn the page"),
+            ):
+                await press(key, title)
+                await press("escape", "Attacking")
+            await press("f6", "This is your protocol, live")
+        finally:
+            ends.set()
+        await you.settled()
+        assert you.says("This is your protocol, live")
+        await you.press("escape")
+        assert you.says("The attack has ended. F3 shows it.")
+        assert page.match.run.now.last.text == page.editor.text
+
+
+@pytest.mark.soak
+async def test_a_failing_run_gives_hints_and_the_task(tmp_path):
+    async with player(tmp_path, (120, 36), start="chronicle") as you:
+        await you.press("enter")
+        await run(you, "scribe, on request(ticket, word):\n    pass\n")
+        assert you.footer["y"] == "task"
+        await you.press("f8")
+        assert "Hint 2 of 12" in screen_text(you)
+        assert "Earlier hints, some not about your last run: 1." in screen_text(you)
+        assert "skipped" not in screen_text(you)
+        await you.press("escape")
+        assert you.says("your protocol fails")
 
 
 async def test_a_longer_attack_shows_its_failing_run_and_leaves_the_stars(tmp_path, answer):
