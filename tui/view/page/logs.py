@@ -11,7 +11,7 @@ from levels.page.explain.story import DEATH, Scene
 from tui.view.page.holdings import Row
 from tui.view.panels.cells import cell_len
 from tui.view.panels.glyphs import Glyphs
-from tui.view.panels.lines import InkLine, Span, crop, fill, width_of, wrap
+from tui.view.panels.lines import InkLine, Span, crop, fill, pad, width_of, wrap
 
 _CHANGED: Final = "gold bold under"
 _MAX_ENTRIES: Final = 6
@@ -43,23 +43,29 @@ class Logs:
         self._scenes = narrator.key_scenes
         shown = [servers.values(each.at + 1, p) for each in self._scenes for p in servers.processes]
         self._tickets: Collection[Any] = ()  # Those that are left out of entries, to save room.
+        whole = max((width_of(self._log(each, each)) for each in shown), default=0)
+        self._tickets = [each.ticket for each in narrator.clients.rows] if narrator.clients else ()
         longest = max((width_of(self._log(each, each)) for each in shown), default=0)
         self._sizes: dict[str, int] = {}
         for name in servers.labels:
-            size = max((cell_len(_compact(each[name])) for each in shown), default=0) + 1
+            heading = min(cell_len(name), self._column // 4 - 1)
+            size = max((heading, *(cell_len(_compact(each[name])) for each in shown))) + 1
             room = self._column - longest
             if len(self._sizes) < _MIN_LABELS:
                 room = max(room, self._column * 2 // 3)
             if sum(self._sizes.values()) + size <= room:
                 self._sizes[name] = size
-        if narrator.clients and sum(self._sizes.values()) + longest > self._column:
-            self._tickets = [each.ticket for each in narrator.clients.rows]
+        if sum(self._sizes.values()) + whole <= self._column:
+            self._tickets = ()
         entries = (entry for each in shown for entry in entries_of(each.get(servers.log))[-_MAX_ENTRIES:])
         self._hides_tickets = any(self._entry(each) != _compact(_fields(each)) for each in entries)
 
     def heading(self) -> list[InkLine]:
         names, log = self._narrator.story.names, self._servers.log
-        legend = wrap(" ".join((*self._sizes, f"[{log}]" if log else "")), self._column)
+        labels = "".join(pad(name, size - 1, self._glyphs) + " " for name, size in self._sizes.items())
+        legend = [labels, f"[{log}]" if log else ""]
+        if cell_len("".join(legend)) <= self._column:
+            legend = ["".join(legend)]
         top: list[InkLine] = [((names[p], "plain bold"),) for p in self._servers.processes]
         if self._hides_tickets:
             top[0] += ((" (tickets left out)", "muted"),)
