@@ -32,7 +32,7 @@ def why_no_puzzle(ruling: Ruling) -> str:
     if ruling.page.is_service:
         return "a level with clients cannot become a puzzle"
     if ruling.weather.setups[0].enemy.reliable or ruling.page.scored.has_seals:
-        return "the attack board has neither reliable links nor seals"
+        return "a level with reliable links or seals cannot become a puzzle"
     if ruling.mistake:
         return "this protocol has a mistake in its code"
     if ruling.verdict.error:

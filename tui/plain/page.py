@@ -8,12 +8,14 @@ from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.world.trace import Trace
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
+from levels.io.sanitize import clean
 from levels.page.briefing import sections
 from levels.page.explain.narrator import Narrator as RunNarrator
 from levels.page.explain.story import Story
 from levels.page.finale import finale_mistake, finale_run, with_death
 from levels.page.hints import NO_HINT, SKIPPED, hints_to_take
 from levels.page.live import live_clock
+from levels.page.puzzle import why_no_puzzle
 from levels.page.rulings import LONGER, Ruling, as_typed, read, rule, tidied
 from levels.page.versions import is_stored_whole
 from levels.player_data.home import Home
@@ -22,6 +24,7 @@ from levels.session.dares import dare_with, may_dare_with
 from levels.session.move_rules import Refused
 from levels.session.position import Step
 from levels.session.session import Session
+from levels.standing_orders.orders_code import OWN_LEVEL
 from levels.standing_orders.text.file import OrdersText, read_text, text_of
 from levels.war_room.protocol_cluster import open_protocol
 from tui.external_editor import edit_file
@@ -43,8 +46,8 @@ class PlainPage:
         assert match.level is not None
         self._console, self._match, self._play, self._level = console, match, play_move, match.level
         self._page, self._draft = page_of(match.level), home.draft(match.level.id) if home else None
-        self._effort = 1
-        """That of the last attack on the last protocol."""
+        self._reported: Ruling | None = None
+        """The last result that was printed, which may be that of a longer attack."""
 
     def play(self) -> None:
         """Returns when the player moves on after a win. Raises `Ended` if they quit."""
@@ -71,6 +74,8 @@ class PlainPage:
                     return
                 elif word in commands:
                     commands[word]()
+                elif word:
+                    raise Refused(self._why_not(word))
             except (Refused, LevelErrors) as refused:
                 console.say(str(refused))
 
@@ -89,6 +94,21 @@ class PlainPage:
             "next": (is_won, lambda: None),
         }
         return {word: command for word, (applies, command) in every.items() if applies}
+
+    def _why_not(self, word: str) -> str:
+        """Why a word is not among the `_commands`."""
+        last = self._reported or self._match.run.now.last
+        no_dare = (why_no_puzzle(last) or OWN_LEVEL) if last else "run a protocol first"
+        no_draft = "This game has no draft file. Type run FILE."
+        return {
+            "edit": no_draft,
+            "protocols": no_draft,
+            "hint": "This level has no hints.",
+            "dare": f"You cannot dare a friend: {no_dare}.",
+            "longer": "A longer attack needs a protocol that has just won.",
+            "finale": "The finale comes after a win." if self._page.finale else "This level has no finale.",
+            "next": "You can move on after a win. To leave now, type quit.",
+        }.get(word, f"There is no command “{clean(word, 40)}”.")
 
     def _print_sections(self, word: str) -> None:
         for section in sections(self._page)[_SECTIONS[word]]:
@@ -134,12 +154,12 @@ class PlainPage:
             PlainProtocolCluster(self._console, open_protocol(clock, f"{self._level.title}, live")).play()
 
     def _attack_longer(self) -> None:
-        effort = self._effort * LONGER
+        effort = (self._reported.effort if self._reported else 1) * LONGER
         self._console.say(f"Attacking {effort:,} times as long as usual.")
         self._print_report(rule(self._page, self._match.run.now.last.text, effort=effort))
 
     def _print_report(self, ruling: Ruling) -> None:
-        self._effort = ruling.effort
+        self._reported = ruling
         for part in report(ruling, self._console.terminal or _TABLE_WIDTH):
             if isinstance(part, str):
                 self._console.say(part)

@@ -16,6 +16,7 @@ from levels.classroom.pack import open_pack
 from levels.format.page.page import page_of
 from levels.player_data.home import Home
 from tests.levels.page.treaty import ALL_TO_ALL, DIVIDES_BY_ZERO, LEVEL, NO_DISK, STARTER, TWO_PHASE
+from tests.soak import soak
 from tui.apps.orders_watcher import OrdersWatcher
 from tui.cli.entry import run
 
@@ -103,6 +104,17 @@ def test_plain_mode_says_that_hints_were_skipped(play):
     said = play("chronicle", "run silent.txt", "hint")
     assert "Some hints were skipped" in said
     assert "Hint 2 of 12" in said
+
+
+@pytest.mark.parametrize("level", ["town-crier", soak("sealed-orders")])
+def test_plain_mode_says_why_it_refuses_a_command(play, level):
+    said = play(level, "dare", "run", "dare", "longer", "finale", "next", "rnu")
+    assert "You cannot dare a friend: run a protocol first." in said
+    assert "You cannot dare a friend: a level with reliable links or seals cannot become a puzzle." in said
+    assert "A longer attack needs a protocol that has just won." in said
+    assert "This level has no finale." in said
+    assert "You can move on after a win." in said
+    assert "There is no command “rnu”." in said
 
 
 def test_plain_mode_runs_the_draft_or_any_file(play, monkeypatch):
