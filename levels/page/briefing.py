@@ -24,7 +24,7 @@ _SERVICE_MEASURES: Final = {
     **MEASURES,
     "hours": f"until the reply; a letter takes one, a timeout {TIMEOUT_HOURS}",
     "size": "how many numbers, words and other values the largest letter holds",
-    "failover": "the hours of one more request, once whoever replied last has stopped for good",
+    "failover": "hours to answer the next request, once whoever replied last has stopped for good",
 }
 
 
@@ -49,7 +49,7 @@ def sections(page: Page) -> tuple[Section, ...]:
 
 def amount(measure: str, score: int) -> str:
     if measure == "failover":
-        return f"failover in {quantity(score, 'hour')}"
+        return f"{quantity(score, 'hour')} after a death"
     return quantity(score, measure.removesuffix("s")) if measure.endswith("s") else f"{measure} {score}"
 
 
@@ -84,7 +84,7 @@ def zero_note(page: Page) -> Iterator[str]:
     """Explains a record of no letters at all."""
     if page.records.get("letters") == 0:
         when = page.file.records.when_scored
-        yield f"0 letters is no misprint. Letters count only {when}: in other runs, send as many as you like."
+        yield f"Letters count only {when}, so 0 is possible. Other runs may send any number."
 
 
 def _names(page: Page) -> Iterator[tuple[str, str]]:

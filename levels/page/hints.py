@@ -7,7 +7,7 @@ from levels.format.page.page import Page
 from levels.page.rulings import Ruling
 
 NO_HINT: Final = "No hint applies at this point."
-SKIPPED: Final = "Some hints were skipped, because they are about problems that you do not have now."
+SKIPPED: Final = "Some hints were skipped, because they are not about your last run."
 
 
 def hints_to_take(page: Page, passed: int, last: Ruling | None, taken: int, level: Level | None = None) -> int:

@@ -220,7 +220,7 @@ class Story:
         if envelope and self.service and event in (*CLIENT_EVENTS, TIMER):
             scene.call = envelope.letter
         elif envelope:
-            scene.letter = self._source(envelope)
+            scene.letter = self._source(envelope, state.round)
             causes += (scene.letter.scene, *scene.letter.arrivals[:1])
             scene.letter.arrivals.append(scene)
         scene.past = {scene}.union(*(each.past for each in causes if each))
@@ -235,11 +235,13 @@ class Story:
             self._latest[process] = scene
         return scene
 
-    def _source(self, envelope: Envelope) -> Sent:
+    def _source(self, envelope: Envelope, round_: int) -> Sent:
         """Of equal letters, prefer those still on their way: in calm weather the oldest, else the newest."""
         world = self.trace.world
         is_calm = not (world.enemy.asynchronous or world.setup.rounds)
         equal = [each for each in self._letters[:: 1 if is_calm else -1] if each.envelope == envelope]
+        if world.setup.rounds:  # What a handler sends in this round arrives in the next.
+            equal = [e for e in equal if e.scene and (e.scene.event == START or e.scene.round < round_)]
         equal.sort(key=lambda each: (bool(each.blocked), bool(each.arrivals)))
         return equal[0] if equal else Sent(envelope, None)
 

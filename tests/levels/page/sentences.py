@@ -235,8 +235,9 @@ class Run:
             replies = (e for e in self.of(step.read[0]) if e.at < step.at and (who, step.read[1]) in e.sent)
             assert any(each.read and same(request, each.read[1]) for each in replies)
 
-    def is_lost(self, who, words, receivers, number):
+    def is_lost(self, who, words, receivers, number, fate):
         step = self.step(number, who)
+        assert (fate == "never arrives") == (self.names.index(who) in self.trace.states[-1].down)
         for receiver in names_in(receivers):
             letter = next(real for to, real in step.sent if to == receiver and same(words, real))
             assert all(each.read != (who, letter) for each in self.of(receiver))
@@ -486,7 +487,7 @@ class Run:
         (rf"In step (\d+), (\w+) ({VERB} .+?) with (\w+ = .+)\.", counts),
         (rf"In step (\d+), (\w+) (.+?) and(?:, with (.+),)? ({VERB} .+)\.", acts),
         (rf"(\w+) records {REPLY} and {REPLY}, both in (\w+)\.", records),
-        (r"(\w+)'s (.+) to (.+) \(step (\d+)\) is lost, and is not sent again\.", is_lost),
+        (r"(\w+)'s (.+) to (.+) \(step (\d+)\) (never arrives|is lost, and is not sent again)\.", is_lost),
         (r"(\w+) keeps sending (\w+), and gets no answer from (.+)\.", no_answer),
         (r"From step (\d+) on, (\w+)'s (\w+) gets no answer from (.+)\.", no_answer_since),
         (r"(\w+) keeps sending (\w+) to (\w+), who has stopped\.", to_the_dead),

@@ -9,7 +9,7 @@ from engine.standing_orders.world.trace import play
 from engine.standing_orders.world.transitions import World
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
-from levels.page.finale import finale_run, with_death, worse_moment
+from levels.page.finale import blocking_runs, finale_run, with_death, worse_moment
 from levels.page.hints import hints_to_take
 from levels.page.rulings import Ruling, read, rule, tidied
 from tests.levels.page import treaty
@@ -363,3 +363,19 @@ def test_a_bug_at_a_late_ballot_gets_a_short_run_that_shows_the_write(condition)
     told = narrator_of(rule(page_for(name), tidied(text_of(name).replace("b < 7", condition))))
     assert len(told.story.steps) < 100
     assert re.search(r"sends WRITE \d+ north with \w+ = {[^}]*south", told.text)
+
+
+def test_in_rounds_a_letter_is_never_read_in_the_round_that_sends_it():
+    text = "general, on start():\n    send(me, A)\ngeneral, on A():\n    send(me, A)\n    send(me, A)\n"
+    story = narrator_of(rule(page_for("council"), text)).story
+    late = [each for each in story.steps if each.letter and each.round == 2]
+    assert {each.letter.scene.round for each in late} == {1}
+
+
+def test_the_finale_does_not_expect_the_dead_to_send_again():
+    program = read(treaty.PAGE, text := tidied(treaty.TWO_PHASE))
+    ruling = Ruling(treaty.PAGE, text, program)
+    told = [Narrator(treaty.PAGE, each) for each in blocking_runs(ruling, finale_run(ruling))]
+    assert any("never arrives" in each.text for each in told)
+    for each in told:
+        assert_is_true(each)

@@ -8,6 +8,7 @@ import pytest
 from engine.standing_orders.search.calm_runs import judged_run
 from engine.standing_orders.search.verdicts import Verdict
 from engine.standing_orders.world.transitions import World
+from levels.page.explain.facts.values import setbacks
 from levels.page.explain.mistakes import kind_of_mistake
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
@@ -27,6 +28,7 @@ from tests.levels.page.service_runs import (
     scripted,
 )
 from tui.view.page import run
+from tui.view.page.logs import Logs
 from tui.view.page.report import as_object, report
 from tui.view.page.results import narrator_of
 from tui.view.panels.glyphs import ASCII, UNICODE
@@ -320,3 +322,24 @@ def test_an_error_in_a_first_value_after_a_crash_has_a_run(crashes):
     assert "Bruno restarts with n = 1 on disk, and line 10 fails" in told.text
     assert_is_true(told)
     assert "10›" in drawn(told, 0)
+
+
+@pytest.mark.parametrize("fall", ["copies = 1", "copies -= 1"])
+def test_a_new_count_or_a_countdown_is_not_offered_as_a_cause(fall):
+    text = USURPERS.replace('start_timer("coup")', 'start_timer("coup")\n    copies = 2')
+    told = scripted(text.replace("    send(OTHERS, TERM", f"    {fall}\n    send(OTHERS, TERM"), OVERWRITE)
+    assert any(told.story.changes(each).get("copies") == (2, 1) for each in told.story.steps)
+    assert not any(setbacks(told.story))
+
+
+@pytest.mark.parametrize("width", [78, 118])
+def test_each_value_of_a_server_is_below_its_name(width):
+    told = scripted(USURPERS, OVERWRITE)
+    logs = Logs(told, told.servers, width, UNICODE)
+    names = plain(logs.heading()[1]).split("│")[1]
+    row = next(plain(each.line) for each in logs.rows() if each.step == told.key_scenes[-1].number)
+    values = told.servers.values(told.key_scenes[-1].at + 1, 0)
+    shown = [name for name in told.servers.labels if name in names]
+    assert len(shown) >= 2
+    for name in shown:
+        assert row.split("│")[1][names.index(name) :].split()[0] == str(values[name])

@@ -15,7 +15,7 @@ from levels.format.load import loads
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
 from levels.page import rulings
-from levels.page.briefing import sections
+from levels.page.briefing import amount, sections, zero_note
 from levels.page.certify import problems_of
 from levels.page.odd_deeds import goal_errors
 from levels.page.rulings import mistake_in, name_for, read, rule, scores_if_won, tidied
@@ -26,6 +26,7 @@ from levels.session.move_rules import Refused
 from levels.session.moves import Dispatch, Write
 from levels.session.opening import open_match
 from tests.levels.classroom.grading.test_searches import forks
+from tests.levels.page.samples import page_for
 from tui.cli.entry import run
 
 LEVEL = shipped().level("chronicle")
@@ -240,3 +241,9 @@ def test_homework_is_marked_by_weather_with_one_search_for_each_student(monkeypa
     assert "The chronicle" in report
     assert "S2 takes over" not in report, "comments may have a student's name"
     assert "primary = me" in report
+
+
+def test_the_failover_and_a_record_of_no_letters_are_explained():
+    assert amount("failover", 16) == "16 hours after a death"
+    [note] = zero_note(page_for("council"))
+    assert note.startswith("Letters count only when both consuls are eager, so 0 is possible.")

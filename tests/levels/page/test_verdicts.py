@@ -109,7 +109,8 @@ def test_each_verdict_has_its_own_mark():
     ruling = ruled(FAILS_IN_FEVER)
     marks = [plain(weathers(ruling.page, ruling, each)).split()[::2] for each in (UNICODE, ASCII)]
     assert marks == [["✓", "~", "×"], ["+", "~", "x"]]
-    assert "only tested in Storm, so it may fail there too" in " ".join(paragraphs(ruling))
+    assert "Storm: tested, which is no proof." in paragraphs(ruling)
+    assert "only tested" not in " ".join(paragraphs(ruling))
 
 
 class Terminal(StringIO):

@@ -235,7 +235,8 @@ def final_losses(story: Story) -> Iterator[Fact]:
         same = (e for other, e in lost if other is step and e.envelope.letter == letter.envelope.letter)
         to = join_names(list(dict.fromkeys(story.names[each.envelope.receiver] for each in same)))
         what = f"{story.names[step.process]}'s {words(story, letter)} to {to} (step {step.number})"
-        return f"{what} is lost, and is not sent again."
+        is_dead = step.process in story.trace.states[-1].down
+        return f"{what} never arrives." if is_dead else f"{what} is lost, and is not sent again."
 
     named = list(missed.values())[:_MAX_LOSSES] or [(step, letter)]
     yield Fact(named[-1][0], " ".join(sentence(*each) for each in named), "loss")

@@ -10,9 +10,9 @@ from levels.page.explain.story import Scene, Sent, Story
 
 
 def setbacks(story: Story) -> Iterator[Fact]:
-    """The first time that a number which had risen falls again.
+    """The first time that a number which had risen is replaced by a lower one from a letter.
 
-    A return to its first value is a mere reset, unless a letter brings that value and no other number changes.
+    Any other fall is a countdown or a new count. So is a return to the first value along with other numbers.
     """
     history = story.trace.states[-1].history
     for step in story.steps:
@@ -22,10 +22,12 @@ def setbacks(story: Story) -> Iterator[Fact]:
             was, now = _number(old), _number(new)
             if was is None or now is None or was <= max(now, _number(first) or 0):
                 continue
+            if not contains(_given(step), now):
+                continue
             if history and was in history.requests and (isinstance(old, tuple) or now in history.requests):
                 continue  # Tickets come in no order.
             numbers = [each for each, _ in changes.values() if type(each) is int]
-            if new != first or (new in _given(step) and len(numbers) == 1):
+            if new != first or len(numbers) == 1:
                 change = f"{name} goes back from {short(brief(old))} to {short(brief(new))}"
                 yield Fact(step, f"{opening(story, step)}, and {change}.", "value")
                 return
