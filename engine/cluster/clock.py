@@ -70,6 +70,8 @@ class Clock:
         """The first moment, at the model's initial configuration or at a later one."""
         now = later or self.model.initial()
         first = Moment(now, (0,) * len(now.states), {}, {})
+        if not later:  # The start handlers have run already.
+            first = replace(first, violations=self._violations(first, now))
         return self._settle(self._record(first, now, () if later else self.model.opening()))
 
     def waiting(self, moment: Moment) -> bool:

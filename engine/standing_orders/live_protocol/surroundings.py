@@ -57,7 +57,8 @@ class ProtocolSurroundings(Surroundings):
             if isinstance(event, Receive) and event.message.sender == CLIENT:
                 request = event.message.payload
                 others = (t for t in now.timers if not (isinstance(t[1], Retry) and t[1].request == request))
-                now = replace(now, timers=(*others, (CLIENT, Retry(request, process))))
+                timer = CLIENT, Retry(request, process)
+                now = replace(now, timers=(*others, timer), started=(*now.started, timer))
             if process not in now.crashed:
                 reactions.append((process, event))
         return now, reactions

@@ -215,3 +215,13 @@ def test_a_solution_survives_the_faults_of_its_storm(level):
 @pytest.mark.soak
 def test_a_storm_says_so_if_the_protocol_does_not_survive_it():
     assert "the work is not done yet" in told(storm_film(treaty.PAGE, program(treaty.STARTER, treaty.PAGE), ""))
+
+
+def test_time_passes_while_a_client_keeps_asking_the_same_server():
+    moment = run(live("", samples.page_for("ticket-office")), "write North", ms=200)
+    assert (moment.time, moment.now.steps) == (200, 3)
+
+
+def test_an_error_at_the_start_is_reported():
+    session = live("city, on start():\n    send([me][1], HELLO)\ncity, on HELLO():\n    sign()\n", treaty.PAGE)
+    assert "Anna's code stops at line 2" in board_of(session).status

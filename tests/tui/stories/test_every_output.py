@@ -57,10 +57,12 @@ async def test_the_screen_the_live_cluster_and_the_animation_show_the_run(id, us
         await you.press("escape escape f7")
         assert you.says("The same attack")
         await you.press("escape f6 w" if told.story.service else "escape f6")
-        you.screen.clock.running = True
-        you.screen.clock.advance(2)
-        await you.settled()
-        assert you.screen.clock.moment.time or you.screen.clock.moment.violations
+        for _ in range(4):
+            you.screen.clock.running = True
+            you.screen.clock.advance(10)
+            await you.settled()
+        moment = you.screen.clock.moment
+        assert moment.violations or (use != "raises" and moment.changes)
         assert you.shown()
         await you.press("escape")
         assert isinstance(you.screen, PageScreen)
