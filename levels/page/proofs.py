@@ -45,9 +45,13 @@ def _with_page(level: Level, page: Page) -> Level:
 
 
 def under_rule(rule: ProofRule, passed: int, verdict: Verdict) -> tuple[int, Verdict]:
-    """If a win lacks a proof that it needs, `holds` becomes None, and `passed` stops at that weather."""
+    """If a win lacks a proof that it needs, `holds` becomes None, and `passed` stops at that weather.
+
+    If the first two weathers lack one, it stops at the second, whose proof would also cover a calm run.
+    """
     if rule != "optional" and verdict.holds and "tested" in verdict.results:
-        return _proved(verdict.results), replace(verdict, holds=None)
+        both_lack_one = verdict.results[:2] == ("tested", "tested")
+        return 1 if both_lack_one else _proved(verdict.results), replace(verdict, holds=None)
     return passed, verdict
 
 

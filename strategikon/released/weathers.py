@@ -41,5 +41,6 @@ def judge_roughly(
 
 def _proofs_only(passed: int, verdict: Verdict) -> tuple[int, Verdict]:
     if verdict.holds and "tested" in verdict.results:
-        return verdict.results.index("tested"), replace(verdict, holds=None)
+        first = int(verdict.results[:2] == ("tested", "tested"))  # A calm run that was cut used to hold.
+        return verdict.results.index("tested", first), replace(verdict, holds=None)
     return passed, verdict

@@ -174,7 +174,7 @@ def test_a_log_that_only_a_long_outage_fills_is_no_failure():
     acts, locals = performed(steps, [Act(0, "start"), *[Act(0, "timer")] * 600])
     assert steps.violation(locals)
     assert len(acts) > LONG_RUN
-    assert judged(text).verdict.results == ("proved", "tested")
+    assert judged(text).verdict.results == ("tested", "tested")
 
 
 @pytest.mark.soak
