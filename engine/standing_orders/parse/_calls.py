@@ -62,6 +62,8 @@ class CallChecker(ExpressionChecker):
             )
         options = []
         for each in call.keywords:
+            if name == "dict":
+                refuse(call, 'dict takes no named arguments here: write {"key": value}')
             if each.arg not in _OPTIONS.get(name, ()):
                 refuse(call, f"give the arguments of {name} without names")
             checked = self._key(each.value, scope) if each.arg == "key" else self._value(each.value, scope)
@@ -160,11 +162,16 @@ class CallChecker(ExpressionChecker):
             return self._from_keys(call, scope)
         if name in advice.METHODS:
             refuse(call, f"there is no .{name} here: {advice.METHODS[name]}")
+        kind = getattr(owner, "id", "")
+        if kind in TYPES and kind not in (*scope.bound, *scope.locals, *self._names):
+            refuse(call, f"a method cannot be called on “{kind}” here: write first.{name[:60]}(…)")
         checked = self._value(owner, scope)
         if name not in QUERIES | CHANGES:
             refuse_unknown(call, "method", name, QUERIES | CHANGES)
         if call.keywords:
-            remedy = "write items = sorted(items, …)" if name == "sort" else "leave out the names"
+            if name == "sort":
+                refuse(call, "here, .sort with names needs a variable and its own line: write items.sort(…)")
+            remedy = 'write .update({"key": value})' if name == "update" else "leave out the names"
             refuse(call, f".{name} takes no named arguments here: {remedy}")
         if name in CHANGES:
             self._check_changeable(owner, scope)

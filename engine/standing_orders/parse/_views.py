@@ -42,18 +42,28 @@ def as_in_python(node: N) -> N | ast.expr:
             for at in (at for at, each in enumerate(operators) if isinstance(each, _RELATIONS)):
                 operands[at : at + 2] = map(_compared, operands[at : at + 2])
             return ast.copy_location(ast.Compare(operands[0], operators, operands[1:]), node)
-        case ast.IfExp(test) | ast.UnaryOp(ast.Not(), test) | ast.BoolOp(_, [test, *_]):
-            check_condition(test)
+        case ast.IfExp(test) | ast.UnaryOp(ast.Not(), test) | ast.Call(ast.Name("bool"), [test]):
+            check_conditions(test)
+        case ast.BoolOp(_, [*tests, _]):
+            check_conditions(*tests)
+        case ast.GeneratorExp() | ast.ListComp() | ast.SetComp() | ast.DictComp():
+            check_conditions(*(test for loop in node.generators for test in loop.ifs))
+        case ast.Call(ast.Attribute(owner, "isdisjoint"), arguments, options) if view_name(owner) == "items":
+            method = ast.copy_location(ast.Attribute(as_set(owner), "isdisjoint"), node)
+            return ast.copy_location(ast.Call(method, arguments, options), node)
         case ast.BinOp(left, operator, right) if isinstance(operator, SET_OPERATORS):
             if is_like_a_set(left) or is_like_a_set(right):  # The other may then be any collection.
                 return ast.copy_location(ast.BinOp(as_set(left), operator, as_set(right)), node)
     return node
 
 
-def check_condition(node: ast.expr) -> None:
+def check_conditions(*nodes: ast.expr) -> None:
     """Refuses an iterator whose truth is tested."""
-    if (name := _kind(node)) and name not in VIEWS:
-        refuse(node, f"in Python, {written(name)} is always true: put any(…) or list(…) around it")
+    for node in nodes:
+        if isinstance(node, ast.BoolOp):
+            check_conditions(*node.values)
+        elif (name := _kind(node)) and name not in VIEWS:
+            refuse(node, f"in Python, {written(name)} is always true: put any(…) or list(…) around it")
 
 
 def _kind(node: ast.expr) -> str:

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from functools import reduce
 from typing import Any, Final, NoReturn, TypeVar
 
-from engine.standing_orders.library import CHANGES, NO_ORDER, OPERATORS, QUERIES
+from engine.standing_orders.library import CHANGES, NO_ORDER, OPERATORS, QUERIES, TYPES
 from engine.standing_orders.parse import advice
 from engine.standing_orders.parse._portable import is_printable
 from engine.standing_orders.parse._views import as_in_python
@@ -206,6 +206,8 @@ class ExpressionChecker(ABC):
                 refuse(node, f"“{name}” has no value yet: the disk comes first, and then memory, line by line")
         if line := min(self._assignments(name), default=0):
             refuse(node, f"“{name}” is set in line {line}, but has no value here: {self._declare}")
+        if name in TYPES:
+            refuse(node, f"to call it, add brackets: {name}()")
         self._refuse_other_reply(node, name)
         remedy = f'if it is a word, write "{name[:60]}"; if it is a variable, {self._declare}'
         return refuse_name(node, "name", name, (*self._names, *scope.given, *scope.locals), remedy, ())

@@ -12,7 +12,7 @@ from engine.standing_orders.parse._calls import CallChecker
 from engine.standing_orders.parse._changes import Extend, root_of
 from engine.standing_orders.parse._views import (
     as_set,
-    check_condition,
+    check_conditions,
     view_name,
     written,
 )
@@ -121,7 +121,7 @@ class Checker(CallChecker):
         return refuse_construct(node, node)
 
     def _condition(self, node: ast.expr, scope: Scope) -> ast.expr:
-        check_condition(node)
+        check_conditions(node)
         return self._value(node, scope)
 
     def _loop_body(self, body: list[ast.stmt], repeated: Iterable[ast.AST], scope: Scope) -> list[ast.stmt]:
