@@ -6,6 +6,7 @@ from itertools import groupby
 
 from engine.events import CancelTimer, RestartTimer, Send
 from engine.grammar import full_stop, join_names, upper, with_article
+from engine.standing_orders.parse._sharing.nodes import SHARING
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.run.interpreter import Record, fill
 from engine.standing_orders.search.asynchronous.progress import MAX_TIMEOUTS
@@ -149,6 +150,10 @@ class Narrator:
         block = Block(self.story.machine.role_ids[scene.process], scene.event)
         if scene.crashed or (self.story.mistake and scene is self._steps[-1]):
             return ""
+        names = self.story.role(scene.process).variables
+        before, after = (dict(zip(names, each, strict=True)) for each in (scene.before, scene.after))
+        if before.get(SHARING) != after.get(SHARING):
+            return "no value changes, only which variables share one"
         return (
             "nothing changes"
             if block in self.story.program.headings

@@ -49,6 +49,7 @@ SHARED = [
     "d = {1: 2}; pairs = d.items(); d[3] = 4; x = {0: 0}.items() <= pairs, {3: 4}.items() <= pairs",
     "l = [1]; pairs = zip(l, [5, 6]); l.append(2); x = list(pairs)",
     "pairs = zip([], []); x = 1 if pairs else 2",
+    "d = {1: 2}; x = d.items().isdisjoint([(1, 2)]), d.items().isdisjoint({3: 4}.items())",
 ]
 
 
@@ -170,7 +171,9 @@ host, on GO():
 """
     ruling = judged(text, at_the_end="False", weather=STORM)
     assert (ruling.passed, str(ruling.error)) == (1, "this assertion is false")
-    assert SHARING not in " ".join(paragraphs(ruling))
+    text = " ".join(paragraphs(ruling))
+    assert SHARING not in text
+    assert "Then: no value changes, only which variables share one." in text
 
 
 def test_print_shows_shared_values_and_uses_no_iterator_up():
