@@ -129,3 +129,14 @@ async def test_the_editors_tools_neither_stop_an_attack_nor_wait_for_it(tmp_path
         may_end.set()
         await you.settled()
         assert "Storm: your protocol fails" in screen_text(you)
+
+
+async def test_an_unread_variable_is_a_warning_in_the_editor_and_on_a_failing_run(tmp_path):
+    warning = "Warning, line 2: “done” is set here but never read"
+    async with treaty(tmp_path) as you:
+        await with_text(you, "on start():\n    done = True\n")
+        await pause(you)
+        assert warning in screen_text(you)
+        await you.press("f2")
+        assert "Calm: your protocol fails" in screen_text(you)
+        assert warning in screen_text(you)
