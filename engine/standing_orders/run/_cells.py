@@ -204,8 +204,9 @@ def _frozen(frame: Frame, value: Any, depth: int) -> Any:
         parts = [_frozen(frame, each, depth + 1) for each in _parts(content)]
         frame.charge(len(parts))
         if value.frozen_parts is None or not _are_same(parts, value.frozen_parts):
-            value.frozen, value.frozen_parts = _with_parts(content, parts), parts
-            frame._check_limits(value.frozen, size_of(value.frozen))
+            whole = _with_parts(content, parts)
+            frame._check_limits(whole, size_of(whole))
+            value.frozen, value.frozen_parts = whole, parts
         value.frozen_at = frame._changes
     return value.frozen
 

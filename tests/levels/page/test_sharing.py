@@ -32,6 +32,8 @@ SHARED = [
     "d = dict.fromkeys(OTHERS, []); d[Bruno].append(1)",
     "l = [[], []]; _, *x = l; x[0].append(1)",
     "l = [[1], [0]]; min(l).append(2); sorted(l)[1].append(3); l.sort(); l.remove([1, 3])",
+    "l = [[], []]; x = [1]; max(*l, x).append(2); min(x, *l[:0], [9]).append(3)",
+    "l = [[1], [2]]; max(l, *[]).append(3); x = min(*[], l); x.append(4)",
     "l = [[1], [2]]; first = l[0]; l.pop(0); first.append(3); x = first",
     "d = {1: []}; old = d[1]; d[1] = [5]; old.append(1); x = old",
     "put(l); put(l).append(2); (l if n else s).add(1)",
@@ -183,3 +185,11 @@ def test_print_shows_shared_values_and_uses_no_iterator_up():
         "[1] [1] [[1, 1]]",
         "[[1, 1]]",
     ]
+
+
+def test_print_does_not_let_a_value_that_is_too_large_pass():
+    code = "a = []; b = [a] * 200; a += range(200); print(b); print(b)"
+    machine, _ = machine_for(protocol(MEMORY, code))
+    first, second = (each.text for each in printed(machine, 0, machine.begin(0), "start", {}))
+    assert first == second
+    assert first.startswith("(error in print")

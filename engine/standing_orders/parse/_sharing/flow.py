@@ -250,6 +250,8 @@ class ExpressionFlow(ABC):
             return self._read_all(node.args, node)
         first_use = {"dict": Use.PAIRS, "sum": Use.OPEN_EACH}.get(name, Use.OPEN)
         other_use = Use.KEEP if name == "next" else Use.OPEN
+        if name in ("max", "min") and has_star(node.args):  # Any argument may be the result.
+            first_use = other_use = Use.KEEP
         given, *others = self._in_a_row([(first[0], first_use), *((each, other_use) for each in rest)])
         if has_star(node.args):  # Which argument is which is known only when it runs.
             for each in (given.items, *others):
