@@ -28,9 +28,9 @@ def words(text):
     return " ".join(text.replace("│", " ").split())
 
 
-async def read_story(you, *texts):
+async def read_story(you, *texts, label="story"):
     """The first text is on the screen, or the footer offers the key. Its dialog has all the texts."""
-    assert you.says(texts[0]) or you.footer.get("y") == "story", you.shown()
+    assert you.says(texts[0]) or you.footer.get("y") == label, you.shown()
     screen = you.screen
     await you.press("y")
     dialog = words(you.screen.query_one("VerticalScroll Static").content.plain)
@@ -188,7 +188,7 @@ async def test_a_blank_page_keeps_its_task_and_shows_two_views_at_most(tmp_path,
         assert (page_parts(you), you.footer["t"]) == ({"chart", "code"}, "table")
         await you.press("t")
         assert (page_parts(you), you.footer["t"]) == ({"table"}, "chart")
-        await read_story(you, level.text.before, page_of(level).file.page.task)
+        await read_story(you, level.text.before, page_of(level).file.page.task, label="task")
         await you.press("escape")
         assert you.footer["F1"] == "task and language"
 
