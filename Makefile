@@ -72,12 +72,17 @@ attack: STAMP = test
 attack: ready
 	$(BIN)/python -m pytest --attack=$(or $(LEVEL),all) -m attack -n $(JOBS) --dist worksteal --timeout 7200 $(ARGS)
 
+ENEMY := engine/standing_orders/search/_enemy/js
+DENO := DENO_NO_UPDATE_CHECK=1 $(BIN)/deno
 lint: STAMP = test
 lint: ready
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 	$(BIN)/python -m mypy
 	$(BIN)/lint-imports
+	$(DENO) check --quiet --no-remote --no-npm --config $(ENEMY)/deno.json $(ENEMY)
+	$(DENO) lint --quiet --config $(ENEMY)/deno.json $(ENEMY)
+	$(DENO) fmt --quiet --check --config $(ENEMY)/deno.json $(ENEMY)
 
 bench: STAMP = test
 bench: ready

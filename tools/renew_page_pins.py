@@ -19,7 +19,7 @@ from tui.web.page.clients import DownloadError, npm_pack, pip_download, run_clie
 ROOT = Path(__file__).resolve().parents[1]
 PINS = ROOT / "tui/web/page/pins.json"
 # ecdsa replaces cryptography, which has no wheel for Pyodide. The page neither grades nor serves phones.
-LEFT_OUT = ("cryptography", "PyYAML", "segno", "websockets")
+LEFT_OUT = ("cryptography", "deno", "PyYAML", "segno", "websockets")
 
 
 def fingerprint(file: Path) -> dict:

@@ -15,6 +15,7 @@ from levels.io.format_version import is_newer
 from levels.io.problems import join_words
 
 DATA: Final = {
+    "engine": ("standing_orders/search/_enemy/js/**/*.js",),
     "levels": ("pages.toml", "campaign/**/*.toml", "codex/*.toml", "war_room/*/*.toml"),
     "tui": ("styles/*.tcss",),
 }

@@ -25,7 +25,8 @@ def test_pins_match_constraints():
 
 def test_every_dependency_is_pinned():
     declared = {canonicalize_name(Requirement(line).name) for line in PROJECT["project"]["dependencies"]}
-    assert {"ecdsa", *declared} - WHEELS.keys() == {"cryptography", "pyyaml", "segno", "websockets"}, RENEW
+    left_out = {"cryptography", "deno", "pyyaml", "segno", "websockets"}
+    assert {"ecdsa", *declared} - WHEELS.keys() == left_out, RENEW
 
 
 def test_wheel_has_the_files_that_the_build_needs():

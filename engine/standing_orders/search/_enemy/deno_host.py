@@ -1,0 +1,181 @@
+"""Runs each worker in a Deno process without permissions. js/deno_host.js is the other end of the pipes."""
+
+import os
+import subprocess
+import sys
+from collections import deque
+from contextlib import suppress
+from pathlib import Path
+from queue import Empty, SimpleQueue
+from threading import Lock, Thread
+from time import process_time
+from typing import Final
+
+from engine.standing_orders.search._enemy.host import (
+    SCRIPTS,
+    EnemyUnavailableError,
+    Reply,
+    simulator_bug,
+    workers_for,
+)
+
+FLAGS: Final = (
+    *("--quiet", "--no-prompt", "--no-config", "--no-lock", "--no-remote", "--no-npm", "--no-code-cache"),
+    # In MiB. With the young generation and Deno itself, the process stays below `WORKER_BYTES`.
+    "--v8-flags=--max-old-space-size=224,--max-semi-space-size=16",
+)
+IGNORED_VARIABLES: Final = ("DENO_", "NODE_", "NPM_", "JSR_", "OTEL_", "RUST_", "FORCE_COLOR", "SSLKEYLOGFILE")
+"""The prefixes of the environment variables that would configure Deno."""
+REPLY_MARK: Final = "\x1e"
+EXIT_CODE_OF_EXCEPTION: Final = 70
+"""These two are also in js/deno_host.js."""
+REINSTALL: Final = "python -m pip install --force-reinstall deno"
+
+_children_seconds = 0.0
+_children_seconds_lock = Lock()
+
+
+def cpu_seconds() -> float:
+    """The CPU time of this process, plus that of all its workers up to their latest replies."""
+    return process_time() + _children_seconds
+
+
+class DenoHost:
+    """The `Host` of the terminal."""
+
+    def __init__(self) -> None:
+        self._children: list[_Child] = []
+        self._replies = SimpleQueue[Reply]()
+
+    def capacity(self) -> int:
+        cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
+        return workers_for(cores or 1, _memory())
+
+    def start(self) -> int:
+        number = len(self._children)
+        self._children.append(_Child(number, self._replies))
+        return number
+
+    def send(self, worker: int, message: str) -> None:
+        self._children[worker].messages.put(message)
+
+    def receive(self, seconds: float) -> list[Reply]:
+        replies: list[Reply] = []
+        with suppress(Empty):
+            while True:
+                replies.append(self._replies.get(timeout=0 if replies else seconds))
+        return replies
+
+    def close(self) -> None:
+        for child in self._children:
+            child.kill()
+        for child in self._children:
+            child.join()
+        self._children, self._replies = [], SimpleQueue()
+
+
+class _Child(Thread):
+    """A Deno process, and the thread that waits on its pipes, since Windows cannot poll them."""
+
+    def __init__(self, number: int, replies: SimpleQueue[Reply]) -> None:
+        super().__init__(name=f"deno-{number}", daemon=True)
+        self.messages = SimpleQueue[str | None]()
+        self._number, self._replies = number, replies
+        self._process = _start_deno()
+        self._printed = deque[str](maxlen=100)
+        self._seconds = 0.0
+        self.start()
+
+    def kill(self) -> None:
+        self._process.kill()
+        self.messages.put(None)
+
+    def run(self) -> None:
+        # Closing a broken pipe raises too.
+        with suppress(OSError), self._process:
+            while (message := self.messages.get()) is not None and (reply := self._ask(message)) is not None:
+                self._replies.put((self._number, reply))
+        self._replies.put((self._number, _why_it_ended(self._process.wait(), list(self._printed))))
+
+    def _ask(self, message: str) -> str | None:
+        """Send a message, and wait for the reply. None if the process has ended."""
+        assert self._process.stdin is not None
+        assert self._process.stdout is not None
+        with suppress(OSError):  # If it has ended, its output says why.
+            self._process.stdin.write(f"{message}\n")
+            self._process.stdin.flush()
+        for line in self._process.stdout:
+            if line.startswith(REPLY_MARK) and line.endswith("\n"):
+                seconds, _, reply = line[1:].partition(" ")
+                self._charge(float(seconds))
+                return reply
+            if text := "".join(filter(str.isprintable, line[:200])).strip():
+                self._printed.append(text)
+        return None
+
+    def _charge(self, seconds: float) -> None:
+        global _children_seconds
+        with _children_seconds_lock:
+            _children_seconds += seconds - self._seconds
+        self._seconds = seconds
+
+
+def _start_deno() -> subprocess.Popen[str]:
+    program, script = find_deno(), SCRIPTS / "deno_host.js"
+    environment = {name: value for name, value in os.environ.items() if not name.startswith(IGNORED_VARIABLES)}
+    environment |= {"DENO_NO_UPDATE_CHECK": "1", "DENO_NO_PACKAGE_JSON": "1", "NO_COLOR": "1"}
+    # No folder can be made inside a file, so Deno keeps its caches in memory.
+    environment["DENO_DIR"] = str(script / "no-cache")
+    # Without a terminal or console, it does not get the player's Ctrl+C.
+    no_console = getattr(subprocess, "CREATE_NO_WINDOW", 0)
+    try:
+        return subprocess.Popen(
+            [program, "run", *FLAGS, str(script)],
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            encoding="utf-8",
+            errors="replace",
+            cwd=SCRIPTS,
+            env=environment,
+            start_new_session=True,
+            creationflags=no_console,
+        )
+    except OSError as error:
+        raise EnemyUnavailableError(
+            f"The enemy runs in Deno, but {program} cannot start ({error.strerror}). Reinstall it: {REINSTALL}"
+        ) from error
+
+
+def find_deno() -> str:
+    """The path of the program in the PyPI package `deno`. One on the PATH could be of any version."""
+    try:
+        from deno import find_deno_bin
+
+        return str(find_deno_bin())
+    except (ImportError, FileNotFoundError) as error:
+        raise EnemyUnavailableError(
+            f"The enemy runs in Deno, which is not installed. Install it: {REINSTALL}\n"
+            "Deno is available for macOS, 64-bit Windows, and Linux with glibc on x86-64 or ARM64."
+        ) from error
+
+
+def _why_it_ended(exit_code: int, printed: list[str]) -> EnemyUnavailableError:
+    if exit_code == EXIT_CODE_OF_EXCEPTION:
+        return simulator_bug("\n".join(printed[-12:]))
+    how = f"signal {-exit_code}" if exit_code < 0 else f"exit code {exit_code}"
+    text = (
+        f"The enemy runs in Deno, which stopped unexpectedly ({how}). Try again. "
+        f"If it keeps stopping, free some memory, or reinstall it: {REINSTALL}"
+    )
+    return EnemyUnavailableError("\n".join([text, *printed[:6]]))
+
+
+def _memory() -> int:
+    """The bytes of memory in this machine or container. Windows is assumed to have 8 GiB."""
+    memory = 8 * 2**30
+    if sys.platform != "win32":
+        with suppress(ValueError, OSError):
+            memory = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE")
+            memory = min(memory, int(Path("/sys/fs/cgroup/memory.max").read_bytes()))
+    return memory
