@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from time import process_time
 
 from engine.oracle.question import MAX_STATES, Explanation, SearchLimits
+from engine.standing_orders.search._enemy.deno_host import cpu_seconds
 from levels.stage.solution import Solution
 
 REFERENCE = -1
@@ -15,14 +15,14 @@ class Limits:
     """Time and state limits. `patience` applies them to the stage that is being checked.
 
     Args:
-        seconds: the total CPU time for all checks of a stage; None for no limit.
+        seconds: the total CPU time for all checks of a stage, including Deno's; None for no limit.
         states: the oracle's state limit for each answer; None means `MAX_STATES`.
     """
 
     def __init__(self, seconds: float | None = None, states: int | None = None) -> None:
         self.seconds, self.states = seconds, MAX_STATES if states is None else states
         self._elapsed: dict[int, float] = {}
-        self._start = process_time()
+        self._start = cpu_seconds()
         stop = None if seconds is None else self._timed_out
         self.patience = SearchLimits(self.states, stop)
         self.agents = SearchLimits(stop=stop)
@@ -31,14 +31,14 @@ class Limits:
     @contextmanager
     def stage(self, number: int) -> Iterator[SearchLimits]:
         """Time a check of a stage. The stage's clock resumes where it last stopped."""
-        self._start = process_time() - self._elapsed.get(number, 0.0)
+        self._start = cpu_seconds() - self._elapsed.get(number, 0.0)
         try:
             yield self.patience
         finally:
-            self._elapsed[number] = process_time() - self._start
+            self._elapsed[number] = cpu_seconds() - self._start
 
     def _timed_out(self) -> bool:
-        return self.seconds is not None and process_time() - self._start > self.seconds
+        return self.seconds is not None and cpu_seconds() - self._start > self.seconds
 
     def undecided(self, measure: str) -> Solution:
         """The answer for a stage that timed out."""

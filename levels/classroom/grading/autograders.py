@@ -24,7 +24,7 @@ Platform = Literal["gradescope", "classroom50"]
 GAME: Final = "game.zip"
 NEEDED: Final = "requirements.txt"
 
-_GRADING_LIBRARIES: Final = ("pydantic", "tomli", "cryptography", "tzdata")
+_GRADING_LIBRARIES: Final = ("pydantic", "tomli", "cryptography", "tzdata", "deno")
 """The libraries that grading needs. The others are only for the user interface."""
 
 _SETUP: Final = """\

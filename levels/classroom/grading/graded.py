@@ -95,6 +95,7 @@ class Graded:
         unknown_player: an ID in its attempts that is not in the roster.
         other_pack: the pack its attempts are from, if that is not the one being graded.
         pending: whether the `problem` is only that the time limit was reached.
+        _enemy_error: why the enemy was unavailable for one of its searches; "" if it never was.
     """
 
     file: str
@@ -113,3 +114,4 @@ class Graded:
     other_pack: str = ""
     submitted: str = ""
     pending: bool = False
+    _enemy_error: str = field(default="", repr=False)

@@ -10,6 +10,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final
 
 from engine.machine import CARD_RULES
+from engine.standing_orders.search._enemy.host import EnemyUnavailableError
 from levels.classroom.grading._downloads import parse_path
 from levels.classroom.grading._owners import Owners, owners_of, player_id
 from levels.classroom.grading.analysis_errors import AnalysisErrors
@@ -185,7 +186,7 @@ class Grader:
                 attempt = self._attempt(play, level, student, needs)
                 if attempt.verdict != "other-student":
                     break
-        except MemoryError:
+        except (MemoryError, EnemyUnavailableError):
             raise
         except Exception as error:
             # Submissions can contain anything. A bug in the game must not cost other attempts their marks.

@@ -3,6 +3,7 @@
 Searches are limited by their work, so these limits only guard against a hang or a hostile file. They apply
 to each step: the replay of one attempt, or the search of one try. A step that exceeds a limit or crashes Python
 ends its worker. Another then grades the submission without that step, and reports what is left pending.
+So is a step whose enemy is unavailable. A worker's CPU time includes that of its one Deno process.
 
 The workers share their verdicts on standing orders through the parent, which keeps them in memory. The first
 worker that needs a verdict searches for it. Others wait for it, and leave their cores to other submissions.
@@ -19,11 +20,14 @@ from multiprocessing import get_context
 from multiprocessing.connection import Connection, wait
 from pathlib import Path
 from threading import Thread
-from time import monotonic, process_time, sleep
+from time import monotonic, sleep
 from typing import Any, Final
 
+from engine.standing_orders.search._enemy.deno_host import cpu_seconds
+from engine.standing_orders.search._enemy.host import EnemyUnavailableError
+from engine.standing_orders.search._enemy.workers import cores as enemy_cores
 from levels.classroom.grading.graded import Graded
-from levels.classroom.grading.grader import NOT_GRADED, Grader
+from levels.classroom.grading.grader import NOT_GRADED, Grader, _as_clause
 from levels.classroom.grading.guard import Guard, Interrupted
 from levels.classroom.grading.submissions import Submission
 from levels.io.sanitize import clean
@@ -114,13 +118,14 @@ class _WorkerGuard(Guard):
         Thread(target=self._watch, daemon=True).start()
 
     def _watch(self) -> None:
-        while process_time() <= self._deadline:
+        while cpu_seconds() <= self._deadline:
             sleep(_WATCH_SECONDS)
         os._exit(_OUT_OF_TIME)
 
     def begin(self, job: _Job) -> None:
         self._job, self._used = job, dict(job.used)
-        self._step, self._since = _Step(), process_time()
+        self.enemy_error = ""
+        self._step, self._since = _Step(), cpu_seconds()
         self._deadline = self._since + job.seconds
 
     def finish(self) -> None:
@@ -134,8 +139,12 @@ class _WorkerGuard(Guard):
         if self._used.get(account, 0) > job.seconds * SEARCH_FACTOR:
             took = f"the work on this level took more than {job.seconds * SEARCH_FACTOR:g} s of CPU time"
             raise Interrupted(f"{took}: {_advice(job.seconds)}")
-        with self._running(_Step(name, account), job.seconds):
-            yield
+        try:
+            with self._running(_Step(name, account), job.seconds):
+                yield
+        except EnemyUnavailableError as error:
+            self.enemy_error = self.enemy_error or str(error)
+            raise Interrupted(_as_clause(clean(str(error).partition("\n")[0]))) from error
 
     @contextmanager
     def untimed(self) -> Iterator[None]:
@@ -145,7 +154,7 @@ class _WorkerGuard(Guard):
     @contextmanager
     def _running(self, step: _Step, seconds: float) -> Iterator[None]:
         """The outer step's clock stops meanwhile."""
-        outer, left = self._step, self._deadline - process_time()
+        outer, left = self._step, self._deadline - cpu_seconds()
         self._switch(step, seconds)
         try:
             yield
@@ -155,7 +164,7 @@ class _WorkerGuard(Guard):
             self._switch(outer, left)
 
     def _switch(self, step: _Step, seconds: float) -> None:
-        now, account = process_time(), self._step.account
+        now, account = cpu_seconds(), self._step.account
         self._used[account] = self._used.get(account, 0) + now - self._since
         self._step, self._since, self._deadline = step, now, now + seconds
         self._pipe.send(replace(step, used=self._used))
@@ -362,7 +371,9 @@ def _work(pipe: Connection, grader: Grader, ours: list[Connection]) -> None:
             return
         guard.begin(job)
         try:
-            answer: Graded | _Failure = grader.grade(job.submission)
+            with enemy_cores(1):
+                graded = grader.grade(job.submission)
+            answer: Graded | _Failure = replace(graded, _enemy_error=guard.enemy_error)
         except MemoryError:
             answer = _Failure(_NEEDS_MEMORY)
         except RecursionError:
@@ -377,12 +388,15 @@ def _work(pipe: Connection, grader: Grader, ours: list[Connection]) -> None:
 
 
 def _limit_memory() -> None:
-    """Limit how much more memory this process may take. Only Linux enforces the limit."""
+    """Limit how much more memory this process may take. Only Linux enforces the limit.
+
+    Deno inherits it, and would not start with a limit on its address space, of which it reserves far more.
+    """
     try:
         import resource
     except ImportError:
         return
     with suppress(ValueError, OSError):
-        # A forked worker starts with its parent's address space, however large that is.
-        inherited = int(Path("/proc/self/statm").read_bytes().split()[0]) * resource.getpagesize()
-        resource.setrlimit(resource.RLIMIT_AS, (inherited + MEMORY,) * 2)
+        # A forked worker starts with its parent's data, however large that is.
+        inherited = int(Path("/proc/self/statm").read_bytes().split()[5]) * resource.getpagesize()
+        resource.setrlimit(resource.RLIMIT_DATA, (inherited + MEMORY,) * 2)

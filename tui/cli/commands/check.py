@@ -1,7 +1,7 @@
 """`strategikon check`: validates level files and, with `--fix`, fills in the oracle's results."""
 
 import gc
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from concurrent.futures import ProcessPoolExecutor
 from dataclasses import replace
 from functools import partial
@@ -9,6 +9,8 @@ from io import StringIO
 from pathlib import Path
 from typing import TextIO
 
+from engine.standing_orders.search._enemy.host import EnemyUnavailableError
+from engine.standing_orders.search._enemy.workers import cores
 from levels.certification.certificate import Certificate, Finding, warnings_of
 from levels.certification.limits import Limits
 from levels.classroom.archive import is_archive
@@ -60,9 +62,15 @@ def check_paths(
     )
     if len(files) < MIN_PARALLEL_FILES:
         return max([_print_output(check_one(file), out, err) for file in files], default=0)
+    on_one_core = partial(_on_one_core, check_one)
     # Searches allocate many objects but few cycles, so the workers collect garbage less often.
     with ProcessPoolExecutor(initializer=partial(gc.set_threshold, 100_000)) as pool:
-        return max(_print_output(checked, out, err) for checked in pool.map(check_one, files))
+        return max(_print_output(checked, out, err) for checked in pool.map(on_one_core, files))
+
+
+def _on_one_core(check_one: Callable[[str], tuple[int, str, str]], file: str) -> tuple[int, str, str]:
+    with cores(1):
+        return check_one(file)
 
 
 def _print_output(checked: tuple[int, str, str], out: TextIO, err: TextIO) -> int:
@@ -79,6 +87,9 @@ def _check(
     out, err = StringIO(), StringIO()
     try:
         code = _check_file(file, style, fix, Limits(seconds, states), needs_solution, out, err)
+    except EnemyUnavailableError as error:
+        _print_error(style, whole_file_error(file, error.in_one_line), out, err)
+        code = 2
     except Exception as error:
         # A bug that one level triggers must not hide the results of the others.
         cause = clean(f"{type(error).__name__}: {error}", 200)

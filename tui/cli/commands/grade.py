@@ -8,6 +8,7 @@ from time import monotonic
 from typing import Any, Final, Literal, TextIO
 
 from levels.classroom.course_key import read_key
+from levels.classroom.grading._enemy_errors import raise_enemy_error
 from levels.classroom.grading._match_report import match_fields, match_html, match_summary
 from levels.classroom.grading._matches import compare
 from levels.classroom.grading._namesakes import with_namesakes_apart
@@ -93,7 +94,8 @@ def grade(
 ) -> int:
     """Grade submissions. Returns 1 if a row needs review or a mark was not placed in the gradebook.
 
-    `draw` renders boards as SVG for the HTML report.
+    `draw` renders boards as SVG for the HTML report. If the enemy is unavailable, work that needs it is
+    left pending, and the error is raised after all output has been written.
     """
     inputs = (*paths, levels, *earlier, roster, key_file, gradebook)
     protect_files(output, "-o", (*inputs, decisions, html))
@@ -207,6 +209,7 @@ def grade(
         history.save(results)
     for note in dict.fromkeys(filter(None, (*notes, cause))):
         print(note, file=err)
+    raise_enemy_error(by_number.values())
     return int(review)
 
 

@@ -29,7 +29,7 @@ IGNORED_VARIABLES: Final = ("DENO_", "NODE_", "NPM_", "JSR_", "OTEL_", "RUST_", 
 REPLY_MARK: Final = "\x1e"
 EXIT_CODE_OF_EXCEPTION: Final = 70
 """These two are also in js/deno_host.js."""
-REINSTALL: Final = "python -m pip install --force-reinstall deno"
+REINSTALL: Final = "reinstall Strategikon, or run `pip install --force-reinstall deno` in its environment."
 
 _children_seconds = 0.0
 _children_seconds_lock = Lock()
@@ -143,7 +143,7 @@ def _start_deno() -> subprocess.Popen[str]:
         )
     except OSError as error:
         raise EnemyUnavailableError(
-            f"The enemy runs in Deno, but {program} cannot start ({error.strerror}). Reinstall it: {REINSTALL}"
+            f"The enemy runs in Deno, but {program} cannot start ({error.strerror}). To fix it, {REINSTALL}"
         ) from error
 
 
@@ -155,8 +155,8 @@ def find_deno() -> str:
         return str(find_deno_bin())
     except (ImportError, FileNotFoundError) as error:
         raise EnemyUnavailableError(
-            f"The enemy runs in Deno, which is not installed. Install it: {REINSTALL}\n"
-            "Deno is available for macOS, 64-bit Windows, and Linux with glibc on x86-64 or ARM64."
+            f"The enemy runs in Deno, which is not installed. To fix it, {REINSTALL}\n"
+            "Deno is available for macOS, Windows on x86-64, and Linux with glibc on x86-64 or ARM64."
         ) from error
 
 
@@ -166,7 +166,7 @@ def _why_it_ended(exit_code: int, printed: list[str]) -> EnemyUnavailableError:
     how = f"signal {-exit_code}" if exit_code < 0 else f"exit code {exit_code}"
     text = (
         f"The enemy runs in Deno, which stopped unexpectedly ({how}). Try again. "
-        f"If it keeps stopping, free some memory, or reinstall it: {REINSTALL}"
+        f"If it keeps stopping, free some memory, {REINSTALL}"
     )
     return EnemyUnavailableError("\n".join([text, *printed[:6]]))
 

@@ -15,6 +15,10 @@ class EnemyUnavailableError(Exception):
     It says nothing about the player's protocol.
     """
 
+    @property
+    def in_one_line(self) -> str:
+        return " ".join(str(self).split())
+
 
 Reply = tuple[int, str | EnemyUnavailableError]
 """A worker's number, with its reply as JSON or the reason why it has ended."""

@@ -1,0 +1,114 @@
+"""Grading and checking with an enemy in a child process, or with none."""
+
+import json
+import sys
+from pathlib import Path
+
+import pytest
+
+from engine.standing_orders.search._enemy import deno_host
+from engine.standing_orders.search._enemy.host import SCRIPTS
+from engine.standing_orders.search._enemy.workers import EnemyUnavailableError, Workers
+from engine.standing_orders.search.driver import check
+from levels.classroom.grading.homework import homework_of
+from levels.classroom.grading.platform_runs import PACK, grade_submission
+from levels.classroom.publishing import public_pack
+from levels.page import rulings
+from tests.engine.enemy.conftest import scripts as scripts
+from tests.levels.classroom.grading.test_misconceptions import cards
+from tests.levels.classroom.grading.test_searches import attempts, file, forks, tried, wrong_cards
+from tests.levels.classroom.grading.test_searches import grade as grade
+from tests.levels.page.treaty import ALL_TO_ALL, LEVEL
+from tui.cli.entry import run
+
+NOT_INSTALLED = "The enemy runs in Deno, which is not installed. To fix it, reinstall Strategikon"
+
+
+@pytest.fixture
+def jobs(scripts, monkeypatch):
+    """Jobs for the stand-in, which run before each search. The file `workers` says how many shared them."""
+    jobs = [{}]
+
+    def search(weathers, orders, limits, options):
+        with Workers({}, lambda: limits.stopped) as workers:
+            (scripts / "workers").write_text(str(len({reply["id"] for reply in workers.results(jobs)})))
+        with monkeypatch.context() as patch:
+            patch.setattr(deno_host, "SCRIPTS", SCRIPTS)
+            return check(weathers, orders, limits, options)
+
+    monkeypatch.setattr(rulings, "check", search)
+    monkeypatch.setattr(rulings, "_searched", {})
+    return jobs
+
+
+@pytest.fixture
+def no_deno(jobs, monkeypatch):
+    monkeypatch.setitem(sys.modules, "deno", None)
+
+
+def rows_of(output):
+    return [json.loads(line) for line in output.splitlines() if line.startswith('{"student"')]
+
+
+@forks
+@pytest.mark.soak
+def test_a_grading_worker_starts_one_deno_despite_its_memory_limit(grade, jobs, scripts):
+    jobs *= 10
+    _, said = grade(file([tried(ALL_TO_ALL, 2)]), options=["--json"])
+    assert [rows_of(said)[0][key] for key in ("verdict", "points")] == ["ok", 8]
+    assert (scripts / "workers").read_text() == "1"
+
+
+@forks
+@pytest.mark.soak
+def test_the_time_limit_of_grade_counts_denos_time(grade, jobs):
+    jobs[:] = [{"milliseconds": 100}] * 10_000
+    _, said = grade(file([tried(ALL_TO_ALL, 2)]), options=["--json", "--seconds", "1"])
+    assert rows_of(said)[0]["reason"].endswith("1 s of CPU time: run again with --seconds 4")
+
+
+@pytest.mark.soak
+def test_the_time_limit_of_check_counts_denos_time(jobs, capsys):
+    jobs[:] = [{"milliseconds": 100}] * 10_000
+    assert run(["check", str(LEVEL.file), "--seconds", "1"]) == 1
+    assert "time limit of 1 s" in capsys.readouterr().err
+
+
+@forks
+@pytest.mark.soak
+def test_without_deno_only_the_work_that_needs_it_is_left_ungraded(grade, no_deno):
+    files = file([tried(ALL_TO_ALL, 2)]), cards("bob", wrong_cards()[0].solution)
+    code, said = grade(*files, options=["--json", "--html", "r.html", "--feedback", "out"])
+    rows = {(row["student"], row["level"]): row for row in rows_of(said)}
+    assert [rows["ada", "treaty"][key] for key in ("verdict", "total")] == ["pending", None]
+    assert rows["ada", "treaty"]["reason"].startswith("not graded yet, because the enemy runs in Deno, which")
+    assert rows["bob", "paymaster"]["verdict"] == "unfinished"
+    assert "Total: not graded yet" in Path("out/ada.txt").read_text()
+    assert (code, f"strategikon: {NOT_INSTALLED}" in said) == (2, True)
+
+
+@forks
+def test_without_deno_an_autograder_says_that_the_mark_is_not_final(grade, no_deno, tmp_path):
+    (tmp_path / PACK).write_bytes(public_pack(homework_of("w").pack, for_play=False))
+    (tmp_path / "submission").mkdir()
+    (tmp_path / "submission/ada.jsonl").write_bytes(file([tried(ALL_TO_ALL, 2)]).raw)
+    scores, notes = grade_submission(tmp_path, tmp_path / "submission", [])
+    assert "this is not your final mark" in notes[0]
+    assert scores[0][-1].startswith("pending: not graded yet, because the enemy runs in Deno")
+
+
+def test_without_deno_a_grader_in_this_process_raises(no_deno):
+    with pytest.raises(EnemyUnavailableError):
+        attempts(file([tried(ALL_TO_ALL, 2)]))
+
+
+@pytest.mark.parametrize("command", ["challenge treaty protocol.txt", "check level.toml", "replay ada.jsonl"])
+def test_without_deno_a_command_prints_the_cause_and_the_fix(command, no_deno, tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    Path("protocol.txt").write_text(ALL_TO_ALL)
+    Path("level.toml").write_bytes(Path(LEVEL.file).read_bytes())
+    Path("ada.jsonl").write_bytes(file([tried(ALL_TO_ALL, 2)]).raw)
+    assert run(command.split()) == 2
+    (line,) = capsys.readouterr().err.splitlines()
+    assert f": {NOT_INSTALLED}" in line
+    assert "Error" not in line
