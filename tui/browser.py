@@ -14,6 +14,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any, cast
 
+from engine.standing_orders.search._enemy.workers import register_host
 from levels.io.errors import LevelErrors
 from levels.io.files import replace_bytes
 from levels.player_data.backup import HOMEWORK, BackupError, is_backup, load_backup, save_backup
@@ -22,6 +23,7 @@ from tui.app import StrategikonApp
 from tui.cli.common import CommandError
 from tui.cli.launch import load_setting, open_friend_code, open_game
 from tui.view.campaign.homework import homework_of
+from tui.web.page._enemy_host import BrowserHost
 from tui.web.page.buttons import Buttons, buttons_of, disabled_keys
 from tui.web.page.driver import PageDriver
 
@@ -30,6 +32,7 @@ class Page:
     """One app at a time. `post` sends a JSON message to the page, and `show` sends terminal output."""
 
     def __init__(self, post: Callable[[str], object], show: Callable[[str], object]) -> None:
+        register_host(BrowserHost)
         self._post, self._show = post, show
         self._home = Home.default().path
         self._files = self._home / HOMEWORK

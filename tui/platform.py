@@ -53,6 +53,17 @@ def jobs_block_input() -> bool:
     return not can_run_sync()
 
 
+def _pause_until(event: asyncio.Event, seconds: float) -> None:
+    """In a browser, pause the current job until `event` is set, for at most `seconds`."""
+    global _resumed_at
+    from pyodide.ffi import run_sync
+
+    timeout = asyncio.get_running_loop().call_later(seconds, event.set)
+    run_sync(event.wait())
+    timeout.cancel()
+    _resumed_at = monotonic()
+
+
 def yield_to_ui() -> None:
     """In a browser, pause the current job periodically, so that the game can draw and read keys."""
     global _resumed_at

@@ -1,0 +1,78 @@
+"""The enemy's simulator in Web Workers."""
+
+import json
+from pathlib import Path
+from typing import Any
+
+from playwright.sync_api import BrowserContext
+
+from tests.browser.tab import Tab
+
+STAND_IN = Path(__file__).parents[1] / "engine/enemy/stand_in.js"
+# Tasks start eagerly, and Python can pause only once the event loop has resumed it.
+RUN_PYTHON = (
+    "self.runPython = (code) => python.runPythonAsync(`import asyncio; await asyncio.sleep(0)\\n${code}`);"
+)
+USE_STAND_IN = f"""
+import json, shutil
+from itertools import count
+from pathlib import Path
+from engine.standing_orders.search._enemy.workers import EnemyUnavailableError, Workers, cores
+from tui.web.page import _enemy_host
+
+folder = Path(shutil.copytree(_enemy_host.SCRIPTS, "/tmp/js"))
+(folder / "nested").mkdir()
+(folder / "nested/stand_in.js").write_text({STAND_IN.read_text("utf-8")!r})
+(folder / "worker.js").write_text('export {{ handle }} from "./nested/stand_in.js";')
+_enemy_host.SCRIPTS = folder
+
+def results(jobs, size=2, is_cancelled=lambda: False):
+    try:
+        with cores(size), Workers({{"text": "é😀"}}, is_cancelled) as workers:
+            return json.dumps(list(workers.results(jobs)))
+    except EnemyUnavailableError as error:
+        return json.dumps(str(error))
+"""
+
+
+class Console(Tab):
+    """A tab in which a test can run Python, as a job of the game would."""
+
+    def __init__(self, browser: BrowserContext, course: Path, url: str, before: str = "") -> None:
+        script = (course / "site/worker.js").read_text("utf-8")
+        script = f"{before}\n{script}\n{RUN_PYTHON}"
+        browser.route("**/worker.js", lambda route: route.fulfill(body=script))
+        super().__init__(browser.new_page(), f"{url}?play=raft-cluster")
+        self.sees("S1 leads term 1")
+        self.worker = self.page.workers[0]
+
+    def python(self, code: str) -> Any:
+        """The value of the last line, which is JSON or None."""
+        return json.loads(self.worker.evaluate("code => runPython(code)", code) or "null")
+
+
+def test_jobs_run_in_web_workers_while_keys_work(browser: BrowserContext, course: Path, url: str) -> None:
+    tab = Console(browser, course, url)
+    tab.python(USE_STAND_IN)
+    replies = tab.python("results({'number': n, 'milliseconds': 0 if n else 300} for n in range(20))")
+    assert [(each["number"], each["greeting"]["text"]) for each in replies] == [(n, "é😀") for n in range(20)]
+    assert len({each["id"] for each in replies}) == 2
+    assert tab.python("results([{'code': 'export default [1, null]'}])") == [[1, None]]
+    error = tab.python("results([{}, {'throws': True}])")
+    assert all(part in error for part in ("bug in Strategikon", "RangeError: a bug", "stand_in.js"))
+    cores = tab.page.evaluate("navigator.hardwareConcurrency")
+    assert tab.python("json.dumps(_enemy_host.BrowserHost().capacity())") == min(cores, 10)
+
+    endless = "stop = False; results(({'milliseconds': 100} for _ in count()), 1, lambda: stop)"
+    tab.worker.evaluate("code => { self.attack = runPython(code); }", endless)
+    tab.press("p", "h heal")
+    tab.python("stop = True")
+    assert isinstance(json.loads(tab.worker.evaluate("attack")), list)
+
+
+def test_a_browser_without_jspi_says_that_the_enemy_cannot_run(
+    browser: BrowserContext, course: Path, url: str
+) -> None:
+    tab = Console(browser, course, url, "delete WebAssembly.Suspending; delete WebAssembly.promising;")
+    tab.python(USE_STAND_IN)
+    assert "lacks JavaScript Promise Integration" in tab.python("results([{}])")
