@@ -25,6 +25,7 @@ from benchmarks import (
     oracle_valency,
     oracle_worlds,
     page,
+    page_verdicts,
     phones,
     screens,
     solutions,
@@ -58,6 +59,7 @@ PARTS = {
     "long-games": (long_games,),
     "phones": (phones,),
     "page": (page,),
+    "page-verdicts": (page_verdicts,),
 }
 
 

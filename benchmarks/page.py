@@ -8,7 +8,7 @@ import shutil
 import subprocess
 import sys
 from collections.abc import Iterable, Iterator
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from importlib.util import find_spec
@@ -46,22 +46,18 @@ def figures() -> Iterator[Figure]:
     with TemporaryDirectory() as name:
         folder = Path(name)
         try:
-            built = _build(ROOT, folder / "now")
+            built = build(ROOT, folder / "now")
             note = f"{built['bytes'] / 1e6:.1f} MB uncompressed"
             yield Figure("page, gzipped", built["compressed_bytes"] / 1e6, 13, "MB", note)
-            _build(_release(folder), folder / "before")
+            build(_release(folder), folder / "before")
         except subprocess.CalledProcessError as error:
             yield Figure("page, start", None, 1, "times", error.stderr.strip())
             return
-        chromium = next(filter(None, map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))), "")
-        if not chromium or not find_spec("playwright"):
+        if not (chromium := find_chromium()):
             yield Figure("page, start", None, 1, "times", "needs Chromium and Playwright")
             return
-        with ThreadingHTTPServer(("127.0.0.1", 0), partial(_QuietHandler, directory=name)) as server:
-            Thread(target=server.serve_forever, daemon=True).start()
-            urls = [f"http://127.0.0.1:{server.server_port}/{site}/" for site in ("now", "before")]
-            runs = [[_visits(chromium, url) for url in urls] for _ in range(RUNS)]
-            server.shutdown()
+        with serving(name) as url:
+            runs = [[_visits(chromium, f"{url}{site}/") for site in ("now", "before")] for _ in range(RUNS)]
     for at, (what, aim) in enumerate(AIMS.items()):
         now, before = (
             Cost(*map(median, zip(*(run[site][at] for run in runs), strict=True))) for site in (0, 1)
@@ -70,6 +66,23 @@ def figures() -> Iterator[Figure]:
         note += f"; all of Chromium: {now.chromium:.1f} s against {before.chromium:.1f} s"
         ratio = now.python / before.python if before.python else None
         yield Figure(f"page, {what}", ratio, round(aim, 3), "times", note)
+
+
+def find_chromium() -> str:
+    """Its path; "" if it or Playwright is missing."""
+    found = next(filter(None, map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))), "")
+    return found if find_spec("playwright") else ""
+
+
+@contextmanager
+def serving(folder: str) -> Iterator[str]:
+    """Serve a folder, and yield its URL."""
+    with ThreadingHTTPServer(("127.0.0.1", 0), partial(_QuietHandler, directory=folder)) as server:
+        Thread(target=server.serve_forever, daemon=True).start()
+        try:
+            yield f"http://127.0.0.1:{server.server_port}/"
+        finally:
+            server.shutdown()
 
 
 def _run(*command: object, cwd: Path) -> str:
@@ -82,7 +95,7 @@ def _release(folder: Path) -> Path:
     return folder / "release"
 
 
-def _build(source: Path, site: Path) -> Any:
+def build(source: Path, site: Path) -> Any:
     return json.loads(_run(sys.executable, "-m", "strategikon", "page", "-o", site, "--json", cwd=source))
 
 

@@ -7,6 +7,7 @@ from typing import Any
 from playwright.sync_api import BrowserContext
 
 from tests.browser.tab import Tab
+from tests.levels.page.service.samples import WRONG, text_of
 
 STAND_IN = Path(__file__).parents[1] / "engine/enemy/stand_in.js"
 # Tasks start eagerly, and Python can pause only once the event loop has resumed it.
@@ -32,6 +33,17 @@ def results(jobs, size=2, is_cancelled=lambda: False):
             return json.dumps(list(workers.results(jobs)))
     except EnemyUnavailableError as error:
         return json.dumps(str(error))
+"""
+JUDGE = """
+import json
+from engine.standing_orders.search.verdict_data import to_data
+from levels.format.campaign import shipped
+from levels.format.page.page import page_of
+from levels.page.rulings import rule, tidied
+
+def judge(text):
+    ruling = rule(page_of(shipped().level("chronicle")), tidied(text))
+    return json.dumps([ruling.verdict.holds, ruling.verdict.simulated, to_data(ruling.verdict, ruling.setups)])
 """
 
 
@@ -76,3 +88,14 @@ def test_a_browser_without_jspi_says_that_the_enemy_cannot_run(
     tab = Console(browser, course, url, "delete WebAssembly.Suspending; delete WebAssembly.promising;")
     tab.python(USE_STAND_IN)
     assert "lacks JavaScript Promise Integration" in tab.python("results([{}])")
+
+
+def test_verdicts_are_the_same_as_in_the_terminal(browser: BrowserContext, course: Path, url: str) -> None:
+    tab, terminal = Console(browser, course, url), {}
+    tab.press("Space", "paused")
+    tab.python(JUDGE)
+    exec(JUDGE, terminal)
+    for name in ("raft-right", *list(WRONG)[::40]):
+        holds, steps, data = tab.python(f"judge({text_of(name)!r})")
+        assert [holds, steps, data] == json.loads(terminal["judge"](text_of(name))), name
+        assert (holds, steps > 0) == (name not in WRONG, True), name
