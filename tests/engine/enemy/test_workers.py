@@ -104,7 +104,7 @@ def test_a_broken_deno_is_reported_with_the_fix(monkeypatch, scripts):
 
 def test_the_child_has_no_permissions_ignores_the_users_settings_and_is_silent(monkeypatch, scripts, capfd):
     home = scripts / "home"
-    home.mkdir()
+    (home / ".npmrc").mkdir(parents=True)
     for name in ("HOME", "XDG_CACHE_HOME", "DENO_DIR", "DENO_COVERAGE_DIR"):
         monkeypatch.setenv(name, str(home))
     monkeypatch.setenv("DENO_V8_FLAGS", "--no-such-flag")
@@ -163,7 +163,8 @@ def test_a_child_that_keeps_growing_is_stopped_below_its_memory_limit(scripts):
 import resource
 try:
     list(pool.results([{{"code": "const all = []; for (;;) all.push(new Array(100).fill(all.length));"}}]))
-except workers.EnemyUnavailableError:
+except workers.EnemyUnavailableError as error:
+    assert "out of memory" in str(error)
     print(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss * 1024)"""
     assert int(subprocess.check_output([sys.executable, "-c", code, scripts])) < min(WORKER_BYTES, 400e6)
 

@@ -126,6 +126,8 @@ def _start_deno() -> subprocess.Popen[str]:
     environment |= {"DENO_NO_UPDATE_CHECK": "1", "DENO_NO_PACKAGE_JSON": "1", "NO_COLOR": "1"}
     # No folder can be made inside a file, so Deno keeps its caches in memory.
     environment["DENO_DIR"] = str(script / "no-cache")
+    # Despite --no-npm it reads ~/.npmrc, and stops if that is unreadable.
+    environment["HOME"] = environment["USERPROFILE"] = str(SCRIPTS)
     # Without a terminal or console, it does not get the player's Ctrl+C.
     no_console = getattr(subprocess, "CREATE_NO_WINDOW", 0)
     try:
@@ -166,9 +168,10 @@ def _why_it_ended(exit_code: int, printed: list[str]) -> EnemyUnavailableError:
     how = f"signal {-exit_code}" if exit_code < 0 else f"exit code {exit_code}"
     text = (
         f"The enemy runs in Deno, which stopped unexpectedly ({how}). Try again. "
-        f"If it keeps stopping, free some memory, {REINSTALL}"
+        f"If it keeps stopping, {REINSTALL}"
     )
-    return EnemyUnavailableError("\n".join([text, *printed[:6]]))
+    v8_errors = [line[2:] for line in printed if line.startswith("# ")]
+    return EnemyUnavailableError("\n".join([text, *(v8_errors or printed)[:4]]))
 
 
 def _memory() -> int:
