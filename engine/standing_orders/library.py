@@ -68,7 +68,7 @@ def _enumerated(items: Iterable[Any], start: int = 0) -> tuple[tuple[int, Any], 
 
 
 def _next(items: Iterable[Any], *default: Any) -> Any:
-    for item in chain(items, default):
+    for item in chain(items_of(items), default):
         return item
     raise Misuse("there is no next item: give a default, as in next(…, None)")
 

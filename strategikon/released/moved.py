@@ -431,6 +431,7 @@ SPLIT = {
     "engine.protocols.synchronous.phase_king": "engine.oracle.message_counts",
     "engine.standing_orders.search": "engine.standing_orders.search.verdicts "
     "engine.standing_orders.search.simplest_attack",
+    "engine.standing_orders.search.driver": "engine.standing_orders.search.simulation._attacker",
     "engine.standing_orders.search.calm_runs": "engine.standing_orders.search.costs",
     "engine.standing_orders.world": "engine.standing_orders.world.transitions "
     "engine.standing_orders.world.goals engine.standing_orders.world.reactions "

@@ -174,6 +174,8 @@ class _Compiler(FunctionWriter):
                 self._store(node.target, "item")
                 self.statements(node.body)
             self.write(f"else: {at_loop}")
+            if isinstance(node.iter, ast.GeneratorExp):  # It may have changed something after its last item.
+                self.write("if frame.logs_all and frame.assigned: frame.note()")
             return self.function()
         with self.block("while True:"):
             self.write(at_loop)

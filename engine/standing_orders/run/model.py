@@ -5,6 +5,7 @@ from typing import Any, Final
 
 from engine.events import Send
 from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.run._model_function import ModelFunction
 from engine.standing_orders.run.booleans import unboxed
 from engine.standing_orders.run.machine import Variables
 from engine.standing_orders.run.typed_machine import TypedMachine
@@ -28,4 +29,4 @@ def model_of(machine: TypedMachine, process: int) -> Model:
             raise CodeError("the model must reply to each request once, and do nothing else", 1, _ORIGIN)
         return after, unboxed(replies[0].values[1:])
 
-    return Model(machine.begin(process), apply)
+    return Model(machine.begin(process), ModelFunction(machine, process, apply))

@@ -13,11 +13,16 @@ Every limit counts work, and every choice is seeded, so a verdict is the same on
 """
 
 from collections.abc import Callable, Sequence
+from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, replace
-from typing import Final
+from typing import Literal
 
 from engine.oracle.question import SearchLimits
 from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search._enemy import schedule
+from engine.standing_orders.search._enemy.attacker import Attacker
+from engine.standing_orders.search._enemy.attacker import Weather as Weather
+from engine.standing_orders.search._enemy.compiled import compiled_attacker
 from engine.standing_orders.search._judging import judged_from
 from engine.standing_orders.search.calm_runs import abridged
 from engine.standing_orders.search.fault_models import (
@@ -25,30 +30,14 @@ from engine.standing_orders.search.fault_models import (
     has_bounds,
     includes,
     is_calm,
-    is_timely,
 )
 from engine.standing_orders.search.prover import Finding, GaveUp, Proved, Prover
-from engine.standing_orders.search.simulation.counterexample import Counterexample, simulated_world, trace_of
-from engine.standing_orders.search.simulation.shrinking import replayed, shrunk
-from engine.standing_orders.search.simulation.simulator import Simulator
+from engine.standing_orders.search.simulation._attacker import PythonAttacker
+from engine.standing_orders.search.simulation.counterexample import Counterexample, trace_of
 from engine.standing_orders.search.verdicts import STATE_FACTOR, Result, Verdict, gc_paused
 from engine.standing_orders.setup import Orders, Setup
 from engine.standing_orders.world.trace import Trace
 from engine.standing_orders.world.transitions import World
-
-Weather = Sequence[Setup]
-"""One fault model: a setup for each input."""
-
-FIRST_STEPS: Final = 2_400
-SECOND_STEPS: Final = 20_000
-"""The simulator's steps in short runs of each weather, before and after the small exact search."""
-FINAL_STEPS: Final = 60_000
-STEPS_AFTER_OUTAGES: Final = 40_000
-"""Its steps in the longer attack, in short runs and after outages. A tested win gets twice as many."""
-STEPS_PER_INPUT: Final = 400
-"""Its steps in the longer attack for each generated input."""
-TIMELY_SHARE: Final = 0.25
-"""The part of those steps that a timely weather gets, since the enemy has far fewer choices in it."""
 
 
 @dataclass(frozen=True)
@@ -60,26 +49,50 @@ class Options:
         needs_proof: whether the exact search uses all of its limits, even if a proof is out of reach.
         shortens: whether a failing run is made as short as possible.
         on_result: called with a weather's number whenever its result changes.
+        enemy: the simulator. "python" is the slower one of version 0.5.0, which needs no JavaScript.
+        full_proof: whether the full exact search follows the small one. `needs_proof` implies it.
+        on_progress: called with the part of the simulator's steps that is done, from 0 to 1, if that is known.
     """
 
     effort: int = 1
     needs_proof: bool = False
     shortens: bool = True
     on_result: Callable[[int, Result], None] | None = None
+    enemy: Literal["compiled", "python"] = "compiled"
+    full_proof: bool = True
+    on_progress: Callable[[float], None] | None = None
 
 
 @gc_paused()
 def check(
     weathers: Sequence[Weather], orders: Orders, limits: SearchLimits, options: Options
 ) -> tuple[int, Verdict]:
-    """The number of weathers before the first that fails, and the verdict. It `holds` if none fails."""
+    """The number of weathers before the first that fails, and the verdict. It `holds` if none fails.
+
+    Raises `EnemyUnavailableError` if the compiled simulator cannot run.
+    """
     try:
-        verdict = _Driver(weathers, orders, limits, options).run()
+        with _attacker(weathers, orders, limits, options) as attacker:
+            verdict = _Driver(weathers, orders, limits, options, attacker).run()
     except CodeError as error:
         return 0, Verdict(None, 0, error=error)
     except _CancelledError as cancelled:
         return 0, Verdict(None, 0, undecided=cancelled.args)
     return len(verdict.results) - verdict.results.count("fails"), verdict
+
+
+def _attacker(
+    weathers: Sequence[Weather], orders: Orders, limits: SearchLimits, options: Options
+) -> AbstractContextManager[Attacker]:
+    if options.enemy == "python":
+        return nullcontext(PythonAttacker(orders, lambda: limits.stopped))
+    planned, report = schedule.steps_of_a_tested_win(weathers, options.effort), options.on_progress
+
+    def on_steps(steps: int) -> None:
+        if report:
+            report(min(1, steps / planned))
+
+    return compiled_attacker(weathers[0][0], orders, lambda: limits.stopped, on_steps)
 
 
 class _CancelledError(Exception):
@@ -88,16 +101,20 @@ class _CancelledError(Exception):
 
 class _Driver:
     def __init__(
-        self, weathers: Sequence[Weather], orders: Orders, limits: SearchLimits, options: Options
+        self,
+        weathers: Sequence[Weather],
+        orders: Orders,
+        limits: SearchLimits,
+        options: Options,
+        attacker: Attacker,
     ) -> None:
         self._weathers, self._orders, self._limits, self._options = weathers, orders, limits, options
         self._prover = Prover(orders, replace(limits, states=limits.states * STATE_FACTOR))
-        self._simulator = Simulator(orders, lambda: limits.stopped)
+        self._attacker = attacker
         self._results: list[Result] = []
         self._failure: Counterexample | Trace | None = None
         self._late_violation: Trace | None = None
         """A calm run that breaks a goal after its work is done. It is shown if the next weather passes."""
-        self._has_tried_outages = False
         self._gave_up: dict[int, GaveUp] = {}
         """The weathers whose full search has reached its limits."""
 
@@ -161,15 +178,8 @@ class _Driver:
         return Proved() if all(each.is_whole for each in runs[: len(weather)]) else GaveUp()
 
     def _test(self, weather: Weather) -> Finding:
-        simulator = self._simulator
-        found = simulator.short_runs(weather, FIRST_STEPS) or self._prover.small_search(weather)
-        if not isinstance(found, GaveUp):
-            return found
-        failure = simulator.last_words(weather[0])
-        failure = failure or simulator.short_runs(weather, _steps_for(weather, SECOND_STEPS))
-        if weather[0].enemy.asynchronous and not self._has_tried_outages:  # They are the same in each weather.
-            failure, self._has_tried_outages = failure or simulator.outages(weather[0]), True
-        return failure or found
+        found = self._attacker.glance(weather) or self._prover.small_search(weather)
+        return (self._attacker.test(weather) or found) if isinstance(found, GaveUp) else found
 
     def _has_unproved_runs(self, number: int) -> bool:
         """Whether a weather has passed so far, and has runs that no proof covers."""
@@ -179,25 +189,21 @@ class _Driver:
         return result == "tested" or has_bounds(setup) or bool(setup.simulation.inputs)
 
     def _test_longer(self, number: int) -> Counterexample | None:
-        weather, simulator, effort = self._weathers[number], self._simulator, self._options.effort
-        generated, found = weather[0].with_generated_inputs, None
-        if generated:
-            found = simulator.short_runs(generated, effort * STEPS_PER_INPUT * len(generated))
-            found = found or simulator.silences(generated)
+        weather, effort = self._weathers[number], self._options.effort
+        generated = weather[0].with_generated_inputs
+        found = self._attacker.test_inputs(generated, effort) if generated else None
         is_proved = self._results[number] == "proved"
-        if is_proved and not has_bounds(weather[0]):
+        if found or (is_proved and not has_bounds(weather[0])):
             return found
-        if not (is_proved or self._failure):
-            effort *= 2
-        found = found or simulator.short_runs(weather, _steps_for(weather, effort * FINAL_STEPS))
-        found = found or simulator.stragglers(weather)
-        return found or simulator.runs_after_outages(weather[0], effort * STEPS_AFTER_OUTAGES)
+        return self._attacker.test_longer(weather, effort if is_proved or self._failure else 2 * effort)
 
     def _prove(self, number: int) -> Finding:
         setup, needs_proof = self._weathers[number][0], self._options.needs_proof
         for other, (each, *_) in enumerate(self._weathers):
             if self._result(other) == "proved" and includes(each, setup):
                 return Proved()
+        if not (needs_proof or self._options.full_proof):
+            return GaveUp()
         for other, gave_up in self._gave_up.items():
             if not needs_proof and has_as_many_states(setup, self._weathers[other][0], gave_up.despite_crashes):
                 return GaveUp()
@@ -223,18 +229,14 @@ class _Driver:
 
     def _in_mildest_weather(self, number: int, found: Counterexample) -> tuple[int, Counterexample]:
         """The run without needless steps, in the first weather whose faults are enough for it."""
-        found = self._shrunk(found)
+        found = self._attacker.shortened(found)
         for milder, weather in enumerate(self._weathers[:number]):
             if self._has_unproved_runs(milder) and includes(found.setup, weather[0]):
                 setups = (*weather, *weather[0].with_generated_inputs)
                 setup = next(each for each in setups if each.constants == found.setup.constants)
-                if replayed(simulated_world(setup, self._orders), found.plan)[1]:
-                    return milder, self._shrunk(Counterexample(setup, found.plan))
+                if shorter := self._attacker.in_setup(found, setup):
+                    return milder, shorter
         return number, found
-
-    def _shrunk(self, found: Counterexample) -> Counterexample:
-        world = simulated_world(found.setup, self._orders)
-        return found._replace(plan=shrunk(world, found.plan, lambda: self._limits.stopped))
 
     def _verdict(self) -> Verdict:
         failure, results = self._failure, tuple(self._results)
@@ -252,11 +254,8 @@ class _Driver:
             attack=failure,
             grew=next((why.reason for at, why in self._gave_up.items() if at in tested and why.reason), ""),
             undecided=tested if failure else (),
-            saturated=tuple(sorted(self._prover.saturated | self._simulator.saturated)),
+            saturated=tuple(sorted(self._prover.saturated | self._attacker.saturated)),
             results=results,
-            simulated=self._simulator.steps,
+            simulated=self._attacker.steps,
+            never_ran=self._attacker.never_ran if tested and not failure else (),
         )
-
-
-def _steps_for(weather: Weather, steps: int) -> int:
-    return int(steps * TIMELY_SHARE) if is_timely(weather[0]) else steps

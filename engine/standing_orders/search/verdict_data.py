@@ -30,6 +30,8 @@ def to_data(verdict: Verdict, setups: Sequence[Setup]) -> dict[str, Any]:
         data |= {"undecided": list(verdict.undecided), "saturated": list(verdict.saturated)}
     if verdict.results:
         data |= {"results": list(verdict.results), "simulated": verdict.simulated}
+    if verdict.never_ran:
+        data["never ran"] = list(verdict.never_ran)
     if error := verdict.error:
         data["error"] = [str(error), error.line, error.origin]
     if attack := verdict.attack:
@@ -58,6 +60,7 @@ def from_data(data: Any, setups: Sequence[Setup], orders: Orders) -> Verdict | N
             saturated=tuple(map(str, data.get("saturated", ()))),
             results=tuple(data.get("results", ())),
             simulated=int(data.get("simulated", 0)),
+            never_ran=tuple(map(int, data.get("never ran", ()))),
         )
         if not set(verdict.results) <= set(get_args(Result)):
             return None

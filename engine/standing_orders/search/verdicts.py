@@ -37,6 +37,7 @@ class Verdict:
         saturated: the deeds that were counted to their limit.
         results: one for each weather, up to the first that fails.
         simulated: the number of steps that the simulator has taken.
+        never_ran: of a win that is only tested, the lines of the protocol that no simulated run has reached.
     """
 
     holds: bool | None
@@ -48,6 +49,7 @@ class Verdict:
     saturated: tuple[str, ...] = ()
     results: tuple[Result, ...] = ()
     simulated: int = 0
+    never_ran: tuple[int, ...] = ()
 
 
 @contextmanager

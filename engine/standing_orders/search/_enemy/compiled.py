@@ -1,0 +1,124 @@
+"""Attacks a protocol with the simulator in JavaScript, and lets the `World` confirm each failure."""
+
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from functools import cache
+from itertools import count
+from typing import Any, Final
+
+from engine.standing_orders.run.typed_machine import TypedMachine
+from engine.standing_orders.search._enemy import schedule
+from engine.standing_orders.search._enemy.attacker import Weather
+from engine.standing_orders.search._enemy.schedule import Job
+from engine.standing_orders.search._enemy.translation.program import Translation, translated
+from engine.standing_orders.search._enemy.wire import plan_data, plan_from, setup_data
+from engine.standing_orders.search._enemy.workers import EnemyUnavailableError, Workers
+from engine.standing_orders.search.asynchronous.progress import (
+    MAX_LETTERS,
+    MAX_TIMEOUTS,
+    PATIENCE,
+    PATIENT_STEPS,
+)
+from engine.standing_orders.search.simulation.counterexample import Counterexample, simulated_world
+from engine.standing_orders.search.simulation.recovery import SERVICE_HURRY, TIMEOUTS_PER_STEP
+from engine.standing_orders.search.simulation.run import LONG_RUN
+from engine.standing_orders.search.simulation.shrinking import replayed
+from engine.standing_orders.setup import Orders, Setup
+from engine.standing_orders.world._calm import WATCHED_STEPS
+from engine.standing_orders.world.goals import MAX_TIMERS
+from engine.standing_orders.world.moments import MAX_MOMENTS
+
+RULES: Final = {
+    "maxTimeouts": MAX_TIMEOUTS, "maxMessages": MAX_LETTERS,
+    "patience": PATIENCE, "patientSteps": PATIENT_STEPS,
+    "timeoutsPerStep": TIMEOUTS_PER_STEP, "serviceHurry": SERVICE_HURRY, "watchedSteps": WATCHED_STEPS,
+    "longRun": LONG_RUN, "maxTimers": MAX_TIMERS, "maxMoments": MAX_MOMENTS,
+}  # fmt: skip
+"""The numbers that decide whether a run fails. JavaScript has no copy of them."""
+
+_DISAGREEMENT: Final = (
+    "The enemy found a failing run that the referee does not confirm. That is a bug in Strategikon, and "
+    "not in your protocol. Please report it with your protocol."
+)
+
+
+def greeting_for(translation: Translation) -> dict[str, Any]:
+    """The first message to a worker."""
+    return {"task": "load", **translation.data, "rules": RULES}
+
+
+@contextmanager
+def compiled_attacker(
+    setup: Setup, orders: Orders, is_cancelled: Callable[[], bool], on_steps: Callable[[int], None]
+) -> Iterator["CompiledAttacker"]:
+    """An attacker for all the setups of this one's level. `on_steps` gets the total after each job."""
+    machine = TypedMachine(setup, orders)
+    translation = translated(machine)
+    with Workers(greeting_for(translation), is_cancelled) as workers:
+        yield CompiledAttacker(machine, translation, workers, on_steps)
+
+
+class CompiledAttacker:
+    """An `Attacker`. Its methods raise `EnemyUnavailableError`.
+
+    Each job has a seed of its own, and the first failure by number counts, however the jobs share the cores.
+    """
+
+    def __init__(
+        self, machine: TypedMachine, translation: Translation, workers: Workers, on_steps: Callable[[int], None]
+    ) -> None:
+        self._machine, self._workers, self._on_steps = machine, workers, on_steps
+        self._unreached = dict(enumerate(translation.lines))
+        self._setup_data, self._seeds = cache(setup_data), count(1)
+        self._has_tried_outages = False
+        self.steps, self.saturated = 0, set[str]()
+
+    @property
+    def never_ran(self) -> tuple[int, ...]:
+        return tuple(sorted(set[int]().union(*self._unreached.values())))
+
+    def glance(self, weather: Weather) -> Counterexample | None:
+        return self._first_failure(schedule.glance(weather))
+
+    def test(self, weather: Weather) -> Counterexample | None:
+        jobs = schedule.test(weather, self._has_tried_outages)
+        self._has_tried_outages |= weather[0].enemy.asynchronous
+        return self._first_failure(jobs)
+
+    def test_inputs(self, generated: Weather, effort: int) -> Counterexample | None:
+        return self._first_failure(schedule.test_inputs(generated, effort))
+
+    def test_longer(self, weather: Weather, effort: int) -> Counterexample | None:
+        return self._first_failure(schedule.test_longer(weather, effort))
+
+    def _first_failure(self, jobs: Sequence[Job]) -> Counterexample | None:
+        seeds = [next(self._seeds) for _ in jobs]
+        messages = (
+            {**job._asdict(), "task": "attack", "setup": self._setup_data(job.setup), "seed": seed}
+            for job, seed in zip(jobs, seeds, strict=True)
+        )
+        for job, reply in zip(jobs, self._workers.results(messages), strict=False):
+            self.steps += reply["steps"]
+            self.saturated.update(reply["saturated"])
+            for block in reply["blocks"]:
+                self._unreached.pop(block, None)
+            self._on_steps(self.steps)
+            if reply["plan"] is not None:
+                return Counterexample(job.setup, plan_from(reply["plan"], self._machine))
+        return None
+
+    def shortened(self, found: Counterexample) -> Counterexample:
+        if shorter := self.in_setup(found, found.setup):
+            return shorter
+        if not self._is_confirmed(found):
+            raise EnemyUnavailableError(_DISAGREEMENT)
+        return found
+
+    def in_setup(self, found: Counterexample, setup: Setup) -> Counterexample | None:
+        job = {"task": "shorten", "setup": self._setup_data(setup), "plan": plan_data(found.plan)}
+        plan = next((reply["plan"] for reply in self._workers.results([job])), None)
+        shorter = None if plan is None else Counterexample(setup, plan_from(plan, self._machine))
+        return shorter if shorter and self._is_confirmed(shorter) else None
+
+    def _is_confirmed(self, found: Counterexample) -> bool:
+        return bool(replayed(simulated_world(found.setup, self._machine.orders), found.plan)[1])

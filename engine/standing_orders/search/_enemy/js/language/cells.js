@@ -1,0 +1,356 @@
+/**
+ * The lists, sets and dictionaries that code can share and change. `run/_cells.py` documents each operation.
+ * @module
+ */
+
+import {
+  charge,
+  checkLimits,
+  frame,
+  items,
+  itemsOf,
+  limits,
+  made,
+  mistake,
+  outOfRoom,
+  scanAll,
+} from "./frame.js";
+import { BUILTINS, callBuiltin } from "./functions.js";
+import { callMethod, method } from "./methods.js";
+import { itemAt, truth, withItem } from "./operators.js";
+import { equal, find, setOf, sortedBy } from "./order.js";
+import {
+  areIdentical,
+  CELL,
+  DICT,
+  intern,
+  isCollection,
+  isValue,
+  kindOf,
+  LIST,
+  list,
+  SET,
+  SLICE,
+  Value,
+} from "./values.js";
+
+/** @import { Datum } from "./values.js" */
+/** @import { Method } from "./methods.js" */
+/** @import { Operator } from "./operators.js" */
+/** @typedef {"read" | "peek" | "compare"} How */
+/** @typedef {{ name: string, sources: Datum[], seen: number, items: Value }} View */
+
+/** @type {Record<string, Method>} */
+const VIEWS = { items: method("items"), keys: method("keys"), values: method("values") };
+const SET_METHODS = ["add", "difference_update", "discard", "intersection_update", "remove", "update"];
+/** @type {Datum[]} */
+const NO_PARTS = [];
+
+/** The number of changes to any cell so far. */
+let changes = 0;
+/** The variables that are in cells, by their places and names, and the place of the record of what they share. */
+let loaded = { places: /** @type {number[]} */ ([]), names: /** @type {Datum[]} */ ([]), sharing: -1 };
+
+export class Cell extends Value {
+  /** @param {number} levels @param {Datum} constant the name of the constant that it belongs to, if any */
+  constructor(levels, constant) {
+    super(CELL, NO_PARTS);
+    this.levels = levels;
+    this.constant = constant;
+    /** @type {Value} */
+    this.content = this;
+    /** @type {Value} */
+    this.frozen = this;
+    /** @type {Datum[] | null} */
+    this.frozenParts = null;
+    this.frozenAt = -1;
+    /** @type {View | null} */
+    this.view = null;
+    this.version = 0;
+    this.isUsed = false;
+  }
+
+  /** @returns {boolean} */
+  isTrue() {
+    return this.view ? !(this.view.name in VIEWS) || truth(this.view.sources[0]) : truth(this.content);
+  }
+}
+
+/** Forgets the variables of the handler before. */
+export function unload() {
+  if (loaded.sharing >= 0) loaded = { places: [], names: [], sharing: -1 };
+}
+
+/** @param {Value} content */
+const partsOf = (content) =>
+  content.kind === DICT ? content.values : content.kind === LIST ? content.items : NO_PARTS;
+
+/** @param {Value} content @param {Datum[]} parts */
+const withParts = (content, parts) => content.kind === DICT ? intern(DICT, content.items, parts) : list(parts);
+
+/** @param {Cell} cell @param {Value} content */
+function fill(cell, content) {
+  const parts = partsOf(content);
+  cell.content = content;
+  cell.frozenAt = -1;
+  cell.frozenParts = null;
+  cell.version++;
+  if (cell.levels > 1 && parts.length) {
+    charge(parts.length);
+    const inCells = parts.map((each) => constant(cell.levels - 1, cell.constant, each));
+    if (!areIdentical(inCells, parts)) cell.content = withParts(content, inCells);
+    cell.frozen = content;
+    cell.frozenParts = parts;
+  }
+  return cell;
+}
+
+// Putting values in.
+
+/** @param {number} levels @param {Datum} value */
+export const create = (levels, value) => constant(levels, null, value);
+
+/** @param {number} levels @param {Datum} name @param {Datum} value @returns {Datum} */
+export function constant(levels, name, value) {
+  return levels && isCollection(value) ? fill(new Cell(levels, name), value) : value;
+}
+
+/** @param {number} levels @param {string} name @param {Datum[]} sources */
+export function view(levels, name, ...sources) {
+  return look(new Cell(levels, null), name, sources, sources.map((each) => open("read", each)));
+}
+
+/** @param {Datum[]} values */
+const versions = (values) =>
+  values.reduce((/** @type {number} */ sum, each) => sum + (each instanceof Cell ? each.version : 0), 0);
+
+/** @param {Cell} cell @param {string} name @param {Datum[]} sources @param {Datum[]} contents */
+function look(cell, name, sources, contents) {
+  const found = name in VIEWS
+    ? callMethod(contents[0], VIEWS[name], [])
+    : name in BUILTINS
+    ? callBuiltin(BUILTINS[name], contents)
+    : contents[0];
+  cell.view = { name, sources, seen: versions(sources), items: made(/** @type {Value} */ (found)) };
+  return fill(cell, cell.view.items);
+}
+
+// Taking them out.
+
+/** @param {Datum} value @returns {Datum} */
+function contentOf(value) {
+  if (!(value instanceof Cell)) return value;
+  if (value.view) {
+    const { name, sources, seen } = value.view;
+    charge(1);
+    const contents = sources.map(contentOf);
+    if (versions(sources) !== seen) look(value, name, sources, contents);
+  }
+  return value.content;
+}
+
+/** @param {How} how @param {Datum} value @returns {Datum} */
+export function open(how, value) {
+  if (!(value instanceof Cell) || !value.view || how === "peek") return contentOf(value);
+  const name = value.view.name;
+  if (how === "compare") {
+    return name === "items" || name === "keys" ? made(setOf(itemsOf(frozen(value)))) : mistake();
+  }
+  if (!(name in VIEWS)) {
+    if (value.isUsed) mistake();
+    value.isUsed = true;
+  }
+  return contentOf(value);
+}
+
+/** @param {Datum} value */
+export function openEach(value) {
+  const all = items(open("read", value));
+  charge(all.length);
+  return list(all.map((each) => open("read", each)));
+}
+
+/** @param {Datum} value */
+export function pairs(value) {
+  const content = open("read", value);
+  if (kindOf(content) !== LIST) return content;
+  const withFrozenKey = (/** @type {Datum} */ pair) =>
+    isValue(pair) && pair.kind === LIST && pair.items.length
+      ? list(pair.items.with(0, frozen(pair.items[0])))
+      : pair;
+  return list(openEach(content).items.map(withFrozenKey));
+}
+
+/** @param {string} name @param {Datum[]} given */
+export function builtinArguments(name, ...given) {
+  if ((name === "max" || name === "min") && given.length > 1) return list(given);
+  if (!given.length || (name !== "dict" && name !== "sum")) return openEach(list(given));
+  const first = name === "dict" ? pairs(given[0]) : openEach(given[0]);
+  return list([first, ...openEach(list(given.slice(1))).items]);
+}
+
+/** @param {How} how @param {Datum} value */
+export function freeze(how, value) {
+  const content = open(how, value);
+  return how === "compare" && kindOf(content) === SET ? content : frozen(value);
+}
+
+/** @param {Datum} value @returns {Datum} */
+function frozen(value, depth = 0) {
+  if (!(value instanceof Cell)) return value;
+  contentOf(value);
+  const content = value.content, inCells = partsOf(content);
+  if (value.levels === 1 || !inCells.length) return content;
+  if (value.frozenAt !== changes) {
+    if (depth > limits.nesting) outOfRoom();
+    const parts = inCells.map((each) => frozen(each, depth + 1));
+    charge(parts.length);
+    if (!value.frozenParts || !areIdentical(parts, value.frozenParts)) {
+      checkLimits(value.frozen = withParts(content, parts));
+      value.frozenParts = parts;
+    }
+    value.frozenAt = changes;
+  }
+  return value.frozen;
+}
+
+/** @param {Datum} value @returns {Iterable<Datum>} */
+export const loop = (value) => value instanceof Cell ? watchedItems(value) : items(value);
+
+/** @param {Cell} cell */
+function* watchedItems(cell) {
+  const current = () => items(cell.view ? cell.view.items : cell.content);
+  open("read", cell);
+  const first = current();
+  for (let at = 0, version = cell.version; at < first.length;) {
+    yield first[at++];
+    contentOf(cell);
+    if (cell.version === version) continue;
+    const now = current();
+    version = cell.version;
+    scanAll([list(now)]);
+    if (now.length !== first.length || !equal(list(now.slice(at)), list(first.slice(at)))) mistake();
+  }
+}
+
+// Changes.
+
+/** @param {Datum} cell @param {Datum} content */
+function put(cell, content) {
+  if (!(cell instanceof Cell) || cell.constant) mistake();
+  cell.view = null;
+  fill(cell, made(/** @type {Value} */ (content)));
+  changes++;
+  save();
+}
+
+/** @param {Method} method @param {Datum} owner @param {Datum[]} given */
+export function change(method, owner, ...given) {
+  if (!(owner instanceof Cell)) mistake();
+  const content = /** @type {Value} */ (contentOf(owner)), name = method.name;
+  let values = given;
+  charge(content.items.length);
+  if (name === "extend" || name === "update") {
+    values = given.map((each) => name === "update" ? pairs(each) : open("read", each));
+  }
+  if (content.kind === SET && SET_METHODS.includes(name)) {
+    values = values.map((each) => frozen(create(owner.levels + 1, each)));
+  }
+  const comparesCells = content.kind === LIST && (name === "remove" || name === "sort") && owner.levels > 1;
+  const changed = comparesCells ? byValue(owner, method, values) : callMethod(content, method, values);
+  const result = frame.result;
+  put(owner, changed);
+  return name === "setdefault" ? itemAt(owner.content, given[0]) : result;
+}
+
+/** @param {Cell} cell @param {Method} method @param {Datum[]} given */
+function byValue(cell, method, given) {
+  const all = cell.content.items, values = /** @type {Value} */ (frozen(cell));
+  scanAll([values]);
+  callMethod(values, method, given);
+  return list(method.name === "sort" ? sortedBy(all, values.items) : all.toSpliced(find(values, given[0]), 1));
+}
+
+/** @param {Datum} owner @param {Datum} key @param {Datum} value */
+export function setItem(owner, key, value) {
+  const item = kindOf(key) === SLICE ? open("read", value) : value;
+  put(owner, withItem(contentOf(owner), key, item));
+  return null;
+}
+
+/** @param {number} levels @param {Operator} operator @param {boolean} inPlace @param {Datum} old @param {Datum} operand */
+export function update(levels, operator, inPlace, old, operand) {
+  const result = operator(open("compare", old), operand);
+  if (!inPlace || !(old instanceof Cell) || old.view) return create(levels, result);
+  put(old, result);
+  return old;
+}
+
+// The process's variables.
+
+/**
+ * Puts variables in cells, and shares them as the record at `sharing` says.
+ * @param {number[]} places @param {Datum[]} names @param {number[]} levels @param {number} sharing
+ */
+export function load(places, names, levels, sharing) {
+  loaded = { places, names, sharing };
+  places.forEach((place, at) => frame.cells[place] = create(levels[at], frame.variables[place]));
+  for (const entry of itemsOf(frame.variables[sharing])) {
+    const [path, source] = /** @type {Value[]} */ (itemsOf(entry)), old = cellAt(path.items);
+    const cell = source.kind === LIST ? cellAt(source.items) : constant(old.levels, source, frozen(old));
+    if (path.items.length === 1) frame.cells[places[names.indexOf(path.items[0])]] = cell;
+    else {
+      const owner = cellAt(path.items.slice(0, -1));
+      charge(owner.content.items.length);
+      owner.content = withItem(owner.content, path.items[path.items.length - 1], cell);
+    }
+  }
+}
+
+/** @param {Datum[]} path */
+function cellAt([name, ...keys]) {
+  let cell = /** @type {Cell} */ (frame.cells[loaded.places[loaded.names.indexOf(name)]]);
+  for (const key of keys) cell = /** @type {Cell} */ (itemAt(cell.content, key));
+  return cell;
+}
+
+/** @param {number} levels @param {number} place @param {Datum} value */
+export function bind(levels, place, value) {
+  frame.cells[place] = create(levels, value);
+  save();
+  return null;
+}
+
+function save() {
+  if (loaded.sharing < 0) return;
+  const cells = loaded.places.map((place) => frame.cells[place]);
+  loaded.places.forEach((place, at) => frame.variables[place] = frozen(cells[at]));
+  frame.variables[loaded.sharing] = sharing(loaded.names, ...cells);
+}
+
+/** @param {number} levels @param {Datum} first @param {Datum} stored */
+export const restore = (levels, first, stored) => equal(frozen(first), stored) ? first : create(levels, stored);
+
+/** @param {Datum[]} names @param {Datum[]} values */
+export function sharing(names, ...values) {
+  /** @type {Map<Cell, Datum[]>} */
+  const places = new Map();
+  /** @type {Datum[]} */
+  const shared = [];
+
+  /** @param {Datum[]} parent @param {Datum} key @param {Datum} cell */
+  function visit(parent, key, cell) {
+    if (!(cell instanceof Cell) || cell.view) return;
+    const path = [...parent, key], earlier = places.get(cell), { content } = cell;
+    if (cell.constant || earlier) shared.push(list([list(path), cell.constant ?? list(earlier ?? [])]));
+    else {
+      places.set(cell, path);
+      if (cell.levels === 1) return;
+      partsOf(content).forEach((part, at) => visit(path, content.kind === DICT ? content.items[at] : at, part));
+    }
+  }
+
+  names.forEach((name, at) => visit([], name, values[at]));
+  charge(shared.length + (places.size >> 3));
+  return list(shared);
+}

@@ -1,0 +1,135 @@
+/**
+ * Compares values, and keeps sets and dictionaries in the sorted order of `values.py`.
+ * @module
+ */
+
+import { mistake } from "./frame.js";
+import { DICT, intern, isValue, LIST, RECORD, SEAL, SET, TEXT } from "./values.js";
+
+/** @import { Datum, Value } from "./values.js" */
+
+/** Python's `==`, by which True equals 1. @param {Datum} one @param {Datum} other @returns {boolean} */
+export function equal(one, other) {
+  if (one === other) return true;
+  if (isValue(one)) {
+    return isValue(other) && (one.hasBoolean || other.hasBoolean) && numeric(one) === numeric(other);
+  }
+  return typeof one === "boolean" ? other === +one : typeof other === "boolean" && one === +other;
+}
+
+/** A value with numbers in place of its Booleans. @param {Datum} value @returns {Datum} */
+function numeric(value) {
+  if (!isValue(value)) return typeof value === "boolean" ? +value : value;
+  if (!value.hasBoolean) return value;
+  return value.numeric ??= intern(value.kind, value.items.map(numeric), value.values.map(numeric));
+}
+
+/** The index of an item of a list or a set, or of a key; -1 if there is none. @param {Value} whole @param {Datum} item */
+export function find(whole, item) {
+  const items = whole.items, mayDiffer = isValue(item) ? item.hasBoolean : typeof item === "boolean";
+  if (!(mayDiffer || whole.hasBoolean)) return items.indexOf(item);
+  for (let at = 0; at < items.length; at++) if (equal(items[at], item)) return at;
+  return -1;
+}
+
+/** Python's `<`, or with `orEqual`, its `<=`. @param {Datum} one @param {Datum} other @returns {boolean} */
+export function precedes(one, other, orEqual = false) {
+  if (!isValue(one) || !isValue(other)) {
+    if (typeof one === "object" || typeof other === "object") mistake();
+    return orEqual ? one <= other : one < other;
+  }
+  if (one.kind !== other.kind) mistake();
+  if (one.kind === TEXT) return one === other ? orEqual : one.text < other.text;
+  const these = one.items, those = other.items;
+  if (one.kind === LIST) {
+    for (let at = 0; at < these.length && at < those.length; at++) {
+      if (!equal(these[at], those[at])) return precedes(these[at], those[at], orEqual);
+    }
+  } else if (one.kind !== SET) mistake();
+  else if (these.some((item) => find(other, item) < 0)) return false;
+  return orEqual ? these.length <= those.length : these.length < those.length;
+}
+
+/** Where each kind comes in a sorted set. Numbers come first, and None is sorted like the word "nothing". */
+const RANKS = { [TEXT]: 1, [RECORD]: 1, [SET]: 2, [LIST]: 3, [DICT]: 4, [SEAL]: 5 };
+
+/** @param {Datum} value @returns {number} */
+const rankOf = (value) => value === null ? 1 : isValue(value) ? RANKS[/** @type {0} */ (value.kind)] : 0;
+
+/** The order of the items of a set: negative, zero or positive. @param {Datum} one @param {Datum} other @returns {number} */
+export function order(one, other) {
+  if (typeof one !== "object" && typeof other !== "object") return +one - +other;
+  if (one === other) return 0;
+  const rank = rankOf(one);
+  if (rank !== rankOf(other)) return rank - rankOf(other);
+  const these = /** @type {Value} */ (one), those = /** @type {Value} */ (other);
+  if (rank === 1) {
+    const first = these?.text ?? "nothing", second = those?.text ?? "nothing";
+    return first < second ? -1 : first > second ? 1 : (these?.id ?? 0) - (those?.id ?? 0);
+  }
+  for (let at = 0; at < these.items.length && at < those.items.length; at++) {
+    const difference = order(these.items[at], those.items[at]) ||
+      (these.kind === DICT ? order(these.values[at], those.values[at]) : 0);
+    if (difference) return difference;
+  }
+  return these.items.length - those.items.length;
+}
+
+/** Where an item belongs in a sorted array; `~index` if an equal one is there. @param {Datum[]} sorted @param {Datum} item */
+export function placeFor(sorted, item) {
+  let low = 0, high = sorted.length;
+  while (low < high) {
+    const middle = (low + high) >> 1, difference = order(sorted[middle], item);
+    if (difference === 0) return ~middle;
+    if (difference < 0) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Inserts an item into an array. @param {Datum[]} array @param {number} at @param {Datum} item */
+export function insert(array, at, item) {
+  let place = array.length;
+  for (array.push(item); place > at; place--) array[place] = array[place - 1];
+  array[at] = item;
+}
+
+/** A set of these items, and of those that are `sorted` already. Of equal ones, it keeps the first. */
+export function setOf(/** @type {Datum[]} */ items, /** @type {Datum[]} */ sorted = []) {
+  const all = sorted.slice();
+  for (const item of items) {
+    const at = placeFor(all, item);
+    if (at >= 0) insert(all, at, item);
+  }
+  return intern(SET, all);
+}
+
+/** A dictionary, or a copy of `base` with more entries. @param {Datum[]} keys @param {Datum[]} values @param {Value} [base] */
+export function dictOf(keys, values, base) {
+  const allKeys = base ? base.items.slice() : [], allValues = base ? base.values.slice() : [];
+  for (let index = 0; index < keys.length; index++) {
+    const at = placeFor(allKeys, keys[index]);
+    if (at < 0) allValues[~at] = values[index];
+    else {
+      insert(allKeys, at, keys[index]);
+      insert(allValues, at, values[index]);
+    }
+  }
+  return intern(DICT, allKeys, allValues);
+}
+
+/** Python's `sorted`, by the key of each item. @param {Datum[]} items @param {Datum[]} keys */
+export function sortedBy(items, keys, reverse = false) {
+  /** @type {number[]} */
+  const places = [];
+  for (let index = 0; index < items.length; index++) {
+    let low = 0, high = index;
+    while (low < high) {
+      const middle = (low + high) >> 1, [key, other] = [keys[index], keys[places[middle]]];
+      if (reverse ? precedes(other, key) : precedes(key, other)) high = middle;
+      else low = middle + 1;
+    }
+    places.splice(low, 0, index);
+  }
+  return places.map((index) => items[index]);
+}

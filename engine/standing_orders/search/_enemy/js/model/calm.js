@@ -1,0 +1,155 @@
+/**
+ * Follows a run once the faults have stopped, to see whether its work gets done and stays done, as in `_calm.py`.
+ * @module
+ */
+
+import { MESSAGE, REQUEST, TIMER } from "./events.js";
+import { NO_CRASH, State } from "./state.js";
+import { has } from "./world.js";
+
+/** @import { Event } from "./events.js" */
+/** @import { History } from "./history.js" */
+/** @import { Service } from "./service.js" */
+
+/** How a run ends, from the best to the clearest failure. An endless one neither ends nor repeats itself. */
+export const FINISHES = 0, ENDLESS = 1, STUCK = 2, VIOLATION = 3;
+
+/** With more messages in flight, a run is cut. The memory would not hold them for long. */
+const FLOOD = 100_000;
+
+/**
+ * A run is cut after so many `timeouts`, `messages` in a row, or `steps` in all. Once only timers are left and
+ * the goals are met, it is `watched` for so many more steps.
+ * @typedef {{ timeouts: number, messages: number, steps: number, watched: number }} Limits
+ */
+
+export class CalmRun {
+  /** @type {Event[]} */
+  events = [];
+  /** The number of steps after which only timers were left, since a goal was last unmet; -1 if none. */
+  doneAt = -1;
+  /** Whether it has ended only because a value has outgrown a limit, with work left to do. */
+  isOutOfRoom = false;
+  /** The index of the next message in the queue. */
+  #next = 0;
+  /** Without a service, the processes take turns to time out. */
+  #lastTimeout = -1;
+  /** The number of steps at the last state with an unmet goal, and before the last that undid finished work. */
+  #unmetAt = -1;
+  #relapseAt = -1;
+
+  /** @param {State} start @param {Event[]} inFlight */
+  constructor(start, inFlight) {
+    this.state = new State(start.world, start);
+    this.queue = inFlight.slice();
+  }
+
+  /** Takes its steps, and returns its outcome. @param {Limits} limits */
+  follow(limits) {
+    const { state, events } = this;
+    let timeouts = 0, messages = 0, earlier = this.#snapshot(), wasUnmet = true;
+    for (;; events.push(this.#take())) {
+      if (state.isBroken) return this.#violation(wasUnmet);
+      const isUnmet = state.judgement.isUnmet, event = this.upcoming = this.#nextEvent(), steps = events.length;
+      const isUndone = isUnmet && this.doneAt >= 0, cause = events[steps - 1]?.type;
+      if (isUnmet && !wasUnmet && (cause === MESSAGE || cause === TIMER)) this.#relapseAt = steps - 1;
+      if ((wasUnmet = isUnmet)) [this.doneAt, this.#unmetAt] = [-1, steps];
+      if (!event) return isUnmet ? STUCK : FINISHES;
+      if (this.doneAt < 0 && event.type === TIMER && !isUnmet) this.doneAt = steps;
+      if (this.doneAt >= 0 && steps - this.doneAt >= limits.watched) return FINISHES;
+      if (steps > earlier.steps && this.#isBackAt(earlier)) {
+        return this.#unmetAt >= earlier.steps ? STUCK : FINISHES;
+      }
+      if (steps > 2 * earlier.steps) earlier = this.#snapshot(); // Brent's method finds any loop with one snapshot.
+      const waiting = this.queue.length - this.#next;
+      const isLate = timeouts > limits.timeouts && this.doneAt < 0 && (isUndone || !waiting);
+      messages = event.type === TIMER || event.type === REQUEST ? 0 : messages + 1;
+      if (isLate || messages > limits.messages || steps > limits.steps || waiting > FLOOD) {
+        return isUnmet || this.#relapseAt >= Math.max(steps >> 1, steps - limits.watched) ? ENDLESS : FINISHES;
+      }
+      if (event.type === TIMER || (event.type === REQUEST && !state.timers.length)) timeouts++;
+    }
+  }
+
+  /** @type {Event | null} */
+  upcoming = null;
+
+  #take() {
+    const event = /** @type {Event} */ (this.upcoming);
+    if (event.type === MESSAGE) this.#next++;
+    if (event.type === TIMER && !this.state.history) this.#lastTimeout = event.receiver;
+    this.state.apply(event, NO_CRASH, this.queue);
+    return event;
+  }
+
+  /** Once the work is done, it is no failure to outgrow a limit, as any log does if it is left to. @param {boolean} wasUnmet */
+  #violation(wasUnmet) {
+    this.isOutOfRoom = this.state.isOutOfRoom && wasUnmet;
+    return this.state.isOutOfRoom && this.doneAt >= 0 ? FINISHES : VIOLATION;
+  }
+
+  #snapshot() {
+    const state = new State(this.state.world, this.state);
+    return {
+      state,
+      steps: this.events.length,
+      next: this.#next,
+      end: this.queue.length,
+      lastTimeout: this.#lastTimeout,
+    };
+  }
+
+  /** @param {{ state: State, next: number, end: number, lastTimeout: number }} earlier */
+  #isBackAt({ state, next, end, lastTimeout }) {
+    const { queue } = this;
+    if (end - next !== queue.length - this.#next || lastTimeout !== this.#lastTimeout) return false;
+    return this.state.isLike(state) &&
+      queue.slice(next, end).every((each, at) => each === queue[this.#next + at]);
+  }
+
+  /** The oldest message arrives, or else a timer runs out. @returns {Event | null} */
+  #nextEvent() {
+    const { agenda, history, timers, round, world } = this.state, message = this.queue[this.#next];
+    if (agenda.length) return agenda[0];
+    // Servers that poll for a lock never leave the network empty, so its holder must not wait for that.
+    if (history && world.service) {
+      return message ? this.#departure(history) ?? message : this.#serviceEvent(world.service, history);
+    }
+    if (message) return message;
+    if (round > 0 && round <= world.setup.rounds) return world.events.own(0, "bell");
+    const turnOf = (/** @type {Event} */ { receiver }) =>
+      receiver + (receiver > this.#lastTimeout ? 0 : world.processes.length);
+    return timers.length ? timers.reduce((first, each) => turnOf(each) < turnOf(first) ? each : first) : null;
+  }
+
+  /** A client that has its reply is done. @param {History} history */
+  #departure({ holding, service }) {
+    const client = holding.find(({ server }) => !has(this.state.down, server));
+    return client && service.arrival(client.server, service.farewell(client));
+  }
+
+  /**
+   * Each waiting client asks each living server that it can, beginning with the one that replied last. Then the
+   * oldest timer runs out, and they ask again.
+   * @param {Service} service @param {History} history
+   */
+  #serviceEvent(service, history) {
+    const { cutOff, down, asked, timers, world } = this.state;
+    const isStranded = world.faults.outlasts &&
+      history.waiting.some(({ server }) => has(cutOff & ~down, server));
+    if (cutOff && !isStranded) return world.events.own(0, "heal");
+    const departure = this.#departure(history);
+    if (departure) return departure;
+    let first = null;
+    for (const { request } of history.waiting) {
+      const servers = service.serversFor(history, request);
+      for (const server of servers.includes(history.replier) ? [history.replier, ...servers] : servers) {
+        if (has(down, server)) continue;
+        const arrival = service.arrival(server, request);
+        if (!asked.includes(arrival)) return arrival;
+        first ??= arrival;
+      }
+    }
+    return timers[0] ?? first;
+  }
+}

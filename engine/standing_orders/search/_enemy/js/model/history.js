@@ -1,0 +1,210 @@
+/**
+ * What the clients of a service have seen, as in `history.py` and `clients.py`.
+ * @module
+ */
+
+import { equal } from "../language/order.js";
+import { list } from "../language/values.js";
+import { CLIENT, REQUEST } from "./events.js";
+
+/** @import { Datum, Value } from "../language/values.js" */
+/** @import { Event, Payload } from "./events.js" */
+/** @import { Operation, Witness } from "./linearizability.js" */
+/** @import { Service } from "./service.js" */
+
+/**
+ * @typedef {object} Client
+ * @property {Payload} request
+ * @property {number} server where it first arrived
+ * @property {number} asked its time, which is a place in the history
+ * @property {Payload[]} replies the different ones
+ * @property {number} answered the time of the first reply, or -1
+ * @property {number} replier the process that gave it
+ * @property {boolean} isDone
+ * @property {Value | null} record what the goals read of it, once they have
+ */
+
+/** It never changes. Equal histories of one world are the same object. */
+export class History {
+  /** @type {Map<Event, History> | null} */
+  #longer = null;
+  /** @type {Datum[] | null} */
+  #records = null;
+
+  /** An empty history, or one with an entry after an `earlier` one. @param {Service} service @param {History} [earlier] @param {Event} [entry] */
+  constructor(service, earlier, entry) {
+    this.service = service;
+    /** @type {History | null} */
+    this.earlier = earlier ?? null;
+    this.entry = entry ?? null;
+    /** @type {number} */
+    this.length = earlier ? earlier.length + 1 : 0;
+    /** @type {Client[]} In the order of their tickets. */
+    this.clients = earlier?.clients ?? [];
+    /** @type {Operation[]} The further replies to reads, each of which may see a later state. */
+    this.rereads = earlier?.rereads ?? [];
+    /** @type {number} The number of replies and deeds. */
+    this.outputs = earlier?.outputs ?? 0;
+    /** @type {number} The process that gave the latest reply. */
+    this.replier = earlier?.replier ?? -1;
+    /** @type {boolean} Whether a ticket has a reply although nobody has brought it. */
+    this.hasUnaskedReply = earlier?.hasUnaskedReply ?? false;
+    /** @type {Witness | null | undefined} An order that explains the replies, once it has been looked for. */
+    this.witness = undefined;
+    /** @type {import("./goals.js").Judgement | null} The latest. */
+    this.judgement = null;
+    if (entry) this.#add(entry);
+    /** The clients without a reply. */
+    this.waiting = this.clients.filter((each) => each.answered < 0);
+  }
+
+  /** @param {Event} entry */
+  #add({ type, sender, receiver, payload }) {
+    const time = this.length - 1, old = this.clientOf(payload);
+    if (type !== REQUEST) this.outputs++;
+    if (payload.kind === "request") {
+      const client = {
+        request: payload,
+        server: receiver,
+        asked: time,
+        replies: [],
+        answered: -1,
+        replier: -1,
+        isDone: false,
+        record: null,
+      };
+      this.clients = [...this.clients, client];
+    } else if (payload.kind === "reply" || payload.kind === "done") {
+      if (!old) return void (this.hasUnaskedReply = true);
+      const client = { ...old, record: null };
+      this.clients = this.clients.with(this.clients.indexOf(old), client);
+      if (payload.kind === "done") return void (client.isDone = true);
+      client.replies = [...old.replies, payload];
+      this.replier = sender;
+      if (old.answered < 0) Object.assign(client, { answered: time, replier: sender });
+      else if (this.service.isRead(old.request)) {
+        this.rereads = [...this.rereads, {
+          request: old.request,
+          asked: old.asked,
+          answered: time,
+          reply: payload,
+        }];
+      }
+    }
+  }
+
+  /** The client whose ticket a payload begins with. @param {Payload} payload */
+  clientOf(payload) {
+    const ticket = payload.values[0] ?? null;
+    for (const client of this.clients) if (equal(client.request.values[0], ticket)) return client;
+    return undefined;
+  }
+
+  /** The history after a request, a reply or a deed. One that only repeats an earlier one adds nothing. @param {Event} entry */
+  after(entry) {
+    let longer = this.#longer?.get(entry);
+    if (!longer) {
+      longer = this.#repeats(entry) ? this : new History(this.service, this, entry);
+      (this.#longer ??= new Map()).set(entry, longer);
+    }
+    return longer;
+  }
+
+  /** @param {Event} entry */
+  #repeats({ sender, payload }) {
+    const { machine } = this.service, { kind, whole } = payload;
+    const isSame = (/** @type {Payload} */ other) =>
+      other === payload || (!machine.tellsTrueFromOne && equal(other.whole, whole));
+    if (kind === "request") return this.clientOf(payload) !== undefined;
+    if (kind === "reply") return this.clientOf(payload)?.replies.some(isSame) ?? false;
+    if (kind === "done" || this.service.counted.has(kind)) return false;
+    for (let { entry, earlier } = this; entry && earlier; { entry, earlier } = earlier) {
+      if (entry.sender === sender && entry.payload.kind !== "reply") return isSame(entry.payload);
+    }
+    return false;
+  }
+
+  /** The clients that have their reply, and will say that they are done. */
+  get holding() {
+    const clients = this.service.data.holds
+      ? this.clients.filter((each) => each.answered >= 0 && !each.isDone)
+      : [];
+    return clients.sort((one, other) => one.answered - other.answered);
+  }
+
+  /** Whether no new client comes to a server. @param {number} server */
+  isBusy(server) {
+    return this.service.data.holds && this.clients.some((each) => each.server === server && !each.isDone);
+  }
+
+  // What the goals read.
+
+  /** The record of each entry. @returns {Datum[]} */
+  get records() {
+    if (!this.entry || !this.earlier) return [];
+    if (!this.#records) {
+      const missing = [];
+      for (let each = /** @type {History} */ (this); each.earlier && !each.#records; each = each.earlier) {
+        missing.push(each);
+      }
+      for (const each of missing.reverse()) {
+        each.#records = [...(each.earlier?.records ?? []), each.#entryRecord()];
+      }
+    }
+    return /** @type {Datum[]} */ (this.#records);
+  }
+
+  #entryRecord() {
+    const entry = /** @type {Event} */ (this.entry),
+      { kind, values, whole } = entry.payload,
+      { service } = this;
+    const process = processOf(entry), names = service.fieldsOf(process, kind);
+    return service.record(kind, (name) => {
+      if (name === "kind") return whole.items[0];
+      if (name === "process") return service.machine.names[process];
+      return names.includes(name) ? values[names.indexOf(name)] : name === "time" ? this.length - 1 : null;
+    });
+  }
+
+  /** The last entries by one process. They include all that the latest handler has added. */
+  get recent() {
+    let start = this.length;
+    for (let { entry, earlier } = this; entry && earlier; { entry, earlier } = earlier) {
+      if (processOf(entry) !== processOf(/** @type {Event} */ (this.entry))) break;
+      start--;
+      if (entry.type === REQUEST) break;
+    }
+    return list(this.records.slice(start));
+  }
+
+  get requests() {
+    return list(this.clients.map((client) => client.record ??= this.#clientRecord(client)));
+  }
+
+  /** @param {Client} client */
+  #clientRecord({ request, server, asked, replies, answered, replier, isDone }) {
+    const { names } = this.service.machine, fields = this.service.data.request;
+    const valueOf = (/** @type {Payload} */ { values }) =>
+      values.length === 2 ? values[1] : list(values.slice(1));
+    return this.service.record(`ticket ${request.values[0]}`, (name) => {
+      switch (name) {
+        case "process":
+          return names[server];
+        case "time":
+          return asked;
+        case "answered":
+          return answered < 0 ? null : answered;
+        case "replier":
+          return names[replier] ?? null;
+        case "replies":
+          return list(replies.map(valueOf));
+        case "done":
+          return isDone;
+      }
+      return request.values[fields.indexOf(name)] ?? null;
+    });
+  }
+}
+
+/** The server of an entry. @param {Event} entry */
+const processOf = (entry) => entry.sender === CLIENT ? entry.receiver : entry.sender;

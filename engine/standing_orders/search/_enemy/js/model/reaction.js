@@ -1,0 +1,117 @@
+/**
+ * What a handler does besides changing variables, as in `typed_machine.py`.
+ * @module
+ */
+
+import { frame, mistake } from "../language/frame.js";
+import { countOf } from "../language/methods.js";
+import { equal } from "../language/order.js";
+import { isCollection, list, text } from "../language/values.js";
+import { CLIENT } from "./events.js";
+
+/** @import { Datum, Value } from "../language/values.js" */
+/** @import { Event } from "./events.js" */
+/** @import { Machine } from "./machine.js" */
+
+/** A moment at which a crash can come: the variables then, and the number of outputs. @typedef {{ variables: Datum[], outputs: number }} Line */
+
+/** The result of one handler. */
+export class Reaction {
+  /** @param {Event} event @param {number} round @param {Value} before a list of the process's variables */
+  constructor(event, round, before) {
+    this.event = event;
+    this.round = round;
+    this.before = before;
+    this.after = before;
+    /** @type {Event[]} Its messages, the timers that it starts or cancels, and its replies, in order. */
+    this.outputs = [];
+    /** @type {symbol | null} */
+    this.error = null;
+    /** @type {Line[]} If they are noted, the statements that have changed something. An error is the last. */
+    this.lines = [];
+    /** @type {Datum[][]} The variables after each deed. */
+    this.afterDeeds = [];
+  }
+}
+
+/** Generated code calls these. They add to the reaction that is running. */
+class Commands {
+  machine = /** @type {Machine} */ (/** @type {unknown} */ (null));
+  reaction = /** @type {Reaction} */ (/** @type {unknown} */ (null));
+
+  /** Ends a line, if anything has changed since the last. */
+  note(always = false) {
+    const { lines, outputs, before } = this.reaction,
+      last = lines.at(-1),
+      earlier = last?.variables ?? before.items;
+    const isSame = this.machine.tellsTrueFromOne ? Object.is : equal;
+    const hasChanged = frame.variables.some((value, at) => !isSame(value, earlier[at]));
+    if (always || hasChanged || outputs.length > (last?.outputs ?? 0)) {
+      lines.push({ variables: frame.variables.slice(), outputs: outputs.length });
+    }
+  }
+
+  /** @param {Datum[]} given the receivers, the kind and the values */
+  send(given) {
+    const { machine, reaction } = this, to = given[0], sender = reaction.event.receiver;
+    if (machine.arities.get(given[1]) !== given.length - 2) mistake();
+    const payload = machine.events.payload(given.slice(1)), sent = reaction.outputs.length;
+    for (const name of isCollection(to) ? to.items : [to]) {
+      const receiver = machine.names.indexOf(name);
+      if (receiver < 0 || !machine.canWrite(sender, receiver)) {
+        reaction.outputs.length = sent;
+        mistake();
+      }
+      reaction.outputs.push(machine.events.between(sender, receiver, payload));
+    }
+    if (frame.notesLines) this.note();
+  }
+
+  /** @param {Datum[]} given its name and length, if timers have those */
+  startTimer(given) {
+    this.#timer(this.machine.startKind, given[0] ?? null, given[1] ?? null);
+  }
+
+  /** @param {Datum[]} given */
+  cancelTimer(given) {
+    this.#timer(this.machine.cancelKind, given[0] ?? null, null);
+  }
+
+  /** @param {Datum} kind @param {Datum} name @param {Datum} length */
+  #timer(kind, name, length) {
+    const { events } = this.machine, process = this.reaction.event.receiver;
+    if (length !== null && (typeof length !== "number" || length < 1)) mistake();
+    this.#add(events.between(process, process, events.payload([kind, this.machine.timerName(name)])));
+  }
+
+  /** @param {Event} output */
+  #add(output) {
+    this.reaction.outputs.push(output);
+    if (frame.notesLines) this.note();
+  }
+
+  /** A deed or a reply. A service has it in its history, and any other level in a variable. */
+  output(/** @type {Value} */ name, /** @type {Datum[]} */ given) {
+    const { machine, reaction } = this, { variables } = frame, process = reaction.event.receiver;
+    if (machine.isService) {
+      return this.#add(machine.events.between(process, CLIENT, machine.events.payload([name, ...given])));
+    }
+    const role = machine.roles[process], { place, limit } = role.deeds[name.text];
+    const done = given.length === 1 ? given[0] : list(given),
+      earlier = /** @type {Value} */ (variables[place]).items;
+    if (countOf(earlier, done) >= limit) return;
+    variables[place] = list([...earlier, done]);
+    if (role.deedLog >= 0) {
+      const kind = reaction.event.payload.kind,
+        stage = kind === "start" ? 0 : reaction.round + +(kind === "dawn");
+      variables[role.deedLog] = list([
+        .../** @type {Value} */ (variables[role.deedLog]).items,
+        list([stage, text(name.text)]),
+      ]);
+    }
+    reaction.afterDeeds.push(variables.slice());
+    if (frame.notesLines) this.note();
+  }
+}
+
+export const commands = new Commands();

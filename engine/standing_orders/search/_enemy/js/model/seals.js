@@ -1,0 +1,57 @@
+/**
+ * What traitors can do with seals, as in `seals.py`. They share their own, and copy those that have reached them.
+ * @module
+ */
+
+import { dictOf, equal, setOf } from "../language/order.js";
+import { DICT, intern, isCollection, isValue, LIST, list, SEAL } from "../language/values.js";
+
+/** @import { Datum, Value } from "../language/values.js" */
+
+/** @param {Datum} value @returns {value is Value} */
+export const isSeal = (value) => isValue(value) && value.kind === SEAL;
+
+/** The simple values and the seals in a value, but not what is under those seals. @param {Datum} value @returns {Datum[]} */
+export const partsOf = (value) =>
+  isCollection(value) ? value.items.concat(value.values).flatMap(partsOf) : [value];
+
+/** @param {Datum} value */
+export const sealsIn = (value) => partsOf(value).filter(isSeal);
+
+/** The simple values in a value, also under its seals. @param {Datum} value @returns {Datum[]} */
+export const wordsIn = (value) =>
+  partsOf(value).flatMap((each) => isSeal(each) ? wordsIn(each.items[1]) : [each]);
+
+/** Whether traitors can write a value. @param {Datum} value @param {Datum[]} traitors @param {(seal: Value) => boolean} hasArrived @returns {boolean} */
+export function canMake(value, traitors, hasArrived) {
+  const isOwn = (/** @type {Value} */ { items: [signer, sealed] }) =>
+    traitors.includes(signer) && canMake(sealed, traitors, hasArrived);
+  return sealsIn(value).every((seal) => hasArrived(seal) || isOwn(seal));
+}
+
+/** A collection of the same kind, with each item, key and value converted. @param {Value} whole @param {(part: Datum) => Datum} convert */
+function mapped(whole, convert) {
+  const items = whole.items.map(convert);
+  return whole.kind === LIST
+    ? list(items)
+    : whole.kind === DICT
+    ? dictOf(items, whole.values.map(convert))
+    : setOf(items);
+}
+
+/** A value with some parts replaced throughout, also under its seals. @param {Datum} value @param {[Datum, Datum][]} changes @returns {Datum} */
+export function substituted(value, changes) {
+  if (isCollection(value)) return mapped(value, (each) => substituted(each, changes));
+  const change = changes.find(([old]) => equal(old, value));
+  if (change) return change[1];
+  if (!isSeal(value)) return value;
+  const [signer, sealed] = value.items;
+  return intern(SEAL, [changes.find(([old]) => old === signer)?.[1] ?? signer, substituted(sealed, changes)]);
+}
+
+/** A value in which a traitor has sealed all that the traitors have no other seal for. @param {Datum} value @param {Datum} traitor @param {(seal: Value) => boolean} isAvailable @returns {Datum} */
+export function resealed(value, traitor, isAvailable) {
+  if (isCollection(value)) return mapped(value, (each) => resealed(each, traitor, isAvailable));
+  if (!isSeal(value) || isAvailable(value)) return value;
+  return intern(SEAL, [traitor, resealed(value.items[1], traitor, isAvailable)]);
+}

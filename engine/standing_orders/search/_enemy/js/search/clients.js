@@ -1,0 +1,45 @@
+/**
+ * Chooses what the clients of a service ask, and where.
+ * @module
+ */
+
+import { has } from "../model/world.js";
+import { CLIENTS } from "./tuning.js";
+
+/** @import { Payload } from "../model/events.js" */
+/** @import { History } from "../model/history.js" */
+/** @import { Random } from "./random.js" */
+/** @import { Run } from "./run.js" */
+
+export const WRITE = 0, READ = -1;
+
+/** That of a run of a service. @param {Run} run */
+export const historyOf = (run) => /** @type {History} */ (run.state.history);
+
+/** The next client's request for the operation with this index, if there is room for another client. @param {Run} run @param {number} operation */
+export function newRequest(run, operation) {
+  const { service, clients, waiting } = historyOf(run);
+  return waiting.length < CLIENTS.maxWaiting ? service.requests[clients.length]?.at(operation) : undefined;
+}
+
+/** Mostly a new one that is no read. Otherwise a client asks again, perhaps although it was answered. @param {Run} run @param {Random} random */
+export function randomRequest(run, random) {
+  const { service, clients, waiting, holding } = historyOf(run), count = service.data.operations.length;
+  if (holding.length && random.happens(CLIENTS.chanceOfDone)) return service.farewell(random.pick(holding));
+  const request = newRequest(
+    run,
+    random.below(random.happens(CLIENTS.chanceOfAnyOperation) ? count : Math.max(1, count - 1)),
+  );
+  if (request && (service.data.asks === "once" || random.happens(CLIENTS.chanceOfNewRequest))) return request;
+  const earlier = waiting.length && random.happens(CLIENTS.chanceOfRetryByWaiting) ? waiting : clients;
+  return earlier.length ? random.pick(earlier).request : request;
+}
+
+/** A client goes to this server, or if it cannot, to another. @param {Run} run @param {number} server @param {Payload} [request] */
+export function ask(run, server, request) {
+  const history = historyOf(run), allowed = request ? history.service.serversFor(history, request) : [];
+  const chosen = allowed.includes(server) ? server : allowed[0];
+  if (request && allowed.length && !has(run.state.down, chosen)) {
+    run.handle(history.service.arrival(chosen, request));
+  }
+}

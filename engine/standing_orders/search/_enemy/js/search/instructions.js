@@ -1,0 +1,144 @@
+/**
+ * The instructions of a play. They name no message or variable: each adapts to what the protocol does, and one
+ * that is impossible does nothing. `docs/reference/blank-pages.md` describes each.
+ * @module
+ */
+
+import { bitsOf, has } from "../model/world.js";
+import { ask, historyOf, newRequest, WRITE } from "./clients.js";
+import { PLAYS } from "./tuning.js";
+
+/** @import { Event } from "../model/events.js" */
+/** @import { Instruction } from "../model/wire.js" */
+/** @import { Random } from "./random.js" */
+/** @import { Run } from "./run.js" */
+
+/** A `talk`, or an attempt to `lead`, ends after so many `messages`. @param {Run} run @param {Instruction} instruction */
+export function perform(run, { verb, processes }, messages = PLAYS.talk) {
+  const { network } = run,
+    process = processes[0],
+    group = bitsOf(processes),
+    others = bitsOf(processes.slice(1));
+  run.catchUp();
+  switch (verb) {
+    case "delay":
+      return network.delay(network.take());
+    case "timeout":
+      return run.timeOut(process);
+    case "crash":
+      return run.crash(process);
+    case "deliver":
+      return deliverAll(run, network.take(between(1 << process, others)));
+    case "late": {
+      const late = network.stalled.length ? network.stalled : [...new Set(network.delayed.flat())];
+      return deliverAll(run, late.filter((each) => each.receiver === process));
+    }
+    case "hold":
+      return void (network.stalled = network.stalled.concat(network.take(between(1 << process, others))));
+    case "tear":
+      return void (run.fragile |= 1 << process);
+    case "talk":
+    case "stall":
+      return talk(run, group, messages, verb === "stall");
+    case "lead":
+      return lead(run, processes, messages);
+    case "attempt":
+      return attempt(run, process, others);
+  }
+  const { service, waiting, clients } = historyOf(run);
+  const request = verb === "retry"
+    ? (waiting.at(-1) ?? clients.at(-1))?.request
+    : newRequest(run, service.data.operations.indexOf(verb));
+  if (service.servers.includes(process)) ask(run, process, request);
+}
+
+/** Tests whether a message is from one of some processes to one of others. @param {number} senders @param {number} receivers */
+const between = (senders, receivers) => (/** @type {Event} */ each) =>
+  has(senders, each.sender) && has(receivers, each.receiver);
+
+/** @param {Run} run @param {Event[]} messages */
+function deliverAll(run, messages) {
+  for (const message of messages) run.deliver(message);
+}
+
+/** Whether any of some processes has other variables than before. @param {Run} run @param {number} processes @param {unknown[]} before */
+const anyHasChanged = (run, processes, before) =>
+  run.state.locals.some((each, at) => has(processes, at) && each !== before[at]);
+
+/**
+ * They read each other's messages until there are none, or one of them does a deed. If it `stalls`, the message
+ * that would cause that deed is held back, or else the last one.
+ * @param {Run} run @param {number} group @param {number} messages @param {boolean} stalls
+ */
+function talk(run, group, messages, stalls) {
+  const { deeds, network } = run, isAmongThem = between(group, group);
+  for (let message; messages-- && run.deeds === deeds && (message = network.takeFirst(isAmongThem));) {
+    if (stalls) {
+      const ahead = run.fork();
+      ahead.deliver(message);
+      if (ahead.deeds > deeds || !ahead.network.inFlight.some(isAmongThem)) {
+        network.stalled = [...network.stalled, message];
+        return;
+      }
+    }
+    run.deliver(message);
+  }
+}
+
+/**
+ * Timeouts and messages in a group, until the others have heard its first server, and that would take a write.
+ * A server that only passes a request on, or only queues it, has not got that far.
+ * @param {Run} run @param {number[]} group @param {number} messages
+ */
+function lead(run, group, messages) {
+  const { network } = run, { service } = historyOf(run), [server, ...others] = group, before = run.state.locals;
+  const write = newRequest(run, WRITE), isAmongThem = between(bitsOf(group), bitsOf(group));
+  if (!write || !service.servers.includes(server)) return;
+  for (let election = 0; election < PLAYS.elections; election++) {
+    network.delay(network.take());
+    // In some designs, the others must give up on their leader too.
+    for (const process of 2 * election >= PLAYS.elections ? group : [server]) run.timeOut(process);
+    for (let left = messages, message; (message = network.takeFirst(isAmongThem));) {
+      run.deliver(message);
+      const isAnswered = message.receiver === server && anyHasChanged(run, bitsOf(others), before);
+      if (!--left || (isAnswered && run.startsWork(service.arrival(server, write)))) return;
+    }
+  }
+}
+
+/** Round trips with some others only, and timeouts, until a process's messages change a receiver. @param {Run} run @param {number} process @param {number} others */
+function attempt(run, process, others) {
+  const { network } = run;
+  for (let left = PLAYS.attempts, matters = false; left && !matters; left--) {
+    if (network.inFlight.every((each) => each.sender !== process)) run.timeOut(process);
+    const before = run.state.locals, messages = network.take(between(1 << process, others));
+    network.delay(network.take((each) => each.sender === process));
+    network.delay(network.take((each) => each.receiver === process));
+    deliverAll(run, messages);
+    matters = anyHasChanged(run, others, before);
+    deliverAll(run, network.take(between(others, 1 << process)));
+  }
+}
+
+/** Performs a random instruction in a majority, mostly at the same `leader` as before. Returns its server. @param {Run} run @param {Random} random @param {number} leader */
+export function improvise(run, random, leader) {
+  const { servers: all, data: { operations } } = historyOf(run).service, drawn = random.key(PLAYS.verbWeights);
+  let servers = random.sample(all);
+  if (
+    all.includes(leader) &&
+    random.happens(drawn === "lead" ? PLAYS.chanceOfLeadingAgain : PLAYS.chanceOfSameLeader)
+  ) {
+    servers = [leader, ...servers.filter((each) => each !== leader)];
+  }
+  const verb = drawn === "request" ? random.pick([...operations, operations[WRITE]]) : drawn;
+  perform(
+    run,
+    { verb, processes: servers.slice(0, (servers.length >> 1) + 1) },
+    talkLength(random, PLAYS.chanceOfShortRandomTalk),
+  );
+  return servers[0];
+}
+
+/** With this chance, an instruction is cut short after a few messages. @param {Random} random @param {number} chance */
+export const talkLength = (random, chance) =>
+  random.happens(chance) ? random.between(1, PLAYS.maxShortTalk) : PLAYS.talk;

@@ -1,0 +1,73 @@
+/**
+ * A deed or a reply is a promise. A probe isolates or crashes its process in a copy of the run, and sees whether
+ * the others contradict it.
+ * @module
+ */
+
+import { OUTPUT } from "../model/events.js";
+import { ask, historyOf, newRequest, READ, WRITE } from "./clients.js";
+import { deliverInOrder, during, partition } from "./outages.js";
+import { OUTAGES, PROBES } from "./tuning.js";
+
+/** @import { Random } from "./random.js" */
+/** @import { Run } from "./run.js" */
+
+/** If the doer relies on a group of three or more, one of those is cut off too. @param {Run} run */
+export function probe(run) {
+  const { doer, world: { processes, service, machine: { roles } } } = run;
+  if (service) return readElsewhere(run);
+  const isHelper = (/** @type {number} */ process) =>
+    roles[process] !== roles[doer] && roles.filter((each) => each === roles[process]).length > 2;
+  const helpers = processes.filter(isHelper).map((process) => 1 << process);
+  for (const helper of helpers.length ? helpers : [0]) {
+    if (run.state.judgement.isUnmet) waitForDeed(run.fork(), helper | 1 << doer, false);
+    if (run.mayCrash(doer)) waitForDeed(run.fork(), helper, true);
+  }
+}
+
+/** @param {Run} run @param {number} cutOff @param {boolean} doerCrashes */
+function waitForDeed(run, cutOff, doerCrashes) {
+  run.network.take();
+  if (doerCrashes) run.crash(run.doer);
+  const deeds = run.deeds;
+  for (const timeouts of during(run, partition(cutOff))) {
+    if (run.deeds > deeds || timeouts >= PROBES.timeouts) return;
+  }
+}
+
+/** A new client reads at each other server, while the doer is cut off. @param {Run} run */
+function readElsewhere(run) {
+  const request = newRequest(run, READ), { loses } = partition(1 << run.doer);
+  for (const server of historyOf(run).service.servers) {
+    if (!request || server === run.doer) continue;
+    const copy = run.fork();
+    copy.network.take();
+    for (let left = PROBES.timeouts; left; left--) {
+      ask(copy, server, request);
+      deliverInOrder(copy, loses, OUTAGES.burst);
+      if (historyOf(copy).clientOf(request)?.replies.length) break;
+      copy.timeOut(server);
+      deliverInOrder(copy, loses, OUTAGES.burst);
+    }
+  }
+}
+
+/** A server gets new requests, and hears nothing but old messages. If it then replies, that is probed. @param {Run} run @param {Random} random */
+export function probeWithOldMessages(run, random) {
+  const copy = run.fork(), server = random.pick(historyOf(run).service.servers);
+  const old = run.network.sent.filter((each) => each.receiver === server), first = random.below(old.length);
+  const readsOwn = random.happens(PROBES.chanceOfReadingOwnMessages);
+  copy.network.take();
+  for (let left = random.pick(PROBES.newRequests); left; left--) ask(copy, server, newRequest(copy, WRITE));
+  for (let at = 0; at < Math.min(old.length, PROBES.maxOldMessages) && copy.deeds === run.deeds; at++) {
+    for (const message of copy.network.take()) {
+      if (readsOwn && message.receiver === server) copy.deliver(message);
+    }
+    // A message that makes it send something may also make it start again, so only half of those are read.
+    const message = old[(first + at) % old.length], { outputs } = copy.state.reactionTo(message);
+    if (!outputs.length || outputs.some((each) => each.type === OUTPUT) || random.below(2)) {
+      copy.deliver(message);
+    }
+  }
+  if (copy.deeds > run.deeds) readElsewhere(copy);
+}

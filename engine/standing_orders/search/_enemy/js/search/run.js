@@ -1,0 +1,255 @@
+/**
+ * One simulated run: its state, its network and its steps so far, with all that the enemy can do to it.
+ * @module
+ */
+
+import { coverage, LOOKING_AHEAD, RUNNING, STEERING } from "../language/coverage.js";
+import { areIdentical } from "../language/values.js";
+import { DEATH, MESSAGE, OUTPUT, PARTITION, REQUEST } from "../model/events.js";
+import { ABANDONED } from "../model/goals.js";
+import { NO_CRASH, State } from "../model/state.js";
+import { has } from "../model/world.js";
+import { Network } from "./network.js";
+import { PLAYS } from "./tuning.js";
+
+/** @import { Event } from "../model/events.js" */
+/** @import { World } from "../model/world.js" */
+/** @import { Budget } from "./budget.js" */
+/** @import { Random } from "./random.js" */
+
+/** A step, with those before it. Copies of a run share them. @typedef {{ event: Event, crash: number, before: Step | null }} Step */
+
+/** Ends the search with a run that breaks a goal, or that does not recover. */
+export class Failure {
+  /** @param {Run} run */
+  constructor(run) {
+    this.run = run;
+  }
+}
+
+/** Calls a function, and ignores it if it abandons its run. @param {() => void} attack */
+export function unlessAbandoned(attack) {
+  try {
+    attack();
+  } catch (error) {
+    if (error !== ABANDONED) throw error;
+  }
+}
+
+/** A step throws a `Failure`, `ABANDONED` or `OUT_OF_STEPS`. */
+export class Run {
+  /** The processes that crash in their next handler that can be left half done, as bits. */
+  fragile = 0;
+  /** @type {{ random: Random, chance: number } | null} The chance that any handler is. */
+  tearing = null;
+  /** Whether the search watches its comparisons and new lines. */
+  isSteered = false;
+
+  /** A new run, or a copy of another. @param {World} world @param {Budget} budget @param {Run} [other] */
+  constructor(world, budget, other) {
+    this.world = world;
+    this.budget = budget;
+    /** @type {State} */
+    this.state = new State(world, other?.state);
+    /** @type {Network} */
+    this.network = new Network(other?.network);
+    /** @type {Step | null} */
+    this.lastStep = other ? other.lastStep : null;
+    /** @type {number} */
+    this.length = other ? other.length : 0;
+    /** @type {number} The number of steps with a deed or a reply. */
+    this.deeds = other ? other.deeds : 0;
+    /** @type {number} The process that took the last of those. */
+    this.doer = other ? other.doer : 0;
+  }
+
+  fork() {
+    return new Run(this.world, this.budget, this);
+  }
+
+  /** All its steps, in order. */
+  get steps() {
+    const steps = [];
+    for (let step = this.lastStep; step; step = step.before) steps.push(step);
+    return steps.reverse();
+  }
+
+  /** Takes a step that is possible now. Returns the number of messages that it has put in flight. @param {Event} event */
+  do(event, crash = NO_CRASH) {
+    const { state, network, world } = this, { history, judgement } = state, earlier = network.inFlight.length;
+    this.budget.spend();
+    coverage.purpose = this.isSteered ? STEERING : RUNNING;
+    state.apply(event, crash, network.inFlight);
+    coverage.purpose = LOOKING_AHEAD;
+    const sent = network.inFlight.length - earlier;
+    if (world.faults.asynchronous) network.noteSent(earlier);
+    this.lastStep = { event, crash, before: this.lastStep };
+    this.length++;
+    if (event.type === DEATH || event.type === PARTITION) network.take((each) => !state.canArrive(each));
+    else if (
+      crash === NO_CRASH &&
+      (history ? state.history?.outputs !== history.outputs : state.judgement !== judgement)
+    ) {
+      this.deeds++;
+      this.doer = event.receiver;
+    }
+    // The enemy can fill any log or network, so after a long run that is no failure.
+    if (state.isBroken) {
+      throw state.isOutOfRoom && this.length > world.rules.longRun ? ABANDONED : new Failure(this);
+    }
+    if (state.later.length > world.setup.capacity) throw ABANDONED;
+    return sent;
+  }
+
+  /** Runs the handlers that are due at once: at the start, after a crash, and at dawn. */
+  catchUp() {
+    while (this.state.agenda.length) this.#step(this.state.agenda[0]);
+  }
+
+  /** A step, and all that is due after it. @param {Event} event */
+  handle(event) {
+    this.#step(event);
+    this.catchUp();
+  }
+
+  /** @param {Event} message */
+  deliver(message) {
+    if (!has(this.state.down, message.receiver)) this.handle(message);
+  }
+
+  /** @param {Event} event */
+  #step(event) {
+    const sent = this.do(event, this.fragile || this.tearing ? this.#crashIn(event) : NO_CRASH);
+    if (sent && this.network.unheard[event.receiver]) this.network.unheard[event.receiver] = null;
+    return sent;
+  }
+
+  // Timers.
+
+  /** A process's oldest timer. @param {number} process */
+  timerOf(process) {
+    return this.state.timers.find((each) => each.receiver === process);
+  }
+
+  /** A process's timers run out until it sends something, since it may be counting ticks. @param {number} process */
+  timeOut(process) {
+    for (let ticks = 0, timer; ticks < PLAYS.ticks && (timer = this.timerOf(process)); ticks++) {
+      if (this.#step(timer) || this.state.agenda.length) break;
+    }
+    this.catchUp();
+  }
+
+  // Crashes.
+
+  /** From now on, a handler may crash half way. Those of a copy do not. @param {Random} random @param {number} chance */
+  tear(random, chance) {
+    this.tearing = chance && this.world.faults.crashes ? { random, chance } : null;
+  }
+
+  /** @param {number} process */
+  mayCrash(process) {
+    return this.state.crashes < this.world.faults.crashes && this.world.faults.victims.includes(process);
+  }
+
+  get victims() {
+    return this.world.processes.filter((process) => this.mayCrash(process));
+  }
+
+  /** A crash interrupts a handler before its first line, so something must happen to the process. @param {number} process */
+  crash(process) {
+    const { service } = this.world, { history } = this.state;
+    let event = this.timerOf(process) ?? this.network.sent.findLast((each) => each.receiver === process);
+    if (!event && service && history) {
+      const client = history.clients.find(({ request }) =>
+        service.serversFor(history, request).includes(process)
+      );
+      event = client && service.arrival(process, client.request);
+    }
+    if (event && this.mayCrash(process)) this.do(event, 0);
+    this.catchUp();
+  }
+
+  /** Where the handler for an event crashes, if it does. @param {Event} event */
+  #crashIn(event) {
+    const process = event.receiver, { tearing } = this;
+    if (!this.mayCrash(process)) return NO_CRASH;
+    if (has(this.fragile, process)) {
+      const [first = NO_CRASH] = this.#halfDone(event);
+      if (first !== NO_CRASH) this.fragile ^= 1 << process;
+      return first;
+    }
+    if (!tearing?.random.happens(tearing.chance)) return NO_CRASH;
+    const points = this.#halfDone(event);
+    if (event.type === REQUEST && this.world.service?.data.asks !== "anywhere") points.push(0); // Others can overtake it.
+    return tearing.random.pick(points) ?? NO_CRASH;
+  }
+
+  /** The moments in a handler after a message or a write, and before its last write or deed. @param {Event} event */
+  #halfDone(event) {
+    const { before, lines, outputs } = this.state.reactionTo(event, true), points = [];
+    if (lines.length < 2) return [];
+    const { variables } = this.world.machine.roles[event.receiver],
+      canAskElsewhere = this.world.service?.data.asks === "anywhere";
+    const disks = [before.items, ...lines.map((each) => each.variables)].map((all) =>
+      all.filter((_, at) => variables[at].isKept)
+    );
+    const lastOwed = outputs.findLastIndex((each) =>
+      each.type === OUTPUT && !(canAskElsewhere && each.payload.kind === "reply")
+    );
+    for (let count = 1; count < lines.length; count++) {
+      const hasSent = lines[count - 1].outputs > (lines[count - 2]?.outputs ?? 0);
+      const isUnfinished = !areIdentical(disks[count], disks[lines.length]) ||
+        lines[count - 1].outputs <= lastOwed;
+      if (isUnfinished && (hasSent || !areIdentical(disks[count], disks[count - 1]))) points.push(count);
+    }
+    return points;
+  }
+
+  // Other faults.
+
+  get mortals() {
+    return this.world.mortals(this.state.down);
+  }
+
+  /** The processes that the enemy can still cut off. */
+  get isolable() {
+    const { down, cutOff } = this.state, { processes, faults } = this.world;
+    const hasRoom = processes.filter((each) => has(cutOff, each)).length < faults.partitions;
+    return hasRoom ? processes.filter((each) => !has(down | cutOff, each)) : [];
+  }
+
+  /** @param {number} process @param {"death" | "partition" | "heal" | "bell"} kind */
+  cause(process, kind) {
+    this.do(this.world.events.own(process, kind));
+  }
+
+  // Looking ahead.
+
+  /** @param {Event} event */
+  #lookAhead(event) {
+    this.budget.spend();
+    return this.state.reactionTo(event);
+  }
+
+  /** Whether an event would change its receiver's variables. @param {Event} event */
+  changesState(event) {
+    const { before, after, error } = this.#lookAhead(event);
+    return after !== before || error !== null;
+  }
+
+  /** Whether it would change them, and also send a message to another process. @param {Event} event */
+  startsWork(event) {
+    const { before, after, outputs } = this.#lookAhead(event);
+    return after !== before &&
+      outputs.some(({ type, receiver }) =>
+        type === OUTPUT || (type === MESSAGE && receiver !== event.receiver)
+      );
+  }
+
+  /** Whether it would do anything at all. @param {Event} event */
+  hasEffect(event) {
+    const { before, after, error, outputs } = this.#lookAhead(event);
+    return after !== before || error !== null ||
+      outputs.some((each) => each.type === OUTPUT || !has(this.world.traitors, each.receiver));
+  }
+}

@@ -1,0 +1,201 @@
+/**
+ * Traitors with a plan, for the pages where no exact search backs up the simulator.
+ *
+ * Independent random lies rarely add up to a quorum, and random changes rarely leave a chain of seals valid. So
+ * these traitors tell each process one story, change a message in the same way throughout, and reuse the sealed
+ * lies that have worked. A story is one word, such as an order, that all the lies to a process are about.
+ * @module
+ */
+
+import { setOf } from "../language/order.js";
+import { list, text } from "../language/values.js";
+import { resealed, sealsIn, substituted, wordsIn } from "../model/seals.js";
+import { mutated } from "./mutations.js";
+import { addTo, Traitors } from "./traitors.js";
+import { BUDGET, STORIES } from "./tuning.js";
+
+/** @import { Datum, Value } from "../language/values.js" */
+/** @import { Event, Payload } from "../model/events.js" */
+/** @import { World } from "../model/world.js" */
+/** @import { Random } from "./random.js" */
+/** @import { Run } from "./run.js" */
+
+/** A word, or `undefined` for lies about anything. @typedef {Datum | undefined} Story */
+
+/** The simple values in a message, other than names. @param {Payload} payload @param {World} world */
+export function wordsOf(payload, { machine }) {
+  return setOf(payload.values.flatMap(wordsIn)).items.filter((each) => !machine.names.includes(each));
+}
+
+/** A message with some words, signers or seals replaced throughout. @param {Payload} payload @param {[Datum, Datum][]} changes @param {World} world */
+export function changed({ whole, values }, changes, { events }) {
+  return events.payload([whole.items[0], ...values.map((each) => substituted(each, changes))]);
+}
+
+/** @param {Payload} payload */
+const lengthOf = (payload) => payload.values.flatMap(wordsIn).length;
+
+export class Storytellers extends Traitors {
+  /** @type {Map<Story, Map<string, Payload[]>>} For each story, the messages that can be part of it, by kind. */
+  #models = new Map();
+  /** @type {Map<Payload, Datum[]>} The words of each. */
+  #words = new Map();
+  /** @type {Datum[]} */
+  #vocabulary = [];
+  /** @type {string[]} */
+  #kinds = [];
+  /** @type {Map<Value, Event[]>} For a receiver, a round and a story, the lies that have had an effect in any run. */
+  #worked = new Map();
+  /** @type {Story[]} That of each process in this run. */
+  #stories = [];
+  #isDivided = false;
+  /** In a divided run, the kind of lie that comes with every story, for its receiver to pass them all on. */
+  #toldToAll = "";
+
+  /** @param {World} world @param {Random} random */
+  constructor(world, random) {
+    super(world, random);
+    /** Without it, a chain of seals would grow from run to run, up to the limits of the language. */
+    this.maxLength = 2 * Math.max(0, ...world.forged.map(lengthOf));
+    for (const payload of world.forged) this.#addModel(payload);
+  }
+
+  /** @override */
+  begin() {
+    const { random, world } = this;
+    /** @type {Story[]} */
+    let stories = [undefined];
+    this.chanceOfMutation = random.pick(STORIES.chanceOfMutation);
+    this.told = 0;
+    if (this.#vocabulary.length && random.happens(STORIES.chanceOfStories)) {
+      stories = random.sample(this.#someWords(), random.pick(STORIES.count));
+      if (random.happens(STORIES.chanceOfEmptyWord)) {
+        stories[0] = random.pick([null, null, 0, false, text(""), list([])]);
+      }
+    }
+    this.#stories = world.processes.map(() => random.pick(stories));
+    this.#isDivided = new Set(this.#stories).size > 1 && !world.setup.rounds &&
+      random.happens(STORIES.chanceOfDivision);
+    this.#toldToAll = this.#isDivided ? random.pick(this.#kinds) : "";
+  }
+
+  #someWords() {
+    return this.#vocabulary.slice(0, this.random.pick(STORIES.wordChoices));
+  }
+
+  /** @override @param {Event} message */
+  interest({ payload, receiver }) {
+    const words = this.#isDivided ? this.#words.get(payload) : undefined;
+    return words?.length && !words.includes(this.#stories[receiver] ?? null) ? STORIES.offStorySpeed : 1;
+  }
+
+  /** The traitors keep silent, or lie to one process only, to some, or to all alike. @override @param {number[]} loyal */
+  receiversInRound(loyal) {
+    const { random } = this,
+      all = loyal.length,
+      receivers = random.sample(loyal, random.pick([0, 1, 1, random.between(0, all), all, all]));
+    return Array(random.pick(STORIES.liesPerReceiver)).fill(receivers).flat();
+  }
+
+  /** What loyal processes make of a mutation is no model, or there would soon be little else. @override @param {Event[]} messages */
+  remember(messages) {
+    if (this.chanceOfMutation) return;
+    for (const { payload } of messages) {
+      if (!this.#words.has(payload) && lengthOf(payload) <= this.maxLength) this.#addModel(payload);
+    }
+  }
+
+  /** @param {Payload} payload */
+  #addModel(payload) {
+    const words = wordsOf(payload, this.world);
+    this.#words.set(payload, words);
+    this.#vocabulary.push(...words.filter((each) => !this.#models.has(each)));
+    if (!this.#kinds.includes(payload.kind)) this.#kinds.push(payload.kind);
+    for (const story of [undefined, ...words]) {
+      const byKind = this.#models.get(story) ?? new Map();
+      addTo(byKind, payload.kind, payload);
+      this.#models.set(story, byKind);
+    }
+  }
+
+  /** @param {Run} run @param {number} receiver */
+  #occasion(run, receiver) {
+    const story = this.#stories[receiver];
+    return list([receiver, run.state.round, ...story === undefined ? [] : [story]]);
+  }
+
+  /** @override @param {Run} run @param {Event} lie */
+  tell(run, lie) {
+    const { world } = this,
+      { sender, receiver, payload } = lie,
+      own = this.#stories[receiver],
+      occasion = this.#occasion(run, receiver);
+    if (world.setup.hasSeals && !this.#worked.get(occasion)?.includes(lie)) addTo(this.#worked, occasion, lie);
+    super.tell(run, lie);
+    for (const story of payload.kind === this.#toldToAll ? new Set(this.#stories) : []) {
+      const other = story === own || story === undefined
+        ? null
+        : changed(payload, [[own ?? null, story]], world);
+      if (other && run.state.canWrite(other.whole)) run.handle(world.events.between(sender, receiver, other));
+    }
+  }
+
+  /** @override @param {Run} run @param {number} receiver */
+  candidate(run, receiver) {
+    const { random } = this,
+      worked = this.world.setup.hasSeals && this.#worked.get(this.#occasion(run, receiver));
+    if (!worked || !random.happens(STORIES.chanceOfLieThatWorked)) {
+      return this.lie(receiver, this.#invented(run, this.#stories[receiver]));
+    }
+    const lie = random.pick(worked);
+    return run.state.canWrite(lie.payload.whole) ? lie : null;
+  }
+
+  /** Any model can be made to fit a story. @param {Run} run @param {Story} story */
+  #invented(run, story) {
+    const { random, world } = this, { hasSeals } = world.setup, kind = random.pick(this.#kinds);
+    if (story === undefined && this.#vocabulary.length && random.happens(STORIES.chanceOfRandomWord)) {
+      story = random.pick(this.#someWords());
+    }
+    const fitting = (!hasSeals || random.happens(STORIES.chanceOfFittingModel)) &&
+      this.#models.get(story)?.get(kind);
+    const models = fitting || (this.#models.get(undefined)?.get(kind) ?? []);
+    let payload = models[random.below(Math.min(models.length, random.pick(STORIES.modelChoices)))];
+    const words = this.#words.get(payload) ?? [];
+    if (story !== undefined && words.length && !words.includes(story)) {
+      payload = changed(payload, [[random.pick(words), story]], world);
+    }
+    if (hasSeals) {
+      run.budget.spend(BUDGET.stepsPerInvention);
+      if (random.happens(STORIES.chanceOfOtherSigners)) payload = this.#withOtherSigners(payload);
+    }
+    while (payload.values.length && random.happens(this.chanceOfMutation)) payload = this.#varied(run, payload);
+    if (run.state.canWrite(payload.whole)) return payload;
+    const traitor = this.#anyTraitor();
+    return world.events.payload(
+      payload.whole.items.map((each) => resealed(each, traitor, (seal) => run.state.canWrite(seal))),
+    );
+  }
+
+  #anyTraitor() {
+    return this.world.machine.names[this.random.pick(this.world.faults.traitors)];
+  }
+
+  /** This can repeat a signer, or leave out the one who should be first. @param {Payload} payload */
+  #withOtherSigners(payload) {
+    const replaced = this.world.machine.names.filter(() => this.random.happens(STORIES.chanceOfReplacedSigner));
+    return changed(payload, replaced.map((name) => [name, this.#anyTraitor()]), this.world);
+  }
+
+  /** With another word throughout, with a seal from elsewhere, or with any mutation outside its seals. @param {Run} run @param {Payload} payload */
+  #varied(run, payload) {
+    const { random, world } = this, change = random.pick(["word", "seal", "shape"]);
+    const old = change === "word" ? wordsOf(payload, world) : change === "seal" ? sealsIn(payload.whole) : [];
+    const part = random.pick(old), overheard = [...run.state.overheard.keys()];
+    if (part === undefined || (change === "seal" && !overheard.length)) return this.mutated(payload);
+    const others = change === "seal"
+      ? overheard
+      : [mutated(part, world.machine.names, random), random.pick([part, ...this.#vocabulary])];
+    return changed(payload, [[part, random.pick(others)]], world);
+  }
+}

@@ -1,0 +1,279 @@
+/**
+ * The ways to attack a protocol. `schedule.py` gives each job one of them, by the name of its method.
+ *
+ * Each ends by throwing a `Failure` or `OUT_OF_STEPS`, unless it runs out of things to try. None gives any
+ * meaning to the name of a variable or a message, so they work for any protocol.
+ * @module
+ */
+
+import { list } from "../language/values.js";
+import { Archive, rareRun } from "./archive.js";
+import { ask, newRequest, READ, WRITE } from "./clients.js";
+import { Episodes } from "./episodes.js";
+import { perform, talkLength } from "./instructions.js";
+import { BLACKOUT, deliverInOrder, during, partialOutages } from "./outages.js";
+import { edited, renamed } from "./playbook.js";
+import { probe, probeWithOldMessages } from "./probes.js";
+import { Recovery } from "./recovery.js";
+import { Run, unlessAbandoned } from "./run.js";
+import { overtake, Schedule, timelyRun } from "./schedules.js";
+import { Steering } from "./steering.js";
+import { Storytellers } from "./stories.js";
+import { Traitors } from "./traitors.js";
+import { ARCHIVE, EPISODES, OUTAGES, PLAYS, RECOVERY, SCHEDULES } from "./tuning.js";
+
+/** @import { Value } from "../language/values.js" */
+/** @import { Event } from "../model/events.js" */
+/** @import { Instruction } from "../model/wire.js" */
+/** @import { World } from "../model/world.js" */
+/** @import { Budget } from "./budget.js" */
+/** @import { Outage } from "./outages.js" */
+/** @import { Random } from "./random.js" */
+
+/** @typedef {"rounds" | "schedules" | "stragglers" | "timely" | "episodes" | "playbook" | "outages" | "afterOutages" | "silences" | "earlyDeaths"} Strategy */
+
+export class Strategies {
+  #recovery = new Recovery();
+  /** @type {Set<Value>} */
+  #probed = new Set();
+
+  /** @param {World} world @param {Budget} budget @param {Random} random @param {(index: number) => boolean} isOwn which of the outages are this job's */
+  constructor(world, budget, random, isOwn) {
+    this.world = world;
+    this.budget = budget;
+    this.random = random;
+    this.isOwn = isOwn;
+    this.steering = new Steering(budget, random);
+    this.traitors = new (world.hasOpenLies ? Storytellers : Traitors)(world, random);
+  }
+
+  // Networks that lose nothing.
+
+  /** Whole runs in rounds. */
+  rounds() {
+    this.#repeatedly(() => this.#newRun(), (run) => this.traitors.playRounds(run));
+  }
+
+  /** Whole runs on reliable links. */
+  schedules() {
+    this.#repeatedly(
+      () => this.#steeredRun(),
+      (run) => new Schedule(run, this.random, this.traitors).play(this.steering),
+    );
+  }
+
+  /** Whole runs of a service in a timely weather. */
+  timely() {
+    this.#repeatedly(() => this.#steeredRun(), (run) => timelyRun(run, this.random, this.steering));
+  }
+
+  /** On reliable links, each message in turn is very late. Random schedules are too short for that. */
+  stragglers() {
+    const calm = this.#newRun(), { network } = calm;
+    calm.catchUp();
+    for (let left = SCHEDULES.stragglers; left && network.inFlight.length; left--) {
+      unlessAbandoned(() => {
+        const run = calm.fork();
+        overtake(run, network.inFlight[0]);
+        this.#checkRecovery(run);
+      });
+      calm.deliver(/** @type {Event} */ (network.inFlight.shift()));
+    }
+  }
+
+  // Asynchronous networks.
+
+  /** Short runs of episodes, which go on from the rarest situations so far. */
+  episodes() {
+    this.#explore(() => this.#newRun(), Infinity);
+  }
+
+  /** Each play as it is written, and then with random edits. */
+  playbook() {
+    const { world, random } = this, { plays } = world.setup;
+    for (const play of plays) this.#play(play, this.#newRun());
+    while (plays.length) {
+      const run = this.#newRun(), play = random.pick(plays);
+      if (world.faults.crashes && random.happens(PLAYS.chanceOfCrashesOnly)) {
+        run.tear(random, random.pick(PLAYS.chanceOfCrashMidway));
+        this.#play(renamed(play, world, random), run);
+      } else this.#play(edited(play, world, random), run, random.pick(PLAYS.chanceOfShortTalk));
+    }
+  }
+
+  /** Long outages, and each play from some moments in them, when the counters are high. */
+  outages() {
+    const { world, random } = this,
+      moments = this.#momentsIn(this.#allOutages().filter((_, at) => this.isOwn(at)));
+    const plays = world.service ? [] : world.setup.plays; // Those of a service take too long.
+    for (const moment of moments.sort((one, other) => one.length - other.length)) {
+      for (const play of [...plays, ...plays]) this.#play(renamed(play, world, random), moment.fork());
+    }
+  }
+
+  /** Episodes from moments in a few outages. */
+  afterOutages() {
+    const { random } = this,
+      moments = this.#momentsIn(random.sample(this.#allOutages(), OUTAGES.perJob), false);
+    while (moments.length) {
+      const moment = random.pick(moments);
+      this.#explore(() => moment.fork(), OUTAGES.runsPerMoment);
+    }
+  }
+
+  /** Each process in turn is not heard, and no timer runs out. Messages to oneself can then serve as a clock. */
+  silences() {
+    const { maxMessages, patience } = this.world.rules;
+    const deliver = (/** @type {Run} */ run, /** @type {number} */ unheard, /** @type {number} */ limit) =>
+      unlessAbandoned(() => {
+        run.catchUp();
+        deliverInOrder(run, ({ sender, receiver }) => sender === unheard && receiver !== sender, limit);
+      });
+    const calm = this.#newRun();
+    deliver(calm, -1, maxMessages);
+    if (!calm.network.sent.some(({ sender, receiver }) => sender === receiver)) return;
+    for (const process of this.world.processes) deliver(this.#newRun(), process, patience * maxMessages);
+  }
+
+  /** Each process in turn dies, after its first messages have reached just one of its receivers. */
+  earlyDeaths() {
+    const start = this.#newRun();
+    start.catchUp();
+    for (const { sender, receiver } of start.network.inFlight) {
+      unlessAbandoned(() => {
+        const run = start.fork();
+        perform(run, { verb: "deliver", processes: [sender, receiver] });
+        this.#recovery.check(run, [sender]);
+      });
+    }
+  }
+
+  // What they are made of.
+
+  #newRun() {
+    this.budget.spend();
+    return new Run(this.world, this.budget);
+  }
+
+  #steeredRun() {
+    return this.steering.nextRun(() => this.#newRun());
+  }
+
+  /** @param {() => Run} start @param {(run: Run) => void} attack */
+  #repeatedly(start, attack) {
+    for (;;) {
+      unlessAbandoned(() => {
+        const run = start();
+        attack(run);
+        this.#checkRecovery(run);
+      });
+    }
+  }
+
+  /** @param {() => Run} start @param {number} runs */
+  #explore(start, runs) {
+    const { random } = this, archive = new Archive(this.world);
+    const usualRun = () =>
+      archive.entries.length && random.happens(ARCHIVE.chanceOfResuming)
+        ? rareRun(archive.entries, random)
+        : start();
+    while (runs--) {
+      this.budget.spend();
+      unlessAbandoned(() => this.#playEpisodes(this.steering.nextRun(usualRun), archive));
+    }
+  }
+
+  /** @param {Run} run @param {Archive} archive */
+  #playEpisodes(run, archive) {
+    const { random, steering, world: { service } } = this, episodes = new Episodes(run, random, steering);
+    for (let left = EPISODES.count; left; left--) {
+      const deeds = run.deeds;
+      episodes.play();
+      steering.observe(run);
+      archive.add(run);
+      if (run.deeds > deeds || (service && deeds && random.happens(EPISODES.chanceOfProbeWithoutNewReply))) {
+        this.#probe(run);
+      }
+      if (service && random.happens(episodes.habits.chanceOfOldMessageProbe)) probeWithOldMessages(run, random);
+      this.#checkRecoverySometimes(run);
+      const hasWork = service || run.state.judgement.isUnmet || run.victims.length;
+      if (!hasWork && random.happens(EPISODES.chanceOfStoppingOnceDone)) return;
+    }
+  }
+
+  /** Its last deed is probed again at the end, since a later step may have undone what that relied on. @param {Instruction[]} play @param {Run} run */
+  #play(play, run, chanceOfShortTalk = 0) {
+    unlessAbandoned(() => {
+      for (const instruction of play) {
+        const deeds = run.deeds;
+        perform(run, instruction, talkLength(this.random, chanceOfShortTalk));
+        if (run.deeds > deeds) this.#probe(run);
+      }
+      if (run.deeds) this.#probe(run);
+      this.#checkRecoverySometimes(run);
+    });
+  }
+
+  /** @param {Run} run */
+  #probe(run) {
+    const locals = list(run.state.locals);
+    if (this.#probed.size < this.#probed.add(locals).size) probe(run);
+  }
+
+  /** @param {Run} run */
+  #checkRecoverySometimes(run) {
+    const isDue = this.#recovery.steps <= RECOVERY.share * this.budget.steps;
+    if (isDue && this.random.happens(RECOVERY.chanceOfCheck)) this.#checkRecovery(run);
+  }
+
+  /** A service gets a client to answer, and then some processes may die. @param {Run} run */
+  #checkRecovery(run) {
+    const { random, world } = this, { history } = run.state, copy = run.fork();
+    if (history && (!history.waiting.length || random.happens(RECOVERY.chanceOfAnotherClient))) {
+      const server = random.pick(history.service.servers);
+      if (world.faults.outlasts && copy.isolable.includes(server)) copy.cause(server, "partition");
+      ask(copy, server, newRequest(copy, random.pick([WRITE, READ])));
+    }
+    while (copy.mortals.length && random.happens(RECOVERY.chanceOfAnotherDeath)) {
+      copy.cause(random.pick(copy.mortals), "death");
+    }
+    this.#recovery.check(copy);
+  }
+
+  /** Each outage with a run that it begins in. If the first messages are of several kinds, their order decides who gets ahead. */
+  #allOutages() {
+    const first = this.#newRun(), openings = [first], blackout = { outage: BLACKOUT, start: this.#newRun() };
+    first.catchUp();
+    if (this.world.service) ask(first, this.world.service.servers[0], newRequest(first, WRITE));
+    if (new Set(first.network.inFlight.map((each) => each.payload.kind)).size > 1) {
+      openings.push(first.fork());
+      openings[1].network.inFlight.reverse();
+    }
+    return [
+      blackout,
+      ...partialOutages(this.world).flatMap((outage) => openings.map((start) => ({ outage, start }))),
+    ];
+  }
+
+  /** Copies of the run of each outage at some moments. If it is `followedToEnd`, they must all recover. @param {{ outage: Outage, start: Run }[]} outages */
+  #momentsIn(outages, followedToEnd = true) {
+    /** @type {Run[]} */
+    const moments = [];
+    for (const { outage, start } of outages) {
+      const run = start.fork(), isLong = outage === BLACKOUT && followedToEnd;
+      unlessAbandoned(() => {
+        run.catchUp();
+        for (const timeouts of during(run, outage)) {
+          if (OUTAGES.moments.includes(timeouts)) {
+            if (followedToEnd) this.#checkRecovery(run);
+            moments.push(run.fork());
+          }
+          if (run.length > (isLong ? OUTAGES.blackoutTimeouts * run.state.timers.length : OUTAGES.steps)) break;
+        }
+        this.#checkRecovery(run);
+        if (!isLong) moments.push(run);
+      });
+    }
+    return moments;
+  }
+}

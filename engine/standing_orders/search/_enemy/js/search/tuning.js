@@ -1,0 +1,235 @@
+/**
+ * All of the enemy's probabilities and lengths. They decide which runs are sampled, and never what counts as a
+ * failure. Of a list, one item is drawn: for each run if its group is called `HABITS`, and else each time.
+ * @module
+ */
+
+export const BUDGET = {
+  /** So many operations of the protocol's code count as one more step, so heavy handlers get fewer steps. */
+  operationsPerStep: 400,
+  /** A job ends early if its values have this many items in all. */
+  maxItemsInMemory: 12_000_000,
+  /** What it costs to make up a lie with seals, besides trying it. */
+  stepsPerInvention: 2,
+};
+
+export const RECOVERY = {
+  /** The parts of the steps that check whether runs recover, and that watch whether finished work stays done. */
+  share: 0.2,
+  watchedShare: 0.15,
+  chanceOfCheck: 0.5,
+  chanceOfAnotherDeath: 0.75,
+  /** Even if some are still waiting. */
+  chanceOfAnotherClient: 0.3,
+};
+
+export const ARCHIVE = {
+  chanceOfResuming: 0.8,
+  /** How many situations are drawn to choose the best, and how many steps of a run weigh as much as one visit. */
+  candidates: 4,
+  stepsPerVisit: 5,
+};
+
+export const STEERING = {
+  /** The part of the steps that may go to runs from where a line or a threshold was reached or approached. */
+  share: 0.3,
+  chanceOfThreshold: 0.7,
+  /** A comparison is steered toward if its sides begin this far apart. */
+  minGap: 3,
+  maxGap: 5_000,
+  /** A run is saved for so many of the closest distances to each threshold. */
+  distances: 6,
+  /** An event is repeated until it has failed this often in a row to get closer. */
+  misses: 3,
+  chanceOfDeliveriesInBetween: 0.5,
+};
+
+export const EPISODES = {
+  /** Those that follow from a situation, before the next is chosen. */
+  count: 6,
+  /** The most waves in an episode, and the most messages in a wave. Further ones are delayed. */
+  maxWaves: 12,
+  maxWaveSize: 24,
+  /** How many old messages are tried, to find one that its receiver does not ignore. */
+  lookAhead: 6,
+  chanceOfCrashOnceDone: 0.6,
+  chanceOfStoppingOnceDone: 0.5,
+  chanceOfProbeWithoutNewReply: 0.1,
+  chanceOfSameLeader: 0.3,
+  chanceOfResendingUnheard: 0.9,
+  chanceOfDelayedBeforeRepeated: 0.6,
+  /** That a message or a request is only used if it changes its receiver's variables. */
+  chanceOfDemandingChange: 0.75,
+  chanceOfTurnInsteadOfIgnoredRequest: 0.8,
+  isolatedInFirstWave: [1, 1, 1, 2],
+  isolatedInLaterWaves: [1, 2],
+  timeoutsInARow: [1, 2, 3, 5, 8],
+  furtherRequests: [0, 0, 0, 1, 2],
+  /** Which batch of delayed messages is resumed, counted from the newest. */
+  ageOfResumedBatch: [1, 2, 2, 3, 3, 4, 6],
+};
+
+/** The weights of the stimuli that begin an episode. */
+export const STIMULUS_HABITS = {
+  turn: [0, 2, 8, 24],
+  timeout: [1, 2, 4],
+  manyTimeouts: [0, 0, 0.5],
+  resume: [0, 1, 2, 3],
+  oldMessage: [0, 0, 1, 2],
+  crash: [0, 0, 1, 2],
+  request: [2, 4, 8],
+};
+
+export const EPISODE_HABITS = {
+  /** The numbers of waves in an episode that stops early. Two are a round trip. */
+  waves: [[0, 1, 1, 2, 2, 2, 3, 3, 4], [2, 2, 4], [2, 4, 4]],
+  chanceOfStoppingEarly: [0.6, 0.9, 1],
+  /** That it begins while messages are in flight. */
+  chanceOfOverlap: [0, 0, 0.3],
+  /** That a minority hears nothing of it, and that this changes with the next wave. */
+  chanceOfIsolation: [0.4, 0.8, 1],
+  chanceOfNewMinority: [0, 0.5, 1, 1],
+  chanceOfDelay: [0, 0, 0.3],
+  /** That an old message arrives before a new one. */
+  chanceOfOldMessage: [0, 0, 0.1, 0.3],
+  /** In a service, that it is a random instruction. */
+  chanceOfInstruction: [0, 0.5, 0.9],
+  chanceOfCrashMidway: [0, 0, 0.2, 0.5],
+  /** In a service, that it is followed by `probeWithOldMessages`. */
+  chanceOfOldMessageProbe: [0, 0.05, 0.3],
+};
+
+export const PROBES = {
+  /** How long the others get to do a deed of their own. */
+  timeouts: 4,
+  newRequests: [0, 1, 1, 2, 3],
+  maxOldMessages: 12,
+  chanceOfReadingOwnMessages: 0.5,
+};
+
+export const OUTAGES = {
+  /** The most timeouts of each process while no message arrives, and the most steps of any other outage. */
+  blackoutTimeouts: 2_100,
+  steps: 1_500,
+  /** The most messages that arrive between two timeouts. */
+  burst: 60,
+  /** The numbers of timeouts after which other runs go on from an outage. */
+  moments: [2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 16, 24, 48, 96, 192],
+  runsPerMoment: 6,
+  /** How many outages one job takes its moments from. */
+  perJob: 4,
+};
+
+export const PLAYS = {
+  /** The most retries before a process's messages have an effect, and the most messages in one `talk`. */
+  attempts: 4,
+  talk: 40,
+  /** The most timeouts in a row with which a process is made to send something, and to `lead`. */
+  ticks: 25,
+  elections: 6,
+  /** That a play keeps its instructions, and has crashes in the middle of handlers instead. */
+  chanceOfCrashesOnly: 0.3,
+  chanceOfCrashMidway: [0.2, 0.5],
+  chanceOfShortTalk: [0, 0, 0.25],
+  chanceOfShortRandomTalk: 0.3,
+  maxShortTalk: 6,
+  edits: [1, 1, 2, 3],
+  editWeights: { add: 2, replace: 1, remove: 1 },
+  newInstructionWeights: { repeated: 1, borrowed: 3, fault: 1 },
+  verbWeights: { lead: 4, request: 5, retry: 1, talk: 5, deliver: 2, delay: 1, crash: 1, tear: 1, timeout: 1 },
+  /** That a random instruction is at the same server as the last, unless it is `lead`, and if it is. */
+  chanceOfSameLeader: 0.7,
+  chanceOfLeadingAgain: 0.1,
+};
+
+export const CLIENTS = {
+  /** The most that wait at once. Any of their requests may have taken effect, in any order. */
+  maxWaiting: 5,
+  chanceOfDone: 0.4,
+  /** That a new request may be a read. */
+  chanceOfAnyOperation: 0.4,
+  chanceOfNewRequest: 0.8,
+  chanceOfRetryByWaiting: 0.7,
+  /** On reliable links, the weight of each operation in a run. */
+  operationWeights: [1, 3],
+};
+
+export const TIMELY_HABITS = {
+  steps: [20, 60, 150],
+  /** That something else happens although a message is in flight. */
+  chanceOfInterruption: [0, 0.1, 0.3],
+  chanceOfFault: [0.05, 0.15, 0.3],
+  chanceOfTimeout: [0.5],
+};
+
+export const SCHEDULES = {
+  /** With so many messages in flight, nothing happens until one has arrived. */
+  backlog: 24,
+  chanceOfNewSpeeds: 0.03,
+  /** That the messages which one has overtaken follow it at once, when they do the most harm. */
+  chanceOfStaleMessagesNext: 0.5,
+  /** So many of a run's first messages are each held back, for up to so many steps of the others. */
+  stragglers: 60,
+  overtakingSteps: 500,
+};
+
+export const SCHEDULE_HABITS = {
+  /** After these, all remaining messages arrive in order. */
+  steps: [15, 40, 90],
+  /** Each link, or else each message, gets one of these. The rates below are on the same scale. */
+  speeds: [[1], [1, 1, 0.1, 0.002], [1, 0.02]],
+  hasSpeedPerMessage: [false, true],
+  timeoutRate: [0.01, 0.1, 0.5],
+  lieRate: [0.1, 0.5, 2],
+  deathRate: [0, 0.05],
+  newClientRate: [0.1, 0.3, 1, 3],
+  retryRate: [0.02, 0.2],
+  doneRate: [0.03, 0.3, 1],
+  /** Often it takes silence after a few lies to leave somebody out. */
+  maxLies: [1, 2, 3, 4, 6, 8, 12, 30],
+  /** After the last client, the slow messages reach servers that have nothing to do. */
+  maxClients: [3, 3, 4, 4, 5, 6, 8, 16],
+};
+
+export const LIES = {
+  /** How many are drawn, to find one that its receiver does not ignore. */
+  tries: 6,
+  chanceOfMutation: [0, 0, 0.3, 0.8],
+  /** That it is a message that a loyal process has sent. */
+  chanceOfLoyalMessage: 0.5,
+  /** How many of the forged messages of a kind it is drawn from. The first have no odd values. */
+  forgedChoices: [2, 4, 16, Infinity],
+  /** The most to one process in one round. */
+  perRound: [0, 1, 2, 2, 3, 6],
+};
+
+export const MUTATIONS = {
+  chanceOfOtherType: 0.25,
+  chanceOfRemovedKey: 0.3,
+  chanceOfChangedEntry: 0.5,
+  chanceOfChangedInsertion: 0.7,
+  replacementWeights: { similar: 2, simple: 1, empty: 1, wrapped: 1 },
+  editWeights: { insert: 2, remove: 1, change: 1, shuffle: 1 },
+};
+
+export const STORIES = {
+  chanceOfMutation: [0, 0, 0.3, 0.6],
+  chanceOfStories: 0.6,
+  count: [1, 2, 2],
+  /** How many of the known words they are drawn from. The usual ones come first. */
+  wordChoices: [2, 3, 5, Infinity],
+  /** That a story is about a value which code may take for "nothing yet", such as None. */
+  chanceOfEmptyWord: 0.15,
+  /** That each process hears what fits its own story long before anything else, and how slow the rest then is. */
+  chanceOfDivision: 0.7,
+  offStorySpeed: 0.01,
+  chanceOfLieThatWorked: 0.4,
+  /** In a run without stories, that a lie is made to fit a word anyway. */
+  chanceOfRandomWord: 0.5,
+  /** With seals, that a lie starts from a message about its story. Those may all have the wrong seals. */
+  chanceOfFittingModel: 0.4,
+  modelChoices: [4, 16, Infinity, Infinity],
+  chanceOfOtherSigners: 0.5,
+  chanceOfReplacedSigner: 0.6,
+  liesPerReceiver: [1, 1, 1, 2, 2, 3, 6],
+};

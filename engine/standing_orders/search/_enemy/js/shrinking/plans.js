@@ -1,0 +1,151 @@
+/**
+ * A plan is a run that can be edited, and replayed with other faults, as in `plans.py`.
+ *
+ * Each step names its message by the step that sent it, as in DEMi (Scott et al. 2016). So the plan survives when
+ * an early attempt is cut out, and the number of every later attempt changes.
+ * @module
+ */
+
+import { BELL, DEATH, DUE, HEAL, MESSAGE, PARTITION, REQUEST, TIMER } from "../model/events.js";
+import { NO_CRASH, State } from "../model/state.js";
+import { decoded, encoded } from "../model/wire.js";
+import { has } from "../model/world.js";
+import { historyOf, newRequest } from "../search/clients.js";
+import { deliverInOrder } from "../search/outages.js";
+
+/** @import { Datum, Value } from "../language/values.js" */
+/** @import { Event, Payload } from "../model/events.js" */
+/** @import { Encoded } from "../model/wire.js" */
+/** @import { World } from "../model/world.js" */
+/** @import { Run } from "../search/run.js" */
+
+/**
+ * `id` stays the same when the plan is edited. `origin` is the id of the step that sent its message, and the
+ * message's place among those of the same kind that this step sent to the same process.
+ * @typedef {{ id: number, event: Event, crash: number, origin: [number, number] | null }} PlannedStep
+ */
+/** @typedef {PlannedStep[]} Plan */
+/** @typedef {[number, number, number, Encoded, number | null, [number, number] | null][]} PlanData */
+
+/** @param {Plan} plan @returns {PlanData} */
+export function planData(plan) {
+  return plan.map((
+    { id, event, crash, origin },
+  ) => [id, event.sender, event.receiver, encoded(event.payload.whole), crash < 0 ? null : crash, origin]);
+}
+
+/** @param {PlanData} data @param {World} world @returns {Plan} */
+export function planFrom(data, { events }) {
+  return data.map(([id, sender, receiver, whole, crash, origin]) => {
+    const payload = events.payload(/** @type {Value} */ (decoded(whole)).items);
+    return { id, event: events.between(sender, receiver, payload), crash: crash ?? NO_CRASH, origin };
+  });
+}
+
+/** @param {Event[]} messages @param {Event} wanted */
+const alike = (messages, wanted) =>
+  messages.filter((each) => each.receiver === wanted.receiver && each.payload.kind === wanted.payload.kind);
+
+/** @param {Run} run @returns {Plan} */
+export function planOf(run) {
+  /** @type {Map<Event, [number, number]>} */
+  const origins = new Map();
+  const state = new State(run.world);
+  return run.steps.map(({ event, crash }, id) => {
+    const origin = origins.get(event) ?? null, sent = /** @type {Event[]} */ ([]);
+    state.apply(event, crash, sent);
+    for (const message of sent) origins.set(message, [id, alike(sent, message).indexOf(message)]);
+    return { id, event, crash, origin };
+  });
+}
+
+/** Follows a plan in a run. It takes each step that is possible when its turn comes. */
+export class Follower {
+  /** @type {Plan} The steps that it has taken. */
+  taken = [];
+  /** @type {Map<number, Event[]>} What each has sent. */
+  #sent = new Map();
+  /** @type {Map<Datum, Payload>} The request that each of the plan's tickets stands for in this run. */
+  #tickets = new Map();
+
+  /** @param {Run} run */
+  constructor(run) {
+    this.run = run;
+  }
+
+  /** @param {Plan} plan */
+  follow(plan) {
+    const { run, run: { state, network } } = this;
+    for (const step of plan) {
+      while (state.agenda.length && state.agenda[0] !== step.event) run.do(state.agenda[0]);
+      const event = this.#eventFor(step);
+      if (!event) continue;
+      let crash = run.mayCrash(event.receiver) ? step.crash : NO_CRASH;
+      // Without the steps before it, the handler may stop sooner.
+      if (crash > 0) crash = Math.min(crash, state.reactionTo(event, true).lines.length);
+      this.taken.push(step);
+      const count = run.do(event, crash);
+      this.#sent.set(step.id, network.inFlight.slice(network.inFlight.length - count));
+    }
+    run.catchUp();
+  }
+
+  /** What a step stands for in this run, if anything. Messages that must arrive before it are delivered. @param {PlannedStep} step */
+  #eventFor(step) {
+    const { run, run: { state, world, network } } = this, { event } = step, process = event.receiver;
+    if (event.type === BELL || (event.type === TIMER && world.isTimely && !has(state.down, process))) {
+      deliverInOrder(run, () => false, world.rules.maxMessages);
+    }
+    switch (event.type) {
+      case BELL:
+        return state.round <= world.setup.rounds && event;
+      case DEATH:
+        return run.mortals.includes(process) && event;
+      case PARTITION:
+        return run.isolable.includes(process) && event;
+      case HEAL:
+        return state.cutOff !== 0 && event;
+      case DUE:
+        return state.agenda[0] === event && event;
+    }
+    if (has(state.down, process)) return false;
+    if (event.type === REQUEST) return this.#arrivalFor(event);
+    if (world.isTimely) {
+      return event.type === MESSAGE ? network.inFlight.shift() : !network.inFlight.length && state.timers[0];
+    }
+    if (event.type === TIMER) return state.timers.includes(event) && event;
+    return has(world.traitors, event.sender)
+      ? state.canWrite(event.payload.whole) && event
+      : this.#messageFor(step);
+  }
+
+  /** The same operation, asked by the next client if it is new. Earlier clients may have been left out. @param {Event} event */
+  #arrivalFor({ receiver, payload }) {
+    const history = historyOf(this.run), { service } = history, ticket = payload.values[0];
+    let request = this.#tickets.get(ticket);
+    if (payload.kind === "done") {
+      const client = request && history.clientOf(request);
+      request = client && service.farewell(client);
+    } else {request ??= newRequest(
+        this.run,
+        service.requests.find((row) => row.includes(payload))?.indexOf(payload) ?? 0,
+      );}
+    if (!request || !service.serversFor(history, request).includes(receiver)) return false;
+    if (!this.#tickets.has(ticket)) this.#tickets.set(ticket, request);
+    return service.arrival(receiver, request);
+  }
+
+  /** The message that its origin has sent this time, or else an equal one from any other step. @param {PlannedStep} step */
+  #messageFor({ event, origin }) {
+    const { world, state, network } = this.run,
+      others = origin ? alike(this.#sent.get(origin[0]) ?? [], event) : [];
+    const message = origin && others.length && !others.includes(event)
+      ? others[Math.min(origin[1], others.length - 1)]
+      : event;
+    if (world.faults.asynchronous) {
+      return state.canArrive(message) && network.sent.lastIndexOf(message) >= 0 && message;
+    }
+    const canArrive = world.setup.rounds ? network.inFlight : world.deliverable(network.inFlight);
+    return canArrive.includes(message) && network.takeFirst((each) => each === message);
+  }
+}

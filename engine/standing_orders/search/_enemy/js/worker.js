@@ -1,0 +1,58 @@
+/**
+ * The simulator attacks a protocol with seeded random runs. It can find a failure, but proves nothing.
+ *
+ * - `language/` is the runtime of the code that Python has translated.
+ * - `model/` takes the steps of a run, and judges them, as Python's `World` does. That replays every failure.
+ * - `search/` chooses the steps. Start with `strategies.js`.
+ * - `shrinking/` makes a failing run short.
+ *
+ * This module answers Python's messages. The reply to a job depends only on the program and the job.
+ * @module
+ */
+
+import { coverage } from "./language/coverage.js";
+import { ABANDONED } from "./model/goals.js";
+import { Program } from "./model/program.js";
+import { World } from "./model/world.js";
+import { Budget, OUT_OF_STEPS } from "./search/budget.js";
+import { Random } from "./search/random.js";
+import { Failure } from "./search/run.js";
+import { Strategies } from "./search/strategies.js";
+import { planData, planFrom, planOf } from "./shrinking/plans.js";
+import { shortened } from "./shrinking/shrinker.js";
+
+/** @import { ProgramData, SetupData } from "./model/wire.js" */
+/** @import { Strategy } from "./search/strategies.js" */
+/** @import { PlanData } from "./shrinking/plans.js" */
+
+/** @typedef {{ task: "attack", setup: SetupData, strategy: Strategy, steps: number, seed: number, part: number, parts: number }} Attack */
+/** @typedef {{ task: "shorten", setup: SetupData, plan: PlanData }} Shortening */
+
+/** @type {Program} */
+let program;
+
+/** @param {(ProgramData & { task: "load" }) | Attack | Shortening} message */
+export async function handle(message) {
+  if (message.task === "load") {
+    program = await Program.load(message);
+    return {};
+  }
+  const world = new World(program, message.setup);
+  if (message.task === "attack") return attack(world, message);
+  const plan = shortened(world, planFrom(message.plan, world));
+  return { plan: plan && planData(plan) };
+}
+
+/** @param {World} world @param {Attack} job */
+function attack(world, { strategy, steps, seed, part, parts }) {
+  const budget = new Budget(world.machine, steps);
+  let plan = null;
+  try {
+    new Strategies(world, budget, new Random(seed), (index) => index % parts === part)[strategy]();
+  } catch (error) {
+    if (error instanceof Failure) plan = planData(planOf(error.run));
+    else if (error !== OUT_OF_STEPS && error !== ABANDONED) throw error;
+  }
+  const blocks = [...coverage.blocks.keys()].filter((block) => coverage.blocks[block]);
+  return { plan, steps: budget.steps, blocks, saturated: [...world.goals.saturated] };
+}

@@ -1,0 +1,111 @@
+"""Decides how many steps each strategy gets in each attack, and cuts them into jobs."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import zip_longest
+from typing import Final, NamedTuple
+
+from engine.standing_orders.search._enemy.attacker import Weather
+from engine.standing_orders.search.fault_models import includes, is_calm, is_timely
+from engine.standing_orders.setup import Setup
+
+GLANCE_STEPS: Final = 30_000
+TEST_STEPS: Final = 150_000
+"""The steps in short runs of each weather, before and after the small exact search."""
+LONGER_STEPS: Final = 1_200_000
+"""The steps of the longer attack. A tested win gets twice as many."""
+INPUT_STEPS: Final = 5_000
+"""The steps for each generated input."""
+JOB_STEPS: Final = 75_000
+"""The most steps in a job. Many short searches beat one long one, and keep the memory flat."""
+FIXED_JOB_STEPS: Final = 150_000
+"""The most steps in a job that ends by itself, such as an outage."""
+OUTAGE_JOBS: Final = 4
+"""The outages are shared among so many jobs."""
+TIMELY_SHARE: Final = 0.25
+"""The part of its steps that a timely weather gets, since the enemy has far fewer choices in it."""
+PLAYBOOK_SHARE: Final = 0.25
+AFTER_OUTAGES_SHARE: Final = 0.25
+"""The parts of an asynchronous attack that go to the playbook, and in the longer one, to runs after outages."""
+
+
+class Job(NamedTuple):
+    """`strategy` is one in `js/search/strategies.js`. With outages, it gets only one `part` of them."""
+
+    setup: Setup
+    strategy: str
+    steps: int
+    part: int = 0
+    parts: int = 1
+
+
+def glance(weather: Weather) -> list[Job]:
+    return _short_runs(weather, GLANCE_STEPS)
+
+
+def test(weather: Weather, has_tried_outages: bool) -> list[Job]:
+    """The outages are the same in each asynchronous weather, so only the first gets them."""
+    first, jobs = weather[0], _short_runs(weather, TEST_STEPS)
+    if first.links and first.enemy.asynchronous and first.enemy.deaths:
+        jobs.insert(0, Job(first, "earlyDeaths", FIXED_JOB_STEPS))
+    if first.enemy.asynchronous and not has_tried_outages:
+        jobs += (Job(first, "outages", FIXED_JOB_STEPS, part, OUTAGE_JOBS) for part in range(OUTAGE_JOBS))
+    return jobs
+
+
+def test_inputs(generated: Weather, effort: int) -> list[Job]:
+    mapped = (each for each in generated if each.links and each.enemy.asynchronous and not each.service)
+    silences = [Job(each, "silences", FIXED_JOB_STEPS) for each in mapped]
+    return _short_runs(generated, effort * INPUT_STEPS * len(generated)) + silences
+
+
+def test_longer(weather: Weather, effort: int) -> list[Job]:
+    steps, enemy = effort * LONGER_STEPS, weather[0].enemy
+    if enemy.asynchronous:
+        late = int(steps * AFTER_OUTAGES_SHARE)
+        return _in_turn([_short_runs(weather, steps - late), _jobs(weather[0], "afterOutages", late)])
+    has_stragglers = enemy.reliable and not (weather[0].service or enemy.traitors)
+    return [Job(each, "stragglers", FIXED_JOB_STEPS) for each in weather if has_stragglers] + _short_runs(
+        weather, steps
+    )
+
+
+def steps_of_a_tested_win(weathers: Sequence[Weather], effort: int) -> int:
+    """About as many as the driver asks for if it finds neither a failure nor a proof. At least 1."""
+    jobs, attacked = list[Job](), [each for each in weathers if not is_calm(each[0])]
+    for at, weather in enumerate(attacked):
+        jobs += glance(weather) + test(weather, has_tried_outages=True)
+        if not any(includes(harder[0], weather[0]) for harder in attacked[at + 1 :]):
+            generated = weather[0].with_generated_inputs
+            jobs += test_longer(weather, 2 * effort) + (test_inputs(generated, effort) if generated else [])
+    return max(1, sum(job.steps for job in jobs if job.steps != FIXED_JOB_STEPS))
+
+
+def _short_runs(weather: Weather, steps: int) -> list[Job]:
+    first = weather[0]
+    if first.enemy.asynchronous:
+        each = steps // len(weather)
+        plays = int(each * PLAYBOOK_SHARE) if first.simulation.playbook else 0
+        shares = (("playbook", plays), ("episodes", each - plays))
+        return _in_turn(_jobs(setup, *share) for share in shares for setup in weather)
+    strategy = "rounds" if first.rounds else "schedules" if first.enemy.reliable else "timely"
+    steps = int(steps * TIMELY_SHARE) if is_timely(first) else steps
+    return _in_turn(_jobs(setup, strategy, _share(setup, weather, steps)) for setup in weather)
+
+
+def _share(setup: Setup, weather: Weather, steps: int) -> int:
+    """A traitor's own inputs are not varied, so equal shares would neglect the traitor who can do most harm."""
+    if not setup.has_open_lies:
+        return steps // len(weather)
+    inputs = Counter(each.enemy.traitors for each in weather)
+    return steps // (len(inputs) * inputs[setup.enemy.traitors])
+
+
+def _jobs(setup: Setup, strategy: str, steps: int) -> Iterator[Job]:
+    count = -(-steps // JOB_STEPS)
+    return (Job(setup, strategy, steps // count) for _ in range(count))
+
+
+def _in_turn(lists: Iterable[Iterable[Job]]) -> list[Job]:
+    """The first job of each list, then the second, and so on. Any of them may find the failure."""
+    return [job for row in zip_longest(*lists) for job in row if job]
