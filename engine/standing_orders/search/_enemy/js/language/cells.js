@@ -22,8 +22,8 @@ import { equal, find, setOf, sortedBy } from "./order.js";
 import {
   areIdentical,
   CELL,
+  compound,
   DICT,
-  intern,
   isCollection,
   isValue,
   kindOf,
@@ -86,7 +86,8 @@ const partsOf = (content) =>
   content.kind === DICT ? content.values : content.kind === LIST ? content.items : NO_PARTS;
 
 /** @param {Value} content @param {Datum[]} parts */
-const withParts = (content, parts) => content.kind === DICT ? intern(DICT, content.items, parts) : list(parts);
+const withParts = (content, parts) =>
+  content.kind === DICT ? compound(DICT, content.items, parts) : list(parts);
 
 /** @param {Cell} cell @param {Value} content */
 function fill(cell, content) {

@@ -8,8 +8,8 @@ import { countOf, withEntries } from "./methods.js";
 import { sumOf, truth } from "./operators.js";
 import { equal, precedes, setOf, sortedBy } from "./order.js";
 import {
+  compound,
   DICT,
-  intern,
   isCollection,
   isValue,
   kindOf,
@@ -145,7 +145,7 @@ function seal(signerAndValue) {
   if (items >= limits.sealed || size > limits.size || nesting > limits.nesting || setDepth > limits.setDepth) {
     mistake();
   }
-  return intern(SEAL, signerAndValue);
+  return compound(SEAL, signerAndValue);
 }
 
 /** @param {Datum[]} given */
@@ -155,7 +155,11 @@ const sealer = ([seal, value]) =>
 /** @type {Builtin} */
 const TO_LIST = [0, 1, (given) => kindOf(given[0] ?? null) === LIST ? given[0] : list(given.flatMap(itemsOf))];
 /** @type {Builtin} */
-const TO_SET = [0, 1, (given) => setOf(given.length ? itemsOf(given[0]) : [])];
+const TO_SET = [
+  0,
+  1,
+  ([items = list([])]) => kindOf(items) === DICT ? compound(SET, itemsOf(items)) : setOf(itemsOf(items)),
+];
 
 /** By their names in the checked tree. @type {Record<string, Builtin>} */
 export const BUILTINS = {
@@ -164,7 +168,7 @@ export const BUILTINS = {
   any: [1, 1, ([items]) => itemsOf(items).some(truth)],
   bool: [0, 1, ([value = false]) => truth(value)],
   count: [2, 2, ([items, item]) => countOf(itemsOf(items), item)],
-  dict: [0, 1, (given) => given.length ? withEntries(given[0]) : intern(DICT, [])],
+  dict: [0, 1, (given) => given.length ? withEntries(given[0]) : compound(DICT, [])],
   enumerate: [1, 2, enumerate],
   frozenset: TO_SET,
   int: [0, 2, toInteger],

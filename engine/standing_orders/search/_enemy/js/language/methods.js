@@ -6,7 +6,7 @@
 import { charge, frame, itemsOf, made, mistake } from "./frame.js";
 import { clamped, commonItems, inOnlyOne, itemAt, position, within, withItem } from "./operators.js";
 import { dictOf, equal, find, setOf, sortedBy } from "./order.js";
-import { DICT, intern, isValue, list, SET, sizeOf, totalSize } from "./values.js";
+import { compound, DICT, isValue, list, SET, sizeOf, totalSize } from "./values.js";
 
 /** @import { Datum, Value } from "./values.js" */
 
@@ -32,7 +32,7 @@ export function countOf(items, item) {
 /** A collection without the entry at an index. @param {Value} owner @param {number} at */
 function without(owner, at) {
   if (at < 0) mistake();
-  return intern(owner.kind, owner.items.toSpliced(at, 1), owner.values.toSpliced(at, 1));
+  return compound(owner.kind, owner.items.toSpliced(at, 1), owner.values.toSpliced(at, 1));
 }
 
 /** @param {Value} owner @param {number} at */
@@ -52,7 +52,7 @@ export function withEntries(entries, base) {
 }
 
 /** @type {Record<string, Definition>} */
-const ALL = { copy: [0, 0, (owner) => owner], clear: [0, 0, (owner) => intern(owner.kind, [])] };
+const ALL = { copy: [0, 0, (owner) => owner], clear: [0, 0, (owner) => compound(owner.kind, [])] };
 
 /** @type {Record<string, Definition>} */
 const OF_LISTS = {
@@ -105,7 +105,7 @@ const OF_DICTIONARIES = {
     const at = find(owner, given[0]);
     return at < 0 ? given[1] ?? null : owner.values[at];
   }],
-  keys: [0, 0, (owner) => intern(SET, owner.items)],
+  keys: [0, 0, (owner) => compound(SET, owner.items)],
   values: [0, 0, (owner) => list(owner.values)],
   items: [0, 0, (owner) => list(owner.items.map((key, at) => list([key, owner.values[at]])))],
   pop: [1, 2, (owner, given) => {

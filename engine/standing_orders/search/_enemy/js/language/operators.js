@@ -7,8 +7,8 @@ import { charge, frame, integer, items, itemsOf, limits, made, madeNumber, mista
 import { dictOf, equal, find, precedes, setOf } from "./order.js";
 import {
   CELL,
+  compound,
   DICT,
-  intern,
   isCollection,
   isValue,
   kindOf,
@@ -131,7 +131,7 @@ export function modulo(left, right) {
 
 /** The items of a set that are in another, or with `false`, those that are not. */
 export function within(/** @type {Value} */ set, /** @type {Value} */ other, /** @type {boolean} */ isInOther) {
-  return intern(SET, set.items.filter((item) => find(other, item) >= 0 === isInOther));
+  return compound(SET, set.items.filter((item) => find(other, item) >= 0 === isInOther));
 }
 
 /** @param {Value} one @param {Value} other */
@@ -290,7 +290,7 @@ export function withItem(owner, key, item) {
   if (owner.kind === LIST) return list(replaced(owner.items, position(key, owner.items.length), item));
   if (owner.kind !== DICT) mistake();
   const at = find(owner, key);
-  return at < 0 ? dictOf([key], [item], owner) : intern(DICT, owner.items, replaced(owner.values, at, item));
+  return at < 0 ? dictOf([key], [item], owner) : compound(DICT, owner.items, replaced(owner.values, at, item));
 }
 
 /** @param {Datum[]} array @param {number} at @param {Datum} item */

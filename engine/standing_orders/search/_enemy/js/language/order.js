@@ -4,31 +4,41 @@
  */
 
 import { mistake } from "./frame.js";
-import { DICT, intern, isValue, LIST, RECORD, SEAL, SET, TEXT } from "./values.js";
+import { compound, DICT, isValue, kindOf, LIST, RECORD, SEAL, SET, TEXT } from "./values.js";
 
 /** @import { Datum, Value } from "./values.js" */
 
 /** Python's `==`, by which True equals 1. @param {Datum} one @param {Datum} other @returns {boolean} */
 export function equal(one, other) {
   if (one === other) return true;
-  if (isValue(one)) {
-    return isValue(other) && (one.hasBoolean || other.hasBoolean) && numeric(one) === numeric(other);
-  }
-  return typeof one === "boolean" ? other === +one : typeof other === "boolean" && one === +other;
+  if (typeof one !== "object") return typeof other !== "object" && +one === +other;
+  return one !== null && isValue(other) && one.hash === other.hash && haveSameParts(one, other, equal);
 }
 
-/** A value with numbers in place of its Booleans. @param {Datum} value @returns {Datum} */
-function numeric(value) {
-  if (!isValue(value)) return typeof value === "boolean" ? +value : value;
-  if (!value.hasBoolean) return value;
-  return value.numeric ??= intern(value.kind, value.items.map(numeric), value.values.map(numeric));
+/** The same, except that True differs from 1. @param {Datum} one @param {Datum} other @returns {boolean} */
+export function identical(one, other) {
+  return one === other ||
+    (isValue(one) && isValue(other) && one.hash === other.hash && haveSameParts(one, other, identical));
+}
+
+/** @param {Value} one @param {Value} other @param {typeof equal} isSame */
+function haveSameParts({ kind, items, values }, other, isSame) {
+  if (kind !== other.kind || kind === TEXT || kind > SEAL || items.length !== other.items.length) return false;
+  for (let at = 0; at < items.length; at++) {
+    if (items[at] !== other.items[at] && !isSame(items[at], other.items[at])) return false;
+    if (kind === DICT && values[at] !== other.values[at] && !isSame(values[at], other.values[at])) return false;
+  }
+  return true;
 }
 
 /** The index of an item of a list or a set, or of a key; -1 if there is none. @param {Value} whole @param {Datum} item */
-export function find(whole, item) {
-  const items = whole.items, mayDiffer = isValue(item) ? item.hasBoolean : typeof item === "boolean";
-  if (!(mayDiffer || whole.hasBoolean)) return items.indexOf(item);
-  for (let at = 0; at < items.length; at++) if (equal(items[at], item)) return at;
+export function find({ items }, item) {
+  const equalsOnlyItself = typeof item === "number"
+    ? item !== 0 && item !== 1
+    : item === null || kindOf(item) === TEXT;
+  for (let at = 0; at < items.length; at++) {
+    if (items[at] === item || (!equalsOnlyItself && equal(items[at], item))) return at;
+  }
   return -1;
 }
 
@@ -51,10 +61,15 @@ export function precedes(one, other, orEqual = false) {
 }
 
 /** Where each kind comes in a sorted set. Numbers come first, and None is sorted like the word "nothing". */
-const RANKS = { [TEXT]: 1, [RECORD]: 1, [SET]: 2, [LIST]: 3, [DICT]: 4, [SEAL]: 5 };
+const RANKS = new Uint8Array(RECORD + 1);
+[[TEXT, RECORD], [SET], [LIST], [DICT], [SEAL]].forEach((kinds, at) =>
+  kinds.forEach((kind) => RANKS[kind] = 1 + at)
+);
 
-/** @param {Datum} value @returns {number} */
-const rankOf = (value) => value === null ? 1 : isValue(value) ? RANKS[/** @type {0} */ (value.kind)] : 0;
+/** @param {Datum} value */
+function rankOf(value) {
+  return typeof value !== "object" ? 0 : value === null ? 1 : RANKS[value.kind];
+}
 
 /** The order of the items of a set: negative, zero or positive. @param {Datum} one @param {Datum} other @returns {number} */
 export function order(one, other) {
@@ -65,7 +80,7 @@ export function order(one, other) {
   const these = /** @type {Value} */ (one), those = /** @type {Value} */ (other);
   if (rank === 1) {
     const first = these?.text ?? "nothing", second = those?.text ?? "nothing";
-    return first < second ? -1 : first > second ? 1 : (these?.id ?? 0) - (those?.id ?? 0);
+    return first < second ? -1 : first > second ? 1 : (these?.hash ?? 0) - (those?.hash ?? 0);
   }
   for (let at = 0; at < these.items.length && at < those.items.length; at++) {
     const difference = order(these.items[at], those.items[at]) ||
@@ -78,6 +93,7 @@ export function order(one, other) {
 /** Where an item belongs in a sorted array; `~index` if an equal one is there. @param {Datum[]} sorted @param {Datum} item */
 export function placeFor(sorted, item) {
   let low = 0, high = sorted.length;
+  if (!high || order(sorted[high - 1], item) < 0) return high; // Items often come in order.
   while (low < high) {
     const middle = (low + high) >> 1, difference = order(sorted[middle], item);
     if (difference === 0) return ~middle;
@@ -101,7 +117,7 @@ export function setOf(/** @type {Datum[]} */ items, /** @type {Datum[]} */ sorte
     const at = placeFor(all, item);
     if (at >= 0) insert(all, at, item);
   }
-  return intern(SET, all);
+  return compound(SET, all);
 }
 
 /** A dictionary, or a copy of `base` with more entries. @param {Datum[]} keys @param {Datum[]} values @param {Value} [base] */
@@ -115,7 +131,7 @@ export function dictOf(keys, values, base) {
       insert(allValues, at, values[index]);
     }
   }
-  return intern(DICT, allKeys, allValues);
+  return compound(DICT, allKeys, allValues);
 }
 
 /** Python's `sorted`, by the key of each item. @param {Datum[]} items @param {Datum[]} keys */

@@ -1,8 +1,9 @@
 /**
  * The values of the protocol language, as in `values.py`.
  *
- * None, Booleans and numbers are JavaScript's own. All others are immutable and interned: two with the same
- * contents are the same object, so copying, hashing and comparing one takes constant time.
+ * None, Booleans and numbers are JavaScript's own. All others are immutable, and know their size and hash. So a
+ * copy of a run shares them, and two that differ are told apart at once. Only strings are interned: a table of all
+ * values would keep them alive, and the garbage collector would then take most of the time.
  * @module
  */
 
@@ -12,13 +13,14 @@ export const TEXT = 0, LIST = 1, SET = 2, DICT = 3, SEAL = 4, RECORD = 5, CELL =
 
 /** @type {Datum[]} */
 const NOTHING = [];
-const FIRST_TABLE_SIZE = 1 << 14;
+/** What a value takes besides its items, in words of memory. */
+const OVERHEAD = 18;
 
-/** @type {(Value | null)[]} A hash table with open addressing. */
-let table = [];
 /** @type {Map<string, Value>} */
 let texts = new Map();
-let interned = 0, lastId = 0, storedItems = 0;
+let serial = 0;
+/** The words of memory that all values so far have needed. Most of them are garbage by now. */
+export const allocated = { words: 0 };
 
 export class Value {
   /**
@@ -26,48 +28,65 @@ export class Value {
    * @param {Datum[]} items a list's items, the sorted items of a set or keys of a dictionary, or a seal's signer
    *   and value
    * @param {Datum[]} values those of a dictionary, or the fields of a record
+   * @param {number} hash equal values have the same; by default, a new one
    */
-  constructor(kind, items, values = NOTHING) {
+  constructor(kind, items, values = NOTHING, hash = mixed(kind, ++serial)) {
     this.kind = kind;
+    this.hash = hash;
     this.items = items;
     this.values = values;
-    /** The characters of a string, or the name of a record. */
-    this.text = "";
-    this.id = ++lastId;
-    this.hash = 0;
     /** The number of items, nested ones included. */
     this.size = 1;
     /** How deeply all collections are nested, and how deeply sets and dictionaries are. */
     this.nesting = 0;
     this.setDepth = 0;
-    this.hasBoolean = false;
-    /** @type {Value | null} The same with numbers in place of Booleans, once `equal` has needed it. */
-    this.numeric = null;
+    /** The characters of a string, or the name of a record. */
+    this.text = "";
   }
 }
 
-/** Drops all interned values, which keeps the memory flat. No earlier value may be used after this. */
+/** Begins a new job, whose hashes must not depend on earlier ones. No earlier value may be used after this. */
 export function forgetValues() {
-  table = new Array(FIRST_TABLE_SIZE).fill(null);
   texts = new Map();
-  interned = lastId = storedItems = 0;
+  serial = allocated.words = 0;
 }
-forgetValues();
 
-/** A measure of the memory that the interned values take, in items. */
-export const itemsInMemory = () => storedItems;
-
-/** @param {Datum} value @returns {value is Value} */
-export const isValue = (value) => typeof value === "object" && value !== null;
-
-/** The kind of a value, or -1 for None, a Boolean or a number. @param {Datum} value */
-export const kindOf = (value) => isValue(value) ? value.kind : -1;
-
-/** @param {Datum} value @returns {value is Value} */
-export const isCollection = (value) => isValue(value) && value.kind >= LIST && value.kind <= DICT;
+/** A hash with one more part. It fits in a small integer. @param {number} hash @param {number} part */
+export function mixed(hash, part) {
+  const bits = Math.imul(hash + part + 1 | 0, 0x9e3779b1);
+  return Math.imul(bits ^ bits >>> 15, 0x85ebca6b) >> 1;
+}
 
 /** @param {Datum} value */
-export const sizeOf = (value) => isValue(value) ? value.size : 1;
+export function hashOf(value) {
+  return typeof value === "number"
+    ? value
+    : value === null
+    ? 0x2545f491
+    : typeof value === "object"
+    ? value.hash
+    : +value;
+}
+
+/** @param {Datum} value @returns {value is Value} */
+export function isValue(value) {
+  return typeof value === "object" && value !== null;
+}
+
+/** The kind of a value, or -1 for None, a Boolean or a number. @param {Datum} value */
+export function kindOf(value) {
+  return typeof value === "object" && value !== null ? value.kind : -1;
+}
+
+/** @param {Datum} value @returns {value is Value} */
+export function isCollection(value) {
+  return typeof value === "object" && value !== null && value.kind >= LIST && value.kind <= DICT;
+}
+
+/** @param {Datum} value */
+export function sizeOf(value) {
+  return typeof value === "object" && value !== null ? value.size : 1;
+}
 
 /** The size that a list of these would have. @param {Datum[]} values */
 export function totalSize(values) {
@@ -76,18 +95,7 @@ export function totalSize(values) {
   return size;
 }
 
-/** @param {number} hash @param {Datum[]} parts */
-function mixed(hash, parts) {
-  for (let at = 0; at < parts.length; at++) {
-    const part = parts[at];
-    const code = typeof part === "number" ? part << 2 | 1 : isValue(part) ? part.id << 2 : part ? 2 : 6;
-    hash = Math.imul(hash ^ code, 0x9e3779b1);
-    hash ^= hash >>> 15;
-  }
-  return hash;
-}
-
-/** Whether two arrays have identical items. @template T @param {T[]} these @param {T[]} those */
+/** Whether two arrays have the very same items. @template T @param {T[]} these @param {T[]} those */
 export function areIdentical(these, those) {
   if (these.length !== those.length) return false;
   for (let at = 0; at < these.length; at++) if (these[at] !== those[at]) return false;
@@ -95,64 +103,51 @@ export function areIdentical(these, those) {
 }
 
 /**
- * The one value with these contents. The arrays must not be changed afterwards.
+ * A collection or a seal. The arrays must not be changed afterwards.
  * @param {number} kind @param {Datum[]} items @param {Datum[]} values
  */
-export function intern(kind, items, values = NOTHING) {
-  const hash = mixed(mixed(kind, items), values) & 0x3fffffff, mask = table.length - 1;
-  let at = hash & mask;
-  for (let old = table[at]; old !== null; old = table[at = (at + 1) & mask]) {
-    if (old.hash === hash && old.kind === kind && areIdentical(old.items, items)) {
-      if (kind !== DICT || areIdentical(old.values, values)) return old;
-    }
+export function compound(kind, items, values = NOTHING) {
+  const value = new Value(kind, items, values, kind);
+  addParts(value, items);
+  if (kind === DICT) {
+    addParts(value, values);
+    value.size += values.length;
   }
-  const value = table[at] = new Value(kind, items, values);
-  value.hash = hash;
-  measure(value);
-  storedItems += 16 + items.length + values.length;
-  if (2 * ++interned > mask) growTable();
-  return value;
-}
-
-/** @param {Value} value */
-function measure(value) {
-  addParts(value, value.items);
-  addParts(value, value.values);
-  value.size += value.values.length;
   value.nesting++;
-  if (value.kind !== LIST) value.setDepth++;
-  if (value.kind === SEAL) {
+  if (kind !== LIST) value.setDepth++;
+  if (kind === SEAL) {
     value.size = 1;
     value.nesting = value.setDepth = 0;
   }
+  allocated.words += OVERHEAD + items.length + values.length;
+  return value;
 }
 
 /** @param {Value} whole @param {Datum[]} parts */
 function addParts(whole, parts) {
+  let { hash, size, nesting, setDepth } = whole;
   for (let at = 0; at < parts.length; at++) {
     const part = parts[at];
-    whole.size += sizeOf(part);
-    if (isValue(part)) {
-      if (part.nesting > whole.nesting) whole.nesting = part.nesting;
-      if (part.setDepth > whole.setDepth) whole.setDepth = part.setDepth;
-      if (part.hasBoolean) whole.hasBoolean = true;
-    } else if (typeof part === "boolean") whole.hasBoolean = true;
+    if (typeof part === "object" && part !== null) {
+      hash = mixed(hash, part.hash);
+      size += part.size;
+      if (part.nesting > nesting) nesting = part.nesting;
+      if (part.setDepth > setDepth) setDepth = part.setDepth;
+    } else {
+      hash = mixed(hash, hashOf(part));
+      size++;
+    }
   }
-}
-
-function growTable() {
-  const old = table, mask = 4 * old.length - 1;
-  table = new Array(mask + 1).fill(null);
-  for (const value of old) {
-    if (value === null) continue;
-    let at = value.hash & mask;
-    while (table[at] !== null) at = (at + 1) & mask;
-    table[at] = value;
-  }
+  whole.hash = hash;
+  whole.size = size;
+  whole.nesting = nesting;
+  whole.setDepth = setDepth;
 }
 
 /** @param {Datum[]} items */
-export const list = (items) => intern(LIST, items);
+export function list(items) {
+  return compound(LIST, items);
+}
 
 /** @param {string} characters */
 export function text(characters) {
@@ -161,7 +156,7 @@ export function text(characters) {
     texts.set(characters, value = new Value(TEXT, NOTHING));
     value.text = characters;
     value.size = 1 + ([...characters].length >> 4);
-    storedItems += 16 + (characters.length >> 2);
+    allocated.words += OVERHEAD + (characters.length >> 2);
   }
   return value;
 }
@@ -170,6 +165,5 @@ export function text(characters) {
 export function record(name, fields) {
   const value = new Value(RECORD, NOTHING, fields);
   value.text = name;
-  storedItems += 16 + fields.length;
   return value;
 }

@@ -3,7 +3,7 @@
  * @module
  */
 
-import { MESSAGE, REQUEST, TIMER } from "./events.js";
+import { areEqual, MESSAGE, REQUEST, TIMER } from "./events.js";
 import { NO_CRASH, State } from "./state.js";
 import { has } from "./world.js";
 
@@ -104,7 +104,7 @@ export class CalmRun {
     const { queue } = this;
     if (end - next !== queue.length - this.#next || lastTimeout !== this.#lastTimeout) return false;
     return this.state.isLike(state) &&
-      queue.slice(next, end).every((each, at) => each === queue[this.#next + at]);
+      areEqual(queue.slice(next, end), queue.slice(this.#next));
   }
 
   /** The oldest message arrives, or else a timer runs out. @returns {Event | null} */

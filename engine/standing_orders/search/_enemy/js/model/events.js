@@ -1,9 +1,11 @@
 /**
- * All that can happen in a run is an event with a sender, a receiver and a payload. Both are interned.
+ * All that can happen in a run is an event with a sender, a receiver and a payload.
  * @module
  */
 
-import { list, text } from "../language/values.js";
+import { identical } from "../language/order.js";
+import { ValueMap } from "../language/value_map.js";
+import { list, mixed, text } from "../language/values.js";
 
 /** @import { Datum, Value } from "../language/values.js" */
 
@@ -34,51 +36,69 @@ export class Payload {
     this.whole = whole;
     this.kind = /** @type {Value} */ (whole.items[0]).text;
     this.values = whole.items.slice(1);
-    /** @type {Event[]} By sender and receiver. */
-    this.events = [];
+    /** @type {Event[] | null} If it is interned, its events by sender and receiver. */
+    this.events = null;
   }
 }
 
 export class Event {
-  /** @param {number} sender @param {number} receiver @param {Payload} payload @param {number} id */
-  constructor(sender, receiver, payload, id) {
+  /** @param {number} sender @param {number} receiver @param {Payload} payload @param {number} type */
+  constructor(sender, receiver, payload, type) {
     this.sender = sender;
     this.receiver = receiver;
     this.payload = payload;
-    this.id = id;
-    this.type = sender === CLIENT ? REQUEST : receiver === CLIENT ? OUTPUT : TYPES[payload.kind] ?? MESSAGE;
-    /** @type {import("./program.js").Code | null | undefined} Its receiver's handler, once that is looked up. */
-    this.handler = undefined;
+    this.type = type;
+    this.hash = mixed(payload.whole.hash, sender << 8 ^ receiver);
+  }
+
+  /** @param {Event} other */
+  equals(other) {
+    return this.hash === other.hash && this.sender === other.sender && this.receiver === other.receiver &&
+      identical(this.payload.whole, other.payload.whole);
   }
 }
 
-/** Makes the payloads and events of one machine. */
-export class Events {
-  /** @type {Map<Value, Payload>} */
-  #payloads = new Map();
-  #count = 0;
+/** Whether two arrays have equal events. @param {Event[]} these @param {Event[]} those */
+export function areEqual(these, those) {
+  return these.length === those.length && these.every((each, at) => each.equals(those[at]));
+}
 
-  /** @param {number} processes */
-  constructor(processes) {
+/** Interns the payloads and events of one machine, so that equal ones are the same object. */
+export class Events {
+  /** @type {ValueMap<Payload>} */
+  #payloads = new ValueMap();
+
+  /** @param {number} processes @param {boolean} includesMessages */
+  constructor(processes, includesMessages) {
     this.processes = processes;
+    /** Whether it interns the messages that handlers send. That is slow, and most searches do not need it. */
+    this.includesMessages = includesMessages;
   }
 
   /** @param {Datum[]} kindAndValues */
   payload(kindAndValues) {
     const whole = list(kindAndValues);
-    let payload = this.#payloads.get(whole);
-    if (!payload) this.#payloads.set(whole, payload = new Payload(whole));
-    return payload;
+    return this.#payloads.get(whole) ?? this.#payloads.add(whole, new Payload(whole));
   }
 
-  /** @param {number} sender @param {number} receiver @param {Payload} payload */
+  /** @param {number} sender @param {number} receiver @param {Payload} payload an interned one */
   between(sender, receiver, payload) {
-    const at = (sender + 1) * (this.processes + 1) + receiver + 1;
-    return payload.events[at] ??= new Event(sender, receiver, payload, this.#count++);
+    const events = payload.events ??= [], at = (sender + 1) * (this.processes + 1) + receiver + 1;
+    return events[at] ??= new Event(sender, receiver, payload, typeOf(sender, receiver, payload.kind));
   }
 
   /** A process's own event, such as its "start" or its "death". @param {number} process @param {string} kind */
   own(process, kind, /** @type {Datum[]} */ values = []) {
     return this.between(process, process, this.payload([text(kind), ...values]));
   }
+
+  /** @param {Event} event */
+  interned({ sender, receiver, payload }) {
+    return this.between(sender, receiver, this.payload(payload.whole.items));
+  }
+}
+
+/** @param {number} sender @param {number} receiver @param {string} kind */
+function typeOf(sender, receiver, kind) {
+  return sender === CLIENT ? REQUEST : receiver === CLIENT ? OUTPUT : TYPES[kind] ?? MESSAGE;
 }

@@ -6,7 +6,9 @@
 import { frame, limits, MISTAKE, mistake, OUT_OF_ROOM } from "../language/frame.js";
 import { countOf } from "../language/methods.js";
 import { truth } from "../language/operators.js";
-import { DICT, isCollection, list, record, text } from "../language/values.js";
+import { identical } from "../language/order.js";
+import { ValueMap } from "../language/value_map.js";
+import { allocated, DICT, isCollection, list, record, text } from "../language/values.js";
 
 /** @import { Datum, Value } from "../language/values.js" */
 /** @import { History } from "./history.js" */
@@ -17,9 +19,20 @@ import { DICT, isCollection, list, record, text } from "../language/values.js";
 export const ABANDONED = Symbol("abandoned");
 
 /**
- * What the goals see of the processes: a record of each, the values of their names, and the result if there is
- * no history.
- * @typedef {{ names: Datum[], judgement: Judgement | null }} Scene
+ * What the goals see of one process. Those that look the same are one object.
+ * @typedef {object} Person
+ * @property {number} process
+ * @property {number} isDead
+ * @property {Datum[]} variables
+ * @property {Value} record
+ * @property {string[]} saturated its deeds whose count has reached the limit
+ * @property {(boolean | undefined)[]} results whether it fails each local goal, as far as that is known
+ */
+
+/**
+ * What they see of all: each process, the values of the level's names once they are needed, and the result if
+ * there is no history. Equal scenes are one object.
+ * @typedef {{ people: Person[], names: Datum[] | null, judgement: Judgement | null }} Scene
  */
 
 /** The results of the goals in a state. An error in a goal breaks it: Python then finds that the level is to blame. */
@@ -43,10 +56,10 @@ export class Judgement {
 }
 
 export class Goals {
-  /** @type {Map<Value, Scene>} */
-  #scenes = new Map();
-  /** @type {Map<Value, Value>} */
-  #records = new Map();
+  /** @type {ValueMap<Scene>} */
+  #scenes = new ValueMap();
+  /** @type {ValueMap<Person>} */
+  #people = new ValueMap();
   /** @type {Set<string>} The deeds whose count has reached its limit. A later call may be missed. */
   saturated = new Set();
 
@@ -55,11 +68,18 @@ export class Goals {
     const { goals, names, attributes } = program.data;
     this.program = program;
     this.machine = machine;
+    const isFixed = (/** @type {string} */ name) =>
+      name === "it" || (machine.constants.has(name) && !machine.names.includes(text(name)));
     this.goals = goals.map(({ when, fails, each }) => ({
       when,
       fails: program.functions[fails.function],
       each: each && program.functions[each.function],
-      reads: [...fails.reads, ...each?.reads ?? []].map((name) => ({ name, at: names.indexOf(name) })),
+      reads: [...new Set([...fails.reads, ...each?.reads ?? []])].map((name) => ({
+        name,
+        at: names.indexOf(name),
+      })),
+      /** Whether its result for a process depends on no other. */
+      isLocal: fails.reads.every(isFixed),
     }));
     this.itAt = names.includes("it") ? names.indexOf("it") : names.length;
     /** For each process, the places of the variables that the goals depend on. */
@@ -73,63 +93,78 @@ export class Goals {
 
   /** Whether the goals can tell two states of a process apart. @param {number} process @param {Value} one @param {Value} other */
   canTell(process, one, other) {
-    return one !== other && this.visible[process].some((at) => one.items[at] !== other.items[at]);
+    return one !== other && this.visible[process].some((at) => !identical(one.items[at], other.items[at]));
   }
 
-  /** @param {Value[]} locals @param {number} down the dead processes, as bits @param {History | null} history */
-  judge(locals, down, history) {
-    const scene = this.#sceneOf(locals.map((each) => each.items), down);
-    if (history) return this.judgeHistory(scene, history);
+  /** @param {Value[]} locals @param {number} down the dead processes, as bits */
+  sceneOf(locals, down) {
+    return this.#scene(locals.map((each, process) => this.#person(process, each.items, down)));
+  }
+
+  /** A scene in which one process has other variables. @param {Scene} scene @param {number} process @param {Value} local @param {number} down */
+  changed({ people }, process, local, down) {
+    return this.#scene(people.with(process, this.#person(process, local.items, down)));
+  }
+
+  /** @param {Scene} scene @param {History | null} history */
+  judge(scene, history) {
+    if (history) {
+      return new Judgement(
+        this,
+        scene,
+        history,
+        history.hasUnaskedReply || this.anyFails("never", scene, history),
+      );
+    }
     if (!scene.judgement) {
-      const scenes = this.machine.setup.rounds ? [scene, ...this.#moments(locals, down)] : [scene];
+      const scenes = this.machine.setup.rounds ? [scene, ...this.#moments(scene)] : [scene];
       scene.judgement = new Judgement(
         this,
         scene,
         null,
         scenes.some((each) => this.anyFails("never", each, null)),
       );
-      if (!scene.judgement.isBroken) locals.forEach((each, process) => this.#noteSaturation(process, each));
+      if (!scene.judgement.isBroken) {
+        for (const name of scene.people.flatMap((each) => each.saturated)) this.saturated.add(name);
+      }
     }
     return scene.judgement;
   }
 
-  /** @param {Scene} scene @param {History} history */
-  judgeHistory(scene, history) {
-    if (history.judgement?.scene === scene) return history.judgement;
-    const isBroken = history.hasUnaskedReply || this.anyFails("never", scene, history);
-    return history.judgement = new Judgement(this, scene, history, isBroken);
+  /** @param {Person[]} people */
+  #scene(people) {
+    const key = list(people.map((each) => each.record));
+    return this.#scenes.get(key) ?? this.#scenes.add(key, { people, names: null, judgement: null });
   }
 
-  /** @param {Datum[][]} variables @param {number} down */
-  #sceneOf(variables, down) {
-    const parts = variables.map((own, process) =>
-      list([process, down >> process & 1, ...this.visible[process].map((at) => own[at])])
-    );
-    const key = list(parts);
-    let scene = this.#scenes.get(key);
-    if (!scene) {
-      this.#scenes.set(
-        key,
-        scene = { names: this.#namesFor(parts.map((each) => this.#recordOf(each))), judgement: null },
-      );
-    }
-    return scene;
-  }
-
-  /** @param {Value} part a process, whether it is dead, and its visible variables */
-  #recordOf(part) {
-    let found = this.#records.get(part);
-    if (!found) {
-      const [number, isDead, ...values] = part.items,
-        process = Number(number),
-        name = this.machine.names[process];
-      const names = this.visible[process].map((at) => this.machine.roles[process].variables[at].name);
-      const fields = this.program.data.attributes.map((each) =>
-        each === "name" ? name : each === "alive" ? !isDead : values[names.indexOf(each)] ?? null
-      );
-      this.#records.set(part, found = record(/** @type {Value} */ (name).text, fields));
-    }
-    return found;
+  /** @param {number} process @param {Datum[]} variables @param {number} down */
+  #person(process, variables, down) {
+    const places = this.visible[process], isDead = down >> process & 1;
+    const key = list([process, isDead, ...places.map((at) => variables[at])]), known = this.#people.get(key);
+    if (known) return known;
+    const role = this.machine.roles[process], name = /** @type {Value} */ (this.machine.names[process]);
+    const fields = this.program.data.attributes.map((attribute) => {
+      const place = places.find((at) => role.variables[at].name === attribute);
+      return attribute === "name"
+        ? name
+        : attribute === "alive"
+        ? !isDead
+        : place === undefined
+        ? null
+        : variables[place];
+    });
+    const saturated = Object.values(role.deeds).filter(({ place, limit, counted }) => {
+      const calls = /** @type {Value} */ (variables[place]).items;
+      return counted && places.includes(place) && calls.some((each) => countOf(calls, each) >= limit);
+    }).map((each) => each.name);
+    return this.#people.add(key, {
+      process,
+      isDead,
+      variables,
+      record: record(name.text, fields),
+      saturated,
+      results: [],
+    });
   }
 
   /** The values of the level's names, in which each process is its record. @param {Value[]} people */
@@ -148,42 +183,40 @@ export class Goals {
   }
 
   /** @param {string} when @param {Scene} scene @param {History | null} history */
-  anyFails(when, { names }, history) {
+  anyFails(when, scene, history) {
+    const words = allocated.words; // None of their values is kept.
     try {
-      for (const goal of this.goals) {
-        if (goal.when !== when) continue;
-        if (history) {
-          for (const { name, at } of goal.reads) names[at] = partOfHistory(history, name) ?? names[at];
-        }
-        frame.names = names;
-        const items = goal.each ? evaluate(goal.each) : null;
-        if (goal.each && (!isCollection(items) || items.kind === DICT)) mistake();
-        for (const item of isCollection(items) ? items.items : [null]) {
-          names[this.itAt] = item;
-          if (truth(evaluate(goal.fails))) return true;
-        }
-      }
-      return false;
+      return this.goals.some((goal, index) => goal.when === when && this.#fails(index, scene, history));
     } catch (error) {
       if (error === MISTAKE) return true;
       throw error === OUT_OF_ROOM ? ABANDONED : error;
+    } finally {
+      allocated.words = words;
     }
   }
 
-  /** @param {number} process @param {Value} local */
-  #noteSaturation(process, local) {
-    for (const { name, place, limit, counted } of Object.values(this.machine.roles[process].deeds)) {
-      const calls = /** @type {Value} */ (local.items[place]).items;
-      if (!counted || calls.length < limit || !this.visible[process].includes(place)) continue;
-      if (calls.some((each) => countOf(calls, each) >= limit)) this.saturated.add(name);
+  /** @param {number} index @param {Scene} scene @param {History | null} history */
+  #fails(index, scene, history) {
+    const { each, fails, reads, isLocal } = this.goals[index],
+      names = scene.names ??= this.#namesFor(scene.people.map((each) => each.record));
+    if (history) { for (const { name, at } of reads) names[at] = partOfHistory(history, name) ?? names[at]; }
+    frame.names = names;
+    if (!each) return truth(evaluate(fails));
+    const items = evaluate(each);
+    if (!isCollection(items) || items.kind === DICT) mistake();
+    for (const item of items.items) {
+      const person = isLocal && !history ? scene.people.find(({ record }) => record === item) : undefined;
+      names[this.itAt] = item;
+      if (person ? person.results[index] ??= truth(evaluate(fails)) : truth(evaluate(fails))) return true;
     }
+    return false;
   }
 
-  /** The scenes after each deed of a run in rounds, as in `moments.py`. @param {Value[]} locals @param {number} down */
-  #moments(locals, down) {
-    const { rounds } = this.machine.setup, moments = /** @type {Datum[][][]} */ ([]);
+  /** The scenes after each deed of a run in rounds, as in `moments.py`. @param {Scene} scene */
+  #moments({ people }) {
+    const { rounds } = this.machine.setup, moments = /** @type {Person[][]} */ ([]);
     for (let stage = 0; stage <= rounds + 1; stage++) {
-      const stories = locals.map((local, process) => this.#deedsInStage(process, local.items, stage));
+      const stories = people.map((person) => this.#deedsInStage(person, stage));
       let combined = [stories.map((story) => story[0])];
       for (const [process, story] of stories.entries()) {
         const isAtOnce = stage >= 1 && stage <= rounds, before = isAtOnce ? combined : combined.slice(-1);
@@ -194,11 +227,11 @@ export class Goals {
       }
       moments.push(...combined.slice(1));
     }
-    return moments.map((each) => this.#sceneOf(each, down));
+    return moments.map((each) => this.#scene(each));
   }
 
-  /** A process's variables before a stage, and after each of its deeds in it. @param {number} process @param {Datum[]} last @param {number} stage */
-  #deedsInStage(process, last, stage) {
+  /** A process before a stage, and after each of its deeds in it. @param {Person} person @param {number} stage */
+  #deedsInStage({ process, isDead, variables: last }, stage) {
     const { deeds, deedLog } = this.machine.roles[process], story = [];
     const log = /** @type {Value[]} */ (/** @type {Value} */ (last[deedLog]).items);
     const countBefore = (/** @type {number} */ limit) =>
@@ -208,7 +241,7 @@ export class Goals {
       for (const { name, place } of Object.values(deeds)) {
         variables[place] = list(/** @type {Value} */ (last[place]).items.slice(0, countOf(done, text(name))));
       }
-      story.push(variables);
+      story.push(this.#person(process, variables, isDead << process));
     }
     return story;
   }

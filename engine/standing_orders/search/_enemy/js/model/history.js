@@ -24,10 +24,8 @@ import { CLIENT, REQUEST } from "./events.js";
  * @property {Value | null} record what the goals read of it, once they have
  */
 
-/** It never changes. Equal histories of one world are the same object. */
+/** It never changes. A longer one shares all that it can with it. */
 export class History {
-  /** @type {Map<Event, History> | null} */
-  #longer = null;
   /** @type {Datum[] | null} */
   #records = null;
 
@@ -51,11 +49,12 @@ export class History {
     this.hasUnaskedReply = earlier?.hasUnaskedReply ?? false;
     /** @type {Witness | null | undefined} An order that explains the replies, once it has been looked for. */
     this.witness = undefined;
-    /** @type {import("./goals.js").Judgement | null} The latest. */
-    this.judgement = null;
+    /** @type {Client[]} Those without a reply. */
+    this.waiting = earlier?.waiting ?? [];
     if (entry) this.#add(entry);
-    /** The clients without a reply. */
-    this.waiting = this.clients.filter((each) => each.answered < 0);
+    if (earlier && this.clients !== earlier.clients) {
+      this.waiting = this.clients.filter((each) => each.answered < 0);
+    }
   }
 
   /** @param {Event} entry */
@@ -76,7 +75,8 @@ export class History {
       this.clients = [...this.clients, client];
     } else if (payload.kind === "reply" || payload.kind === "done") {
       if (!old) return void (this.hasUnaskedReply = true);
-      const client = { ...old, record: null };
+      const client = { ...old };
+      client.record = null;
       this.clients = this.clients.with(this.clients.indexOf(old), client);
       if (payload.kind === "done") return void (client.isDone = true);
       client.replies = [...old.replies, payload];
@@ -102,12 +102,7 @@ export class History {
 
   /** The history after a request, a reply or a deed. One that only repeats an earlier one adds nothing. @param {Event} entry */
   after(entry) {
-    let longer = this.#longer?.get(entry);
-    if (!longer) {
-      longer = this.#repeats(entry) ? this : new History(this.service, this, entry);
-      (this.#longer ??= new Map()).set(entry, longer);
-    }
-    return longer;
+    return this.#repeats(entry) ? this : new History(this.service, this, entry);
   }
 
   /** @param {Event} entry */

@@ -5,6 +5,7 @@
 
 import { mistake } from "../language/frame.js";
 import { equal } from "../language/order.js";
+import { ValueMap } from "../language/value_map.js";
 import { CLIENT, OUTPUT } from "./events.js";
 
 /** @import { Value } from "../language/values.js" */
@@ -22,39 +23,43 @@ import { CLIENT, OUTPUT } from "./events.js";
 /**
  * The end of an order that explains all replies: the machine's state, and the operations in it, as bits.
  * @template State
- * @typedef {{ state: State, done: bigint }} AnyWitness
+ * @typedef {{ state: State, done: number }} AnyWitness
  */
 /** @typedef {AnyWitness<Value>} Witness */
+
+/** One bit for each. */
+const MAX_OPERATIONS = 31;
 
 /**
  * Looks for an order that begins with `start`. This is the search of Wing and Gong (1993), with the cache of
  * Lowe (2017). Orders that need few of the unanswered operations are tried first, since those fit anywhere.
  *
  * @template State, Request, Reply
- * @param {(AnyOperation<Request, Reply> | undefined)[]} operations by their bits
+ * @param {AnyOperation<Request, Reply>[]} operations at most `MAX_OPERATIONS`
  * @param {AnyWitness<State>} start
  * @param {(state: State, operation: AnyOperation<Request, Reply>) => State | undefined} apply the next state,
  *   unless the operation has another reply than the machine would give
  */
 export function linearization(operations, start, apply) {
-  const present = operations.flatMap((each, at) => each ? [{ operation: each, bit: 1n << BigInt(at) }] : []);
-  /** @type {Map<State, Set<bigint>>} */
+  /** @type {Map<number, State[]>} */
   const seen = new Map();
   for (let likely = [start], unlikely = /** @type {AnyWitness<State>[]} */ ([]), next = 0;;) {
     const node = likely.pop() ?? unlikely[next++];
     if (!node) return null;
-    const left = present.filter(({ bit }) => !(node.done & bit));
-    const deadline = Math.min(
-      ...left.map(({ operation }) => operation.answered < 0 ? Infinity : operation.answered),
-    );
+    let deadline = Infinity;
+    for (let at = 0; at < operations.length; at++) {
+      const { answered } = operations[at];
+      if (!(node.done >> at & 1) && answered >= 0 && answered < deadline) deadline = answered;
+    }
     if (deadline === Infinity) return node;
-    for (const { operation, bit } of left) {
-      const state = operation.asked > deadline ? undefined : apply(node.state, operation),
-        done = node.done | bit;
+    for (let at = 0; at < operations.length; at++) {
+      const operation = operations[at], done = node.done | 1 << at;
+      const state = done === node.done || operation.asked > deadline ? undefined : apply(node.state, operation);
       if (state === undefined || (operation.answered < 0 && state === node.state)) continue;
-      const known = seen.get(state) ?? new Set();
-      if (known.has(done)) continue;
-      seen.set(state, known.add(done));
+      const states = seen.get(done) ?? [];
+      if (states.includes(state)) continue;
+      states.push(state);
+      seen.set(done, states);
       (operation.answered < 0 ? unlikely : likely).push({ state, done });
     }
   }
@@ -62,6 +67,8 @@ export function linearization(operations, start, apply) {
 
 /** A service on one machine. */
 export class Model {
+  /** @type {ValueMap<Value>} Its states, so that equal ones are the same object. */
+  #states = new ValueMap();
   /** @type {Map<Value, Map<Payload, { state: Value, reply: Value }>>} */
   #results = new Map();
 
@@ -69,7 +76,12 @@ export class Model {
   constructor(machine, process) {
     this.machine = machine;
     this.process = process;
-    this.start = { state: /** @type {Value} */ (machine.firstValues(process)), done: 0n };
+    this.start = { state: this.#interned(/** @type {Value} */ (machine.firstValues(process))), done: 0 };
+  }
+
+  /** @param {Value} state */
+  #interned(state) {
+    return this.#states.get(state) ?? this.#states.add(state, state);
   }
 
   /** @param {Value} state @param {Payload} request */
@@ -80,7 +92,10 @@ export class Model {
         event = events.between(CLIENT, this.process, events.payload(request.whole.items));
       const { after, outputs, error } = this.machine.react(state, event, 0);
       if (error || outputs.length !== 1 || outputs[0].type !== OUTPUT) mistake();
-      this.#results.set(state, results.set(request, { state: after, reply: outputs[0].payload.whole }));
+      this.#results.set(
+        state,
+        results.set(request, { state: this.#interned(after), reply: outputs[0].payload.whole }),
+      );
     }
     return results.get(request);
   }
@@ -101,17 +116,18 @@ export class Model {
   #witnessOf(history) {
     const earlier = history.earlier ? history.earlier.witness : this.start;
     if (earlier !== undefined && history.entry?.payload.kind !== "reply") return earlier;
-    /** @type {(Operation | undefined)[]} */
+    /** @type {Operation[]} */
     const operations = history.clients.map(({ request, asked, answered, replies }) => ({
       request,
       asked,
       answered,
       reply: replies[0],
     }));
-    history.rereads.forEach((each, at) => operations[history.service.requests.length + at] = each);
+    // The oldest further replies to reads may have to be left out, which can only hide a failure.
+    operations.push(...history.rereads.slice(operations.length - MAX_OPERATIONS));
     // An operation that was in that order without a reply may have had another one there.
-    const latest = operations.findIndex((each) => each?.answered === history.length - 1);
-    const canGoOn = earlier && !(latest >= 0 && earlier.done >> BigInt(latest) & 1n);
+    const latest = operations.findIndex((each) => each.answered === history.length - 1);
+    const canGoOn = earlier && !history.rereads.length && !(earlier.done >> latest & 1);
     return (canGoOn && linearization(operations, earlier, this.#apply)) ||
       linearization(operations, this.start, this.#apply);
   }

@@ -5,7 +5,8 @@
 
 import { unload } from "../language/cells.js";
 import { frame, limits, MISTAKE, OUT_OF_ROOM, STOP } from "../language/frame.js";
-import { areIdentical, list, text } from "../language/values.js";
+import { identical } from "../language/order.js";
+import { isCollection, list, text } from "../language/values.js";
 import { Events } from "./events.js";
 import { commands, Reaction } from "./reaction.js";
 import { decoded } from "./wire.js";
@@ -23,7 +24,8 @@ export class Role {
     this.variables = data.variables.map((each) => ({ ...each, first: functions[each.first] }));
     this.crashes = data.crashes;
     this.deedLog = data.deedLog;
-    this.handlers = new Map(data.handlers.map(([kind, at]) => [kind, functions[at]]));
+    /** @type {Map<Datum, Code>} By the kind of their events. */
+    this.handlers = new Map(data.handlers.map(([kind, at]) => [text(kind), functions[at]]));
     /** Each deed, with the variable that records it, and how many equal calls that holds. */
     this.deeds = Object.fromEntries(
       data.deeds.map((
@@ -33,16 +35,24 @@ export class Role {
   }
 }
 
-/** Runs code in a new frame, and returns its error, if any. @param {() => unknown} code */
-function errorOf(code) {
+/** Runs code in a new frame, and returns its error, if any. @param {Code} code @param {Datum[]} values */
+function errorOf(code, values) {
   frame.left = limits.work;
   try {
-    code();
+    frame.result = code(...values);
   } catch (error) {
     if (error === MISTAKE || error === OUT_OF_ROOM) return /** @type {symbol} */ (error);
     if (error !== STOP) throw error;
   }
   return frame.left < 0 ? OUT_OF_ROOM : null;
+}
+
+/** Whether any variable has another value. @param {Datum[]} before @param {Datum[]} after */
+function differ(before, after) {
+  for (let at = 0; at < after.length; at++) {
+    if (after[at] !== before[at] && !identical(after[at], before[at])) return true;
+  }
+  return false;
 }
 
 export class Machine {
@@ -61,9 +71,9 @@ export class Machine {
     this.roles = protocol.cast.map(([, id]) => /** @type {Role} */ (roles.find((each) => each.id === id)));
     /** @type {Map<Datum, number>} Each kind of message, with its number of values. */
     this.arities = new Map(protocol.letters.map(([kind, count]) => [text(kind), count]));
-    this.events = new Events(this.names.length);
-    this.startKind = text("timer");
-    this.cancelKind = text("cancel");
+    this.events = new Events(this.names.length, setup.faults.traitors.length > 0);
+    /** @type {Map<Datum, { start: Event, cancel: Event }>[]} For each process, by names that are simple values. */
+    this.timers = this.names.map(() => new Map());
     this.constants = new Map(setup.constants.map(([name, value]) => [name, decoded(value)]));
     /** For each process, the values of the names that the level gives. Two of them depend on the event. */
     this.given = this.names.map((
@@ -78,9 +88,18 @@ export class Machine {
     return !this.setup.links || sender === receiver || this.setup.links[sender].includes(receiver);
   }
 
-  /** The name that stands for a timer. True and 1 name the same one. @param {Datum} name */
-  timerName(name) {
-    return this.tellsTrueFromOne || typeof name !== "boolean" ? name : +name;
+  /** The events that start and cancel a timer. The first also stands for its timeout. @param {number} process @param {Datum} name */
+  timer(process, name) {
+    let timer = this.timers[process].get(name);
+    if (!timer) {
+      const values = [this.tellsTrueFromOne || typeof name !== "boolean" ? name : +name];
+      timer = {
+        start: this.events.own(process, "timer", values),
+        cancel: this.events.own(process, "cancel", values),
+      };
+      if (!isCollection(name)) this.timers[process].set(name, timer);
+    }
+    return timer;
   }
 
   /**
@@ -96,8 +115,9 @@ export class Machine {
       if (old && at === role.crashes) variables.push(Math.min(this.setup.crashLimit, Number(old[at]) + 1));
       else if (old && isKept) variables.push(old[at]);
       else {
-        const error = errorOf(() => variables.push(first()));
+        const error = errorOf(first, []);
         if (error) return error;
+        variables.push(frame.result);
       }
     }
     return list(variables);
@@ -106,9 +126,8 @@ export class Machine {
   /** Runs the handler for an event. @param {Value} before @param {Event} event @param {number} round */
   react(before, event, round, notesLines = false) {
     const reaction = new Reaction(event, round, before), { receiver, sender, payload } = event;
-    if (event.handler === undefined) event.handler = this.roles[receiver].handlers.get(payload.kind) ?? null;
-    const handler = event.handler;
-    if (handler === null) return reaction;
+    const handler = this.roles[receiver].handlers.get(payload.whole.items[0]);
+    if (!handler) return reaction;
     const variables = frame.variables = before.items.slice(), given = frame.names = this.given[receiver];
     given[this.senderAt] = sender < 0 ? null : this.names[sender];
     given[this.roundAt] = round;
@@ -116,10 +135,10 @@ export class Machine {
     commands.machine = this;
     commands.reaction = reaction;
     unload();
-    reaction.error = errorOf(() => handler(...payload.values));
+    reaction.error = errorOf(handler, payload.values);
     this.work += limits.work - frame.left;
     if (notesLines && reaction.error) commands.note(true);
-    if (!areIdentical(variables, before.items)) reaction.after = list(variables);
+    if (differ(before.items, variables)) reaction.after = list(variables);
     return reaction;
   }
 }

@@ -5,12 +5,11 @@
 
 import { frame, mistake } from "../language/frame.js";
 import { countOf } from "../language/methods.js";
-import { equal } from "../language/order.js";
+import { equal, identical } from "../language/order.js";
 import { isCollection, list, text } from "../language/values.js";
-import { CLIENT } from "./events.js";
+import { CLIENT, Event, MESSAGE, Payload } from "./events.js";
 
 /** @import { Datum, Value } from "../language/values.js" */
-/** @import { Event } from "./events.js" */
 /** @import { Machine } from "./machine.js" */
 
 /** A moment at which a crash can come: the variables then, and the number of outputs. @typedef {{ variables: Datum[], outputs: number }} Line */
@@ -44,7 +43,7 @@ class Commands {
     const { lines, outputs, before } = this.reaction,
       last = lines.at(-1),
       earlier = last?.variables ?? before.items;
-    const isSame = this.machine.tellsTrueFromOne ? Object.is : equal;
+    const isSame = this.machine.tellsTrueFromOne ? identical : equal;
     const hasChanged = frame.variables.some((value, at) => !isSame(value, earlier[at]));
     if (always || hasChanged || outputs.length > (last?.outputs ?? 0)) {
       lines.push({ variables: frame.variables.slice(), outputs: outputs.length });
@@ -53,35 +52,39 @@ class Commands {
 
   /** @param {Datum[]} given the receivers, the kind and the values */
   send(given) {
-    const { machine, reaction } = this, to = given[0], sender = reaction.event.receiver;
+    const { machine, reaction: { event, outputs } } = this,
+      { events } = machine,
+      to = given[0],
+      sent = outputs.length;
     if (machine.arities.get(given[1]) !== given.length - 2) mistake();
-    const payload = machine.events.payload(given.slice(1)), sent = reaction.outputs.length;
+    const payload = events.includesMessages
+      ? events.payload(given.slice(1))
+      : new Payload(list(given.slice(1)));
     for (const name of isCollection(to) ? to.items : [to]) {
-      const receiver = machine.names.indexOf(name);
+      const sender = event.receiver, receiver = machine.names.indexOf(name);
       if (receiver < 0 || !machine.canWrite(sender, receiver)) {
-        reaction.outputs.length = sent;
+        outputs.length = sent;
         mistake();
       }
-      reaction.outputs.push(machine.events.between(sender, receiver, payload));
+      outputs.push(
+        events.includesMessages
+          ? events.between(sender, receiver, payload)
+          : new Event(sender, receiver, payload, MESSAGE),
+      );
     }
     if (frame.notesLines) this.note();
   }
 
   /** @param {Datum[]} given its name and length, if timers have those */
   startTimer(given) {
-    this.#timer(this.machine.startKind, given[0] ?? null, given[1] ?? null);
+    const [name = null, length = null] = given;
+    if (length !== null && (typeof length !== "number" || length < 1)) mistake();
+    this.#add(this.machine.timer(this.reaction.event.receiver, name).start);
   }
 
   /** @param {Datum[]} given */
   cancelTimer(given) {
-    this.#timer(this.machine.cancelKind, given[0] ?? null, null);
-  }
-
-  /** @param {Datum} kind @param {Datum} name @param {Datum} length */
-  #timer(kind, name, length) {
-    const { events } = this.machine, process = this.reaction.event.receiver;
-    if (length !== null && (typeof length !== "number" || length < 1)) mistake();
-    this.#add(events.between(process, process, events.payload([kind, this.machine.timerName(name)])));
+    this.#add(this.machine.timer(this.reaction.event.receiver, given[0] ?? null).cancel);
   }
 
   /** @param {Event} output */

@@ -4,7 +4,7 @@
  */
 
 import { dictOf, equal, setOf } from "../language/order.js";
-import { DICT, intern, isCollection, isValue, LIST, list, SEAL } from "../language/values.js";
+import { compound, DICT, isCollection, isValue, LIST, list, SEAL } from "../language/values.js";
 
 /** @import { Datum, Value } from "../language/values.js" */
 
@@ -46,12 +46,12 @@ export function substituted(value, changes) {
   if (change) return change[1];
   if (!isSeal(value)) return value;
   const [signer, sealed] = value.items;
-  return intern(SEAL, [changes.find(([old]) => old === signer)?.[1] ?? signer, substituted(sealed, changes)]);
+  return compound(SEAL, [changes.find(([old]) => old === signer)?.[1] ?? signer, substituted(sealed, changes)]);
 }
 
 /** A value in which a traitor has sealed all that the traitors have no other seal for. @param {Datum} value @param {Datum} traitor @param {(seal: Value) => boolean} isAvailable @returns {Datum} */
 export function resealed(value, traitor, isAvailable) {
   if (isCollection(value)) return mapped(value, (each) => resealed(each, traitor, isAvailable));
   if (!isSeal(value) || isAvailable(value)) return value;
-  return intern(SEAL, [traitor, resealed(value.items[1], traitor, isAvailable)]);
+  return compound(SEAL, [traitor, resealed(value.items[1], traitor, isAvailable)]);
 }

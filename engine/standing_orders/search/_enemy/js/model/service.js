@@ -3,7 +3,8 @@
  * @module
  */
 
-import { areIdentical, record, text } from "../language/values.js";
+import { equal } from "../language/order.js";
+import { record, text } from "../language/values.js";
 import { CLIENT } from "./events.js";
 import { History } from "./history.js";
 import { Model } from "./linearizability.js";
@@ -41,7 +42,7 @@ export class Service {
   /** @param {Payload} request */
   isRead(request) {
     const asks = (/** @type {Payload[]} */ row) =>
-      areIdentical(row[row.length - 1].values.slice(1), request.values.slice(1));
+      row[row.length - 1].values.every((each, at) => !at || equal(each, request.values[at]));
     return this.data.operations.at(-1) === "read" && this.requests.some(asks);
   }
 

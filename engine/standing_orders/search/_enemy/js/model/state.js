@@ -4,6 +4,7 @@
  */
 
 import { OUT_OF_ROOM } from "../language/frame.js";
+import { equal, identical } from "../language/order.js";
 import { areIdentical, list } from "../language/values.js";
 import { BELL, CANCEL, DEATH, DUE, HEAL, MESSAGE, OUTPUT, PARTITION, REQUEST, TIMER } from "./events.js";
 import { canMake, sealsIn } from "./seals.js";
@@ -42,14 +43,16 @@ export class State {
     this.round = other ? other.round : Math.min(1, world.setup.rounds);
     /** @type {Event[]} The messages of the next round. */
     this.later = other ? other.later : NONE;
-    /** @type {Map<Value, number>} The seals that were sent to traitors, with the round in which each arrives. */
-    this.overheard = other ? other.overheard : new Map();
+    /** @type {{ seal: Value, round: number }[]} The seals that were sent to traitors, and when each arrives. */
+    this.overheard = other ? other.overheard : NONE;
     /** @type {History | null} */
     this.history = other ? other.history : world.service?.emptyHistory ?? null;
     /** @type {Event[]} The requests that have arrived since a timer last ran out. */
     this.asked = other ? other.asked : NONE;
     /** @type {Judgement} */
-    this.judgement = other ? other.judgement : world.goals.judge(this.locals, this.down, this.history);
+    this.judgement = other
+      ? other.judgement
+      : world.goals.judge(world.goals.sceneOf(this.locals, this.down), this.history);
     /** @type {symbol | null} That of the code of any process. */
     this.error = other ? other.error : null;
   }
@@ -66,7 +69,8 @@ export class State {
 
   /** Whether the future of a run without faults is the same from both. @param {State} other */
   isLike(other) {
-    return areIdentical(this.locals, other.locals) && areIdentical(this.timers, other.timers) &&
+    return this.locals.every((each, at) => identical(each, other.locals[at])) &&
+      areIdentical(this.timers, other.timers) &&
       this.history === other.history && areIdentical(this.asked, other.asked) && this.cutOff === other.cutOff &&
       this.round === other.round && this.agenda.length === other.agenda.length;
   }
@@ -80,8 +84,12 @@ export class State {
   canWrite(value) {
     const { setup, faults, machine } = this.world,
       traitors = faults.traitors.map((each) => machine.names[each]);
-    return !setup.hasSeals ||
-      canMake(value, traitors, (seal) => (this.overheard.get(seal) ?? Infinity) <= this.round);
+    return !setup.hasSeals || canMake(value, traitors, (seal) => this.#arrivalOf(seal) <= this.round);
+  }
+
+  /** @param {Value} seal */
+  #arrivalOf(seal) {
+    return this.overheard.find((each) => equal(each.seal, seal))?.round ?? Infinity;
   }
 
   /** What an event would make its receiver do. @param {Event} event */
@@ -111,7 +119,7 @@ export class State {
       case DEATH:
         this.down |= 1 << process;
         this.timers = this.timers.filter((each) => each.receiver !== process);
-        this.judgement = world.goals.judge(this.locals, this.down, this.history);
+        this.judgement = world.goals.judge(world.goals.sceneOf(this.locals, this.down), this.history);
         return;
     }
     this.#consume(event);
@@ -151,9 +159,9 @@ export class State {
   /** @param {Event} output @param {Event} cause @param {Event[]} sent */
   #carryOut(output, cause, sent) {
     const { world } = this, { type, sender, payload } = output;
-    if (type === TIMER) this.timers = [...without(this.timers, output), output];
+    if (type === TIMER) this.timers = withNewest(this.timers, output);
     else if (type === CANCEL) {
-      this.timers = without(this.timers, world.events.own(sender, "timer", payload.values));
+      this.timers = without(this.timers, world.machine.timer(sender, payload.values[0]).start);
     } else if (type === OUTPUT) this.history = this.history?.after(output) ?? null;
     else if (type === MESSAGE) {
       const { rounds, hasSeals } = world.setup, isLater = rounds > 0 && cause.payload.kind !== "start";
@@ -167,9 +175,9 @@ export class State {
 
   /** @param {Value} value @param {number} round */
   #overhear(value, round) {
-    const seals = sealsIn(value).filter((each) => !this.overheard.has(each));
-    if (seals.length) this.overheard = new Map(this.overheard);
-    for (const seal of seals) this.overheard.set(seal, round);
+    for (const seal of sealsIn(value)) {
+      if (this.#arrivalOf(seal) > round) this.overheard = [{ seal, round }, ...this.overheard];
+    }
   }
 
   /** Stores the variables. A "never" goal also sees the moments between a handler's deeds. @param {Reaction} reaction */
@@ -177,19 +185,28 @@ export class State {
     const { goals, setup } = this.world;
     if (after !== before) (this.locals = this.locals.slice())[process] = after;
     if (goals.canTell(process, before, after)) {
-      const moments = setup.rounds
-        ? NONE
-        : afterDeeds.slice(0, -1).map((each) => this.locals.with(process, list(each)));
-      const judgements = [...moments, this.locals].map((each) => goals.judge(each, this.down, this.history));
-      this.judgement = judgements.find((each) => each.isBroken) ?? judgements[moments.length];
+      const moments = setup.rounds ? NONE : afterDeeds.slice(0, -1).map(list), { scene } = this.judgement;
+      for (const local of [...moments, after]) {
+        this.judgement = goals.judge(goals.changed(scene, process, local, this.down), this.history);
+        if (this.judgement.isBroken) return;
+      }
     } else if (this.history && this.history !== this.judgement.history) {
-      this.judgement = goals.judgeHistory(this.judgement.scene, this.history);
+      this.judgement = goals.judge(this.judgement.scene, this.history);
     }
   }
 }
 
 /** @param {Event[]} events @param {Event} event */
 function without(events, event) {
-  const at = events.indexOf(event);
-  return at < 0 ? events : events.toSpliced(at, 1);
+  const others = [];
+  for (let at = 0; at < events.length; at++) if (events[at] !== event) others.push(events[at]);
+  return others;
+}
+
+/** @param {Event[]} timers @param {Event} timer */
+function withNewest(timers, timer) {
+  if (timers.length && timers[timers.length - 1] === timer) return timers;
+  const all = without(timers, timer);
+  all.push(timer);
+  return all;
 }

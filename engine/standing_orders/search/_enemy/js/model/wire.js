@@ -5,7 +5,7 @@
 
 import { withEntries } from "../language/methods.js";
 import { setOf } from "../language/order.js";
-import { DICT, intern, isValue, list, SET, TEXT, text } from "../language/values.js";
+import { compound, DICT, isValue, list, SET, TEXT, text } from "../language/values.js";
 
 /** @import { Datum } from "../language/values.js" */
 
@@ -92,7 +92,7 @@ import { DICT, intern, isValue, list, SET, TEXT, text } from "../language/values
 export function decoded(data) {
   if (!Array.isArray(data)) return typeof data === "string" ? text(data) : data;
   const kind = Number(data[0]), parts = /** @type {Encoded[]} */ (data.slice(1)).map(decoded);
-  return kind === DICT ? withEntries(list(parts)) : kind === SET ? setOf(parts) : intern(kind, parts);
+  return kind === DICT ? withEntries(list(parts)) : kind === SET ? setOf(parts) : compound(kind, parts);
 }
 
 /** @param {Datum} value @returns {Encoded} */

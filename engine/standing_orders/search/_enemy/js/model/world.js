@@ -3,6 +3,7 @@
  * @module
  */
 
+import { text } from "../language/values.js";
 import { Goals } from "./goals.js";
 import { Machine } from "./machine.js";
 import { Service } from "./service.js";
@@ -50,7 +51,7 @@ export class World {
   due(kind, absent) {
     const takesPart = (/** @type {number} */ process) => !has(absent | this.traitors, process);
     const processes = this.processes.filter((each) =>
-      takesPart(each) && this.machine.roles[each].handlers.has(kind)
+      takesPart(each) && this.machine.roles[each].handlers.has(text(kind))
     );
     return processes.map((process) => this.events.own(process, kind));
   }

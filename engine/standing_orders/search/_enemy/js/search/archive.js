@@ -6,8 +6,8 @@
  * @module
  */
 
-import { order } from "../language/order.js";
-import { DICT, isValue, kindOf, LIST, SET, TEXT } from "../language/values.js";
+import { equal, find, order } from "../language/order.js";
+import { DICT, isValue, kindOf, LIST, mixed, SET, TEXT } from "../language/values.js";
 import { ARCHIVE } from "./tuning.js";
 
 /** @import { Datum, Value } from "../language/values.js" */
@@ -63,15 +63,15 @@ export class Archive {
   #situationOf(locals) {
     return hashOfSet(locals.map(({ items: own }, process) => {
       let hash = 0;
-      for (const value of own) hash = combined(hash, this.#modeOf(value, process));
+      for (const value of own) hash = mixed(hash, this.#modeOf(value, process));
       const comparisons = this.peers[process].map((peer) => {
         let relations = 0;
         for (const at of this.lasting[process]) {
-          relations = combined(relations, relationOf(own[at], locals[peer].items[at]));
+          relations = mixed(relations, relationOf(own[at], locals[peer].items[at]));
         }
         return relations;
       });
-      return combined(hash, hashOfSet(comparisons));
+      return mixed(hash, hashOfSet(comparisons));
     }));
   }
 
@@ -79,7 +79,7 @@ export class Archive {
   #modeOf(value, process) {
     if (!isValue(value)) return value === null || value === true ? 1 : 0;
     if (value.kind === TEXT) {
-      return value === this.names[process] ? 2 : this.names.includes(value) ? 3 : 8 + value.id;
+      return value === this.names[process] ? 2 : this.names.includes(value) ? 3 : value.hash;
     }
     if (value.kind === SET) return 4 + Math.min(value.items.length, 2);
     const { items } = value,
@@ -87,7 +87,7 @@ export class Archive {
         items.some((each) => typeOf(each) !== typeOf(items[0]));
     let hash = isRecord ? 7 : 0;
     for (const item of isRecord ? items : []) {
-      if (isValue(item) && item.kind === TEXT) hash = combined(hash, item.id);
+      if (isValue(item) && item.kind === TEXT) hash = mixed(hash, item.hash);
     }
     return hash;
   }
@@ -96,17 +96,11 @@ export class Archive {
 /** @param {Datum} value */
 const typeOf = (value) => isValue(value) ? value.kind : typeof value;
 
-/** A hash that fits in a small integer. @param {number} hash @param {number} part */
-function combined(hash, part) {
-  const mixed = Math.imul(hash + part + 1, 0x9e3779b1);
-  return (mixed ^ mixed >>> 15) >> 2;
-}
-
 /** @param {number[]} hashes */
 function hashOfSet(hashes) {
   let sum = 0;
   for (let at = 0; at < hashes.length; at++) {
-    if (hashes.indexOf(hashes[at]) === at) sum = sum + combined(1, hashes[at]) | 0;
+    if (hashes.indexOf(hashes[at]) === at) sum = sum + mixed(1, hashes[at]) | 0;
   }
   return sum >> 2;
 }
@@ -115,14 +109,16 @@ const EQUAL = 0, DIFFERENT = 1, SMALLER = 2, PREFIX = 4, DIVERGED = 7;
 
 /** How two processes' values of one variable compare. @param {Datum} mine @param {Datum} theirs */
 function relationOf(mine, theirs) {
-  if (mine === theirs) return EQUAL;
+  if (equal(mine, theirs)) return EQUAL;
   if (mine === null || theirs === null || kindOf(mine) !== kindOf(theirs)) return DIFFERENT;
   if (!isValue(mine) || !isValue(theirs)) return SMALLER + +(mine > theirs);
-  if (mine.kind === SET) return SMALLER + +theirs.items.every((each) => mine.items.includes(each));
+  if (mine.kind === SET) return SMALLER + +theirs.items.every((each) => find(mine, each) >= 0);
   if (mine.kind !== LIST && mine.kind !== DICT) return DIFFERENT;
   const own = mine.items, other = theirs.items, longer = 1 + Math.sign(own.length - other.length);
   let same = 0;
-  while (same < own.length && own[same] === other[same] && mine.values[same] === theirs.values[same]) same++;
+  const areEqualAt = (/** @type {number} */ at) =>
+    equal(own[at], other[at]) && (mine.kind === LIST || equal(mine.values[at], theirs.values[at]));
+  while (same < own.length && same < other.length && areEqualAt(same)) same++;
   if (same === own.length || same === other.length) return PREFIX + longer;
   const last = order(own[own.length - 1], other[other.length - 1]) ||
     order(mine.values.at(-1) ?? 0, theirs.values.at(-1) ?? 0);

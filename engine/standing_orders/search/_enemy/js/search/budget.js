@@ -3,7 +3,7 @@
  * @module
  */
 
-import { itemsInMemory } from "../language/values.js";
+import { allocated } from "../language/values.js";
 import { BUDGET } from "./tuning.js";
 
 /** Ends whatever is using a budget. */
@@ -13,15 +13,15 @@ export class Budget {
   steps = 0;
 
   /** @param {import("../model/machine.js").Machine} machine @param {number} limit */
-  constructor(machine, limit, maxItems = BUDGET.maxItemsInMemory) {
+  constructor(machine, limit, maxWords = BUDGET.maxWords) {
     this.machine = machine;
     this.limit = limit + machine.work / BUDGET.operationsPerStep;
-    this.maxItems = maxItems;
+    this.maxWords = maxWords;
   }
 
   spend(steps = 1) {
     this.steps += steps;
     const isSpent = this.steps + this.machine.work / BUDGET.operationsPerStep > this.limit;
-    if (isSpent || itemsInMemory() > this.maxItems) throw OUT_OF_STEPS;
+    if (isSpent || allocated.words > this.maxWords) throw OUT_OF_STEPS;
   }
 }

@@ -6,7 +6,7 @@
 /** @import { Event } from "../model/events.js" */
 
 /** A message is listed as sent again, unless it is among so many of the latest. */
-const RECENT = 48;
+const RECENT = 24;
 
 export class Network {
   /** An empty one, or a copy. @param {Network} [other] */
@@ -29,10 +29,19 @@ export class Network {
   noteSent(first) {
     for (let at = first; at < this.inFlight.length; at++) {
       const message = this.inFlight[at];
-      if (this.sent.includes(message, -RECENT)) continue;
+      if (this.#isRecent(message)) continue;
       if (!this.ownsSent) [this.sent, this.ownsSent] = [this.sent.slice(), true];
       this.sent.push(message);
     }
+  }
+
+  /** @param {Event} message */
+  #isRecent({ hash }) {
+    const { sent } = this;
+    for (let at = sent.length - 1; at >= 0 && at >= sent.length - RECENT; at--) {
+      if (sent[at].hash === hash) return true;
+    }
+    return false;
   }
 
   /** Removes the wanted messages from those in flight, or all, and returns them. @param {(message: Event) => boolean} [isWanted] */

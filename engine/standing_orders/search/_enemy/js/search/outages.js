@@ -3,7 +3,7 @@
  * @module
  */
 
-import { areIdentical } from "../language/values.js";
+import { areEqual } from "../model/events.js";
 import { State } from "../model/state.js";
 import { has } from "../model/world.js";
 import { OUTAGES } from "./tuning.js";
@@ -56,7 +56,7 @@ export function* during(run, { loses, slow }) {
     yield timeouts;
     const timers = state.timers.filter((each) => !has(slow, each.receiver));
     const isLoop = earlier?.last === last && state.isLike(earlier.state) &&
-      areIdentical(network.inFlight, earlier.inFlight);
+      areEqual(network.inFlight, earlier.inFlight);
     if (isLoop || !(timers.length || network.inFlight.length)) return;
     const isPowerOfTwo = !(timeouts & (timeouts - 1));
     if (isPowerOfTwo) {

@@ -13,12 +13,11 @@ import { bitsOf } from "../model/world.js";
 import { Failure } from "./run.js";
 import { RECOVERY } from "./tuning.js";
 
-/** @import { Value } from "../language/values.js" */
 /** @import { Run } from "./run.js" */
 
 /** Judges the runs of one world, and remembers the states that recover. */
 export class Recovery {
-  /** @type {Set<Value>} */
+  /** @type {Set<number>} */
   #finishing = new Set();
   /** The steps until work was done, and those for which it was watched afterwards. */
   steps = 0;
@@ -74,9 +73,9 @@ export class Recovery {
   }
 }
 
-/** All that a recovery depends on, unless that includes messages or a history, which are rarely the same twice. */
+/** A hash of all that a recovery depends on, unless that includes messages or a history, which are rarely the same twice. */
 function keyOf(/** @type {Run} */ { world, state: { locals, timers, down, history } }) {
   return world.faults.asynchronous && !history
-    ? list([down, bitsOf(timers.map((each) => each.receiver)), ...locals])
+    ? list([down, bitsOf(timers.map((each) => each.receiver)), ...locals]).hash
     : null;
 }

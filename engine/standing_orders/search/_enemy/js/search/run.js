@@ -4,7 +4,8 @@
  */
 
 import { coverage, LOOKING_AHEAD, RUNNING, STEERING } from "../language/coverage.js";
-import { areIdentical } from "../language/values.js";
+import { identical } from "../language/order.js";
+import { list } from "../language/values.js";
 import { DEATH, MESSAGE, OUTPUT, PARTITION, REQUEST } from "../model/events.js";
 import { ABANDONED } from "../model/goals.js";
 import { NO_CRASH, State } from "../model/state.js";
@@ -191,16 +192,16 @@ export class Run {
     const { variables } = this.world.machine.roles[event.receiver],
       canAskElsewhere = this.world.service?.data.asks === "anywhere";
     const disks = [before.items, ...lines.map((each) => each.variables)].map((all) =>
-      all.filter((_, at) => variables[at].isKept)
+      list(all.filter((_, at) => variables[at].isKept))
     );
     const lastOwed = outputs.findLastIndex((each) =>
       each.type === OUTPUT && !(canAskElsewhere && each.payload.kind === "reply")
     );
     for (let count = 1; count < lines.length; count++) {
       const hasSent = lines[count - 1].outputs > (lines[count - 2]?.outputs ?? 0);
-      const isUnfinished = !areIdentical(disks[count], disks[lines.length]) ||
+      const isUnfinished = !identical(disks[count], disks[lines.length]) ||
         lines[count - 1].outputs <= lastOwed;
-      if (isUnfinished && (hasSent || !areIdentical(disks[count], disks[count - 1]))) points.push(count);
+      if (isUnfinished && (hasSent || !identical(disks[count], disks[count - 1]))) points.push(count);
     }
     return points;
   }

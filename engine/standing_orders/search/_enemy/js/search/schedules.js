@@ -61,8 +61,8 @@ export class Schedule {
   }
 
   /** @param {Event} message */
-  #speedOf({ id, sender, receiver }) {
-    const key = this.habits.hasSpeedPerMessage ? id : sender << 8 | receiver;
+  #speedOf({ hash, sender, receiver }) {
+    const key = this.habits.hasSpeedPerMessage ? hash : sender << 8 | receiver;
     let speed = this.#speeds.get(key);
     if (speed === undefined) this.#speeds.set(key, speed = this.random.pick(this.habits.speeds));
     return speed;
@@ -102,8 +102,8 @@ export class Schedule {
       this.habits.hasSpeedPerMessage && run.state.history &&
       this.random.happens(SCHEDULES.chanceOfStaleMessagesNext)
     ) {
-      for (const { id, sender, receiver } of network.inFlight) {
-        if (sender === message.sender && receiver === message.receiver) this.#speeds.set(id, 1);
+      for (const { hash, sender, receiver } of network.inFlight) {
+        if (sender === message.sender && receiver === message.receiver) this.#speeds.set(hash, 1);
       }
     }
   }

@@ -14,7 +14,7 @@ import { mutated } from "./mutations.js";
 import { addTo, Traitors } from "./traitors.js";
 import { BUDGET, STORIES } from "./tuning.js";
 
-/** @import { Datum, Value } from "../language/values.js" */
+/** @import { Datum } from "../language/values.js" */
 /** @import { Event, Payload } from "../model/events.js" */
 /** @import { World } from "../model/world.js" */
 /** @import { Random } from "./random.js" */
@@ -44,7 +44,7 @@ export class Storytellers extends Traitors {
   #vocabulary = [];
   /** @type {string[]} */
   #kinds = [];
-  /** @type {Map<Value, Event[]>} For a receiver, a round and a story, the lies that have had an effect in any run. */
+  /** @type {Map<number, Event[]>} For a receiver, a round and a story, the lies that have had an effect in any run. */
   #worked = new Map();
   /** @type {Story[]} That of each process in this run. */
   #stories = [];
@@ -121,7 +121,7 @@ export class Storytellers extends Traitors {
   /** @param {Run} run @param {number} receiver */
   #occasion(run, receiver) {
     const story = this.#stories[receiver];
-    return list([receiver, run.state.round, ...story === undefined ? [] : [story]]);
+    return list([receiver, run.state.round, ...story === undefined ? [] : [story]]).hash;
   }
 
   /** @override @param {Run} run @param {Event} lie */
@@ -191,7 +191,7 @@ export class Storytellers extends Traitors {
   #varied(run, payload) {
     const { random, world } = this, change = random.pick(["word", "seal", "shape"]);
     const old = change === "word" ? wordsOf(payload, world) : change === "seal" ? sealsIn(payload.whole) : [];
-    const part = random.pick(old), overheard = [...run.state.overheard.keys()];
+    const part = random.pick(old), overheard = run.state.overheard.map((each) => each.seal);
     if (part === undefined || (change === "seal" && !overheard.length)) return this.mutated(payload);
     const others = change === "seal"
       ? overheard

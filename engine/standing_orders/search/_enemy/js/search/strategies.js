@@ -22,7 +22,6 @@ import { Storytellers } from "./stories.js";
 import { Traitors } from "./traitors.js";
 import { ARCHIVE, EPISODES, OUTAGES, PLAYS, RECOVERY, SCHEDULES } from "./tuning.js";
 
-/** @import { Value } from "../language/values.js" */
 /** @import { Event } from "../model/events.js" */
 /** @import { Instruction } from "../model/wire.js" */
 /** @import { World } from "../model/world.js" */
@@ -34,7 +33,7 @@ import { ARCHIVE, EPISODES, OUTAGES, PLAYS, RECOVERY, SCHEDULES } from "./tuning
 
 export class Strategies {
   #recovery = new Recovery();
-  /** @type {Set<Value>} */
+  /** @type {Set<number>} The hashes of the variables that have been probed. */
   #probed = new Set();
 
   /** @param {World} world @param {Budget} budget @param {Random} random @param {(index: number) => boolean} isOwn which of the outages are this job's */
@@ -216,8 +215,8 @@ export class Strategies {
 
   /** @param {Run} run */
   #probe(run) {
-    const locals = list(run.state.locals);
-    if (this.#probed.size < this.#probed.add(locals).size) probe(run);
+    const { hash } = list(run.state.locals);
+    if (this.#probed.size < this.#probed.add(hash).size) probe(run);
   }
 
   /** @param {Run} run */

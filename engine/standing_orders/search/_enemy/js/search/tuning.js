@@ -7,8 +7,8 @@
 export const BUDGET = {
   /** So many operations of the protocol's code count as one more step, so heavy handlers get fewer steps. */
   operationsPerStep: 400,
-  /** A job ends early if its values have this many items in all. */
-  maxItemsInMemory: 12_000_000,
+  /** A job ends early if its values have needed this many words of memory, which it might all keep. */
+  maxWords: 24_000_000,
   /** What it costs to make up a lie with seals, besides trying it. */
   stepsPerInvention: 2,
 };

@@ -36,6 +36,7 @@ export function planData(plan) {
 
 /** @param {PlanData} data @param {World} world @returns {Plan} */
 export function planFrom(data, { events }) {
+  events.includesMessages = true;
   return data.map(([id, sender, receiver, whole, crash, origin]) => {
     const payload = events.payload(/** @type {Value} */ (decoded(whole)).items);
     return { id, event: events.between(sender, receiver, payload), crash: crash ?? NO_CRASH, origin };
@@ -50,9 +51,12 @@ const alike = (messages, wanted) =>
 export function planOf(run) {
   /** @type {Map<Event, [number, number]>} */
   const origins = new Map();
-  const state = new State(run.world);
-  return run.steps.map(({ event, crash }, id) => {
-    const origin = origins.get(event) ?? null, sent = /** @type {Event[]} */ ([]);
+  const state = new State(run.world), { events } = run.world;
+  events.includesMessages = true;
+  return run.steps.map(({ event: taken, crash }, id) => {
+    const event = events.interned(taken),
+      origin = origins.get(event) ?? null,
+      sent = /** @type {Event[]} */ ([]);
     state.apply(event, crash, sent);
     for (const message of sent) origins.set(message, [id, alike(sent, message).indexOf(message)]);
     return { id, event, crash, origin };
