@@ -8,6 +8,8 @@ from engine.standing_orders.run._place import Place, Value
 from engine.standing_orders.run.call_frame import Frame
 from engine.standing_orders.values import size_of, text_of, total_size
 
+ENDLESS_TURNS: Final = 1_000
+"""A `while` loop that runs out of work in fewer turns may just have large values, and is not called endless."""
 _PAIR_OF_NUMBERS: Final = 5
 """What `display` charges for a pair of numbers."""
 

@@ -23,8 +23,6 @@ from engine.standing_orders.run._place import Place, Value
 from engine.standing_orders.run.call_frame import FREE_TEXT, Frame, Statement, Stop
 from engine.standing_orders.values import FrozenDict, Record
 
-_ENDLESS_TURNS: Final = 1_000
-"""A `while` loop that runs out of work in fewer turns may just have large values, and is not called endless."""
 _SYMBOLS: Final[Mapping[type, str]] = {
     ast.Add: "+", Extend: "+", ast.Sub: "-", ast.Eq: "==", ast.NotEq: "!=", ast.Lt: "<", ast.LtE: "<=",
     ast.Gt: ">", ast.GtE: ">=", ast.In: "in", ast.NotIn: "not in",
@@ -438,7 +436,7 @@ def _while(line: int, loop: Body, frame: Frame) -> Jump | None:
             raise
         turns = sum(each.line == line for each in frame.log[logged:])
         del frame.log[logged:]
-        if turns < _ENDLESS_TURNS:
+        if turns < _operations.ENDLESS_TURNS:
             raise
     frame.line = line
     raise frame.error(

@@ -195,7 +195,10 @@ class _Driver:
         is_proved = self._results[number] == "proved"
         if found or (is_proved and not has_bounds(weather[0])):
             return found
-        return self._attacker.test_longer(weather, effort if is_proved or self._failure else 2 * effort)
+        has_failed = self._failure is not None
+        return self._attacker.test_longer(
+            weather, effort if is_proved or has_failed else 2 * effort, has_failed
+        )
 
     def _prove(self, number: int) -> Finding:
         setup, needs_proof = self._weathers[number][0], self._options.needs_proof

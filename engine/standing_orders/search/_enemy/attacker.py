@@ -34,8 +34,8 @@ class Attacker(Protocol):
     def test_inputs(self, generated: Weather, effort: int) -> Counterexample | None:
         """An attack with the inputs that a level generates."""
 
-    def test_longer(self, weather: Weather, effort: int) -> Counterexample | None:
-        """The attack on the hardest weathers that have no proof."""
+    def test_longer(self, weather: Weather, effort: int, has_failed: bool) -> Counterexample | None:
+        """The attack on the hardest weathers that pass without a proof, even if a harder one `has_failed`."""
 
     def shortened(self, found: Counterexample) -> Counterexample:
         """A failing run without needless steps."""

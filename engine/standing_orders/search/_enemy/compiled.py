@@ -88,8 +88,8 @@ class CompiledAttacker:
     def test_inputs(self, generated: Weather, effort: int) -> Counterexample | None:
         return self._first_failure(schedule.test_inputs(generated, effort))
 
-    def test_longer(self, weather: Weather, effort: int) -> Counterexample | None:
-        return self._first_failure(schedule.test_longer(weather, effort))
+    def test_longer(self, weather: Weather, effort: int, has_failed: bool) -> Counterexample | None:
+        return self._first_failure(schedule.test_longer(weather, effort, has_failed))
 
     def _first_failure(self, jobs: Sequence[Job]) -> Counterexample | None:
         seeds = [next(self._seeds) for _ in jobs]

@@ -22,7 +22,7 @@ from engine.standing_orders.search._enemy.host import (
 FLAGS: Final = (
     *("--quiet", "--no-prompt", "--no-config", "--no-lock", "--no-remote", "--no-npm", "--no-code-cache"),
     # In MiB. With the young generation and Deno itself, the process stays below `WORKER_BYTES`.
-    "--v8-flags=--max-old-space-size=224,--max-semi-space-size=16",
+    "--v8-flags=--max-old-space-size=224,--max-semi-space-size=8",
 )
 IGNORED_VARIABLES: Final = ("DENO_", "NODE_", "NPM_", "JSR_", "OTEL_", "RUST_", "FORCE_COLOR", "SSLKEYLOGFILE")
 """The prefixes of the environment variables that would configure Deno."""

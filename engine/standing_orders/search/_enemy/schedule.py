@@ -9,19 +9,21 @@ from engine.standing_orders.search._enemy.attacker import Weather
 from engine.standing_orders.search.fault_models import includes, is_calm, is_timely
 from engine.standing_orders.setup import Setup
 
-GLANCE_STEPS: Final = 30_000
-TEST_STEPS: Final = 150_000
+GLANCE_STEPS: Final = 12_000
+TEST_STEPS: Final = 60_000
 """The steps in short runs of each weather, before and after the small exact search."""
-LONGER_STEPS: Final = 1_200_000
+LONGER_STEPS: Final = 1_400_000
 """The steps of the longer attack. A tested win gets twice as many."""
-INPUT_STEPS: Final = 5_000
+AFTER_FAILURE_SHARE: Final = 0.125
+"""The part of them that a milder weather gets if a harder one has failed, and the player waits to see why."""
+INPUT_STEPS: Final = 4_000
 """The steps for each generated input."""
-JOB_STEPS: Final = 75_000
+JOB_STEPS: Final = 70_000
 """The most steps in a job. Many short searches beat one long one, and keep the memory flat."""
 FIXED_JOB_STEPS: Final = 150_000
-"""The most steps in a job that ends by itself, such as an outage."""
+"""The most steps in a job that usually ends much sooner by itself."""
 OUTAGE_JOBS: Final = 4
-"""The outages are shared among so many jobs."""
+"""In the longer attack, the outages are shared among so many jobs."""
 TIMELY_SHARE: Final = 0.25
 """The part of its steps that a timely weather gets, since the enemy has far fewer choices in it."""
 PLAYBOOK_SHARE: Final = 0.25
@@ -49,7 +51,7 @@ def test(weather: Weather, has_tried_outages: bool) -> list[Job]:
     if first.links and first.enemy.asynchronous and first.enemy.deaths:
         jobs.insert(0, Job(first, "earlyDeaths", FIXED_JOB_STEPS))
     if first.enemy.asynchronous and not has_tried_outages:
-        jobs += (Job(first, "outages", FIXED_JOB_STEPS, part, OUTAGE_JOBS) for part in range(OUTAGE_JOBS))
+        jobs.append(Job(first, "outages", JOB_STEPS))
     return jobs
 
 
@@ -59,11 +61,13 @@ def test_inputs(generated: Weather, effort: int) -> list[Job]:
     return _short_runs(generated, effort * INPUT_STEPS * len(generated)) + silences
 
 
-def test_longer(weather: Weather, effort: int) -> list[Job]:
-    steps, enemy = effort * LONGER_STEPS, weather[0].enemy
+def test_longer(weather: Weather, effort: int, has_failed: bool = False) -> list[Job]:
+    first, enemy = weather[0], weather[0].enemy
+    steps = int(effort * LONGER_STEPS * (AFTER_FAILURE_SHARE if has_failed else 1))
     if enemy.asynchronous:
-        late = int(steps * AFTER_OUTAGES_SHARE)
-        return _in_turn([_short_runs(weather, steps - late), _jobs(weather[0], "afterOutages", late)])
+        late, parts = int(steps * AFTER_OUTAGES_SHARE), range(0 if has_failed else OUTAGE_JOBS)
+        outages = [Job(first, "outages", JOB_STEPS, part, OUTAGE_JOBS) for part in parts]
+        return _in_turn([_short_runs(weather, steps - late), _jobs(first, "afterOutages", late), outages])
     has_stragglers = enemy.reliable and not (weather[0].service or enemy.traitors)
     return [Job(each, "stragglers", FIXED_JOB_STEPS) for each in weather if has_stragglers] + _short_runs(
         weather, steps

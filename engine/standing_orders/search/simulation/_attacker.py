@@ -43,7 +43,7 @@ class PythonAttacker(Simulator):
     def test_inputs(self, generated: Weather, effort: int) -> Counterexample | None:
         return self.short_runs(generated, effort * STEPS_PER_INPUT * len(generated)) or self.silences(generated)
 
-    def test_longer(self, weather: Weather, effort: int) -> Counterexample | None:
+    def test_longer(self, weather: Weather, effort: int, has_failed: bool) -> Counterexample | None:
         found = self.short_runs(weather, _steps_for(weather, effort * FINAL_STEPS)) or self.stragglers(weather)
         return found or self.runs_after_outages(weather[0], effort * STEPS_AFTER_OUTAGES)
 

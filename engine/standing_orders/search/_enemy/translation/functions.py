@@ -7,6 +7,7 @@ from typing import Final
 
 from engine.standing_orders.parse._sharing.nodes import LoadCells
 from engine.standing_orders.parse.syntax import Action, Code, Invoke
+from engine.standing_orders.run._operations import ENDLESS_TURNS
 from engine.standing_orders.search._enemy.translation.expressions import ExpressionWriter
 from engine.standing_orders.search._enemy.translation.tables import Tables, place_of
 
@@ -106,7 +107,8 @@ class _FunctionWriter(ExpressionWriter):
             code = self._each(node.iter, lambda item: f"{_NOTE} {self.store(node.target, item)}; {body()}")
         else:
             turn = self._block(lambda: f"if (!{self._noted(self.test(node.test))}) break; {body()}")
-            code = f"while (true) {turn}"
+            endless = self._call("loopError", "error", f"{(turns := self._temporary())} >= {ENDLESS_TURNS}")
+            code = f"try {{ for ({turns} = 0;; {turns}++) {turn} }} catch (error) {{ throw {endless}; }}"
         code, self._loop = f"{self._loop}: {{ {code} }} {_NOTE}", outer
         return code
 

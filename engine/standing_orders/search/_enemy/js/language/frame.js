@@ -43,6 +43,11 @@ export function outOfRoom() {
   throw OUT_OF_ROOM;
 }
 
+/** The error of a `while` loop. To use up all the work in many turns is a mistake. @param {unknown} error @param {boolean} hasManyTurns */
+export function loopError(error, hasManyTurns) {
+  return error === OUT_OF_ROOM && frame.left < 0 && hasManyTurns ? MISTAKE : error;
+}
+
 /** @returns {never} */
 export function stop() {
   throw STOP;

@@ -5,7 +5,7 @@
 
 export * as cells from "./cells.js";
 export { reach, watch } from "./coverage.js";
-export { charge, frame, items, made, mistake, stop } from "./frame.js";
+export { charge, frame, items, loopError, made, mistake, stop } from "./frame.js";
 export * from "./functions.js";
 export * from "./methods.js";
 export * from "./operators.js";

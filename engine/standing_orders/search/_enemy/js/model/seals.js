@@ -11,16 +11,24 @@ import { compound, DICT, isCollection, isValue, LIST, list, SEAL } from "../lang
 /** @param {Datum} value @returns {value is Value} */
 export const isSeal = (value) => isValue(value) && value.kind === SEAL;
 
-/** The simple values and the seals in a value, but not what is under those seals. @param {Datum} value @returns {Datum[]} */
-export const partsOf = (value) =>
-  isCollection(value) ? value.items.concat(value.values).flatMap(partsOf) : [value];
+/**
+ * The simple values and the seals in a value, or with `opensSeals`, the simple values under those.
+ * @param {Datum} value @param {boolean} opensSeals @param {Datum[]} found
+ */
+function partsOf(value, opensSeals, found = []) {
+  if (isCollection(value)) {
+    for (const item of value.items) partsOf(item, opensSeals, found);
+    for (const item of value.values) partsOf(item, opensSeals, found);
+  } else if (opensSeals && isSeal(value)) partsOf(value.items[1], true, found);
+  else found.push(value);
+  return found;
+}
 
-/** @param {Datum} value */
-export const sealsIn = (value) => partsOf(value).filter(isSeal);
+/** Those that are under no other. @param {Datum} value */
+export const sealsIn = (value) => partsOf(value, false).filter(isSeal);
 
-/** The simple values in a value, also under its seals. @param {Datum} value @returns {Datum[]} */
-export const wordsIn = (value) =>
-  partsOf(value).flatMap((each) => isSeal(each) ? wordsIn(each.items[1]) : [each]);
+/** The simple values in a value, also under its seals. @param {Datum} value */
+export const wordsIn = (value) => partsOf(value, true);
 
 /** Whether traitors can write a value. @param {Datum} value @param {Datum[]} traitors @param {(seal: Value) => boolean} hasArrived @returns {boolean} */
 export function canMake(value, traitors, hasArrived) {

@@ -262,12 +262,14 @@ export class Strategies {
       const run = start.fork(), isLong = outage === BLACKOUT && followedToEnd;
       unlessAbandoned(() => {
         run.catchUp();
+        let timers = 0;
         for (const timeouts of during(run, outage)) {
+          timers = Math.max(timers, run.state.timers.length);
           if (OUTAGES.moments.includes(timeouts)) {
             if (followedToEnd) this.#checkRecovery(run);
             moments.push(run.fork());
           }
-          if (run.length > (isLong ? OUTAGES.blackoutTimeouts * run.state.timers.length : OUTAGES.steps)) break;
+          if (run.length > (isLong ? OUTAGES.blackoutTimeouts * timers : OUTAGES.steps)) break;
         }
         this.#checkRecovery(run);
         if (!isLong) moments.push(run);
