@@ -81,15 +81,15 @@ class CompiledAttacker:
         return self._first_failure(schedule.glance(weather))
 
     def test(self, weather: Weather) -> Counterexample | None:
-        jobs = schedule.test(weather, self._has_tried_outages)
+        jobs = schedule.usual(weather, self._has_tried_outages)
         self._has_tried_outages |= weather[0].enemy.asynchronous
         return self._first_failure(jobs)
 
     def test_inputs(self, generated: Weather, effort: int) -> Counterexample | None:
-        return self._first_failure(schedule.test_inputs(generated, effort))
+        return self._first_failure(schedule.for_inputs(generated, effort))
 
     def test_longer(self, weather: Weather, effort: int, has_failed: bool) -> Counterexample | None:
-        return self._first_failure(schedule.test_longer(weather, effort, has_failed))
+        return self._first_failure(schedule.longer(weather, effort, has_failed))
 
     def _first_failure(self, jobs: Sequence[Job]) -> Counterexample | None:
         seeds = [next(self._seeds) for _ in jobs]

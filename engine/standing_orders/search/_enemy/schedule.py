@@ -45,7 +45,7 @@ def glance(weather: Weather) -> list[Job]:
     return _short_runs(weather, GLANCE_STEPS)
 
 
-def test(weather: Weather, has_tried_outages: bool) -> list[Job]:
+def usual(weather: Weather, has_tried_outages: bool) -> list[Job]:
     """The outages are the same in each asynchronous weather, so only the first gets them."""
     first, jobs = weather[0], _short_runs(weather, TEST_STEPS)
     if first.links and first.enemy.asynchronous and first.enemy.deaths:
@@ -55,13 +55,13 @@ def test(weather: Weather, has_tried_outages: bool) -> list[Job]:
     return jobs
 
 
-def test_inputs(generated: Weather, effort: int) -> list[Job]:
+def for_inputs(generated: Weather, effort: int) -> list[Job]:
     mapped = (each for each in generated if each.links and each.enemy.asynchronous and not each.service)
     silences = [Job(each, "silences", FIXED_JOB_STEPS) for each in mapped]
     return _short_runs(generated, effort * INPUT_STEPS * len(generated)) + silences
 
 
-def test_longer(weather: Weather, effort: int, has_failed: bool = False) -> list[Job]:
+def longer(weather: Weather, effort: int, has_failed: bool = False) -> list[Job]:
     first, enemy = weather[0], weather[0].enemy
     steps = int(effort * LONGER_STEPS * (AFTER_FAILURE_SHARE if has_failed else 1))
     if enemy.asynchronous:
@@ -78,10 +78,10 @@ def steps_of_a_tested_win(weathers: Sequence[Weather], effort: int) -> int:
     """About as many as the driver asks for if it finds neither a failure nor a proof. At least 1."""
     jobs, attacked = list[Job](), [each for each in weathers if not is_calm(each[0])]
     for at, weather in enumerate(attacked):
-        jobs += glance(weather) + test(weather, has_tried_outages=True)
+        jobs += glance(weather) + usual(weather, has_tried_outages=True)
         if not any(includes(harder[0], weather[0]) for harder in attacked[at + 1 :]):
             generated = weather[0].with_generated_inputs
-            jobs += test_longer(weather, 2 * effort) + (test_inputs(generated, effort) if generated else [])
+            jobs += longer(weather, 2 * effort) + (for_inputs(generated, effort) if generated else [])
     return max(1, sum(job.steps for job in jobs if job.steps != FIXED_JOB_STEPS))
 
 

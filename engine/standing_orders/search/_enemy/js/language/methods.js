@@ -6,7 +6,7 @@
 import { charge, frame, itemsOf, made, mistake } from "./frame.js";
 import { clamped, commonItems, inOnlyOne, itemAt, position, within, withItem } from "./operators.js";
 import { dictOf, equal, find, setOf, sortedBy } from "./order.js";
-import { compound, DICT, isValue, list, SET, sizeOf, totalSize } from "./values.js";
+import { appended, compound, DICT, isValue, list, SET, sizeOf, totalSize } from "./values.js";
 
 /** @import { Datum, Value } from "./values.js" */
 
@@ -63,7 +63,7 @@ const OF_LISTS = {
     const found = items.findIndex((each, at) => at >= start && at < end && equal(each, item));
     return found < 0 ? mistake() : found;
   }],
-  append: [1, 1, (owner, given) => list(owner.items.concat(given))],
+  append: [1, 1, (owner, given) => appended(owner, given[0])],
   extend: [1, 1, (owner, given) => list(owner.items.concat(itemsOf(given[0])))],
   insert: [2, 2, ({ items }, [at, item]) => list(items.toSpliced(clamped(at, items.length), 0, item))],
   pop: [0, 1, (owner, [at = -1]) => popped(owner, position(at, owner.items.length))],

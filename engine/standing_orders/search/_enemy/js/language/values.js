@@ -149,6 +149,18 @@ export function list(items) {
   return compound(LIST, items);
 }
 
+/** A list with one more item. Only that item is measured. @param {Value} whole @param {Datum} item */
+export function appended(whole, item) {
+  const value = new Value(LIST, [...whole.items, item], NOTHING, whole.hash);
+  value.size = whole.size;
+  value.nesting = whole.nesting - 1;
+  value.setDepth = whole.setDepth;
+  addParts(value, [item]);
+  value.nesting++;
+  allocated.words += OVERHEAD + value.items.length;
+  return value;
+}
+
 /** @param {string} characters */
 export function text(characters) {
   let value = texts.get(characters);

@@ -18,6 +18,9 @@ import { allocated, DICT, isCollection, list, record, text } from "../language/v
 /** Ends a run that has grown too large to go on, which is not the protocol's fault. */
 export const ABANDONED = Symbol("abandoned");
 
+/** With more processes, a scene is rarely seen twice. */
+const SMALL_CAST = 6;
+
 /**
  * What the goals see of one process. Those that look the same are one object.
  * @typedef {object} Person
@@ -31,7 +34,7 @@ export const ABANDONED = Symbol("abandoned");
 
 /**
  * What they see of all: each process, the values of the level's names once they are needed, and the result if
- * there is no history. Equal scenes are one object.
+ * there is no history.
  * @typedef {{ people: Person[], names: Datum[] | null, judgement: Judgement | null }} Scene
  */
 
@@ -133,6 +136,7 @@ export class Goals {
 
   /** @param {Person[]} people */
   #scene(people) {
+    if (people.length > SMALL_CAST) return { people, names: null, judgement: null };
     const key = list(people.map((each) => each.record));
     return this.#scenes.get(key) ?? this.#scenes.add(key, { people, names: null, judgement: null });
   }
@@ -259,7 +263,7 @@ function evaluate(code) {
 function partOfHistory(history, name) {
   switch (name) {
     case "history":
-      return list(history.records);
+      return history.entries;
     case "recent":
       return history.recent;
     case "requests":

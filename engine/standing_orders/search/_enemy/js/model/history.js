@@ -4,10 +4,10 @@
  */
 
 import { equal } from "../language/order.js";
-import { list } from "../language/values.js";
+import { appended, list } from "../language/values.js";
 import { CLIENT, REQUEST } from "./events.js";
 
-/** @import { Datum, Value } from "../language/values.js" */
+/** @import { Value } from "../language/values.js" */
 /** @import { Event, Payload } from "./events.js" */
 /** @import { Operation, Witness } from "./linearizability.js" */
 /** @import { Service } from "./service.js" */
@@ -26,8 +26,12 @@ import { CLIENT, REQUEST } from "./events.js";
 
 /** It never changes. A longer one shares all that it can with it. */
 export class History {
-  /** @type {Datum[] | null} */
-  #records = null;
+  /** @type {Value | null} The lists that the goals read, once they have. */
+  #entries = null;
+  /** @type {Value | null} */
+  #recent = null;
+  /** @type {Value | null} */
+  #requests = null;
 
   /** An empty history, or one with an entry after an `earlier` one. @param {Service} service @param {History} [earlier] @param {Event} [entry] */
   constructor(service, earlier, entry) {
@@ -134,19 +138,14 @@ export class History {
 
   // What the goals read.
 
-  /** The record of each entry. @returns {Datum[]} */
-  get records() {
-    if (!this.entry || !this.earlier) return [];
-    if (!this.#records) {
-      const missing = [];
-      for (let each = /** @type {History} */ (this); each.earlier && !each.#records; each = each.earlier) {
-        missing.push(each);
-      }
-      for (const each of missing.reverse()) {
-        each.#records = [...(each.earlier?.records ?? []), each.#entryRecord()];
-      }
+  /** The record of each entry. @returns {Value} */
+  get entries() {
+    const missing = [];
+    for (let each = /** @type {History | null} */ (this); each && !each.#entries; each = each.earlier) missing.push(each);
+    for (const each of missing.reverse()) {
+      each.#entries = each.earlier ? appended(/** @type {Value} */ (each.earlier.#entries), each.#entryRecord()) : list([]);
     }
-    return /** @type {Datum[]} */ (this.#records);
+    return /** @type {Value} */ (this.#entries);
   }
 
   #entryRecord() {
@@ -163,17 +162,19 @@ export class History {
 
   /** The last entries by one process. They include all that the latest handler has added. */
   get recent() {
+    if (this.#recent) return this.#recent;
     let start = this.length;
     for (let { entry, earlier } = this; entry && earlier; { entry, earlier } = earlier) {
       if (processOf(entry) !== processOf(/** @type {Event} */ (this.entry))) break;
       start--;
       if (entry.type === REQUEST) break;
     }
-    return list(this.records.slice(start));
+    return this.#recent = list(this.entries.items.slice(start));
   }
 
   get requests() {
-    return list(this.clients.map((client) => client.record ??= this.#clientRecord(client)));
+    if (this.earlier?.clients === this.clients) this.#requests ??= this.earlier.#requests;
+    return this.#requests ??= list(this.clients.map((client) => client.record ??= this.#clientRecord(client)));
   }
 
   /** @param {Client} client */

@@ -6,7 +6,7 @@
 import { frame, mistake } from "../language/frame.js";
 import { countOf } from "../language/methods.js";
 import { equal, identical } from "../language/order.js";
-import { isCollection, list, text } from "../language/values.js";
+import { appended, isCollection, list } from "../language/values.js";
 import { CLIENT, Event, MESSAGE, Payload } from "./events.js";
 
 /** @import { Datum, Value } from "../language/values.js" */
@@ -101,16 +101,13 @@ class Commands {
     }
     const role = machine.roles[process], { place, limit } = role.deeds[name.text];
     const done = given.length === 1 ? given[0] : list(given),
-      earlier = /** @type {Value} */ (variables[place]).items;
-    if (countOf(earlier, done) >= limit) return;
-    variables[place] = list([...earlier, done]);
+      earlier = /** @type {Value} */ (variables[place]);
+    if (countOf(earlier.items, done) >= limit) return;
+    variables[place] = appended(earlier, done);
     if (role.deedLog >= 0) {
       const kind = reaction.event.payload.kind,
         stage = kind === "start" ? 0 : reaction.round + +(kind === "dawn");
-      variables[role.deedLog] = list([
-        .../** @type {Value} */ (variables[role.deedLog]).items,
-        list([stage, text(name.text)]),
-      ]);
+      variables[role.deedLog] = appended(/** @type {Value} */ (variables[role.deedLog]), list([stage, name]));
     }
     reaction.afterDeeds.push(variables.slice());
     if (frame.notesLines) this.note();
