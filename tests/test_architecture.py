@@ -124,13 +124,16 @@ def test_the_game_loads_no_compatibility_code_except_the_hook(sources):
 
 
 def test_only_the_compatibility_tests_use_old_names():
-    """An old name warns, and pytest turns warnings into errors unless a test opts out."""
+    """An old name warns, and pytest turns warnings into errors unless a test opts out.
+
+    The frozen enemy is no old name: the game runs it, and tests use it as a second method.
+    """
     files = (file for file in (ROOT / "tests").rglob("*.py") if file != Path(__file__))
     users = [
         file
         for file in files
         if not file.is_relative_to(ROOT / "tests/released")
-        and any(word in file.read_text("utf-8") for word in ("DeprecationWarning", "strategikon.released"))
+        and re.search(r"DeprecationWarning|strategikon\.released(?!\.enemy)", file.read_text("utf-8"))
     ]
     assert users == []
 

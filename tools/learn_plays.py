@@ -11,13 +11,14 @@ from typing import Final
 
 from engine.standing_orders.search.simulation.budget import Budget
 from engine.standing_orders.search.simulation.counterexample import simulated_world
-from engine.standing_orders.search.simulation.playbook import Play, edited, parse_play, text_of_play
+from engine.standing_orders.search.simulation.playbook import Play, parse_play, text_of_play
 from engine.standing_orders.search.simulation.run import FailingRunError
-from engine.standing_orders.search.simulation.strategies import Strategies
 from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.page.rulings import read, tidied
+from strategikon.released.enemy.plays import edited
+from strategikon.released.enemy.strategies import Strategies
 
 EDITS: Final = 1_500
 """The most edited plays that are tried on one protocol."""

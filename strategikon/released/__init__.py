@@ -1,4 +1,4 @@
-"""Keeps programs written for earlier releases working. Nothing in the game depends on this package.
+"""Keeps programs written for earlier releases working. The game uses only `enemy`, for older packs.
 
 `modules` redirects old module and variable names, and `members` restores old class members. Both work from
 the tables in `moved`. The other modules hold code that the game no longer needs, and load on first use.

@@ -72,6 +72,18 @@ MOVED = {
     "engine.standing_orders.run.assignment": "strategikon.released.assignment",
     "engine.standing_orders.search.asynchronous.exchanges": "strategikon.released.exchanges",
     "engine.standing_orders.search.asynchronous.typed_search": "strategikon.released.storm",
+    "engine.standing_orders.search.simulation.clients": "strategikon.released.enemy.clients",
+    "engine.standing_orders.search.simulation.episodes": "strategikon.released.enemy.episodes",
+    "engine.standing_orders.search.simulation.instructions": "strategikon.released.enemy.instructions",
+    "engine.standing_orders.search.simulation.outages": "strategikon.released.enemy.outages",
+    "engine.standing_orders.search.simulation.plotters": "strategikon.released.enemy.plotters",
+    "engine.standing_orders.search.simulation.probes": "strategikon.released.enemy.probes",
+    "engine.standing_orders.search.simulation.schedules": "strategikon.released.enemy.schedules",
+    "engine.standing_orders.search.simulation.shrinking": "strategikon.released.enemy.shrinking",
+    "engine.standing_orders.search.simulation.simulator": "strategikon.released.enemy.simulator",
+    "engine.standing_orders.search.simulation.situations": "strategikon.released.enemy.situations",
+    "engine.standing_orders.search.simulation.strategies": "strategikon.released.enemy.strategies",
+    "engine.standing_orders.search.simulation.traitors": "strategikon.released.enemy.traitors",
     "engine.standing_orders.search.weathers": "strategikon.released.weathers",
     "engine.parameters": "engine.protocol_spec",
     "engine.play": "engine.play_out",
@@ -431,7 +443,8 @@ SPLIT = {
     "engine.protocols.synchronous.phase_king": "engine.oracle.message_counts",
     "engine.standing_orders.search": "engine.standing_orders.search.verdicts "
     "engine.standing_orders.search.simplest_attack",
-    "engine.standing_orders.search.driver": "engine.standing_orders.search.simulation._attacker",
+    "engine.standing_orders.search.driver": "strategikon.released.enemy.attacker",
+    "engine.standing_orders.search.simulation.playbook": "strategikon.released.enemy.plays",
     "engine.standing_orders.search.calm_runs": "engine.standing_orders.search.costs",
     "engine.standing_orders.world": "engine.standing_orders.world.transitions "
     "engine.standing_orders.world.goals engine.standing_orders.world.reactions "

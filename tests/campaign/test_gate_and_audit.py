@@ -2,11 +2,11 @@
 
 import pytest
 
-from engine.standing_orders.search.simulation.simulator import Simulator
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.page.explain.story import Story
 from levels.page.rulings import read, rule, tidied
+from strategikon.released.enemy.simulator import Simulator
 from tests.levels.page.sentences import assert_is_true
 from tests.levels.page.test_live import assert_plays_as_told
 from tui.view.page.results import narrator_of

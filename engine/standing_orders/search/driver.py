@@ -32,7 +32,6 @@ from engine.standing_orders.search.fault_models import (
     is_calm,
 )
 from engine.standing_orders.search.prover import Finding, GaveUp, Proved, Prover
-from engine.standing_orders.search.simulation._attacker import PythonAttacker
 from engine.standing_orders.search.simulation.counterexample import Counterexample, trace_of
 from engine.standing_orders.search.verdicts import STATE_FACTOR, Result, Verdict, gc_paused
 from engine.standing_orders.setup import Orders, Setup
@@ -85,6 +84,8 @@ def _attacker(
     weathers: Sequence[Weather], orders: Orders, limits: SearchLimits, options: Options
 ) -> AbstractContextManager[Attacker]:
     if options.enemy == "python":
+        from strategikon.released.enemy.attacker import PythonAttacker
+
         return nullcontext(PythonAttacker(orders, lambda: limits.stopped))
     planned, report = schedule.steps_of_a_tested_win(weathers, options.effort), options.on_progress
 

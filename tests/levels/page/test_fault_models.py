@@ -11,7 +11,6 @@ from engine.standing_orders.search.calm_runs import judged_run
 from engine.standing_orders.search.prover import Proved, Prover
 from engine.standing_orders.search.reliable_links import ReliableSearch
 from engine.standing_orders.search.simulation.counterexample import simulated_world
-from engine.standing_orders.search.simulation.simulator import Simulator
 from engine.standing_orders.world.transitions import World
 from levels.format.load import loads
 from levels.format.page.page import page_of
@@ -22,6 +21,7 @@ from levels.page.rulings import read, rule, scores_if_won, tidied
 from levels.session import moves
 from levels.session.move_rules import Refused
 from levels.war_room.protocol_cluster import open_protocol
+from strategikon.released.enemy.simulator import Simulator
 from tests.levels.page.sentences import assert_is_true
 from tests.levels.page.test_live import assert_plays_as_told, run
 from tests.levels.page.test_protocols import assert_is_real

@@ -21,11 +21,11 @@ from engine.standing_orders.search.simulation.counterexample import (
 from engine.standing_orders.search.simulation.plans import plan_of
 from engine.standing_orders.search.simulation.recovery import Recovery, possible_deaths
 from engine.standing_orders.search.simulation.run import LONG_RUN, FailingRunError
-from engine.standing_orders.search.simulation.shrinking import replayed, shrunk
-from engine.standing_orders.search.simulation.simulator import Simulator
-from engine.standing_orders.search.simulation.strategies import Strategies
 from engine.standing_orders.world.acts import DEATH, Act
 from engine.standing_orders.world.transitions import World
+from strategikon.released.enemy.shrinking import replayed, shrunk
+from strategikon.released.enemy.simulator import Simulator
+from strategikon.released.enemy.strategies import Strategies
 from tests.levels.page.doorbell import RINGS, doorbell, judged
 from tests.levels.page.samples import page_for, text_of
 from tests.levels.page.simulated import random_run, weathers_of, with_playbook

@@ -9,9 +9,9 @@ from typing import NamedTuple
 
 from engine.standing_orders.search.asynchronous.progress import PATIENCE
 from engine.standing_orders.search.calm_runs import abridged
+from engine.standing_orders.search.simulation._replay import replayed
 from engine.standing_orders.search.simulation.plans import Plan, PlannedStep
 from engine.standing_orders.search.simulation.recovery import Outcome, calm_rest, possible_deaths
-from engine.standing_orders.search.simulation.shrinking import replayed
 from engine.standing_orders.setup import Letter, Orders, Setup
 from engine.standing_orders.world.acts import BELL, DEATH, Act, Replay, act_of
 from engine.standing_orders.world.replay import carried_out

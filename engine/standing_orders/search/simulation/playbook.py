@@ -1,15 +1,13 @@
 """A level's known attacks. A play names no message or variable, so it fits code that it was not written for.
 
-A play is a list of `instructions`, such as "timeout Anna; deliver Anna S1 S2; crash S1".
+A play is a list of instructions, such as "timeout Anna; deliver Anna S1 S2; crash S1".
 """
 
 import re
 from collections.abc import Sequence
-from random import Random
-from typing import Final
+from typing import Final, NamedTuple
 
 from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search.simulation.instructions import Instruction
 from engine.standing_orders.setup import Service
 
 _VERBS: Final = {
@@ -27,6 +25,11 @@ _SERVICE_VERBS: Final = {"retry": 1, "lead": 2, "stall": 2}
 """Each verb with the number of processes that it needs. Those with two can have more. The name of each
 operation of a service is a verb too, with one process."""
 INSTRUCTIONS: Final = frozenset((*_VERBS, *_SERVICE_VERBS))
+
+
+class Instruction(NamedTuple):
+    verb: str
+    processes: tuple[int, ...] = ()
 
 
 Play = tuple[Instruction, ...]
@@ -51,30 +54,3 @@ def parse_play(text: str, names: Sequence[str], service: Service | None = None) 
 
 def text_of_play(play: Play, names: Sequence[str]) -> str:
     return "; ".join(" ".join((verb, *(names[each] for each in processes))) for verb, processes in play)
-
-
-def renamed(play: Play, roles: Sequence[str], rng: Random) -> Play:
-    """The same play, with the processes of each role shuffled."""
-    new: dict[int, int] = {}
-    for role in dict.fromkeys(roles):
-        peers = [process for process, own in enumerate(roles) if own == role]
-        new.update(zip(peers, rng.sample(peers, len(peers)), strict=True))
-    return tuple(Instruction(verb, tuple(new[each] for each in processes)) for verb, processes in play)
-
-
-def edited(play: Play, playbook: Sequence[Play], roles: Sequence[str], rng: Random) -> Play:
-    """A play with a few instructions left out, repeated, replaced or added."""
-    instructions = list(renamed(play, roles, rng))
-    for _ in range(rng.choice((1, 1, 2, 3))):
-        at = rng.randrange(len(instructions))
-        borrowed = rng.choice(renamed(rng.choice(playbook), roles, rng))
-        fault = Instruction(rng.choice(("timeout", "crash", "tear")), (rng.randrange(len(roles)),))
-        new = rng.choice((instructions[at], borrowed, borrowed, borrowed, fault))
-        edit = rng.choice(("add", "add", "replace", "remove"))
-        if edit == "remove" and len(instructions) > 1:
-            del instructions[at]
-        elif edit == "replace":
-            instructions[at] = new
-        else:
-            instructions.insert(at, new)
-    return tuple(instructions)

@@ -141,9 +141,13 @@ export class History {
   /** The record of each entry. @returns {Value} */
   get entries() {
     const missing = [];
-    for (let each = /** @type {History | null} */ (this); each && !each.#entries; each = each.earlier) missing.push(each);
+    for (let each = /** @type {History | null} */ (this); each && !each.#entries; each = each.earlier) {
+      missing.push(each);
+    }
     for (const each of missing.reverse()) {
-      each.#entries = each.earlier ? appended(/** @type {Value} */ (each.earlier.#entries), each.#entryRecord()) : list([]);
+      each.#entries = each.earlier
+        ? appended(/** @type {Value} */ (each.earlier.#entries), each.#entryRecord())
+        : list([]);
     }
     return /** @type {Value} */ (this.#entries);
   }

@@ -5,10 +5,11 @@ One that is impossible in a run does nothing. `docs/reference/blank-pages.md` de
 
 from collections.abc import Collection
 from random import Random
-from typing import Final, NamedTuple
+from typing import Final
 
-from engine.standing_orders.search.simulation.clients import ask, new_request
+from engine.standing_orders.search.simulation.playbook import Instruction as Instruction
 from engine.standing_orders.search.simulation.run import Run
+from strategikon.released.enemy.clients import ask, new_request
 
 ATTEMPTS: Final = 4
 """The most retries before a process's messages have an effect."""
@@ -31,11 +32,6 @@ _IMPROVISED: Final = {
     "timeout": 1,
 }
 """The weights of the instructions that are chosen at random."""
-
-
-class Instruction(NamedTuple):
-    verb: str
-    processes: tuple[int, ...] = ()
 
 
 def perform(run: Run, instruction: Instruction, messages: int = TALK) -> None:

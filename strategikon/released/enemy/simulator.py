@@ -11,8 +11,8 @@ from engine.standing_orders.search.simulation.budget import Budget, OutOfStepsEr
 from engine.standing_orders.search.simulation.counterexample import Counterexample, simulated_world
 from engine.standing_orders.search.simulation.plans import plan_of
 from engine.standing_orders.search.simulation.run import FailingRunError
-from engine.standing_orders.search.simulation.strategies import Strategies
 from engine.standing_orders.setup import Orders, Setup
+from strategikon.released.enemy.strategies import Strategies
 
 BATCH: Final = 60_000
 """The most steps in one world. A world remembers every state, so a new one keeps the memory flat."""

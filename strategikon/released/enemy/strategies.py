@@ -8,19 +8,20 @@ from typing import Final
 
 from engine.standing_orders.search.asynchronous.progress import MAX_LETTERS, PATIENCE
 from engine.standing_orders.search.simulation.budget import Budget
-from engine.standing_orders.search.simulation.clients import ask, new_request, timely_run
-from engine.standing_orders.search.simulation.episodes import Episodes
-from engine.standing_orders.search.simulation.instructions import Instruction, perform, random_length
-from engine.standing_orders.search.simulation.outages import deliver_unless_from, during, outages
-from engine.standing_orders.search.simulation.playbook import Play, edited, parse_play, renamed
-from engine.standing_orders.search.simulation.plotters import traitors_of
-from engine.standing_orders.search.simulation.probes import probe
+from engine.standing_orders.search.simulation.playbook import Play, parse_play
 from engine.standing_orders.search.simulation.recovery import Recovery, random_deaths
 from engine.standing_orders.search.simulation.run import AbandonedRunError, Run
-from engine.standing_orders.search.simulation.schedules import STRAGGLERS, overtake, scheduled_run
-from engine.standing_orders.search.simulation.situations import Archive
 from engine.standing_orders.world.acts import PARTITION, Act
 from engine.standing_orders.world.transitions import World
+from strategikon.released.enemy.clients import ask, new_request, timely_run
+from strategikon.released.enemy.episodes import Episodes
+from strategikon.released.enemy.instructions import Instruction, perform, random_length
+from strategikon.released.enemy.outages import deliver_unless_from, during, outages
+from strategikon.released.enemy.plays import edited, renamed
+from strategikon.released.enemy.plotters import traitors_of
+from strategikon.released.enemy.probes import probe
+from strategikon.released.enemy.schedules import STRAGGLERS, overtake, scheduled_run
+from strategikon.released.enemy.situations import Archive
 
 EPISODES: Final = 6
 """The episodes that follow from a rare situation, before the next is chosen."""

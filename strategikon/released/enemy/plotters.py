@@ -12,11 +12,11 @@ from typing import Any, Final
 
 from engine.standing_orders.seals import Seal, resealed, seals_in, substituted, words_in
 from engine.standing_orders.search.simulation.run import Run
-from engine.standing_orders.search.simulation.traitors import MAX_LIES_AT_ONCE, TRIES, Traitors, mutated
 from engine.standing_orders.setup import Letter
 from engine.standing_orders.values import items_of
 from engine.standing_orders.world.state import Envelope
 from engine.standing_orders.world.transitions import World
+from strategikon.released.enemy.traitors import MAX_LIES_AT_ONCE, TRIES, Traitors, mutated
 
 INVENTION_STEPS: Final = 2
 """What it costs to make up a new lie, besides trying it."""

@@ -8,16 +8,17 @@ from itertools import chain, combinations, islice, product, takewhile
 from operator import ne
 from typing import Final
 
-from engine.standing_orders.search.asynchronous.progress import PATIENCE
+from engine.standing_orders.search.simulation._replay import outcome_of
+from engine.standing_orders.search.simulation._replay import replayed as replayed
 from engine.standing_orders.search.simulation.budget import Budget, OutOfStepsError
-from engine.standing_orders.search.simulation.plans import Plan, PlannedStep, follow, plan_of
-from engine.standing_orders.search.simulation.plotters import changed, words_of
+from engine.standing_orders.search.simulation.plans import Plan, PlannedStep, plan_of
 from engine.standing_orders.search.simulation.recovery import Outcome, Recovery
-from engine.standing_orders.search.simulation.run import AbandonedRunError, FailingRunError, Run
+from engine.standing_orders.search.simulation.run import Run
 from engine.standing_orders.setup import START, TIMER, Letter
 from engine.standing_orders.world.acts import BELL
 from engine.standing_orders.world.state import Envelope
 from engine.standing_orders.world.transitions import World
+from strategikon.released.enemy.plotters import changed, words_of
 
 SHRINKING_STEPS: Final = 60_000
 """The most steps that are replayed for one failing run."""
@@ -25,22 +26,6 @@ SHORT_PLAN: Final = 60
 """The most steps of a plan for which more combinations of them are left out."""
 PLAIN_WORDS: Final = 6
 """How many of the protocol's own values are tried in place of an odd one in the lies."""
-
-
-def replayed(world: World, plan: Plan) -> tuple[Run, Outcome]:
-    """The run of a plan, and how it ends. If its recovery breaks a goal, that is part of the run."""
-    run = Run(world)
-    return run, _outcome(run, plan, [], lambda: Recovery().outcome(run, PATIENCE))
-
-
-def _outcome(run: Run, plan: Plan, taken: Plan, recover: Callable[[], Outcome]) -> Outcome:
-    try:
-        follow(run, plan, taken)
-        return recover()
-    except FailingRunError:
-        return Outcome.VIOLATION
-    except AbandonedRunError:
-        return Outcome.FINISHES
 
 
 def shrunk(world: World, plan: Plan, is_cancelled: Callable[[], bool] = bool) -> Plan:
@@ -88,7 +73,7 @@ class _Shrinker:
                 return Outcome.FINISHES
             return self._recovery.outcome(run, patience=1)
 
-        fails = _outcome(run, plan, taken, recover) >= self._outcome
+        fails = outcome_of(run, plan, taken, recover) >= self._outcome
         if fails:
             self.plan = taken
         return fails
@@ -135,7 +120,7 @@ class _Shrinker:
 
     def _as_it_runs(self, plan: Plan) -> Plan:
         run = Run(self._world, self._budget)
-        _outcome(run, plan, [], lambda: Outcome.FINISHES)
+        outcome_of(run, plan, [], lambda: Outcome.FINISHES)
         return plan_of(self._world, run.acts)
 
     def _lies(self) -> list[tuple[PlannedStep, Envelope]]:

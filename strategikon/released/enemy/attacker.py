@@ -6,9 +6,9 @@ from typing import Final
 from engine.standing_orders.search._enemy.attacker import Weather
 from engine.standing_orders.search.fault_models import is_timely
 from engine.standing_orders.search.simulation.counterexample import Counterexample, simulated_world
-from engine.standing_orders.search.simulation.shrinking import replayed, shrunk
-from engine.standing_orders.search.simulation.simulator import Simulator
 from engine.standing_orders.setup import Orders, Setup
+from strategikon.released.enemy.shrinking import replayed, shrunk
+from strategikon.released.enemy.simulator import Simulator
 
 FIRST_STEPS: Final = 2_400
 SECOND_STEPS: Final = 20_000

@@ -3,21 +3,14 @@
 from random import Random
 from typing import Final
 
+from engine.standing_orders.search.simulation._requests import MAX_WAITING as MAX_WAITING
+from engine.standing_orders.search.simulation._requests import new_request as new_request
 from engine.standing_orders.search.simulation.run import Run
 from engine.standing_orders.setup import Letter
 from engine.standing_orders.world.acts import DEATH, HEAL, PARTITION, Act
 
-MAX_WAITING: Final = 5
-"""The most clients that wait at once. Any of their requests may have taken effect, in any order."""
 TIMELY_STEPS: Final = (20, 60, 150)
 """The lengths of the runs in a weather that is not asynchronous."""
-
-
-def new_request(run: Run, operation: int) -> Letter | None:
-    """The next client's request for the operation with this index, if there is room for another client."""
-    history = run.world.history(run.state)
-    options = run.world.new_requests(history)
-    return options[operation] if options and len(history.waiting) < MAX_WAITING else None
 
 
 def random_request(run: Run, rng: Random) -> Letter | None:
