@@ -170,9 +170,11 @@ _SHORT_VERDICTS: dict[str, Any] = {}
 @pytest.fixture
 def short_attacks(monkeypatch: pytest.MonkeyPatch) -> None:
     """Give the simulator far fewer steps on a blank page. Not for tests of what it finds."""
-    search = "engine.standing_orders.search"
+    schedule, slower = "engine.standing_orders.search._enemy.schedule", "strategikon.released.enemy"
+    for name, steps in {"GLANCE": 2_400, "TEST": 2_000, "LONGER": 2_000, "INPUT": 50, "JOB": 4_000}.items():
+        monkeypatch.setattr(f"{schedule}.{name}_STEPS", steps)
     for name in ("SECOND_STEPS", "FINAL_STEPS", "STEPS_AFTER_OUTAGES"):
-        monkeypatch.setattr(f"{search}.driver.{name}", 500)
-    monkeypatch.setattr(f"{search}.driver.STEPS_PER_INPUT", 50)
-    monkeypatch.setattr(f"{search}.simulation.simulator.BATCH", 2_400)
+        monkeypatch.setattr(f"{slower}.attacker.{name}", 500)
+    monkeypatch.setattr(f"{slower}.attacker.STEPS_PER_INPUT", 50)
+    monkeypatch.setattr(f"{slower}.simulator.BATCH", 2_400)
     monkeypatch.setattr("levels.page.rulings._searched", _SHORT_VERDICTS)

@@ -30,7 +30,7 @@ def handler_function(tables: Tables, code: Code, places: Mapping[str, int], is_w
 
 
 class _FunctionWriter(ExpressionWriter):
-    _loop = ""
+    _loop_label = ""
     """The label of the innermost loop."""
 
     def function(self, parameters: Sequence[str], body: Callable[[], str]) -> str:
@@ -74,9 +74,9 @@ class _FunctionWriter(ExpressionWriter):
             case ast.For() | ast.While():
                 return self._labelled_loop(node)
             case ast.Break():
-                return f"break {self._loop};"
+                return f"break {self._loop_label};"
             case ast.Continue():
-                return f"break {self._loop}turn;"
+                return f"break {self._loop_label}turn;"
             case ast.Return(value):
                 return f"return {self._noted(self.value(value or ast.Constant(None)))};"
             case ast.Assert(test):
@@ -98,10 +98,10 @@ class _FunctionWriter(ExpressionWriter):
         return _NOTE
 
     def _labelled_loop(self, node: ast.For | ast.While) -> str:
-        outer, self._loop = self._loop, f"loop{self._temporary()}"
+        outer, self._loop_label = self._loop_label, f"loop{self._temporary()}"
 
         def body() -> str:
-            return f"{self._loop}turn: {{\n{self.statements(node.body)}\n}}"
+            return f"{self._loop_label}turn: {{\n{self.statements(node.body)}\n}}"
 
         if isinstance(node, ast.For):
             code = self._each(node.iter, lambda item: f"{_NOTE} {self.store(node.target, item)}; {body()}")
@@ -109,7 +109,7 @@ class _FunctionWriter(ExpressionWriter):
             turn = self._block(lambda: f"if (!{self._noted(self.test(node.test))}) break; {body()}")
             endless = self._call("loopError", "error", f"{(turns := self._temporary())} >= {ENDLESS_TURNS}")
             code = f"try {{ for ({turns} = 0;; {turns}++) {turn} }} catch (error) {{ throw {endless}; }}"
-        code, self._loop = f"{self._loop}: {{ {code} }} {_NOTE}", outer
+        code, self._loop_label = f"{self._loop_label}: {{ {code} }} {_NOTE}", outer
         return code
 
     def _command(self, name: str, arguments: Sequence[ast.expr]) -> str:
