@@ -70,6 +70,7 @@ class Attempt:
     stages: int = 0
     stage_stars: tuple[int, ...] = ()
     wins: tuple[NightWin, ...] | None = None
+    _has_slower_win: bool = False
 
     @property
     def told(self) -> str:
@@ -145,7 +146,8 @@ def _told(pack: Pack, best: Attempt, every: Sequence[Attempt]) -> str:
     richest, id = max(every, key=lambda each: _share(pack, each)), best.transcript.header.level
     if pack.format > 2 and pack.level(id).is_page:
         points = pack.points(best.stars, True) if best.won else _share(pack, richest)
-        return f"{best.told}, {points} of {pack.max_points_of(id)} points"
+        doubt = ", but against the slower enemy: grading uses the usual one, and may give fewer"
+        return f"{best.told}, {points} of {pack.max_points_of(id)} points{doubt * best._has_slower_win}"
     if any(each.wins is None for each in every):
         return best.told
     return f"{richest.told}, {_share(pack, richest)} of {pack.max_points_of(id)} points"
@@ -228,6 +230,8 @@ def _attempt(file: Path, level: Level, home: Home | None) -> Attempt | None:
     except (Refused, TranscriptError):
         return None
     won = replayed.won and replayed.whole
+    winners = replayed.match.run.now.winners if level.is_page else ()
+    is_slower = any(each.has_slower_enemy for each in winners)
     reached = (getattr(replayed.match, "stage", 0), len(transcript.moves))
     ended = bool(transcript.moves) and transcript.moves[-1]["move"] == "end"
     answers = getattr(replayed.match, "answers", ())
@@ -239,7 +243,9 @@ def _attempt(file: Path, level: Level, home: Home | None) -> Attempt | None:
     wins = replayed.last_score.wins if played.is_marked_by_night else None
     if played.deal and (standing := replayed.match.step.position.score.standing):
         stages, stars = standing.tests, (0,) * standing.passed
-    return Attempt(transcript, won, replayed.stars if won else 0, reached, ended, right, stages, stars, wins)
+    return Attempt(
+        transcript, won, replayed.stars if won else 0, reached, ended, right, stages, stars, wins, is_slower
+    )
 
 
 def _rank(attempt: Attempt) -> tuple[bool, int, int, tuple[int, int]]:

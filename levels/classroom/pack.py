@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from copy import copy
 from dataclasses import replace
 from datetime import datetime
-from typing import Annotated, Any, Final, Literal
+from typing import TYPE_CHECKING, Annotated, Any, Final, Literal
 from zoneinfo import ZoneInfo
 
 from pydantic import Field, PlainValidator, ValidationInfo, model_validator
@@ -35,6 +35,9 @@ from levels.io.toml_source import Source, source_of
 from levels.player_data.transcript import STUDENT
 from levels.session.homework import deal_of
 from levels.session.stars import NightWin
+
+if TYPE_CHECKING:
+    from levels.format.page.page import ProofRule
 
 PACK_FILE: Final = "pack.toml"
 ASSIGNMENT_FILE: Final = "assignment.toml"
@@ -93,8 +96,8 @@ class Points(Table):
 class PackTables(Table):
     """`pack.toml`."""
 
-    format: Literal[1, 2, 3, 4] = Field(
-        description="4 for new homework. A pack that says less stays in that format, and grades as it did."
+    format: Literal[1, 2, 3, 4, 5] = Field(
+        description="5 for new homework. A pack that says less stays in that format, and grades as it did."
     )
     id: Id = Field(description="Lower-case words joined by hyphens.")
     title: Title = Field(description="The name that students see.")
@@ -117,7 +120,7 @@ class PackTables(Table):
     alike: tuple[Label, ...] = Field((), max_length=MAX_LEVELS, description="IDs of levels with no variants.")
     move_hints: bool = Field(True, description="Whether hints may give a move away.")
     needs_proof: bool = Field(
-        False, description="With format 4: whether only proved weathers earn points on a blank page."
+        False, description="From format 4: whether only proved weathers earn points on a blank page."
     )
     nights: dict[Label, SetNights] = Field(
         default_factory=dict, description="From format 3: the nights to set and their weights, by level."
@@ -201,16 +204,19 @@ class Pack(campaign.Pack):
         return replace(level.with_deal(deal), dealer=dealer, move_hints=self.move_hints)
 
     def with_proof_rule(self, level: Level) -> Level:
-        """Any version of a level, with this pack's rule on protocols that are only tested."""
+        """Any version of a level, with this pack's enemy, and its rule on protocols that are only tested."""
         if not level.is_page:
             return level
         from levels.page.proofs import with_current_playbook, with_proof_rule
 
-        if self.format < 4 and not self.single:
-            return with_proof_rule(with_current_playbook(level), "to win")
-        return with_proof_rule(level, "required" if self.needs_proof else "optional")
+        if self.single:
+            return with_proof_rule(level, "optional")
+        if self.format < 4:
+            return with_proof_rule(with_current_playbook(level), "to win", "python")
+        rule: ProofRule = "required" if self.needs_proof else "optional"
+        return with_proof_rule(level, rule, "python" if self.format < 5 or self.upgraded else "compiled")
 
-    def in_format(self, format: Literal[1, 2, 3, 4], *, move_hints: bool = True) -> "Pack":
+    def in_format(self, format: Literal[1, 2, 3, 4, 5], *, move_hints: bool = True) -> "Pack":
         """The same levels in this format. `move_hints` can only switch those hints off."""
         other = copy(self)
         other.upgraded = format > 1 and (self.upgraded or self.format < format)
@@ -325,10 +331,10 @@ def open_pack(path: str | os.PathLike[str]) -> Pack:
         path = file = os.path.dirname(file) or "."
     if not os.path.exists(path):
         raise file_error(file, "there is no such file or folder")
-    lines = 'format = 4, id = "week-1" and title = "Week 1"'
+    lines = 'format = 5, id = "week-1" and title = "Week 1"'
     files = text_files(path, PACK_FILE, f"write one with the lines {lines}")
     source = source_of(files[PACK_FILE], f"{file}/{PACK_FILE}", dates=True)
-    tables = tables_of(PackTables, source, newest=4, no_format="begin the file with format = 4")
+    tables = tables_of(PackTables, source, newest=5, no_format="begin the file with format = 5")
     assignment = None
     if ASSIGNMENT_FILE in files:
         assignment = tables_of(Assignment, source_of(files[ASSIGNMENT_FILE], f"{file}/{ASSIGNMENT_FILE}"))
@@ -353,7 +359,7 @@ def open_pack(path: str | os.PathLike[str]) -> Pack:
         if id not in ids
     ]
     unknown += _wrong_rules(tables, levels.values())
-    fix = "write format = 4, unless this homework is already handed out"
+    fix = "write format = 5, unless this homework is already handed out"
     if "needs_proof" in tables.model_fields_set and tables.format < 4:
         unknown.append(Problem(("needs_proof",), f"format {tables.format} does not have this key: {fix}", True))
     unknown += _unwinnable_pages(tables, levels.values())
@@ -374,7 +380,7 @@ def _unwinnable_pages(tables: PackTables, levels: Iterable[Level]) -> Iterator[P
             continue
         why = f"nobody could win “{level.id}”, because it is only tested"
         if tables.format < 4:
-            yield Problem(("format",), f"{why}, and format {tables.format} needs proofs: write format = 4")
+            yield Problem(("format",), f"{why}, and format {tables.format} needs proofs: write format = 5")
         elif tables.needs_proof:
             yield Problem(("needs_proof",), f"{why}: remove this line, or set that level in another pack")
 

@@ -1,6 +1,6 @@
 """Decides what a weather earns if it is tested but not proved. A pack chooses one of three rules.
 
-- "optional": it counts like a proved one. This is the rule outside packs, and the default in format 4.
+- "optional": it counts like a proved one. This is the rule outside packs, and the default from format 4.
 - "required": only proved weathers count.
 - "to win": a win needs proofs, but a protocol that fails earns every milder weather. Packs before format 4
   have this rule, because they were handed out when a protocol without a proof could not win.
@@ -14,7 +14,7 @@ from typing import Final
 from engine.standing_orders.search.verdicts import Result, Verdict
 from levels.format.campaign import shipped
 from levels.format.level import Level
-from levels.format.page.page import Page, PageTask, ProofRule, page_of
+from levels.format.page.page import Enemy, Page, PageTask, ProofRule, page_of
 
 RULE_TEXTS: Final[dict[ProofRule, str]] = {
     "required": "This homework needs proofs: a weather that is only tested earns no points, and no win.",
@@ -22,10 +22,10 @@ RULE_TEXTS: Final[dict[ProofRule, str]] = {
 }
 
 
-def with_proof_rule(level: Level, rule: ProofRule) -> Level:
-    if not level.is_page or page_of(level).proofs == rule:
+def with_proof_rule(level: Level, rule: ProofRule, enemy: Enemy | None = None) -> Level:
+    if not level.is_page or (page_of(level).proofs, page_of(level).enemy) == (rule, enemy):
         return level
-    return _with_page(level, replace(page_of(level), proofs=rule))
+    return _with_page(level, replace(page_of(level), proofs=rule, enemy=enemy))
 
 
 def with_current_playbook(level: Level) -> Level:

@@ -5,12 +5,14 @@ import re
 from typing import Any, Final
 
 from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search._enemy.host import EnemyUnavailableError
 from engine.standing_orders.search.calm_runs import board_run
 from levels.format.level import Level
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
 from levels.format.page.page import page_of
 from levels.io.toml_text import toml_text
+from levels.page._enemies import slower_enemy
 from levels.page.certify import level_mistake
 from levels.page.rulings import Ruling, rule, tidied, without_comments
 from levels.standing_orders.puzzle import NoPuzzleError, attack_par, puzzle_head
@@ -56,7 +58,15 @@ def why_no_puzzle(ruling: Ruling) -> str:
 def typed_puzzle_file(level: Level, text: str, origin: str, title: str) -> dict[str, Any]:
     """Like `puzzle_file`. The puzzle has the weather, inputs and traitors of the enemy's attack."""
     page, text = page_of(level), shared_text(text)
-    if why := why_no_puzzle(ruling := rule(page, text)):
+    with slower_enemy():  # It goes first, so that a code gives the same puzzle as in earlier releases.
+        ruling = rule(page, text)
+    if ruling.verdict.holds:
+        try:
+            ruling = rule(page, text)
+        except EnemyUnavailableError as error:
+            why = "only the usual enemy may break this protocol, and it cannot run"
+            raise NoPuzzleError(f"{why}. {error.in_one_line.rstrip('.')}") from None
+    if why := why_no_puzzle(ruling):
         raise NoPuzzleError(why)
     assert ruling.verdict.attack is not None
     milder = sum(len(each.setups) for each in page.weathers[: ruling.passed])

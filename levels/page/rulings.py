@@ -35,11 +35,13 @@ from engine.standing_orders.setup import Setup
 from engine.standing_orders.values import brief
 from engine.standing_orders.world.trace import Trace
 from engine.standing_orders.world.transitions import World
-from levels.format.page.page import Page, Weather
+from levels.format.page.page import Enemy, Page, Weather
 from levels.format.page.tables import NameTable
 from levels.format.verdict_store import VerdictStore
 from levels.io.errors import LevelError, LevelErrors
 from levels.io.sanitize import clean
+from levels.page._enemies import ON_PROGRESS, enemy_of
+from levels.page._line_ranks import with_lines, with_ranks
 from levels.page.explain.story import Story
 from levels.page.proofs import under_rule, weathers_earned
 from levels.stage.job_limits import run_search
@@ -74,6 +76,8 @@ class Ruling:
         setups: the situations of all weathers, with its program.
         effort: see `Options`. Stars and marks use only 1.
         own_scores: for the measures that the level defines.
+        enemy, full_proof: see `Options`.
+        follows_win: whether it comes from the search for a proof after a tested win.
     """
 
     page: Page
@@ -89,6 +93,14 @@ class Ruling:
     keeps_sending: bool = False
     effort: int = 1
     own_scores: Mapping[str, int] = field(default_factory=dict)
+    enemy: Enemy = "compiled"
+    full_proof: bool = True
+    follows_win: bool = False
+
+    @property
+    def has_slower_enemy(self) -> bool:
+        """Whether the slower enemy has stood in for the page's own."""
+        return self.enemy == "python" != self.page.enemy
 
     @property
     def weather(self) -> Weather:
@@ -226,21 +238,33 @@ def rule(
     store: VerdictStore | None = None,
     rough: bool = False,
     effort: int = 1,
+    *,
+    full_proof: bool = True,
 ) -> Ruling:
     """`text` is `tidied`. If `rough`, a failing run need not be short.
+
+    Stars and marks do without the `full_proof`. The slower enemy and a page that needs proofs always have it.
 
     Raises `Stopped` if cancelled, with the number of the weather if a search was in one.
     """
     try:
         program = read(page, text)
         weathers = [situations(program, each.setups) for each in page.weathers]
+        enemy, needs_proof = enemy_of(page), page.proofs != "optional"
         options = Options(
-            effort=effort, needs_proof=page.proofs != "optional", shortens=not rough, on_result=_ON_RESULT.get()
+            effort=effort,
+            needs_proof=needs_proof,
+            shortens=not rough,
+            on_result=_ON_RESULT.get(),
+            enemy=enemy,
+            full_proof=full_proof or needs_proof or enemy == "python",
+            on_progress=ON_PROGRESS.get(),
         )
         passed, found = under_rule(page.proofs, *_judged(page, program, weathers, limits, store, options))
         if found.error:
             raise found.error
         ruling = Ruling(page, text, program, None, passed, found, setups=tuple(chain(*weathers)), effort=effort)
+        ruling = replace(ruling, enemy=enemy, full_proof=options.full_proof)
         return _with_cost(ruling, program) if found.holds else ruling
     except CodeError as error:
         return _rejected(page, text, error)
@@ -278,10 +302,12 @@ def as_typed(ruling: Ruling, text: OrdersText) -> Ruling:
     return ruling
 
 
-def rule_file(page: Page, file: str, limits: SearchLimits = DEFAULT_LIMITS, effort: int = 1) -> Ruling:
+def rule_file(
+    page: Page, file: str, limits: SearchLimits = DEFAULT_LIMITS, effort: int = 1, *, full_proof: bool = True
+) -> Ruling:
     """Raises `LevelErrors` for a mistake in the code (an `ErrorInRun` if a run causes it), or `Stopped`."""
     text = read_text(file)
-    ruling = rule(page, tidied("\n".join(text.lines)), limits, effort=effort)
+    ruling = rule(page, tidied("\n".join(text.lines)), limits, effort=effort, full_proof=full_proof)
     if error := ruling.error:
         errors = text.error(error.line, text.message_for(error, error.line))
         raise ErrorInRun(errors.errors, ruling) if ruling.verdict.attack else errors
@@ -299,6 +325,7 @@ def _judged(
     """A store is asked even if the result is known here, since it expects a `put` for each miss."""
     setups = [each for own in weathers for each in own]
     asked = f"{limits.states} {options.effort} {options.needs_proof} {options.shortens}"
+    asked += f" {options.enemy} {options.full_proof}"
     simulation = setups[0].simulation  # It is not part of the digest.
     attacks = hashlib.sha256(repr((simulation.playbook, brief(simulation.inputs))).encode()).hexdigest()[:16]
     key = f"{page.digest} {attacks} {asked} {fingerprint(program)}"
@@ -307,19 +334,21 @@ def _judged(
         return check(weathers, program.orders, limits, options)
 
     def parsed(data: Any) -> tuple[int, Verdict] | None:
-        found = from_data(data, setups, program.orders)
+        found = from_data(with_lines(data, program), setups, program.orders)
         is_valid = found and data.get("passed") in range(len(weathers) + 1) and not found.error
         return (data["passed"], found) if found and is_valid else None
 
     if store and (result := parsed(store.get(key))):
         return result
     if not (result := parsed(_searched.get(key))):
+        if limits.stopped:
+            raise Stopped
         result = run_search(search, limits)
         if limits.stopped:
             raise Stopped(*(result[1].undecided if result[1].holds is None else ()))
         if len(_searched) >= MAX_CACHED:
             _searched.clear()
-        _searched[key] = {**to_data(result[1], setups), "passed": result[0]}
+        _searched[key] = {**with_ranks(to_data(result[1], setups), program), "passed": result[0]}
     if store:
         store.put(key, _searched[key])
     return result

@@ -39,6 +39,10 @@ class SavedTry:
     result: str = ""
     stars: int = 0
 
+    @property
+    def claims_win(self) -> bool:
+        return bool(self.stars) and not self.result
+
 
 def text_with_result(ruling: Ruling) -> str:
     """The text that saves a try that failed or lacks a proof; "" for any other."""

@@ -61,7 +61,8 @@ def engine_digest() -> str:
     digest = hashlib.sha256()
     with suppress(PackageNotFoundError):
         digest.update(version("strategikon").encode())
-    for file in sorted(file for folder in _SOURCES for file in (_ROOT / folder).rglob("*.py")):
+    files = (file for folder in _SOURCES for file in (_ROOT / folder).rglob("*"))
+    for file in sorted(file for file in files if file.suffix in (".py", ".js")):
         with suppress(OSError):
             digest.update(file.read_bytes())
     return digest.hexdigest()

@@ -8,6 +8,7 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.level import Level
 from levels.format.page.page import page_of
 from levels.format.verdict_store import VerdictStore
+from levels.page._late_proofs import with_cached_proof
 from levels.page.rulings import Ruling, scores_if_won
 from levels.page.saved_tries import saved_tries
 from levels.player_data.progress import GameSummary
@@ -45,6 +46,7 @@ def best_scores(
         return Best(_lowest(scores for game in won for scores in _starred_scores(*game)), "unchecked")
     if not winners:
         return None
+    winners = [with_cached_proof(each, store) for each in winners]
     lowest, proved = _lowest(each.scores for each in winners), [each for each in winners if not each.tested]
     is_proved = bool(proved) and _lowest(each.scores for each in proved) == lowest
     return Best(lowest, "proved" if is_proved else "tested")

@@ -10,9 +10,11 @@ from levels.format.orders.night import Night
 from levels.format.page.page import Page
 from levels.player_data.home import Home
 from levels.player_data.transcript import TranscriptError, read_transcript
+from levels.session._saved_wins import replay_move
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from levels.session.opening import level_for_transcript, with_verdicts
+from levels.session.saved_runs import saved_runs
 from levels.stage.job_limits import job_limits
 from levels.standing_orders.text.writing import heading
 from levels.tasks.orders import StandingOrders
@@ -32,8 +34,9 @@ def won_orders(level: Level, home: Home, limits: SearchLimits = DEFAULT_LIMITS) 
     form, lines = with_verdicts(level_for_transcript(transcript.header, level), home.verdicts), list[str]()
     with job_limits(limits):
         session = LevelSession(form, transcript.header.seed, patience=limits)
-        for move in transcript.moves:
-            session.move(move)
+        results = saved_runs(form, transcript.moves)
+        for at, move in enumerate(transcript.moves):
+            replay_move(session, at, move, results)
             task, is_won = session.playing.model, session.status in ("won", "between")
             if (
                 is_won

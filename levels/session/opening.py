@@ -16,6 +16,7 @@ from levels.format.play_id import new_play_id
 from levels.player_data.home import Home
 from levels.player_data.recorder import Busy, Recorder
 from levels.player_data.transcript import Header, Transcript, TranscriptError
+from levels.session._saved_wins import replay_move, saved_wins
 from levels.session.homework import deal_of, had_help, hinted_stages
 from levels.session.level_cache import LevelCache
 from levels.session.level_session import LevelSession
@@ -26,7 +27,6 @@ from levels.session.saved_runs import Results, save_run, saved_runs
 from levels.session.session import Session
 from levels.session.stars import Score
 from levels.stage.job_limits import job_limits
-from levels.stage.known_results import assuming
 from levels.stage.turns import Stopped
 
 if TYPE_CHECKING:
@@ -178,7 +178,7 @@ def recording_session(make: Callable[[Write], C], recorder: Recorder, moves: Seq
     level = session.step.position.level
     results = saved_runs(level, moves) if level and moves else None
     for at, move in enumerate(moves):
-        _replay_move(session, at, move, results)
+        replay_move(session, at, move, results)
     replaying = False
     # Loading is finished, so the caller's `patience` no longer applies.
     session.set_default_limits(DEFAULT_LIMITS)
@@ -186,14 +186,6 @@ def recording_session(make: Callable[[Write], C], recorder: Recorder, moves: Seq
         # The game was killed before it recorded the result.
         recorder.write(_end_of(session))
     return session
-
-
-def _replay_move(session: Session, at: int, move: Record, results: Results | None) -> None:
-    if results is None:
-        session.move(move)
-        return
-    with assuming(results(at, session.step.position)):
-        session.move(move)
 
 
 EARLIER: Final = "This level has changed since you started. You are continuing the old version."
@@ -239,9 +231,10 @@ def level_for_transcript(header: Header, level: Level) -> Level:
     if form.has_nights:
         form = replace(form, counts_lines=header.rules >= CARD_RULES)
     if level.is_page:
+        from levels.format.page.page import page_of
         from levels.page.proofs import with_proof_rule
 
-        form = with_proof_rule(form, _proof_rule(level))
+        form = with_proof_rule(form, _proof_rule(level), page_of(level).enemy)
     return form.as_homework() if level.homework or header.pack else form
 
 
@@ -331,6 +324,7 @@ def replay_session(
     transcript: Transcript, match: Session, watch: Watch | None = None, results: Results | None = None
 ) -> Replayed:
     """Replay a transcript in a new session, and compare the results."""
+    results = results or saved_wins(match.step.position.level, transcript.moves)
     line, why, whole = 0, "", True
     scores: list[Score] = []
     wins: list[tuple[int, Step, tuple[Score, ...]]] = []
@@ -338,7 +332,7 @@ def replay_session(
         if move["move"] == "retry" and match.status == "won":
             wins.append((_end_of(match)["stars"], match.step, tuple(scores)))
         try:
-            _replay_move(match, number - 2, move, results)
+            replay_move(match, number - 2, move, results)
         except Refused as refused:
             whole = False
             if not line:

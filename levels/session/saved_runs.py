@@ -6,6 +6,7 @@ from typing import Any, Final
 from levels.format.level import Level
 from levels.player_data.recorder import Recorder
 from levels.player_data.transcript import move_error
+from levels.session._saved_wins import saved_wins
 from levels.session.moves import Write
 from levels.session.position import Position
 from levels.stage.known_results import KnownResult
@@ -38,10 +39,13 @@ def saved_runs(level: Level, moves: Sequence[Mapping[str, Any]]) -> Results | No
     from levels.page.saved_tries import saved_ruling, saved_tries
 
     page = page_of(level)
+    wins = saved_wins(level, moves, is_own=True)
     tries = {each.at: each for each in saved_tries(page, moves)}
 
     def results(at: int, position: Position) -> KnownResult | None:
         ruling = saved_ruling(page, tries[at]) if at in tries else None
-        return KnownResult(ruling.text, ruling) if ruling else None
+        if ruling:
+            return KnownResult(ruling.text, ruling)
+        return wins(at, position) if wins else None
 
     return results

@@ -18,6 +18,7 @@ from levels.format.level import Stage, StageTables
 from levels.format.page.page import Page, PageTask
 from levels.format.verdict_store import VerdictStore
 from levels.io.problems import Problem
+from levels.page._enemies import enemy_of
 from levels.page.briefing import bounds
 from levels.page.certify import summary
 from levels.page.rulings import Ruling, fingerprint, rule, tidied
@@ -69,7 +70,7 @@ class BlankPage(Task[PageState]):
 
     def __init__(self, page: Page, store: VerdictStore | None = None, rough: bool = False) -> None:
         self.page, self._store, self._rough = page, store, rough
-        self._rulings: dict[str, Ruling] = {}
+        self._rulings: dict[tuple[str, str], Ruling] = {}
         self._program_key = lru_cache(maxsize=64)(fingerprint)
 
     @classmethod
@@ -86,8 +87,11 @@ class BlankPage(Task[PageState]):
         known: Ruling | None = known_result(text)
         if known:
             return known
-        found = self._rulings.get(text) or rule(self.page, text, limits, self._store, self._rough)
-        self._rulings = {text: found}
+        key = text, enemy_of(self.page)
+        found = self._rulings.get(key) or rule(
+            self.page, text, limits, self._store, self._rough, full_proof=False
+        )
+        self._rulings = {key: found}
         return found
 
     # The transition relation.

@@ -168,7 +168,7 @@ class _TakesCommand(click.Command):
             raise click.UsageError(f"{error.format_message()} {fix}", ctx) from None
 
 
-_EFFORT_USAGE = "--effort needs a blank page and a file, and no --watch: strategikon challenge LEVEL FILE"
+_PAGE_USAGE = "{} needs a blank page and a file, and no --watch: strategikon challenge LEVEL FILE"
 
 
 @commands.command("challenge", cls=_TakesCommand)
@@ -180,6 +180,7 @@ _EFFORT_USAGE = "--effort needs a blank page and a file, and no --watch: strateg
 @click.option(
     "--effort", type=click.IntRange(1, 10**6), metavar="N", help="For a blank page: attack N times as long."
 )
+@flag("--slower-enemy", help="For a blank page: use the enemy of version 0.5.0, which needs no Deno.")
 @json_flag(help="Print one JSON object per challenge.")
 def _challenge(
     name: str | None,
@@ -188,6 +189,7 @@ def _challenge(
     watch: bool,
     night: int | None,
     effort: int | None,
+    slower_enemy: bool,
     as_json: bool,
 ) -> int:
     """Write your own general, and check it in every possible run.
@@ -214,10 +216,11 @@ def _challenge(
         raise click.UsageError("--watch needs a program: strategikon challenge NAME FILE.py --watch")
     if starter is not None and (name is None or program):
         raise click.UsageError("to write a starter file: strategikon challenge NAME --starter FILE.py")
-    if effort is not None and (watch or not program or name is None or not is_level(name)):
-        raise click.UsageError(_EFFORT_USAGE)
+    page_option = "--effort" if effort is not None else "--slower-enemy" * slower_enemy
+    if page_option and (watch or not program or name is None or not is_level(name)):
+        raise click.UsageError(_PAGE_USAGE.format(page_option))
     if name is not None and is_level(name):
-        return _challenge_orders(name, program, starter, watch, night, effort, as_json)
+        return _challenge_orders(name, program, starter, watch, night, effort, slower_enemy, as_json)
     if night is not None:
         raise click.UsageError("--night needs a level of standing orders: strategikon challenge LEVEL FILE")
     if name is not None and watch:
@@ -241,6 +244,7 @@ def _challenge_orders(
     watch: bool,
     night: int | None,
     effort: int | None,
+    is_slower: bool,
     as_json: bool,
 ) -> int:
     from tui.cli.commands.challenge_orders import check_file, orders_level, print_task, write_starter
@@ -250,20 +254,22 @@ def _challenge_orders(
         raise click.UsageError("give one file of orders: strategikon challenge LEVEL FILE")
     if level.is_page and night not in (None, 1):
         raise click.UsageError("a blank page has no nights, and is tried in every weather: omit --night")
-    if effort is not None and not level.is_page:
-        raise click.UsageError(_EFFORT_USAGE)
+    if (effort is not None or is_slower) and not level.is_page:
+        raise click.UsageError(_PAGE_USAGE.format("--effort" if effort else "--slower-enemy"))
     if level.is_page and watch:
         return _watch_page(level, files[0])
     if level.is_page:
+        from levels.page._enemies import slower_enemy
         from tui.cli.commands import challenge_page as page
 
         if starter is not None:
             return page.write_starter(level, starter, as_json=as_json, out=sys.stdout)
         if not files:
             return page.print_task(level, as_json=as_json, out=sys.stdout)
-        return page.check_file(
-            level, files[0], as_json=as_json, out=sys.stdout, err=sys.stderr, effort=effort or 1
-        )
+        with slower_enemy(is_slower):
+            return page.check_file(
+                level, files[0], as_json=as_json, out=sys.stdout, err=sys.stderr, effort=effort or 1
+            )
     if starter is not None:
         return write_starter(level, starter, night, as_json=as_json, out=sys.stdout)
     if not files:

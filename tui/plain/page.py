@@ -2,13 +2,17 @@
 
 from collections.abc import Callable
 from contextlib import suppress
+from functools import partial
 from typing import Final
 
 from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search._enemy.host import EnemyUnavailableError
 from engine.standing_orders.world.trace import Trace
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
 from levels.io.sanitize import clean
+from levels.page._enemies import slower_enemy
+from levels.page._late_proofs import awaits_proof, with_proof
 from levels.page.briefing import sections
 from levels.page.explain.narrator import Narrator as RunNarrator
 from levels.page.explain.story import Story
@@ -30,6 +34,8 @@ from levels.war_room.protocol_cluster import open_protocol
 from tui.external_editor import edit_file
 from tui.plain.cluster import PlainProtocolCluster
 from tui.plain.console import Console, Ended
+from tui.view.page._notes import proof_note
+from tui.view.page._progress import Progress, following, slower_offer
 from tui.view.page.report import report, steps
 from tui.view.page.results import saved_texts
 
@@ -48,6 +54,10 @@ class PlainPage:
         self._page, self._draft = page_of(match.level), home.draft(match.level.id) if home else None
         self._reported: Ruling | None = None
         """The last result that was printed, which may be that of a longer attack."""
+        self._store = home.verdicts if home else None
+        self._is_slower = False
+        self._retry: Callable[[], None] | None = None
+        """The attack that the usual enemy could not make."""
 
     def play(self) -> None:
         """Returns when the player moves on after a win. Raises `Ended` if they quit."""
@@ -69,7 +79,7 @@ class PlainPage:
                 if word in _SECTIONS:
                     self._print_sections(word)
                 elif word == "run":
-                    self._run(file.strip().strip("\"'"))
+                    self._attack(partial(self._run, file.strip().strip("\"'")))
                 elif word == "next" and word in commands:
                     return
                 elif word in commands:
@@ -89,7 +99,9 @@ class PlainPage:
             "hint": (self._level.hints_for(0), self._hint),
             "protocols": (self._draft, self._open_saved),
             "dare": (last and may_dare_with(self._level, last), self._dare),
-            "longer": (last and last.verdict.holds, self._attack_longer),
+            "longer": (last and last.verdict.holds, partial(self._attack, self._attack_longer)),
+            "prove": (self._unproved, partial(self._attack, self._prove)),
+            "slower": (self._retry, self._use_slower_enemy),
             "finale": (is_won and self._page.finale, self._finale),
             "next": (is_won, lambda: None),
         }
@@ -106,6 +118,8 @@ class PlainPage:
             "hint": "This level has no hints.",
             "dare": f"You cannot dare a friend: {no_dare}.",
             "longer": "A longer attack needs a protocol that has just won.",
+            "prove": "That needs a win that is only tested, and that the game has not tried to prove yet.",
+            "slower": "The slower enemy is offered only if the usual one cannot run.",
             "finale": "The finale comes after a win." if self._page.finale else "This level has no finale.",
             "next": "You can move on after a win. To leave now, type quit.",
         }.get(word, f"There is no command “{clean(word, 40)}”.")
@@ -134,15 +148,51 @@ class PlainPage:
         if problem := edit_file(self._draft.path):
             raise Refused(problem)
 
+    def _attack(self, attack: Callable[[], None]) -> None:
+        self._retry = None
+        try:
+            with slower_enemy(self._is_slower):
+                attack()
+        except EnemyUnavailableError as error:
+            self._retry = attack
+            self._console.say(
+                "\n".join((*filter(None, slower_offer(self._page, error)), "To use it, type slower."))
+            )
+
+    def _use_slower_enemy(self) -> None:
+        assert self._retry is not None
+        self._is_slower = True
+        self._attack(self._retry)
+
     def _run(self, file: str) -> None:
-        source = self._text(file)
+        source, said = self._text(file), {""}
+
+        def say_score(progress: Progress) -> None:
+            if self._console.terminal and progress.score not in said:
+                said.add(progress.score)
+                self._console.say(progress.score)
+
         self._play(moves.Write("\n".join(source.lines)))
-        self._play(moves.Dispatch())
+        with following(self._page, self._match.run.now.text, say_score):
+            self._play(moves.Dispatch())
         ruling = as_typed(self._match.run.now.last, source)
         self._print_report(ruling)
         if ruling.verdict.holds:
             earned = sum(each.earned for each in self._match.stars)
             self._console.say(f"{self._level.text.won} You have {earned} of 3 stars.")
+            if self._unproved:
+                self._console.say("To search for a proof, type prove. It cannot change your stars.")
+
+    @property
+    def _unproved(self) -> Ruling | None:
+        last = self._reported or self._match.run.now.last
+        return last if last and last.verdict.holds and awaits_proof(last) else None
+
+    def _prove(self) -> None:
+        assert self._unproved is not None
+        self._print_report(ruling := with_proof(self._unproved, store=self._store))
+        if ruling.verdict.holds:
+            self._console.say(proof_note(ruling))
 
     def _run_live(self) -> None:
         source = self._text()

@@ -1,10 +1,9 @@
 """The blank page: an editor for the protocol that the enemy attacks."""
 
 from collections.abc import Callable
-from contextlib import AbstractContextManager
 from functools import partial
 from itertools import takewhile
-from typing import Final
+from typing import Final, TypeVar
 
 from textual.app import ComposeResult, SuspendNotSupported
 from textual.containers import Horizontal, VerticalScroll
@@ -13,9 +12,12 @@ from textual.widgets import Static
 from engine.grammar import full_stop
 from engine.oracle.question import SearchLimits
 from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search._enemy.host import EnemyUnavailableError
 from engine.standing_orders.world.trace import Trace
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
+from levels.page._enemies import slower_enemy
+from levels.page._late_proofs import awaits_proof, with_proof
 from levels.page._warnings import warning_text
 from levels.page.briefing import sections
 from levels.page.completion import completion
@@ -29,16 +31,18 @@ from levels.player_data.drafts import Draft
 from levels.session import moves
 from levels.session.earlier_orders import with_own_roles, won_orders
 from levels.session.move_rules import Refused
-from levels.session.position import Step
+from levels.session.play import play
+from levels.session.position import Position, Step
 from levels.session.session import Session
+from levels.stage.known_results import KnownResult, assuming
 from levels.standing_orders.text.file import text_of
-from levels.tasks.page import PageState
+from levels.tasks.page import BlankPage, PageState
 from levels.war_room.protocol_cluster import open_protocol
 from tui.external_editor import edit_file
 from tui.input.keymap import BY_ID, bindings
 from tui.platform import IN_BROWSER
 from tui.screens._after_win import ends_path, go_on
-from tui.screens._page_attack import Attack
+from tui.screens._page_attack import Attack, SlowerEnemyOffer
 from tui.screens._page_check import MistakeCheck
 from tui.screens._page_draft import DraftSync
 from tui.screens._page_prompt import FindPrompt, LinePrompt
@@ -48,9 +52,10 @@ from tui.screens.menu import Menu
 from tui.screens.page_dialogs import Briefing, Next, Victory, sections_text
 from tui.screens.page_run import FailureScreen, FinaleScreen, RunScreen
 from tui.screens.protocol_cluster import ProtocolClusterScreen
-from tui.screens.worker import Wait, Worker
+from tui.screens.worker import BACKGROUND, Wait, Worker
 from tui.view.campaign.cards import card_of
 from tui.view.campaign.tracks import level_after_win
+from tui.view.page._notes import PROVING, never_ran, never_ran_note, proof_note
 from tui.view.page.report import paragraphs
 from tui.view.page.results import amounts, headline, mark, open_records, saved_texts, title_line, victory
 from tui.view.panels.lines import InkLine, Tone
@@ -59,12 +64,14 @@ from tui.widgets.code_editor import CodeEditor
 from tui.widgets.drawn import Drawn
 from tui.widgets.status import StatusLine
 
+_T = TypeVar("_T")
+
 POLL_SECONDS: Final = 1.0
 """How often the draft's file is checked for changes by another program."""
 
 _EDITING: Final = ("find-text", "go-to-line", "toggle-comment")
-_LOOKING: Final = ("show-result", "help", *(() if IN_BROWSER else ("run-live", "same-attack")))
-"""The commands that work during an attack. A browser runs only one job at a time."""
+_JOBS: Final = ("run-live", "same-attack", "page-hint", "protocols", "bring-orders")
+"""The commands that need a job of their own. A browser runs only one at a time."""
 _FOOTER: Final = ("try-protocol", "run-live", "same-attack", "help", "show-result", "page-hint")
 _MENU: Final = (*_FOOTER, "protocols", "bring-orders", "own-editor")
 _SIDE_WIDTH: Final = 42
@@ -95,6 +102,11 @@ class PageScreen(GameScreen):
         self._draft, self._worker = draft or self.game.home.draft(self._level.id), Worker(self)
         self._previews = Worker(self)
         """Prepares the cluster and the finale, since a job of the other worker would cancel an attack."""
+        self._prover = Worker(self)
+        self._proving: Ruling | None = None
+        """The tested win that `_prover` was last started for."""
+        self._is_slower = False
+        """Whether the player has accepted the slower enemy, until they leave the level."""
         text = self._draft.changed()
         self.editor = CodeEditor(self._now.text if text is None else text, partial(completion, self._page))
         self._check, self._query = MistakeCheck(self._page, self.editor, self._worker, self.redraw), ""
@@ -102,7 +114,7 @@ class PageScreen(GameScreen):
         self._tab = 0
         self._is_finale_due = not self._now.winners
         self._longer: dict[str, Ruling] = {}
-        """By text, the result of its longest attack. These are not moves, so they never change the stars."""
+        """By text, the result of its proof or longest attack. These are not moves, so the stars stay."""
         self._attack: Attack | None = None
 
     @property
@@ -115,10 +127,16 @@ class PageScreen(GameScreen):
         return self._attack if self._attack and self._attack.wait is self._worker.wait else None
 
     @property
+    def _free_worker(self) -> Worker:
+        return self._previews if self._attacking else self._worker
+
+    @property
     def _last(self) -> Ruling | None:
         """The result of the last run, or of a longer attack on the same text."""
-        last = self._now.last
-        return self._longer.get(last.text, last) if last else None
+        return self._latest(self._now.last)
+
+    def _latest(self, ruling: Ruling | None) -> Ruling | None:
+        return self._longer.get(ruling.text, ruling) if ruling and ruling.verdict.holds else ruling
 
     @property
     def _current(self) -> Ruling | None:
@@ -131,7 +149,7 @@ class PageScreen(GameScreen):
         """The result of the last text that could be run."""
         earlier = (node.run.now.last for node in self.match.step.position.node.ancestors())
         last = next((each for each in (self._now.last, *earlier) if each and not each.mistake), None)
-        return self._longer.get(last.text, last) if last else None
+        return self._latest(last)
 
     @property
     def _last_failure(self) -> Ruling | None:
@@ -145,6 +163,7 @@ class PageScreen(GameScreen):
             with VerticalScroll(id="page-side", can_focus=False):
                 task, weathers, names, language, *_ = sections(self._page)
                 yield Static(sections_text((task, names, weathers, language), _SIDE_WIDTH, self.game.glyphs))
+        yield Drawn(self._progress, "page-progress")
         yield StatusLine()
         yield KeyLine()
 
@@ -169,9 +188,13 @@ class PageScreen(GameScreen):
             so_far = attack.results
         return [title_line(self._level.title, goal, self._page, self._current, width, self.game.glyphs, so_far)]
 
+    def _progress(self, width: int, height: int) -> list[InkLine]:
+        return [attack.bar(self._page, width, self.game.glyphs)] if (attack := self._attacking) else []
+
     def redraw(self) -> None:
         shown = self._check.to_show(self._current)
-        self.editor.mark(shown.wrong_line if shown else 0)
+        self.editor.mark(shown.wrong_line if shown else 0, never_ran(shown) if shown else ())
+        self.query_one("#page-progress").display = bool(self._attacking)
         self.say(*self._status(shown))
         self.query_one("#page-header").refresh()
         self.show_keys()
@@ -188,6 +211,8 @@ class PageScreen(GameScreen):
         if shown and shown.verdict.error:
             details = f"{self.game.keyring.key('show-result')} shows it."
             return f"Your protocol cannot be judged, because of a mistake in the level. {details}", "gold"
+        if shown and shown.verdict.holds and (untested := never_ran_note(shown)):
+            return f"{victory(shown)}. {untested}", "gold"
         if shown and shown.scores:
             return f"{victory(shown)}: {amounts(shown.scores)}. {open_records(self._page, self._now)}", "loyal"
         if shown:
@@ -220,8 +245,7 @@ class PageScreen(GameScreen):
         return {id for id, does in applies.items() if not does}
 
     def _must_wait(self, id: str) -> bool:
-        """Whether the attack rules out a command. Another run is not ruled out: it starts after this one."""
-        return bool(self._attacking) and id in _MENU and id not in (*_LOOKING, "try-protocol")
+        return IN_BROWSER and bool(self._attacking) and id in _JOBS
 
     def footer_keys(self) -> list[tuple[str, str]]:
         idle = self.inactive_commands()
@@ -265,9 +289,13 @@ class PageScreen(GameScreen):
             self.editor.set_text(text)
             self.editor.go_to(1)
 
-        self._worker.play(self.match, moves.Write(old), replace, failed=self._failed)
+        self._free_worker.play(self.match, moves.Write(old), replace, failed=self._failed)
 
     def _failed(self, error: Exception) -> None:
+        if isinstance(error, EnemyUnavailableError):
+            self.redraw()
+            self._tell(error.in_one_line)
+            return
         if not isinstance(error, Refused | LevelErrors):
             raise error
         self.redraw()
@@ -284,25 +312,36 @@ class PageScreen(GameScreen):
             self._tell(BY_ID[id].idle)
         elif self._must_wait(id):
             self._tell("That is not possible until the attack ends, or you stop it.")
-        elif id in ("page-menu", *_EDITING) or (self._attacking and id in _LOOKING):
+        elif id in ("page-menu", *_EDITING) or (self._attacking and id != "try-protocol"):
             super().action_command(id)
         else:
             self._worker.after_current_job(partial(super().action_command, id))
 
     def do_try_protocol(self) -> None:
         self._load_draft()
-        write, more = moves.Write(self.editor.text), [moves.Dispatch()]
-        wait, ticking = self._begin_attack(tidied(self.editor.text), "Attacking")
-        self._worker.play(self.match, write, self._judged, wait, self._failed, more=more, within=ticking)
-        self.redraw()
+        self._try(self.editor.text)
+
+    def _try(self, typed: str) -> None:
+        """The moves are made after the search, so that others can be made during it."""
+        task, text = self.match.step.position.turns.model, tidied(typed)
+        assert isinstance(task, BlankPage)
+
+        def search(limits: SearchLimits) -> tuple[Position, Step, Step]:
+            with assuming(KnownResult(text, task.ruling(text, limits))):
+                written = play(before := self.match.step.position, moves.Write(typed), limits)
+                return before, written, play(written.position, moves.Dispatch(), limits)
+
+        def done(found: tuple[Position, Step, Step]) -> None:
+            before, written, run = found
+            if before is self.match.step.position:
+                self._judged(self.match.commit_moves([(moves.Write(typed), written), (moves.Dispatch(), run)]))
+            else:  # Another move came first. The ruling is cached.
+                self._try(typed)
+
+        self._start_attack(text, "Attacking", search, done)
 
     def _attack_longer(self, ruling: Ruling) -> None:
         effort = ruling.effort * LONGER
-        wait, ticking = self._begin_attack(ruling.text, f"Attacking {effort:,} times as long")
-
-        def attack(limits: SearchLimits) -> Ruling:
-            with ticking:
-                return rule(self._page, ruling.text, limits, effort=effort)
 
         def done(longer: Ruling) -> None:
             self._longer[ruling.text] = longer
@@ -312,15 +351,37 @@ class PageScreen(GameScreen):
             else:
                 self._judged(self.match.step)
 
-        self._worker.start(attack, done, wait, self._failed)
-        self.redraw()
+        search = partial(rule, self._page, ruling.text, effort=effort)
+        self._start_attack(ruling.text, f"Attacking {effort:,} times as long", search, done)
 
-    def _begin_attack(self, text: str, doing: str) -> tuple[Wait, AbstractContextManager[None]]:
-        """A search that runs within the returned context ticks each weather in the header."""
+    def _start_attack(
+        self, text: str, doing: str, search: Callable[[SearchLimits], _T], done: Callable[[_T], None]
+    ) -> None:
         tested, proved = (mark(each, self.game.glyphs)[0] for each in ("tested", "proved"))
-        wait = Wait(f"{doing} ({tested} no failure yet, {proved} proved)", has_bar=False, has_count=False)
-        self._attack = Attack(text, wait, self.query_one("#page-header"))
-        return wait, self._attack.ticking()
+        label = f"{'Slower enemy. ' * self._is_slower}{doing} ({tested} no failure yet, {proved} proved)"
+        views = self.query_one("#page-header"), self.query_one("#page-progress")
+        wait = Wait(label, has_bar=False, has_count=False)
+        self._attack = attack = Attack(text, wait, *views)
+
+        def work(limits: SearchLimits) -> _T:
+            with slower_enemy(self._is_slower), attack.ticking(self._page):
+                return search(limits)
+
+        def with_slower_enemy() -> None:
+            self._is_slower = True
+            self._start_attack(text, doing, search, done)
+
+        def failed(error: Exception) -> None:
+            if isinstance(error, EnemyUnavailableError):
+                self.redraw()
+                self.app.push_screen(SlowerEnemyOffer(self._page, error, with_slower_enemy))
+            else:
+                self._failed(error)
+
+        if self._prover.busy:
+            self._prover.cancel()
+        self._worker.start(work, done, wait, failed)
+        self.redraw()
 
     def _judged(self, step: Step) -> None:
         last = self._last
@@ -351,7 +412,43 @@ class PageScreen(GameScreen):
             victory = Victory(
                 self.match, last, self._is_finale_due, ends_path(self, self._level.id), self._has_next
             )
-            self.app.push_screen(victory, partial(self._go_on, last))
+            if self._prove(last):
+                victory._show_proof(last, PROVING, "network")
+            self.app.push_screen(victory, lambda wanted: self._go_on(victory._ruling, wanted))
+
+    def _prove(self, win: Ruling) -> bool:
+        """Search for the proof of a tested win in the background. Returns whether that search is running.
+
+        A browser runs only one job at a time, so there it is left to a longer attack.
+        """
+        if IN_BROWSER or self._attacking or not awaits_proof(win):
+            return False
+
+        def failed(error: Exception) -> None:
+            if not isinstance(error, EnemyUnavailableError):
+                raise error
+            self._tell_proof(win, f"The search for a proof has stopped. {error.in_one_line}", "gold")
+
+        if not (self._prover.busy and self._proving is win):
+            self._proving, search = win, partial(with_proof, win, store=self.game.home.verdicts)
+            self._prover.start(search, self._proof_ended, BACKGROUND, failed)
+        return True
+
+    def _proof_ended(self, ruling: Ruling) -> None:
+        self._longer[ruling.text] = ruling
+        self.redraw()
+        if ruling.verdict.holds:
+            self._tell_proof(ruling, proof_note(ruling), "gold" if ruling.tested else "loyal")
+        else:
+            key = self.game.keyring.key("show-result")
+            self._tell_proof(ruling, f"{proof_note(ruling)} In the editor, {key} shows it.", "lie")
+
+    def _tell_proof(self, ruling: Ruling, note: str, tone: Tone) -> None:
+        shown = [each for each in self.app.screen_stack if isinstance(each, Victory)]
+        for each in shown:
+            each._show_proof(ruling, note, tone)
+        if not shown:
+            self.announce(note, tone)
 
     @property
     def _has_next(self) -> bool:
@@ -478,7 +575,7 @@ class PageScreen(GameScreen):
         last = self._last_result
         if count := hints_to_take(self._page, self._now.passed, last, position.author_hints, self._level):
             more = [moves.Hint()] * (count - 1)
-            self._worker.play(self.match, moves.Hint(), show, failed=self._failed, more=more)
+            self._free_worker.play(self.match, moves.Hint(), show, failed=self._failed, more=more)
         elif position.author_hints:
             show(self.match.step)
         else:
@@ -502,7 +599,7 @@ class PageScreen(GameScreen):
 
         game, versions = self.game, self.game.pack.versions(self._page.file.page.cards or "")
         id = next(filter(game.home.progress().won, versions), versions[0])
-        self._worker.start(
+        self._free_worker.start(
             lambda limits: won_orders(game.pack.level(id), game.home, limits), append, Wait(), self._failed
         )
 

@@ -24,6 +24,7 @@ from tui.screens.dialogs import Notice
 from tui.screens.film_saving import save_film
 from tui.screens.window import Reading, titled_box
 from tui.screens.worker import BACKGROUND, Worker
+from tui.view.page._notes import enemy_note, never_ran_note
 from tui.view.page.film import win_film, win_picture
 from tui.view.page.results import (
     longer_offer,
@@ -184,6 +185,15 @@ class Victory(Reading[Next]):
         self.animator, self._worker = Animator(self), Worker(self)
         self._film: Film | None = None
         self._time, self._is_playing = 0, False
+        self._proof: tuple[str, str] = ("", "plain")
+        """How the search for a proof stands, and the style of that."""
+
+    def _show_proof(self, ruling: Ruling, note: str, style: str) -> None:
+        """`ruling` replaces the win, if it is one too."""
+        self._ruling, self._proof = ruling if ruling.verdict.holds else self._ruling, (note, style)
+        if self.is_mounted:
+            self.query_one(".dialog").border_title = victory(self._ruling)
+            self._show_text(None)
 
     def compose(self) -> ComposeResult:
         with titled_box(victory(self._ruling)):
@@ -243,6 +253,9 @@ class Victory(Reading[Next]):
 
         ruling, match = self._ruling, self._match
         assert match.level is not None
+        yield from text(enemy_note(ruling), "gold bold")
+        yield from text(*self._proof)
+        yield from text(never_ran_note(ruling), "gold")
         if ruling.name:
             yield ((ruling.name.title, "loyal bold"),)
             yield from text(ruling.name.says)

@@ -6,7 +6,7 @@ It holds a text exactly as it was typed, pasted or loaded, even characters that 
 import keyword
 import re
 import unicodedata
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from math import inf
 from typing import Final
 
@@ -85,6 +85,7 @@ class CodeEditor(TextArea):
     def __init__(self, text: str, complete: Callable[[str, str], str] = lambda *_: "") -> None:
         self._complete = complete
         self._mistake = self.typed_line = 0
+        self._untested: Collection[int] = ()
         self._before_toggle: dict[int, str] = {}
         self._last_key = ("", -inf)
         self._is_pasting = False
@@ -93,10 +94,10 @@ class CodeEditor(TextArea):
         )
         self.cursor_blink = False
 
-    def mark(self, line: int) -> None:
-        """Mark the line with this number as wrong; 0 for none."""
-        if line != self._mistake:
-            self._mistake = line
+    def mark(self, line: int, untested: Collection[int] = ()) -> None:
+        """Mark the line with this number as wrong (0 for none), and the `untested` ones in gold."""
+        if (line, untested) != (self._mistake, self._untested):
+            self._mistake, self._untested = line, untested
             self.notify_style_update()
             self.refresh()
 
@@ -136,6 +137,8 @@ class CodeEditor(TextArea):
         if not line.isprintable():
             line = "".join(map(_visible, line))
         spans = [(line, "lie bold under")] if line_index + 1 == self._mistake else highlighted(line)
+        if line_index + 1 in self._untested:
+            spans = [(_margin(line), "plain"), (line.lstrip(" \t"), "gold under")]
         return Text.assemble(*((text, ink(style)) for text, style in spans), end="", no_wrap=True)
 
     def _recompute_cursor_offset(self) -> None:

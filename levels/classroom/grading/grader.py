@@ -60,6 +60,7 @@ FORMAT_2: Final = "played from a pack of format 2, and graded as such"
 LEFT_EARLY: Final = "it was played in the campaign, and moved on before the end of a series of cases"
 
 ONLY_TESTED: Final = "it won with a protocol that is only tested, but this pack needs a proof"
+_SLOWER_WIN: Final = "a win holds only against the slower enemy of version 0.5.0"
 
 NOT_GRADED: Final = "not graded yet, because {}"
 
@@ -284,6 +285,10 @@ class Grader:
         if replayed.reason == FULL_SERIES and not header.pack:
             # The move was legal where it was made, so the file was not edited.
             return _with_remark(attempt, LEFT_EARLY)
+        if isinstance(searches, PageSearches) and searches.has_slower_win and replayed.whole:
+            if self.homework.pack:
+                return _with_remark(attempt, f"{_SLOWER_WIN}, which does not count in this pack")
+            attempt = _with_remark(attempt, _SLOWER_WIN)
         if replayed.line and replayed.whole and _was_won_by_tests(header, searches):
             return _with_remark(attempt, ONLY_TESTED)
         if replayed.line and not exact:

@@ -19,6 +19,7 @@ from levels.classroom.grading.guard import Guard, Interrupted
 from levels.classroom.grading.last_try import LastTry, last_orders, last_protocol
 from levels.format.level import Level
 from levels.format.page.page import page_of
+from levels.page._enemies import slower_enemy
 from levels.page.rulings import Ruling, mistake_in, read, rule, scores_if_won
 from levels.page.saved_tries import SavedTry, saved_ruling, saved_tries
 from levels.player_data.transcript import Move
@@ -138,7 +139,10 @@ def _subject(task: StandingOrders, orders: Orders) -> object:
 
 
 class PageSearches(Searches):
-    """Verifies the claimed wins and records first. Without a win, it looks for the most weathers."""
+    """Verifies the claimed wins and records first. Without a win, it looks for the most weathers.
+
+    `has_slower_win` says whether a claimed win holds only against the slower enemy. No pack counts that.
+    """
 
     def __init__(
         self, level: Level, moves: Sequence[Move], needs: Needs, guard: Guard, store: "VerdictStore | None"
@@ -147,7 +151,9 @@ class PageSearches(Searches):
         self._page = page = page_of(level)
         self._tries = list(saved_tries(page, moves))
         self._texts = {each.at: each.text for each in self._tries}
-        self._search = cache(partial(rule, page, store=store, rough=True))
+        self._search = cache(partial(rule, page, store=store, rough=True, full_proof=False))
+        self._search_slower = slower_enemy()(partial(rule, page, store=store, rough=True))
+        self.has_slower_win = False
         self._saved = cache(partial(saved_ruling, page))
         self._mistake = cache(partial(mistake_in, page))
         self._scores = cache(partial(scores_if_won, page))
@@ -176,7 +182,7 @@ class PageSearches(Searches):
     @property
     def lacks_proof(self) -> bool:
         """Whether a try that claims a win was searched, and is only tested."""
-        claims = (self._rulings.get(each.at) for each in self._tries if each.stars and not each.result)
+        claims = (self._rulings.get(each.at) for each in self._tries if each.claims_win)
         return any(ruling and ruling.lacks_proof for ruling in claims)
 
     def last_try(self) -> LastTry | None:
@@ -215,7 +221,12 @@ class PageSearches(Searches):
 
     def _verify(self, each: SavedTry) -> None:
         try:
-            self._add(each, self._guarded(each.text, partial(self._search, each.text)))
+            ruling = self._guarded(each.text, partial(self._search, each.text))
+            if each.claims_win and ruling.verdict.attack and ruling.enemy == "compiled":
+                slower = self._guarded(("slower", each.text), partial(self._search_slower, each.text))
+                self.has_slower_win |= bool(slower.verdict.holds)
+                ruling = slower if slower.verdict.holds and self._page.enemy is None else ruling
+            self._add(each, ruling)
         except Interrupted as error:
             self._interrupted[each] = str(error)
 

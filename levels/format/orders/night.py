@@ -225,5 +225,7 @@ class Night:
 
     def verdict(self, orders: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> Verdict:
         if self.typed:
-            return check([self.setups], orders, limits, Options())[1]
+            # The slower enemy goes first, so that a puzzle has the same attack as in earlier releases.
+            found = check([self.setups], orders, limits, Options(enemy="python"))[1]
+            return check([self.setups], orders, limits, Options())[1] if found.holds else found
         return verdict(self.setups, orders, limits)

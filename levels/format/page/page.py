@@ -16,6 +16,7 @@ if TYPE_CHECKING:
     from levels.format.level import Level
 
 ProofRule = Literal["optional", "required", "to win"]
+Enemy = Literal["compiled", "python"]
 
 
 @dataclass(frozen=True, eq=False)
@@ -41,6 +42,7 @@ class Page:
         digest: the level's play digest.
         proofs: set by a pack; see `levels.page.proofs`.
         measures: the scores that the level defines.
+        enemy: set by a pack. Elsewhere the compiled one attacks, but a saved win against either stands.
     """
 
     file: PageFile
@@ -53,6 +55,7 @@ class Page:
     digest: str
     proofs: ProofRule = "optional"
     measures: Mapping[str, Code] = field(default_factory=dict)
+    enemy: Enemy | None = None
 
     @property
     def is_service(self) -> bool:

@@ -174,7 +174,7 @@ def test_a_service_has_no_dare():
 # Homework.
 
 
-def write_pack(head="format = 4"):
+def write_pack(head="format = 5"):
     Path("week").mkdir(exist_ok=True)
     rest = 'id = "week"\ntitle = "Week"\norder = ["chronicle"]\n[points]\nsolved = 10\n'
     Path("week/pack.toml").write_text(f"{head}\n{rest}")
@@ -182,7 +182,7 @@ def write_pack(head="format = 4"):
 
 @pytest.mark.parametrize(
     ("head", "fix"),
-    [("format = 3", "write format = 4"), ("format = 4\nneeds_proof = true", "remove this line")],
+    [("format = 3", "write format = 5"), ("format = 4\nneeds_proof = true", "remove this line")],
 )
 def test_a_pack_that_needs_proofs_refuses_a_service(head, fix):
     write_pack(head)

@@ -262,7 +262,7 @@ async def test_the_solutions_of_each_page_earn_three_stars(id, tmp_path):
         for text in page_of(shipped().level(id)).solutions:
             await you.press("escape")
             await run(you, text)
-            is_tested = you.match.run.now.winners[-1].tested
+            is_tested = you.screen._ruling.tested  # After the proof in the background.
             won = "passed every test" if is_tested else "survived every run" if id == "road" else "holds"
             assert f"Your protocol {won}" in screen_text(you)
             assert not is_tested or id not in ALWAYS_PROVED

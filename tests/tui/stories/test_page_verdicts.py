@@ -85,8 +85,8 @@ async def test_the_last_run_and_the_cluster_open_during_an_attack_which_goes_on(
             await press("f2", "Attacking")
             while not page._worker._job.announced:
                 await you.pilot.pause()
-            assert "F8" not in you.footer
-            await press("f8", "not possible until the attack ends")
+            await press("f8", "Hint 1 of")
+            await press("escape", "Attacking")
             await press("left", "Attacking")
             for key, title in (
                 ("f3", "your protocol fails"),
@@ -103,6 +103,7 @@ async def test_the_last_run_and_the_cluster_open_during_an_attack_which_goes_on(
         await you.press("escape")
         assert you.says("The attack has ended. F3 shows it.")
         assert page.match.run.now.last.text == page.editor.text
+        assert page.match.step.position.author_hints
 
 
 @pytest.mark.soak

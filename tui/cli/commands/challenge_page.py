@@ -2,23 +2,28 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 from pathlib import Path
 from shutil import get_terminal_size
 from textwrap import fill
 from typing import Final, TextIO
 
-from engine.standing_orders.search.verdicts import Result
+from engine.standing_orders.search._enemy.host import EnemyUnavailableError
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
 from levels.io.file_errors import file_error
 from levels.io.sanitize import clean
+from levels.page._late_proofs import awaits_proof
 from levels.page.briefing import sections
 from levels.page.certify import level_mistake
-from levels.page.rulings import ErrorInRun, Ruling, reporting, rule_file
+from levels.page.rulings import ErrorInRun, Ruling, rule_file, tidied
+from levels.standing_orders.text.file import read_text
 from levels.standing_orders.text.writing import command_for, create
 from tui.cli.commands.output import print_json
+from tui.view.page._notes import PROVING, proof_note
+from tui.view.page._progress import Progress, following
 from tui.view.page.report import as_object, report
-from tui.view.page.results import section_lines
+from tui.view.page.results import result_text, search_limit, section_lines
 from tui.view.panels.glyphs import ASCII, UNICODE
 from tui.view.panels.lines import fit, plain
 
@@ -47,9 +52,16 @@ def write_starter(level: Level, file: str, *, as_json: bool, out: TextIO) -> int
 
 
 def check_file(level: Level, file: str, *, as_json: bool, out: TextIO, err: TextIO, effort: int = 1) -> int:
+    page, is_printed = page_of(level), False
     try:
-        with _ticking(page_of(level), err):
-            ruling = rule_file(page_of(level), file, effort=effort)
+        with _ticking(page, tidied("\n".join(read_text(file).lines)), err):
+            ruling = rule_file(page, file, effort=effort, full_proof=as_json or effort > 1)
+        if awaits_proof(ruling):
+            if is_printed := bool(ruling.verdict.holds):
+                _print_report(ruling, out)
+                print(f"\n{PROVING}", file=out, flush=True)
+            with _ticking(page, ruling.text, err):
+                ruling = replace(rule_file(page, file), follows_win=is_printed)
     except ErrorInRun as stopped:
         if as_json:
             print_json({**stopped.errors[0].as_object(), "run": as_object(level.id, stopped.ruling)}, out)
@@ -58,34 +70,37 @@ def check_file(level: Level, file: str, *, as_json: bool, out: TextIO, err: Text
         out.flush()
         print(stopped.errors[0], file=err)
         return 2
-    if error := ruling.verdict.error:
-        raise file_error(level.file, f"{file} {level_mistake(error)}")
+    except EnemyUnavailableError as error:
+        raise EnemyUnavailableError(f"{error}\nTo use the slower enemy instead, add --slower-enemy.") from None
+    if mistake := ruling.verdict.error:
+        raise file_error(level.file, f"{file} {level_mistake(mistake)}")
     if as_json:
         print_json(as_object(level.id, ruling), out)
+    elif is_printed and ruling.verdict.holds:
+        verdicts = (result_text(*each) for each in ruling.results.items())
+        for text in filter(None, (proof_note(ruling), *verdicts, search_limit(ruling))):
+            print(fill(text, _WIDTH), file=out)
     else:
         _print_report(ruling, out)
     return 0 if ruling.verdict.holds else 1
 
 
 @contextmanager
-def _ticking(page: Page, err: TextIO) -> Iterator[None]:
-    """On a terminal, shows each weather's result so far in one line, and erases it at the end."""
-    results: dict[int, Result] = {}
+def _ticking(page: Page, text: str, err: TextIO) -> Iterator[None]:
+    """On a terminal, shows how far the attack is in one line, and erases it at the end."""
     width = min(_WIDTH, get_terminal_size().columns - 1)
 
-    def show(text: str) -> None:
+    def show(line: str) -> None:
         if err.isatty():
-            print(fit(text, width, ASCII).ljust(width), end="\r", file=err, flush=True)
+            print(fit(line, width, ASCII).ljust(width), end="\r", file=err, flush=True)
 
-    def tick(number: int, result: Result) -> None:
-        results[number] = result
-        last = number if result == "fails" else max(results)
-        shown = (f"{page.weathers[at].title}: {results[at]}." for at in sorted(results) if at <= last)
-        show(" ".join((*shown, "Working...")))
+    def tick(progress: Progress) -> None:
+        results = (f"{page.weathers[at].title}: {each}." for at, each in sorted(progress.results.items()))
+        show(" ".join(filter(None, (progress.percent, progress.score, *results, "Working..."))))
 
     try:
         show("Working...")
-        with reporting(tick):
+        with following(page, text, tick):
             yield
     finally:
         show("")

@@ -100,12 +100,17 @@ def _format_warnings(pack: Pack, file: Path) -> Iterator[str]:
     if old.id != pack.id:
         return
     name = clean(str(file))
-    counted = min(pack.format, 3)  # Format 4 counts the attempts of format 3.
+    counted = min(pack.format, 3)  # Later formats count the attempts of format 3.
     if pack.format > 1 and not pack.upgraded and (old.format < counted or old.upgraded):
         yield (
             f"{name} now has format {pack.format}, and no longer counts attempts of format "
             f"{min(old.format, counted - 1)}. "
             f"If students have made any, add upgraded = true to {PACK_FILE} and pack again"
+        )
+    elif pack.format > 4 and not pack.upgraded and old.format < 5 and any(e.is_page for e in pack.levels):
+        yield (
+            f"{name} now has format {pack.format}, whose stronger enemy may break protocols that have won. "
+            f"If students have the old file, add upgraded = true to {PACK_FILE} and pack again"
         )
     elif old.format < pack.format:
         yield f"{name} had format {old.format}, and now has format {pack.format}, as {PACK_FILE} says"

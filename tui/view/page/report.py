@@ -10,6 +10,7 @@ from levels.page.caveats import caveats
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.rulings import Ruling
+from tui.view.page._notes import enemy_note, never_ran, never_ran_note
 from tui.view.page.holdings import plain_table
 from tui.view.page.logs import Logs
 from tui.view.page.results import amounts, effort_note, headline, narrator_of, result_text, score_note, tried
@@ -49,6 +50,7 @@ def report(ruling: Ruling, width: int = 79) -> Iterator[str | list[str]]:
         yield tried(ruling)
     if ruling.verdict.holds:
         yield " ".join((tried(ruling), *caveats(ruling)))
+        yield from filter(None, (never_ran_note(ruling), enemy_note(ruling)))
         if ruling.best:
             yield _scores(ruling)
         if ruling.name:
@@ -136,6 +138,8 @@ def as_object(level: str, ruling: Ruling) -> dict[str, object]:
         "verdicts": [{"weather": e.title, "verdict": ruling.results.get(e)} for e in ruling.page.weathers],
         "undecided": [each.title for each in ruling.tested],
         "simulated": ruling.verdict.simulated,
+        "never_ran": list(never_ran(ruling)),
+        "enemy": ruling.enemy,
         "caveats": list(caveats(ruling)),
         "warnings": warning_texts(ruling),
         **(_service_fields(narrator) if ruling.page.scored.service else {}),

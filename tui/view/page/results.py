@@ -131,7 +131,9 @@ def search_limit(ruling: Ruling) -> str:
 
 
 def effort_note(ruling: Ruling) -> str:
-    """What a failing run means for a win, if a longer attack found it."""
+    """What a failing run means for a win, if a longer attack or the search for a proof found it."""
+    if ruling.follows_win:
+        return "The search for a proof found this run. Stars and marks depend only on the tests that it passed."
     if ruling.effort == 1:
         return ""
     return (

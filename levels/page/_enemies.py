@@ -1,0 +1,49 @@
+"""Chooses the enemy that attacks a protocol, and reports how far it is.
+
+The usual enemy is the compiled one. The slower one, of version 0.5.0, judges the packs that were handed out
+with it, and stands in when the player asks for it because Deno does not work.
+"""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from typing import Final
+
+from levels.format.page.page import Enemy, Page
+
+ON_PROGRESS: Final[ContextVar[Callable[[float], None] | None]] = ContextVar("on_progress", default=None)
+_IS_SLOWER: Final = ContextVar("is_slower", default=False)
+
+
+@contextmanager
+def slower_enemy(is_wanted: bool = True) -> Iterator[None]:
+    """Within this block and thread, the slower enemy judges every page, even from inside a move."""
+    token = _IS_SLOWER.set(is_wanted)
+    try:
+        yield
+    finally:
+        _IS_SLOWER.reset(token)
+
+
+def enemy_of(page: Page) -> Enemy:
+    return "python" if _IS_SLOWER.get() else page.enemy or "compiled"
+
+
+@contextmanager
+def reporting_progress(on_progress: Callable[[float], None]) -> Iterator[None]:
+    """Within this block and thread, the usual enemy reports the part of its attack that is done, up to 1."""
+    token = ON_PROGRESS.set(on_progress)
+    try:
+        yield
+    finally:
+        ON_PROGRESS.reset(token)
+
+
+def slower_warning(page: Page) -> str:
+    """What a win against the slower enemy is worth."""
+    if page.enemy == "compiled":
+        return (
+            "This homework is graded by the usual enemy, which is stronger and may break your protocol. "
+            "Before you submit, run it again where Deno works."
+        )
+    return "The usual enemy is stronger, and may still break your protocol."

@@ -1,0 +1,33 @@
+"""Tries to prove a protocol after it has been tested. Stars and marks never depend on the result."""
+
+from contextlib import suppress
+from dataclasses import replace
+
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.standing_orders.search.fault_models import is_calm
+from levels.format.verdict_store import VerdictStore
+from levels.page.rulings import Ruling, rule
+from levels.stage.turns import Stopped
+
+
+def awaits_proof(ruling: Ruling) -> bool:
+    """Whether the full exact search has been left out, and has a weather to work on."""
+    setups = (each.setups[0] for each in ruling.tested)
+    return not ruling.full_proof and any(each.provable and not is_calm(each) for each in setups)
+
+
+def with_proof(
+    ruling: Ruling, limits: SearchLimits = DEFAULT_LIMITS, store: VerdictStore | None = None
+) -> Ruling:
+    """The ruling with the full exact search. Raises `Stopped` or `EnemyUnavailableError`."""
+    found = rule(ruling.page, ruling.text, limits, store, effort=ruling.effort)
+    return replace(found, follows_win=bool(ruling.verdict.holds))
+
+
+def with_cached_proof(win: Ruling, store: VerdictStore) -> Ruling:
+    """The win with the proofs that the store has. It never searches."""
+    if awaits_proof(win):
+        with suppress(Stopped):
+            found = with_proof(win, SearchLimits(stop=lambda: True), store)
+            return found if found.verdict.holds else win
+    return win

@@ -1,0 +1,47 @@
+"""Says what a tested win leaves open: the lines that never ran, the enemy that it met, and its proof."""
+
+from itertools import groupby
+from typing import Final
+
+from engine.grammar import join_names
+from levels.page._enemies import slower_warning
+from levels.page.rulings import Ruling
+
+PROVING: Final = "Looking for a proof now. It cannot change stars or marks."
+_MAX_RANGES: Final = 12
+
+
+def never_ran(ruling: Ruling) -> tuple[int, ...]:
+    """The lines of a protocol that is only tested, which no simulated run has reached."""
+    return ruling.verdict.never_ran if ruling.tested else ()
+
+
+def never_ran_note(ruling: Ruling) -> str:
+    if not (lines := never_ran(ruling)):
+        return ""
+    ranges = list[str]()
+    for _, group in groupby(enumerate(lines), lambda each: each[1] - each[0]):
+        own = [str(line) for _, line in group]
+        ranges += own if len(own) < 3 else [f"{own[0]} to {own[-1]}"]
+    if len(ranges) > _MAX_RANGES:
+        ranges[_MAX_RANGES - 1 :] = ["others"]
+    if len(lines) == 1:
+        return f"Line {lines[0]} never ran, so it is untested."
+    return f"Lines {join_names(ranges)} never ran, so they are untested."
+
+
+def enemy_note(ruling: Ruling) -> str:
+    if not (ruling.has_slower_enemy and ruling.verdict.holds):
+        return ""
+    return f"This win is against the slower enemy. {slower_warning(ruling.page)}"
+
+
+def proof_note(ruling: Ruling) -> str:
+    """What the search for a proof has found, after a tested win."""
+    if ruling.verdict.attack:
+        return "The search for a proof found a failing run. Stars and marks stay as they are."
+    if not ruling.verdict.holds:
+        return "The search for a proof met a mistake. Stars and marks stay as they are."
+    if ruling.tested:
+        return f"The search for a proof gave up on {join_names([each.title for each in ruling.tested])}."
+    return "The search for a proof has succeeded in every weather."

@@ -1,0 +1,73 @@
+"""Describes an attack on a blank page that is not finished: how far it is, or why it cannot go on."""
+
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from typing import Final
+
+from engine.standing_orders.search._enemy.host import EnemyUnavailableError
+from engine.standing_orders.search.verdicts import Result
+from levels.format.page.page import Page
+from levels.io.sanitize import clean
+from levels.page._enemies import enemy_of, reporting_progress, slower_warning
+from levels.page.rulings import reporting, scores_if_won
+from tui.view.page.results import amounts
+
+_MAX_ERROR: Final = 400
+
+
+@dataclass(frozen=True)
+class Progress:
+    """What an attack has found so far.
+
+    Attributes:
+        results: by the number of the weather.
+        part: how much of the simulator's work is done, from 0 to 1. It stays 0 if that `is_uncounted`.
+        score: a sentence on the calm run, once that has passed.
+    """
+
+    results: Mapping[int, Result] = field(default_factory=dict)
+    part: float = 0
+    is_uncounted: bool = False
+    score: str = ""
+
+    @property
+    def percent(self) -> str:
+        """The planned steps are an estimate, so it never says that the attack is over."""
+        return f"{min(99, int(100 * self.part))}%" if self.part else ""
+
+
+@contextmanager
+def following(page: Page | None, text: str, show: Callable[[Progress], None]) -> Iterator[None]:
+    """Within this block and thread, a search of this text calls `show` whenever it has got further."""
+    now = Progress(is_uncounted=page is not None and enemy_of(page) == "python")
+
+    def update(progress: Progress) -> None:
+        nonlocal now
+        show(now := progress)
+
+    def on_result(number: int, result: Result) -> None:
+        # After a failure, harder weathers have no verdict.
+        results = {at: each for at, each in now.results.items() if result != "fails" or at < number}
+        score = "" if result == "fails" else now.score if now.results else _score(page, text)
+        update(replace(now, results={**results, number: result}, score=score))
+
+    with reporting(on_result), reporting_progress(lambda part: update(replace(now, part=part))):
+        yield
+
+
+def _score(page: Page | None, text: str) -> str:
+    scores = scores_if_won(page, text) if page else {}
+    return f"If it holds: {amounts(scores)}." if scores else ""
+
+
+def slower_offer(page: Page, error: EnemyUnavailableError) -> list[str]:
+    """The lines of a message: the cause, and what the player can do without the usual enemy."""
+    return [
+        clean(error.in_one_line, _MAX_ERROR),
+        "",
+        "This says nothing about your protocol, and your text is kept.",
+        "",
+        "The slower enemy of version 0.5.0 can attack it instead, and a win earns stars. "
+        + slower_warning(page),
+    ]
