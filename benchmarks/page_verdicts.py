@@ -58,8 +58,9 @@ def figures() -> Iterator[Figure]:
     note = f"{win.steps:,} steps, {win.cpu_seconds:.1f} s of CPU time"
     yield Figure("browser, tested win of Raft", win.seconds if win.holds else None, 5, "s", note)
     yield Figure("browser, CPU time of a step of Raft", win.cpu_seconds / win.steps * 1e6, 2.5, "µs")
-    refuted = [each.seconds for each in others if each.holds is False]
-    yield percentile_90("browser, nine in ten refutations", refuted, 2, "s")
+    refuted = [each for each in others if each.holds is False]
+    yield percentile_90("browser, nine in ten refutations", [each.seconds for each in refuted], 2, "s")
+    yield percentile_90("browser, the same in CPU time", [each.cpu_seconds for each in refuted], 2, "s")
     yield Figure("browser, wrong protocols that are not refuted", len(others) - len(refuted), 0, "samples")
 
 

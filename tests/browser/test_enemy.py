@@ -7,6 +7,7 @@ from typing import Any
 from playwright.sync_api import BrowserContext
 
 from tests.browser.tab import Tab
+from tests.browser.test_blank_page import PASTE
 from tests.levels.page.service.samples import WRONG, text_of
 
 STAND_IN = Path(__file__).parents[1] / "engine/enemy/stand_in.js"
@@ -94,8 +95,23 @@ def test_verdicts_are_the_same_as_in_the_terminal(browser: BrowserContext, cours
     tab, terminal = Console(browser, course, url), {}
     tab.press("Space", "paused")
     tab.python(JUDGE)
+    started = []
+    tab.page.on("worker", lambda worker: started.append(worker))
     exec(JUDGE, terminal)
     for name in ("raft-right", *list(WRONG)[::40]):
         holds, steps, data = tab.python(f"judge({text_of(name)!r})")
         assert [holds, steps, data] == json.loads(terminal["judge"](text_of(name))), name
         assert (holds, steps > 0) == (name not in WRONG, True), name
+    assert len(started) > 1  # One makes the memory snapshot.
+
+
+def test_raft_wins_and_the_web_workers_end(browser: BrowserContext, url: str) -> None:
+    tab = Tab(browser.new_page(), f"{url}?play=chronicle")
+    tab.sees("Clients bring words")
+    tab.press("Enter", "F2 run")
+    tab.page.keyboard.press("Control+a")
+    tab.page.evaluate(PASTE, text_of("raft-right"))
+    tab.sees("answer(entry[1])")
+    tab.press("F2", "passed every test")
+    while len(tab.page.workers) > 1:
+        tab.page.wait_for_timeout(100)
