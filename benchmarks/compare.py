@@ -2,6 +2,7 @@
 
 import json
 import os
+import shutil
 import subprocess
 import sys
 from collections.abc import Iterable, Iterator
@@ -41,6 +42,14 @@ def compared(module: str, baseline: Path) -> Iterator[Figure]:
         ratio = value / old if old and value is not None else None
         shown = " against ".join("-" if each is None else f"{each:,.2f}" for each in (value, old))
         yield Figure(what, ratio, aim or TOLERANCE, "times", f"{shown} {unit} (aim {own_aim:g})")
+
+
+def unpacked(release: str, folder: Path) -> Path:
+    """A release's files, from git, in a new subfolder."""
+    archive = folder / "release.zip"
+    subprocess.run(["git", "archive", release, "-o", archive], cwd=Path(__file__).parents[1], check=True)
+    shutil.unpack_archive(archive, folder / "release")
+    return folder / "release"
 
 
 def _lowest(runs: Iterable[Results], what: str) -> float | None:

@@ -18,6 +18,7 @@ from tempfile import TemporaryDirectory
 from threading import Thread
 from typing import Any, NamedTuple
 
+from benchmarks.compare import unpacked
 from benchmarks.report import Figure
 
 RUNS = 3
@@ -49,7 +50,7 @@ def figures() -> Iterator[Figure]:
             built = build(ROOT, folder / "now")
             note = f"{built['bytes'] / 1e6:.1f} MB uncompressed"
             yield Figure("page, gzipped", built["compressed_bytes"] / 1e6, 13, "MB", note)
-            build(_release(folder), folder / "before")
+            build(unpacked(RELEASE, folder), folder / "before")
         except subprocess.CalledProcessError as error:
             yield Figure("page, start", None, 1, "times", error.stderr.strip())
             return
@@ -87,12 +88,6 @@ def serving(folder: str) -> Iterator[str]:
 
 def _run(*command: object, cwd: Path) -> str:
     return subprocess.run([*map(str, command)], cwd=cwd, capture_output=True, text=True, check=True).stdout
-
-
-def _release(folder: Path) -> Path:
-    _run("git", "archive", RELEASE, "-o", folder / "release.zip", cwd=ROOT)
-    shutil.unpack_archive(folder / "release.zip", folder / "release")
-    return folder / "release"
 
 
 def build(source: Path, site: Path) -> Any:

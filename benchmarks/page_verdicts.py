@@ -13,9 +13,8 @@ from time import perf_counter
 from typing import Final, NamedTuple
 
 import engine
-from benchmarks.blank_pages import percentile_90
 from benchmarks.page import FLAGS, build, find_chromium, serving
-from benchmarks.report import Figure
+from benchmarks.report import Figure, percentile_90
 from tests.levels.page.service.samples import WRONG, text_of
 
 BASELINE_AIM: Final = 0.5

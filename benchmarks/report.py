@@ -1,7 +1,8 @@
 """A measured figure with its target, and a timer for median run times."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from math import ceil
 from statistics import median
 from time import perf_counter
 
@@ -47,3 +48,11 @@ def timed(work: Callable[[], object], times: int) -> float:
         work()
         taken.append((perf_counter() - began) * 1000)
     return median(taken)
+
+
+def percentile_90(what: str, values: Sequence[float], aim: float, unit: str) -> Figure:
+    """The value that at least nine in ten stay within."""
+    if not values:
+        return Figure(what, None, aim, unit, "no such sample")
+    value = sorted(values)[ceil(len(values) * 9 / 10) - 1]
+    return Figure(what, value, aim, unit, f"of {len(values)}; the worst takes {round(max(values), 1)} {unit}")
