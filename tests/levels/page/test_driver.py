@@ -73,7 +73,7 @@ def test_a_proof_does_not_carry_over_to_a_weather_with_wider_bounds():
 
 @pytest.mark.usefixtures("short_attacks")
 @pytest.mark.parametrize("after", [1, 3_000, soak(8_000), soak(20_000)])
-def test_a_cancelled_check_has_no_verdict_and_takes_few_more_steps(after, monkeypatch):
+def test_the_slower_enemy_takes_few_more_steps_once_it_is_cancelled(after, monkeypatch):
     steps, spend = [0], Budget.spend
 
     def counted(budget, count=1):
@@ -81,9 +81,17 @@ def test_a_cancelled_check_has_no_verdict_and_takes_few_more_steps(after, monkey
         spend(budget, count)
 
     monkeypatch.setattr(Budget, "spend", counted)
-    verdict, reported = checked(COUNTS_RINGS, stop=lambda: steps[0] >= after, effort=100)
+    verdict, reported = checked(COUNTS_RINGS, stop=lambda: steps[0] >= after, effort=100, enemy="python")
     assert (verdict.holds, verdict.results, reported[0]) == (None, (), (0, "tested"))
     assert after <= steps[0] < after + 200
+
+
+@pytest.mark.usefixtures("short_attacks")
+def test_a_cancelled_check_has_no_verdict_and_makes_no_more_progress():
+    done = []
+    verdict, _ = checked(COUNTS_RINGS, stop=lambda: len(done) == 3, effort=100, on_progress=done.append)
+    assert (verdict.holds, verdict.results, len(done)) == (None, (), 3)
+    assert 0 < done[0] < done[1] < done[2] < 1
 
 
 @pytest.mark.soak
