@@ -24,7 +24,9 @@ const tasks = {
 
   /** The runs whose recovery a strategy checks, the last first, and any that fails. */
   runs({ setup, strategy, steps, seed, count }) {
-    const world = new World(program, setup), runs = [], { check } = Recovery.prototype;
+    const world = new World(program, setup);
+    const runs = [];
+    const { check } = Recovery.prototype;
     Recovery.prototype.check = function (run, dead) {
       runs.push(run.fork());
       return check.call(this, run, dead);
@@ -45,7 +47,8 @@ const tasks = {
     const { machine, events, firstLocals } = new World(await Program.load(greeting), setup);
     let local = firstLocals[0];
     return kinds.map((kind) => {
-      const work = machine.work, { after, error, lines } = machine.react(local, events.own(0, kind), 0, true);
+      const work = machine.work;
+      const { after, error, lines } = machine.react(local, events.own(0, kind), 0, true);
       local = after;
       return { error: error?.description ?? null, work: machine.work - work, lines: lines.map(variablesOf) };
     });
@@ -62,7 +65,9 @@ const variablesOf = ({ variables }) => variables.map(encoded);
 const envelopeOf = ({ sender, receiver, payload }) => [sender, receiver, encoded(payload.whole)];
 
 function described(run) {
-  const { world } = run, plan = planOf(run), state = new State(world);
+  const { world } = run;
+  const plan = planOf(run);
+  const state = new State(world);
   const steps = plan.map(({ event, crash }) => {
     const sent = [];
     state.apply(event, crash, sent);
@@ -87,6 +92,7 @@ function failsToRecover(run) {
   }
 }
 
-const input = JSON.parse(await new Response(Deno.stdin.readable).text()), replies = [];
+const input = JSON.parse(await new Response(Deno.stdin.readable).text());
+const replies = [];
 for (const message of input) replies.push(await tasks[message.task](message));
 console.log(JSON.stringify(replies));

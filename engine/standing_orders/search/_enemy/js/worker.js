@@ -25,7 +25,10 @@ import { shortened } from "./shrinking/shrinker.js";
 /** @import { Strategy } from "./search/strategies.js" */
 /** @import { PlanData } from "./shrinking/plans.js" */
 
-/** @typedef {{ task: "attack", setup: SetupData, strategy: Strategy, steps: number, seed: number, part: number, parts: number }} Attack */
+/**
+ * @typedef {{ task: "attack", setup: SetupData, strategy: Strategy, steps: number, seed: number, part: number,
+ *   parts: number }} Attack
+ */
 /** @typedef {{ task: "shorten", setup: SetupData, plan: PlanData }} Shortening */
 
 /** @type {Program} */
@@ -43,7 +46,10 @@ export async function handle(message) {
   return { plan: plan && planData(plan) };
 }
 
-/** @param {World} world @param {Attack} job */
+/**
+ * @param {World} world
+ * @param {Attack} job
+ */
 function attack(world, { strategy, steps, seed, part, parts }) {
   const budget = new Budget(world.machine, steps);
   let plan = null;

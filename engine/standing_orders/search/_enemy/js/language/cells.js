@@ -48,11 +48,16 @@ const NO_PARTS = [];
 
 /** The number of changes to any cell so far. */
 let changes = 0;
-/** The variables that are in cells, by their places and names, and the place of the record of what they share. */
+/**
+ * The variables that are in cells, by their places and names, and the place of the record of what they share.
+ */
 let loaded = { places: /** @type {number[]} */ ([]), names: /** @type {Datum[]} */ ([]), sharing: -1 };
 
 export class Cell extends Value {
-  /** @param {number} levels @param {Datum} constant the name of the constant that it belongs to, if any */
+  /**
+   * @param {number} levels
+   * @param {Datum} constant the name of the constant that it belongs to, if any
+   */
   constructor(levels, constant) {
     super(CELL, NO_PARTS);
     this.levels = levels;
@@ -85,11 +90,17 @@ export function unload() {
 const partsOf = (content) =>
   content.kind === DICT ? content.values : content.kind === LIST ? content.items : NO_PARTS;
 
-/** @param {Value} content @param {Datum[]} parts */
+/**
+ * @param {Value} content
+ * @param {Datum[]} parts
+ */
 const withParts = (content, parts) =>
   content.kind === DICT ? compound(DICT, content.items, parts) : list(parts);
 
-/** @param {Cell} cell @param {Value} content */
+/**
+ * @param {Cell} cell
+ * @param {Value} content
+ */
 function fill(cell, content) {
   const parts = partsOf(content);
   cell.content = content;
@@ -108,15 +119,27 @@ function fill(cell, content) {
 
 // Putting values in.
 
-/** @param {number} levels @param {Datum} value */
+/**
+ * @param {number} levels
+ * @param {Datum} value
+ */
 export const create = (levels, value) => constant(levels, null, value);
 
-/** @param {number} levels @param {Datum} name @param {Datum} value @returns {Datum} */
+/**
+ * @param {number} levels
+ * @param {Datum} name
+ * @param {Datum} value
+ * @returns {Datum}
+ */
 export function constant(levels, name, value) {
   return levels && isCollection(value) ? fill(new Cell(levels, name), value) : value;
 }
 
-/** @param {number} levels @param {string} name @param {Datum[]} sources */
+/**
+ * @param {number} levels
+ * @param {string} name
+ * @param {Datum[]} sources
+ */
 export function view(levels, name, ...sources) {
   return look(new Cell(levels, null), name, sources, sources.map((each) => open("read", each)));
 }
@@ -125,7 +148,12 @@ export function view(levels, name, ...sources) {
 const versions = (values) =>
   values.reduce((/** @type {number} */ sum, each) => sum + (each instanceof Cell ? each.version : 0), 0);
 
-/** @param {Cell} cell @param {string} name @param {Datum[]} sources @param {Datum[]} contents */
+/**
+ * @param {Cell} cell
+ * @param {string} name
+ * @param {Datum[]} sources
+ * @param {Datum[]} contents
+ */
 function look(cell, name, sources, contents) {
   const found = name in VIEWS
     ? callMethod(contents[0], VIEWS[name], [])
@@ -138,7 +166,10 @@ function look(cell, name, sources, contents) {
 
 // Taking them out.
 
-/** @param {Datum} value @returns {Datum} */
+/**
+ * @param {Datum} value
+ * @returns {Datum}
+ */
 function contentOf(value) {
   if (!(value instanceof Cell)) return value;
   if (value.view) {
@@ -150,7 +181,11 @@ function contentOf(value) {
   return value.content;
 }
 
-/** @param {How} how @param {Datum} value @returns {Datum} */
+/**
+ * @param {How} how
+ * @param {Datum} value
+ * @returns {Datum}
+ */
 export function open(how, value) {
   if (!(value instanceof Cell) || !value.view || how === "peek") return contentOf(value);
   const name = value.view.name;
@@ -182,7 +217,10 @@ export function pairs(value) {
   return list(openEach(content).items.map(withFrozenKey));
 }
 
-/** @param {string} name @param {Datum[]} given */
+/**
+ * @param {string} name
+ * @param {Datum[]} given
+ */
 export function builtinArguments(name, ...given) {
   if ((name === "max" || name === "min") && given.length > 1) return list(given);
   if (!given.length || (name !== "dict" && name !== "sum")) return openEach(list(given));
@@ -190,17 +228,24 @@ export function builtinArguments(name, ...given) {
   return list([first, ...openEach(list(given.slice(1))).items]);
 }
 
-/** @param {How} how @param {Datum} value */
+/**
+ * @param {How} how
+ * @param {Datum} value
+ */
 export function freeze(how, value) {
   const content = open(how, value);
   return how === "compare" && kindOf(content) === SET ? content : frozen(value);
 }
 
-/** @param {Datum} value @returns {Datum} */
+/**
+ * @param {Datum} value
+ * @returns {Datum}
+ */
 function frozen(value, depth = 0) {
   if (!(value instanceof Cell)) return value;
   contentOf(value);
-  const content = value.content, inCells = partsOf(content);
+  const content = value.content;
+  const inCells = partsOf(content);
   if (value.levels === 1 || !inCells.length) return content;
   if (value.frozenAt !== changes) {
     if (depth > limits.nesting) outOfRoom();
@@ -215,7 +260,10 @@ function frozen(value, depth = 0) {
   return value.frozen;
 }
 
-/** @param {Datum} value @returns {Iterable<Datum>} */
+/**
+ * @param {Datum} value
+ * @returns {Iterable<Datum>}
+ */
 export const loop = (value) => value instanceof Cell ? watchedItems(value) : items(value);
 
 /** @param {Cell} cell */
@@ -236,7 +284,10 @@ function* watchedItems(cell) {
 
 // Changes.
 
-/** @param {Datum} cell @param {Datum} content */
+/**
+ * @param {Datum} cell
+ * @param {Datum} content
+ */
 function put(cell, content) {
   if (!(cell instanceof Cell) || cell.constant) mistake();
   cell.view = null;
@@ -245,10 +296,15 @@ function put(cell, content) {
   save();
 }
 
-/** @param {Method} method @param {Datum} owner @param {Datum[]} given */
+/**
+ * @param {Method} method
+ * @param {Datum} owner
+ * @param {Datum[]} given
+ */
 export function change(method, owner, ...given) {
   if (!(owner instanceof Cell)) mistake();
-  const content = /** @type {Value} */ (contentOf(owner)), name = method.name;
+  const content = /** @type {Value} */ (contentOf(owner));
+  const name = method.name;
   let values = given;
   charge(content.items.length);
   if (name === "extend" || name === "update") {
@@ -264,22 +320,37 @@ export function change(method, owner, ...given) {
   return name === "setdefault" ? itemAt(owner.content, given[0]) : result;
 }
 
-/** @param {Cell} cell @param {Method} method @param {Datum[]} given */
+/**
+ * @param {Cell} cell
+ * @param {Method} method
+ * @param {Datum[]} given
+ */
 function byValue(cell, method, given) {
-  const all = cell.content.items, values = /** @type {Value} */ (frozen(cell));
+  const all = cell.content.items;
+  const values = /** @type {Value} */ (frozen(cell));
   scanAll([values]);
   callMethod(values, method, given);
   return list(method.name === "sort" ? sortedBy(all, values.items) : all.toSpliced(find(values, given[0]), 1));
 }
 
-/** @param {Datum} owner @param {Datum} key @param {Datum} value */
+/**
+ * @param {Datum} owner
+ * @param {Datum} key
+ * @param {Datum} value
+ */
 export function setItem(owner, key, value) {
   const item = kindOf(key) === SLICE ? open("read", value) : value;
   put(owner, withItem(contentOf(owner), key, item));
   return null;
 }
 
-/** @param {number} levels @param {Operator} operator @param {boolean} inPlace @param {Datum} old @param {Datum} operand */
+/**
+ * @param {number} levels
+ * @param {Operator} operator
+ * @param {boolean} inPlace
+ * @param {Datum} old
+ * @param {Datum} operand
+ */
 export function update(levels, operator, inPlace, old, operand) {
   const result = operator(open("compare", old), operand);
   if (!inPlace || !(old instanceof Cell) || old.view) return create(levels, result);
@@ -291,13 +362,17 @@ export function update(levels, operator, inPlace, old, operand) {
 
 /**
  * Puts variables in cells, and shares them as the record at `sharing` says.
- * @param {number[]} places @param {Datum[]} names @param {number[]} levels @param {number} sharing
+ * @param {number[]} places
+ * @param {Datum[]} names
+ * @param {number[]} levels
+ * @param {number} sharing
  */
 export function load(places, names, levels, sharing) {
   loaded = { places, names, sharing };
   places.forEach((place, at) => frame.cells[place] = create(levels[at], frame.variables[place]));
   for (const entry of itemsOf(frame.variables[sharing])) {
-    const [path, source] = /** @type {Value[]} */ (itemsOf(entry)), old = cellAt(path.items);
+    const [path, source] = /** @type {Value[]} */ (itemsOf(entry));
+    const old = cellAt(path.items);
     const cell = source.kind === LIST ? cellAt(source.items) : constant(old.levels, source, frozen(old));
     if (path.items.length === 1) frame.cells[places[names.indexOf(path.items[0])]] = cell;
     else {
@@ -315,7 +390,11 @@ function cellAt([name, ...keys]) {
   return cell;
 }
 
-/** @param {number} levels @param {number} place @param {Datum} value */
+/**
+ * @param {number} levels
+ * @param {number} place
+ * @param {Datum} value
+ */
 export function bind(levels, place, value) {
   frame.cells[place] = create(levels, value);
   save();
@@ -329,20 +408,33 @@ function save() {
   frame.variables[loaded.sharing] = sharing(loaded.names, ...cells);
 }
 
-/** @param {number} levels @param {Datum} first @param {Datum} stored */
+/**
+ * @param {number} levels
+ * @param {Datum} first
+ * @param {Datum} stored
+ */
 export const restore = (levels, first, stored) => equal(frozen(first), stored) ? first : create(levels, stored);
 
-/** @param {Datum[]} names @param {Datum[]} values */
+/**
+ * @param {Datum[]} names
+ * @param {Datum[]} values
+ */
 export function sharing(names, ...values) {
   /** @type {Map<Cell, Datum[]>} */
   const places = new Map();
   /** @type {Datum[]} */
   const shared = [];
 
-  /** @param {Datum[]} parent @param {Datum} key @param {Datum} cell */
+  /**
+   * @param {Datum[]} parent
+   * @param {Datum} key
+   * @param {Datum} cell
+   */
   function visit(parent, key, cell) {
     if (!(cell instanceof Cell) || cell.view) return;
-    const path = [...parent, key], earlier = places.get(cell), { content } = cell;
+    const path = [...parent, key];
+    const earlier = places.get(cell);
+    const { content } = cell;
     if (cell.constant || earlier) shared.push(list([list(path), cell.constant ?? list(earlier ?? [])]));
     else {
       places.set(cell, path);

@@ -1,5 +1,6 @@
 /**
- * Records which blocks of the protocol's code have run, and how close its comparisons have come to the other result.
+ * Records which blocks of the protocol's code have run, and how close its comparisons have come to the other
+ * result.
  * @module
  */
 
@@ -16,11 +17,17 @@ export const coverage = {
   hasNewBlock: false,
   /** For each comparison, whether the search has lost interest in it. */
   isIgnored: new Uint8Array(0),
-  /** @type {Map<number, number>} A comparison -> the latest difference of its sides, since the search has last looked. */
+  /**
+   * @type {Map<number, number>} A comparison -> the latest difference of its sides, since the search has last
+   *   looked.
+   */
   gaps: new Map(),
 };
 
-/** @param {number} blocks @param {number} comparisons */
+/**
+ * @param {number} blocks
+ * @param {number} comparisons
+ */
 export function resetCoverage(blocks, comparisons) {
   coverage.blocks = new Uint8Array(blocks);
   coverage.isIgnored = new Uint8Array(comparisons);
@@ -29,7 +36,10 @@ export function resetCoverage(blocks, comparisons) {
   coverage.gaps.clear();
 }
 
-/** Called at the start of each block. @param {number} block */
+/**
+ * Called at the start of each block.
+ * @param {number} block
+ */
 export function reach(block) {
   if (coverage.blocks[block] >= coverage.purpose) return;
   coverage.blocks[block] = coverage.purpose;

@@ -33,17 +33,27 @@ export const frame = {
   notesLines: false,
 };
 
-/** Raises an error in the player's code. @returns {never} */
+/**
+ * Raises an error in the player's code.
+ * @returns {never}
+ */
 export function mistake() {
   throw MISTAKE;
 }
 
-/** Raises the error of a value or a loop that has outgrown a limit. @returns {never} */
+/**
+ * Raises the error of a value or a loop that has outgrown a limit.
+ * @returns {never}
+ */
 export function outOfRoom() {
   throw OUT_OF_ROOM;
 }
 
-/** The error of a `while` loop. To use up all the work in many turns is a mistake. @param {unknown} error @param {boolean} hasManyTurns */
+/**
+ * The error of a `while` loop. To use up all the work in many turns is a mistake.
+ * @param {unknown} error
+ * @param {boolean} hasManyTurns
+ */
 export function loopError(error, hasManyTurns) {
   return error === OUT_OF_ROOM && frame.left < 0 && hasManyTurns ? MISTAKE : error;
 }
@@ -58,7 +68,11 @@ export function charge(operations) {
   if ((frame.left -= operations) < 0) outOfRoom();
 }
 
-/** Charges for reading two values. @param {Datum} one @param {Datum} other */
+/**
+ * Charges for reading two values.
+ * @param {Datum} one
+ * @param {Datum} other
+ */
 export function scan(one, other) {
   frame.left -= (1 + sizeOf(one) + sizeOf(other)) >> 3;
 }
@@ -68,14 +82,22 @@ export function scanAll(values) {
   charge(totalSize(values) >> 3);
 }
 
-/** Charges for a new number, and refuses it if it is too large. @param {number} number */
+/**
+ * Charges for a new number, and refuses it if it is too large.
+ * @param {number} number
+ */
 export function madeNumber(number) {
   if (number > limits.number || number < -limits.number) outOfRoom();
   frame.left--;
   return number | 0;
 }
 
-/** The same for any value. @template {Datum} T @param {T} value @returns {T} */
+/**
+ * The same for any value.
+ * @template {Datum} T
+ * @param {T} value
+ * @returns {T}
+ */
 export function made(value) {
   if (typeof value === "number") madeNumber(value);
   else {
@@ -92,19 +114,29 @@ export function checkLimits(value) {
   if (value.kind !== LIST && value.setDepth > limits.setDepth) outOfRoom();
 }
 
-/** The items of a collection or a string. The array must not be changed. @param {Datum} value @returns {Datum[]} */
+/**
+ * The items of a collection or a string. The array must not be changed.
+ * @param {Datum} value
+ * @returns {Datum[]}
+ */
 export function itemsOf(value) {
   if (!isValue(value) || value.kind > DICT) mistake();
   return value.kind === TEXT ? Array.from(value.text, (each) => text(each)) : value.items;
 }
 
-/** The same for a loop, which is charged for sorting a set. @param {Datum} value */
+/**
+ * The same for a loop, which is charged for sorting a set.
+ * @param {Datum} value
+ */
 export function items(value) {
   if (isValue(value) && value.kind === SET) charge(value.size);
   return itemsOf(value);
 }
 
-/** A value that must be a number or a Boolean. @param {Datum} value */
+/**
+ * A value that must be a number or a Boolean.
+ * @param {Datum} value
+ */
 export function integer(value) {
   return typeof value === "number" ? value : typeof value === "boolean" ? +value : mistake();
 }

@@ -24,7 +24,10 @@ import {
 
 /** @import { Datum, Value } from "./values.js" */
 /** @typedef {{ key?: (item: Datum) => Datum, default?: Datum, reverse?: Datum, start?: Datum }} Options */
-/** The least and the most arguments, and the function. @typedef {[number, number, (given: Datum[], options: Options) => Datum]} Builtin */
+/**
+ * The least and the most arguments, and the function.
+ * @typedef {[number, number, (given: Datum[], options: Options) => Datum]} Builtin
+ */
 
 /** @type {Options} */
 const NO_OPTIONS = {};
@@ -32,29 +35,42 @@ const NO_OPTIONS = {};
 /** @param {Datum} value */
 const lengthOf = (value) => itemsOf(value).length;
 
-/** `len`, where it has a single argument. @param {Datum} value */
+/**
+ * `len`, where it has a single argument.
+ * @param {Datum} value
+ */
 export function length(value) {
   const size = sizeOf(value);
   charge((kindOf(value) === SET ? size : 0) + ((1 + size) >> 3) + 1);
   return lengthOf(value);
 }
 
-/** The first item, or else the default. @param {Datum[]} given */
+/**
+ * The first item, or else the default.
+ * @param {Datum[]} given
+ */
 export function next([items, ...otherwise]) {
   const [first] = [...itemsOf(items), ...otherwise];
   return first === undefined ? mistake() : first;
 }
 
-/** Charges for the result of a `key` function. @param {Datum} key */
+/**
+ * Charges for the result of a `key` function.
+ * @param {Datum} key
+ */
 export function keyResult(key) {
   charge(sizeOf(key));
   return key;
 }
 
-/** @param {boolean} isMax @returns {Builtin} */
+/**
+ * @param {boolean} isMax
+ * @returns {Builtin}
+ */
 function extreme(isMax) {
   return [1, 1, (given, { key, default: otherwise }) => {
-    const all = itemsOf(given[0]), keys = key ? all.map(key) : all;
+    const all = itemsOf(given[0]);
+    const keys = key ? all.map(key) : all;
     let best = 0;
     for (let at = 1; at < all.length; at++) {
       if (isMax ? precedes(keys[best], keys[at]) : precedes(keys[at], keys[best])) best = at;
@@ -63,14 +79,17 @@ function extreme(isMax) {
   }];
 }
 
-/** The arguments of `max` or `min` with a `*`. Several become one list. @param {Datum[]} given */
+/**
+ * The arguments of `max` or `min` with a `*`. Several become one list.
+ * @param {Datum[]} given
+ */
 export const candidates = (given) => given.length > 1 ? [list(given)] : given;
 
 /** @param {Datum[]} given */
 function toInteger([value = 0, base]) {
   if (!isValue(value)) return base === undefined ? integer(value) : mistake();
-  const radix = base === undefined ? 10 : integer(base),
-    digits = value.text.trim().replace(/(?<=\w)_(?=[^_])/g, "");
+  const radix = base === undefined ? 10 : integer(base);
+  const digits = value.text.trim().replace(/(?<=\w)_(?=[^_])/g, "");
   const isValid = value.kind === TEXT && radix >= 2 && radix <= 36 && /^[+-]?[0-9a-z]+$/i.test(digits) &&
     [...digits.replace(/^[+-]/, "")].every((digit) => parseInt(digit, 36) < radix);
   return isValid ? parseInt(digits, radix) + 0 : mistake();
@@ -82,9 +101,13 @@ function toText([value = text("")]) {
   return text(value === null ? "None" : value === true ? "True" : value === false ? "False" : `${value}`);
 }
 
-/** It stops just beyond the largest value. @param {Datum[]} given */
+/**
+ * It stops just beyond the largest value.
+ * @param {Datum[]} given
+ */
 function range(given) {
-  const [start, end, step = 1] = (given.length > 1 ? given : [0, given[0]]).map(integer), numbers = [];
+  const [start, end, step = 1] = (given.length > 1 ? given : [0, given[0]]).map(integer);
+  const numbers = [];
   if (step === 0) mistake();
   for (let at = start; (step > 0 ? at < end : at > end) && numbers.length <= limits.size; at += step) {
     numbers.push(at);
@@ -92,24 +115,33 @@ function range(given) {
   return list(numbers);
 }
 
-/** @param {Datum[]} given @param {Options} options */
+/**
+ * @param {Datum[]} given
+ * @param {Options} options
+ */
 function enumerate(given, { start }) {
   if (given.length > 1 && start !== undefined) mistake();
-  const all = itemsOf(given[0]), first = integer(given.length > 1 ? given[1] : start === undefined ? 0 : start);
+  const all = itemsOf(given[0]);
+  const first = integer(given.length > 1 ? given[1] : start === undefined ? 0 : start);
   if (all.length && first + all.length - 1 > limits.number) outOfRoom();
   return list(all.map((item, at) => list([first + at, item])));
 }
 
 /** @param {Datum[]} given */
 function zip(given) {
-  const columns = given.map(itemsOf),
-    count = given.length && Math.min(...columns.map((column) => column.length));
+  const columns = given.map(itemsOf);
+  const count = given.length && Math.min(...columns.map((column) => column.length));
   return list(Array.from({ length: count }, (_, at) => list(columns.map((column) => column[at]))));
 }
 
-/** The arguments of a call with `*`, which can be counted only when it runs. @param {Datum[]} parts */
+/**
+ * The arguments of a call with `*`, which can be counted only when it runs.
+ * @param {Datum[]} parts
+ */
 function allArguments(parts) {
-  const given = itemsOf(parts[0]), defaults = itemsOf(parts[1]), missing = integer(parts[2]) - given.length;
+  const given = itemsOf(parts[0]);
+  const defaults = itemsOf(parts[1]);
+  const missing = integer(parts[2]) - given.length;
   if (missing < 0 || missing > defaults.length) mistake();
   return list(given.concat(defaults.slice(defaults.length - missing)));
 }
@@ -123,7 +155,8 @@ function deepMeasure(/** @type {Datum} */ value) {
   if (!isCollection(value) && kindOf(value) !== SEAL) {
     return { items: 1, size: sizeOf(value), nesting: 0, setDepth: 0 };
   }
-  const whole = /** @type {Value} */ (value), isSeal = whole.kind === SEAL;
+  const whole = /** @type {Value} */ (value);
+  const isSeal = whole.kind === SEAL;
   let measure = deepMeasures.get(whole);
   if (measure) return measure;
   measure = { items: +isSeal, size: 1, nesting: 1, setDepth: +(whole.kind === SET || whole.kind === DICT) };
@@ -193,12 +226,20 @@ export const BUILTINS = {
   "find the sealer": [2, 2, sealer],
 };
 
-/** Calls a function, without a charge. @param {Builtin} builtin @param {Datum[]} given */
+/**
+ * Calls a function, without a charge.
+ * @param {Builtin} builtin
+ * @param {Datum[]} given
+ */
 export function callBuiltin(builtin, given, options = NO_OPTIONS) {
   return given.length < builtin[0] || given.length > builtin[1] ? mistake() : builtin[2](given, options);
 }
 
-/** Calls a function. A set reaches it as a sorted list. @param {Builtin} builtin @param {Datum[]} given */
+/**
+ * Calls a function. A set reaches it as a sorted list.
+ * @param {Builtin} builtin
+ * @param {Datum[]} given
+ */
 export function call(builtin, given, options = NO_OPTIONS) {
   for (let at = 0; at < given.length; at++) {
     const each = given[at];

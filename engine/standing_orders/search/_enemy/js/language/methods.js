@@ -22,26 +22,41 @@ const ANY = Infinity;
 /** @param {Datum} value */
 const asSet = (value) => isValue(value) && value.kind === SET ? value : setOf(itemsOf(value));
 
-/** The number of equal items. @param {Datum[]} items @param {Datum} item */
+/**
+ * The number of equal items.
+ * @param {Datum[]} items
+ * @param {Datum} item
+ */
 export function countOf(items, item) {
   let count = 0;
   for (const each of items) if (equal(each, item)) count++;
   return count;
 }
 
-/** A collection without the entry at an index. @param {Value} owner @param {number} at */
+/**
+ * A collection without the entry at an index.
+ * @param {Value} owner
+ * @param {number} at
+ */
 function without(owner, at) {
   if (at < 0) mistake();
   return compound(owner.kind, owner.items.toSpliced(at, 1), owner.values.toSpliced(at, 1));
 }
 
-/** @param {Value} owner @param {number} at */
+/**
+ * @param {Value} owner
+ * @param {number} at
+ */
 function popped(owner, at) {
   frame.result = (owner.kind === DICT ? owner.values : owner.items)[at];
   return without(owner, at);
 }
 
-/** A dictionary with the entries of another, or of some pairs. @param {Datum} entries @param {Value} [base] */
+/**
+ * A dictionary with the entries of another, or of some pairs.
+ * @param {Datum} entries
+ * @param {Value} [base]
+ */
 export function withEntries(entries, base) {
   if (isValue(entries) && entries.kind === DICT) {
     return base ? dictOf(entries.items, entries.values, base) : entries;
@@ -59,7 +74,8 @@ const OF_LISTS = {
   ...ALL,
   count: [1, 1, (owner, given) => countOf(owner.items, given[0])],
   index: [1, 3, ({ items }, [item, lower = 0, upper = items.length]) => {
-    const start = clamped(lower, items.length), end = clamped(upper, items.length);
+    const start = clamped(lower, items.length);
+    const end = clamped(upper, items.length);
     const found = items.findIndex((each, at) => at >= start && at < end && equal(each, item));
     return found < 0 ? mistake() : found;
   }],
@@ -115,20 +131,30 @@ const OF_DICTIONARIES = {
     return owner;
   }],
   setdefault: [1, 2, (owner, given) => {
-    const at = find(owner, given[0]), result = frame.result = at < 0 ? given[1] ?? null : owner.values[at];
+    const at = find(owner, given[0]);
+    const result = frame.result = at < 0 ? given[1] ?? null : owner.values[at];
     return at < 0 ? dictOf([given[0]], [result], owner) : owner;
   }],
   update: [0, 1, (owner, given) => given.length ? withEntries(given[0], owner) : owner],
 };
 
-/** Looks a method up once, for all its calls. @param {string} name @returns {Method} */
+/**
+ * Looks a method up once, for all its calls.
+ * @param {string} name
+ * @returns {Method}
+ */
 export function method(name) {
   return { name, byKind: [undefined, OF_LISTS[name], OF_SETS[name], OF_DICTIONARIES[name]] };
 }
 
 const SET_DEFAULT = method("setdefault");
 
-/** Calls a method, without a charge. @param {Datum} owner @param {Method} method @param {Datum[]} given */
+/**
+ * Calls a method, without a charge.
+ * @param {Datum} owner
+ * @param {Method} method
+ * @param {Datum[]} given
+ */
 export function callMethod(owner, method, given) {
   const definition = isValue(owner) ? method.byKind[owner.kind] : undefined;
   if (!definition || given.length < definition[0] || given.length > definition[1]) mistake();
@@ -136,7 +162,12 @@ export function callMethod(owner, method, given) {
   return definition[2](/** @type {Value} */ (owner), given);
 }
 
-/** Calls a method that changes nothing. @param {Datum} owner @param {Method} method @param {Datum[]} given */
+/**
+ * Calls a method that changes nothing.
+ * @param {Datum} owner
+ * @param {Method} method
+ * @param {Datum[]} given
+ */
 export function query(owner, method, given) {
   charge(sizeOf(owner) + totalSize(given));
   return made(callMethod(owner, method, given));
@@ -144,14 +175,21 @@ export function query(owner, method, given) {
 
 // A place is a variable's value, and the keys that lead into it. A change returns the variable's new value.
 
-/** @param {Datum} whole @param {Datum[]} keys */
+/**
+ * @param {Datum} whole
+ * @param {Datum[]} keys
+ */
 export function read(whole, keys, depth = keys.length) {
   frame.left--;
   for (let at = 0; at < depth; at++) whole = itemAt(whole, keys[at]);
   return whole;
 }
 
-/** @param {Datum} whole @param {Datum[]} keys @param {Datum} value */
+/**
+ * @param {Datum} whole
+ * @param {Datum[]} keys
+ * @param {Datum} value
+ */
 export function write(whole, keys, value) {
   for (let depth = keys.length - 1; depth >= 0; depth--) {
     value = made(withItem(read(whole, keys, depth), keys[depth], value));
@@ -159,14 +197,25 @@ export function write(whole, keys, value) {
   return value;
 }
 
-/** Calls a method that changes a place. @param {Datum} whole @param {Datum[]} keys @param {Method} method @param {Datum[]} given */
+/**
+ * Calls a method that changes a place.
+ * @param {Datum} whole
+ * @param {Datum[]} keys
+ * @param {Method} method
+ * @param {Datum[]} given
+ */
 export function change(whole, keys, method, given) {
   const owner = read(whole, keys);
   charge(sizeOf(owner) + totalSize(given));
   return write(whole, keys, made(callMethod(owner, method, given)));
 }
 
-/** A call of `setdefault` on the way to a place. @param {Datum} whole @param {Datum[]} keys @param {Datum[]} given */
+/**
+ * A call of `setdefault` on the way to a place.
+ * @param {Datum} whole
+ * @param {Datum[]} keys
+ * @param {Datum[]} given
+ */
 export function setDefault(whole, keys, given) {
   return write(whole, keys, made(callMethod(read(whole, keys), SET_DEFAULT, given)));
 }

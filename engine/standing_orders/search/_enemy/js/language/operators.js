@@ -28,14 +28,21 @@ import {
 /** @import { Cell } from "./cells.js" */
 /** @typedef {(left: Datum, right: Datum) => Datum} Operator */
 
-/** Python's `bool`. @param {Datum} value @returns {boolean} */
+/**
+ * Python's `bool`.
+ * @param {Datum} value
+ * @returns {boolean}
+ */
 export function truth(value) {
   if (!isValue(value)) return !!value;
   if (value.kind === CELL) return /** @type {Cell} */ (value).isTrue();
   return value.kind === TEXT ? value.text !== "" : value.kind > DICT || value.items.length > 0;
 }
 
-/** @param {Datum} value @param {number[]} kinds with -1 for a Boolean, and -2 for a Boolean or a number */
+/**
+ * @param {Datum} value
+ * @param {number[]} kinds with -1 for a Boolean, and -2 for a Boolean or a number
+ */
 export function isInstance(value, kinds) {
   if (value === null) return false;
   if (isValue(value)) return kinds.includes(value.kind);
@@ -44,26 +51,38 @@ export function isInstance(value, kinds) {
 
 // Comparisons.
 
-/** @param {Datum} left @param {Datum} right */
+/**
+ * @param {Datum} left
+ * @param {Datum} right
+ */
 export function equals(left, right) {
   scan(left, right);
   return equal(left, right);
 }
 
-/** @param {Datum} left @param {Datum} right */
+/**
+ * @param {Datum} left
+ * @param {Datum} right
+ */
 export function is(left, right) {
   if (isCollection(left) && isCollection(right)) mistake();
   return equals(left, right);
 }
 
-/** @param {Datum} left @param {Datum} right */
+/**
+ * @param {Datum} left
+ * @param {Datum} right
+ */
 export function less(left, right) {
   if (typeof left === "number" && typeof right === "number") return left < right;
   scan(left, right);
   return precedes(left, right);
 }
 
-/** @param {Datum} left @param {Datum} right */
+/**
+ * @param {Datum} left
+ * @param {Datum} right
+ */
 export function atMost(left, right) {
   if (typeof left === "number" && typeof right === "number") return left <= right;
   scan(left, right);
@@ -75,7 +94,10 @@ export const greater = (left, right) => less(right, left);
 /** @type {(left: Datum, right: Datum) => boolean} */
 export const atLeast = (left, right) => atMost(right, left);
 
-/** @param {Datum} item @param {Datum} whole */
+/**
+ * @param {Datum} item
+ * @param {Datum} whole
+ */
 export function isIn(item, whole) {
   scan(item, whole);
   if (isCollection(whole)) return find(whole, item) >= 0;
@@ -113,7 +135,8 @@ export function multiply(left, right) {
   if (!isValue(left) && !isValue(right)) return madeNumber(integer(left) * integer(right));
   const [whole, times] = kindOf(right) === LIST ? [right, left] : [left, right];
   if (!isValue(whole) || whole.kind !== LIST) mistake();
-  const most = Math.floor(limits.size / Math.max(1, whole.items.length)) + 1, repeated = [];
+  const most = Math.floor(limits.size / Math.max(1, whole.items.length)) + 1;
+  const repeated = [];
   for (let left = Math.min(integer(times), most); left > 0; left--) repeated.push(...whole.items);
   scan(whole, 0);
   return made(list(repeated));
@@ -134,11 +157,18 @@ export function within(/** @type {Value} */ set, /** @type {Value} */ other, /**
   return compound(SET, set.items.filter((item) => find(other, item) >= 0 === isInOther));
 }
 
-/** @param {Value} one @param {Value} other */
+/**
+ * @param {Value} one
+ * @param {Value} other
+ */
 export const inOnlyOne = (one, other) =>
   setOf(within(other, one, false).items, within(one, other, false).items);
 
-/** @param {Datum} left @param {Datum} right @param {(one: Value, other: Value) => Value} onSets */
+/**
+ * @param {Datum} left
+ * @param {Datum} right
+ * @param {(one: Value, other: Value) => Value} onSets
+ */
 function ofSets(left, right, onSets) {
   if (!isValue(left) || !isValue(right) || left.kind !== SET || right.kind !== SET) mistake();
   scan(left, right);
@@ -162,7 +192,11 @@ export function and(left, right) {
   return ofSets(left, right, commonItems);
 }
 
-/** Of equal items, Python takes that of the smaller set. @param {Value} one @param {Value} other */
+/**
+ * Of equal items, Python takes that of the smaller set.
+ * @param {Value} one
+ * @param {Value} other
+ */
 export function commonItems(one, other) {
   return other.items.length > one.items.length ? within(one, other, true) : within(other, one, true);
 }
@@ -184,14 +218,20 @@ export function or(left, right) {
 
 // Displays and comprehensions.
 
-/** A list display. @param {Datum[]} parts */
+/**
+ * A list display.
+ * @param {Datum[]} parts
+ */
 export function display(parts) {
   const value = list(parts);
   frame.left -= value.size - 1;
   return made(value);
 }
 
-/** Charges for an item that a comprehension or a display of a set has found. @param {Datum} item */
+/**
+ * Charges for an item that a comprehension or a display of a set has found.
+ * @param {Datum} item
+ */
 export function collected(item) {
   charge(sizeOf(item));
   return item;
@@ -207,7 +247,10 @@ export function madeDict(pairs) {
   return made(dictOf(pairs.map((pair) => pair.items[0]), pairs.map((pair) => pair.items[1])));
 }
 
-/** The items of `*value`. @param {Datum} value */
+/**
+ * The items of `*value`.
+ * @param {Datum} value
+ */
 export function spread(value) {
   const all = items(value);
   charge(all.length);
@@ -216,12 +259,16 @@ export function spread(value) {
 
 /** The values for `count` targets, of which the one at index `star` takes the rest. */
 export function unpack(/** @type {Datum} */ value, /** @type {number} */ count, /** @type {number} */ star) {
-  const all = items(value), end = star + all.length - (count - 1);
+  const all = items(value);
+  const end = star + all.length - (count - 1);
   if (star < 0) return all.length === count ? all : mistake();
   return end < star ? mistake() : [...all.slice(0, star), made(list(all.slice(star, end))), ...all.slice(end)];
 }
 
-/** Charges for the arguments of a deed or a `send`. @param {Datum[]} given */
+/**
+ * Charges for the arguments of a deed or a `send`.
+ * @param {Datum[]} given
+ */
 export function commandArguments(given) {
   const size = totalSize(given);
   if (size > limits.nesting) made(list(given));
@@ -231,18 +278,31 @@ export function commandArguments(given) {
 
 // Items and slices.
 
-/** @param {Datum} owner @param {number} index the attribute's number */
+/**
+ * @param {Datum} owner
+ * @param {number} index the attribute's number
+ */
 export function field(owner, index) {
   return isValue(owner) && owner.kind === RECORD ? owner.values[index] : mistake();
 }
 
-/** An index that may count from the end. @param {Datum} key @param {number} length */
+/**
+ * An index that may count from the end.
+ * @param {Datum} key
+ * @param {number} length
+ */
 export function position(key, length) {
-  const index = integer(key), at = index < 0 ? index + length : index;
+  const index = integer(key);
+  const at = index < 0 ? index + length : index;
   return at >= 0 && at < length ? at : mistake();
 }
 
-/** `owner[key]`. @param {Datum} owner @param {Datum} key @returns {Datum} */
+/**
+ * `owner[key]`.
+ * @param {Datum} owner
+ * @param {Datum} key
+ * @returns {Datum}
+ */
 export function itemAt(owner, key) {
   if (!isValue(owner)) mistake();
   if (owner.kind === DICT) {
@@ -255,18 +315,31 @@ export function itemAt(owner, key) {
   return all[position(key, all.length)];
 }
 
-/** A slice as a key. @param {Datum[]} bounds */
+/**
+ * A slice as a key.
+ * @param {Datum[]} bounds
+ */
 export const sliceKey = (bounds) => new Value(SLICE, bounds);
 
-/** A bound of a slice as an index. @param {Datum} bound @param {number} length */
+/**
+ * A bound of a slice as an index.
+ * @param {Datum} bound
+ * @param {number} length
+ */
 export function clamped(bound, length, least = 0) {
   const index = integer(bound);
   return index < 0 ? Math.max(least, index + length) : Math.min(index, length + least);
 }
 
-/** The indexes in a slice. @param {number} length @param {Datum[]} bounds */
+/**
+ * The indexes in a slice.
+ * @param {number} length
+ * @param {Datum[]} bounds
+ */
 function indexesOf(length, [lower, upper, step]) {
-  const stride = step === null ? 1 : integer(step) || mistake(), least = stride < 0 ? -1 : 0, indexes = [];
+  const stride = step === null ? 1 : integer(step) || mistake();
+  const least = stride < 0 ? -1 : 0;
+  const indexes = [];
   const start = lower !== null ? clamped(lower, length, least) : stride < 0 ? length - 1 : 0;
   const end = upper !== null ? clamped(upper, length, least) : stride < 0 ? -1 : length;
   for (let at = start; stride < 0 ? at > end : at < end; at += stride) indexes.push(at);
@@ -276,7 +349,8 @@ function indexesOf(length, [lower, upper, step]) {
 /** `owner[lower:upper:step]`, without a charge. @type {(...parts: Datum[]) => Value} */
 export function sliced(owner, lower, upper, step) {
   if (!isValue(owner) || owner.kind > LIST) mistake();
-  const all = itemsOf(owner), length = all.length;
+  const all = itemsOf(owner);
+  const length = all.length;
   const part = step === null
     ? all.slice(lower === null ? 0 : clamped(lower, length), upper === null ? length : clamped(upper, length))
     : indexesOf(length, [lower, upper, step]).map((at) => all[at]);
@@ -293,17 +367,26 @@ export function withItem(owner, key, item) {
   return at < 0 ? dictOf([key], [item], owner) : compound(DICT, owner.items, replaced(owner.values, at, item));
 }
 
-/** @param {Datum[]} array @param {number} at @param {Datum} item */
+/**
+ * @param {Datum[]} array
+ * @param {number} at
+ * @param {Datum} item
+ */
 function replaced(array, at, item) {
   const copy = array.slice();
   copy[at] = item;
   return copy;
 }
 
-/** @param {Value} owner @param {Datum[]} bounds @param {Datum[]} parts */
+/**
+ * @param {Value} owner
+ * @param {Datum[]} bounds
+ * @param {Datum[]} parts
+ */
 function withSlice(owner, bounds, parts) {
   if (owner.kind !== LIST) mistake();
-  const all = owner.items.slice(), indexes = indexesOf(all.length, bounds);
+  const all = owner.items.slice();
+  const indexes = indexesOf(all.length, bounds);
   if (bounds[2] === null || integer(bounds[2]) === 1) {
     all.splice(bounds[0] === null ? 0 : clamped(bounds[0], all.length), indexes.length, ...parts);
   } else if (indexes.length === parts.length) indexes.forEach((index, at) => all[index] = parts[at]);

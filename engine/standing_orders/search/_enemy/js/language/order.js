@@ -8,20 +8,34 @@ import { compound, DICT, isValue, kindOf, LIST, RECORD, SEAL, SET, TEXT } from "
 
 /** @import { Datum, Value } from "./values.js" */
 
-/** Python's `==`, by which True equals 1. @param {Datum} one @param {Datum} other @returns {boolean} */
+/**
+ * Python's `==`, by which True equals 1.
+ * @param {Datum} one
+ * @param {Datum} other
+ * @returns {boolean}
+ */
 export function equal(one, other) {
   if (one === other) return true;
   if (typeof one !== "object") return typeof other !== "object" && +one === +other;
   return one !== null && isValue(other) && one.hash === other.hash && haveSameParts(one, other, equal);
 }
 
-/** The same, except that True differs from 1. @param {Datum} one @param {Datum} other @returns {boolean} */
+/**
+ * The same, except that True differs from 1.
+ * @param {Datum} one
+ * @param {Datum} other
+ * @returns {boolean}
+ */
 export function identical(one, other) {
   return one === other ||
     (isValue(one) && isValue(other) && one.hash === other.hash && haveSameParts(one, other, identical));
 }
 
-/** @param {Value} one @param {Value} other @param {typeof equal} isSame */
+/**
+ * @param {Value} one
+ * @param {Value} other
+ * @param {typeof equal} isSame
+ */
 function haveSameParts({ kind, items, values }, other, isSame) {
   if (kind !== other.kind || kind === TEXT || kind > SEAL || items.length !== other.items.length) return false;
   for (let at = 0; at < items.length; at++) {
@@ -31,7 +45,11 @@ function haveSameParts({ kind, items, values }, other, isSame) {
   return true;
 }
 
-/** The index of an item of a list or a set, or of a key; -1 if there is none. @param {Value} whole @param {Datum} item */
+/**
+ * The index of an item of a list or a set, or of a key; -1 if there is none.
+ * @param {Value} whole
+ * @param {Datum} item
+ */
 export function find({ items }, item) {
   const equalsOnlyItself = typeof item === "number"
     ? item !== 0 && item !== 1
@@ -42,7 +60,12 @@ export function find({ items }, item) {
   return -1;
 }
 
-/** Python's `<`, or with `orEqual`, its `<=`. @param {Datum} one @param {Datum} other @returns {boolean} */
+/**
+ * Python's `<`, or with `orEqual`, its `<=`.
+ * @param {Datum} one
+ * @param {Datum} other
+ * @returns {boolean}
+ */
 export function precedes(one, other, orEqual = false) {
   if (!isValue(one) || !isValue(other)) {
     if (typeof one === "object" || typeof other === "object") mistake();
@@ -50,7 +73,8 @@ export function precedes(one, other, orEqual = false) {
   }
   if (one.kind !== other.kind) mistake();
   if (one.kind === TEXT) return one === other ? orEqual : one.text < other.text;
-  const these = one.items, those = other.items;
+  const these = one.items;
+  const those = other.items;
   if (one.kind === LIST) {
     for (let at = 0; at < these.length && at < those.length; at++) {
       if (!equal(these[at], those[at])) return precedes(these[at], those[at], orEqual);
@@ -71,15 +95,22 @@ function rankOf(value) {
   return typeof value !== "object" ? 0 : value === null ? 1 : RANKS[value.kind];
 }
 
-/** The order of the items of a set: negative, zero or positive. @param {Datum} one @param {Datum} other @returns {number} */
+/**
+ * The order of the items of a set: negative, zero or positive.
+ * @param {Datum} one
+ * @param {Datum} other
+ * @returns {number}
+ */
 export function order(one, other) {
   if (typeof one !== "object" && typeof other !== "object") return +one - +other;
   if (one === other) return 0;
   const rank = rankOf(one);
   if (rank !== rankOf(other)) return rank - rankOf(other);
-  const these = /** @type {Value} */ (one), those = /** @type {Value} */ (other);
+  const these = /** @type {Value} */ (one);
+  const those = /** @type {Value} */ (other);
   if (rank === 1) {
-    const first = these?.text ?? "nothing", second = those?.text ?? "nothing";
+    const first = these?.text ?? "nothing";
+    const second = those?.text ?? "nothing";
     return first < second ? -1 : first > second ? 1 : (these?.hash ?? 0) - (those?.hash ?? 0);
   }
   for (let at = 0; at < these.items.length && at < those.items.length; at++) {
@@ -90,12 +121,18 @@ export function order(one, other) {
   return these.items.length - those.items.length;
 }
 
-/** Where an item belongs in a sorted array; `~index` if an equal one is there. @param {Datum[]} sorted @param {Datum} item */
+/**
+ * Where an item belongs in a sorted array; `~index` if an equal one is there.
+ * @param {Datum[]} sorted
+ * @param {Datum} item
+ */
 export function placeFor(sorted, item) {
-  let low = 0, high = sorted.length;
+  let low = 0;
+  let high = sorted.length;
   if (!high || order(sorted[high - 1], item) < 0) return high; // Items often come in order.
   while (low < high) {
-    const middle = (low + high) >> 1, difference = order(sorted[middle], item);
+    const middle = (low + high) >> 1;
+    const difference = order(sorted[middle], item);
     if (difference === 0) return ~middle;
     if (difference < 0) low = middle + 1;
     else high = middle;
@@ -103,7 +140,12 @@ export function placeFor(sorted, item) {
   return low;
 }
 
-/** Inserts an item into an array. @param {Datum[]} array @param {number} at @param {Datum} item */
+/**
+ * Inserts an item into an array.
+ * @param {Datum[]} array
+ * @param {number} at
+ * @param {Datum} item
+ */
 export function insert(array, at, item) {
   let place = array.length;
   for (array.push(item); place > at; place--) array[place] = array[place - 1];
@@ -120,9 +162,15 @@ export function setOf(/** @type {Datum[]} */ items, /** @type {Datum[]} */ sorte
   return compound(SET, all);
 }
 
-/** A dictionary, or a copy of `base` with more entries. @param {Datum[]} keys @param {Datum[]} values @param {Value} [base] */
+/**
+ * A dictionary, or a copy of `base` with more entries.
+ * @param {Datum[]} keys
+ * @param {Datum[]} values
+ * @param {Value} [base]
+ */
 export function dictOf(keys, values, base) {
-  const allKeys = base ? base.items.slice() : [], allValues = base ? base.values.slice() : [];
+  const allKeys = base ? base.items.slice() : [];
+  const allValues = base ? base.values.slice() : [];
   for (let index = 0; index < keys.length; index++) {
     const at = placeFor(allKeys, keys[index]);
     if (at < 0) allValues[~at] = values[index];
@@ -134,14 +182,20 @@ export function dictOf(keys, values, base) {
   return compound(DICT, allKeys, allValues);
 }
 
-/** Python's `sorted`, by the key of each item. @param {Datum[]} items @param {Datum[]} keys */
+/**
+ * Python's `sorted`, by the key of each item.
+ * @param {Datum[]} items
+ * @param {Datum[]} keys
+ */
 export function sortedBy(items, keys, reverse = false) {
   /** @type {number[]} */
   const places = [];
   for (let index = 0; index < items.length; index++) {
-    let low = 0, high = index;
+    let low = 0;
+    let high = index;
     while (low < high) {
-      const middle = (low + high) >> 1, [key, other] = [keys[index], keys[places[middle]]];
+      const middle = (low + high) >> 1;
+      const [key, other] = [keys[index], keys[places[middle]]];
       if (reverse ? precedes(other, key) : precedes(key, other)) high = middle;
       else low = middle + 1;
     }

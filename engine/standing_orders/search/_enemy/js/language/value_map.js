@@ -7,7 +7,10 @@ import { identical } from "./order.js";
 
 /** @import { Value } from "./values.js" */
 
-/** @template T @typedef {{ key: Value, item: T, next: Entry<T> | undefined }} Entry */
+/**
+ * @template T
+ * @typedef {{ key: Value, item: T, next: Entry<T> | undefined }} Entry
+ */
 
 /** @template T */
 export class ValueMap {
@@ -22,7 +25,11 @@ export class ValueMap {
     return undefined;
   }
 
-  /** Adds a key that it does not have, and returns the item. @param {Value} key @param {T} item */
+  /**
+   * Adds a key that it does not have, and returns the item.
+   * @param {Value} key
+   * @param {T} item
+   */
   add(key, item) {
     this.#entries.set(key.hash, { key, item, next: this.#entries.get(key.hash) });
     return item;

@@ -2,8 +2,8 @@
  * The values of the protocol language, as in `values.py`.
  *
  * None, Booleans and numbers are JavaScript's own. All others are immutable, and know their size and hash. So a
- * copy of a run shares them, and two that differ are told apart at once. Only strings are interned: a table of all
- * values would keep them alive, and the garbage collector would then take most of the time.
+ * copy of a run shares them, and two that differ are told apart at once. Only strings are interned: a table of
+ * all values would keep them alive, and the garbage collector would then take most of the time.
  * @module
  */
 
@@ -25,8 +25,8 @@ export const allocated = { words: 0 };
 export class Value {
   /**
    * @param {number} kind
-   * @param {Datum[]} items a list's items, the sorted items of a set or keys of a dictionary, or a seal's signer
-   *   and value
+   * @param {Datum[]} items a list's items, the sorted items of a set or keys of a dictionary, or a seal's
+   *   signer and value
    * @param {Datum[]} values those of a dictionary, or the fields of a record
    * @param {number} hash equal values have the same; by default, a new one
    */
@@ -51,7 +51,11 @@ export function forgetValues() {
   serial = allocated.words = 0;
 }
 
-/** A hash with one more part. It fits in a small integer. @param {number} hash @param {number} part */
+/**
+ * A hash with one more part. It fits in a small integer.
+ * @param {number} hash
+ * @param {number} part
+ */
 export function mixed(hash, part) {
   const bits = Math.imul(hash + part + 1 | 0, 0x9e3779b1);
   return Math.imul(bits ^ bits >>> 15, 0x85ebca6b) >> 1;
@@ -68,17 +72,26 @@ export function hashOf(value) {
     : +value;
 }
 
-/** @param {Datum} value @returns {value is Value} */
+/**
+ * @param {Datum} value
+ * @returns {value is Value}
+ */
 export function isValue(value) {
   return typeof value === "object" && value !== null;
 }
 
-/** The kind of a value, or -1 for None, a Boolean or a number. @param {Datum} value */
+/**
+ * The kind of a value, or -1 for None, a Boolean or a number.
+ * @param {Datum} value
+ */
 export function kindOf(value) {
   return typeof value === "object" && value !== null ? value.kind : -1;
 }
 
-/** @param {Datum} value @returns {value is Value} */
+/**
+ * @param {Datum} value
+ * @returns {value is Value}
+ */
 export function isCollection(value) {
   return typeof value === "object" && value !== null && value.kind >= LIST && value.kind <= DICT;
 }
@@ -88,14 +101,22 @@ export function sizeOf(value) {
   return typeof value === "object" && value !== null ? value.size : 1;
 }
 
-/** The size that a list of these would have. @param {Datum[]} values */
+/**
+ * The size that a list of these would have.
+ * @param {Datum[]} values
+ */
 export function totalSize(values) {
   let size = 1;
   for (let at = 0; at < values.length; at++) size += sizeOf(values[at]);
   return size;
 }
 
-/** Whether two arrays have the very same items. @template T @param {T[]} these @param {T[]} those */
+/**
+ * Whether two arrays have the very same items.
+ * @template T
+ * @param {T[]} these
+ * @param {T[]} those
+ */
 export function areIdentical(these, those) {
   if (these.length !== those.length) return false;
   for (let at = 0; at < these.length; at++) if (these[at] !== those[at]) return false;
@@ -104,7 +125,9 @@ export function areIdentical(these, those) {
 
 /**
  * A collection or a seal. The arrays must not be changed afterwards.
- * @param {number} kind @param {Datum[]} items @param {Datum[]} values
+ * @param {number} kind
+ * @param {Datum[]} items
+ * @param {Datum[]} values
  */
 export function compound(kind, items, values = NOTHING) {
   const value = new Value(kind, items, values, kind);
@@ -123,7 +146,10 @@ export function compound(kind, items, values = NOTHING) {
   return value;
 }
 
-/** @param {Value} whole @param {Datum[]} parts */
+/**
+ * @param {Value} whole
+ * @param {Datum[]} parts
+ */
 function addParts(whole, parts) {
   let { hash, size, nesting, setDepth } = whole;
   for (let at = 0; at < parts.length; at++) {
@@ -149,7 +175,11 @@ export function list(items) {
   return compound(LIST, items);
 }
 
-/** A list with one more item. Only that item is measured. @param {Value} whole @param {Datum} item */
+/**
+ * A list with one more item. Only that item is measured.
+ * @param {Value} whole
+ * @param {Datum} item
+ */
 export function appended(whole, item) {
   const value = new Value(LIST, [...whole.items, item], NOTHING, whole.hash);
   value.size = whole.size;
@@ -173,7 +203,11 @@ export function text(characters) {
   return value;
 }
 
-/** Named values that a goal reads with a dot. It equals only itself. @param {string} name @param {Datum[]} fields */
+/**
+ * Named values that a goal reads with a dot. It equals only itself.
+ * @param {string} name
+ * @param {Datum[]} fields
+ */
 export function record(name, fields) {
   const value = new Value(RECORD, NOTHING, fields);
   value.text = name;

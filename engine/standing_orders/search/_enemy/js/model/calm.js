@@ -1,5 +1,6 @@
 /**
- * Follows a run once the faults have stopped, to see whether its work gets done and stays done, as in `_calm.py`.
+ * Follows a run once the faults have stopped, to see whether its work gets done and stays done, as in
+ * `_calm.py`.
  * @module
  */
 
@@ -38,20 +39,32 @@ export class CalmRun {
   #unmetAt = -1;
   #relapseAt = -1;
 
-  /** @param {State} start @param {Event[]} inFlight */
+  /**
+   * @param {State} start
+   * @param {Event[]} inFlight
+   */
   constructor(start, inFlight) {
     this.state = new State(start.world, start);
     this.queue = inFlight.slice();
   }
 
-  /** Takes its steps, and returns its outcome. @param {Limits} limits */
+  /**
+   * Takes its steps, and returns its outcome.
+   * @param {Limits} limits
+   */
   follow(limits) {
     const { state, events } = this;
-    let timeouts = 0, messages = 0, earlier = this.#snapshot(), wasUnmet = true;
+    let timeouts = 0;
+    let messages = 0;
+    let earlier = this.#snapshot();
+    let wasUnmet = true;
     for (;; events.push(this.#take())) {
       if (state.isBroken) return this.#violation(wasUnmet);
-      const isUnmet = state.judgement.isUnmet, event = this.upcoming = this.#nextEvent(), steps = events.length;
-      const isUndone = isUnmet && this.doneAt >= 0, cause = events[steps - 1]?.type;
+      const isUnmet = state.judgement.isUnmet;
+      const event = this.upcoming = this.#nextEvent();
+      const steps = events.length;
+      const isUndone = isUnmet && this.doneAt >= 0;
+      const cause = events[steps - 1]?.type;
       if (isUnmet && !wasUnmet && (cause === MESSAGE || cause === TIMER)) this.#relapseAt = steps - 1;
       if ((wasUnmet = isUnmet)) [this.doneAt, this.#unmetAt] = [-1, steps];
       if (!event) return isUnmet ? STUCK : FINISHES;
@@ -60,7 +73,8 @@ export class CalmRun {
       if (steps > earlier.steps && this.#isBackAt(earlier)) {
         return this.#unmetAt >= earlier.steps ? STUCK : FINISHES;
       }
-      if (steps > 2 * earlier.steps) earlier = this.#snapshot(); // Brent's method finds any loop with one snapshot.
+      // Brent's method finds any loop with one snapshot.
+      if (steps > 2 * earlier.steps) earlier = this.#snapshot();
       const waiting = this.queue.length - this.#next;
       const isLate = timeouts > limits.timeouts && this.doneAt < 0 && (isUndone || !waiting);
       messages = event.type === TIMER || event.type === REQUEST ? 0 : messages + 1;
@@ -82,7 +96,10 @@ export class CalmRun {
     return event;
   }
 
-  /** Once the work is done, it is no failure to outgrow a limit, as any log does if it is left to. @param {boolean} wasUnmet */
+  /**
+   * Once the work is done, it is no failure to outgrow a limit, as any log does if it is left to.
+   * @param {boolean} wasUnmet
+   */
   #violation(wasUnmet) {
     this.isOutOfRoom = this.state.isOutOfRoom && wasUnmet;
     return this.state.isOutOfRoom && this.doneAt >= 0 ? FINISHES : VIOLATION;
@@ -107,9 +124,13 @@ export class CalmRun {
       areEqual(queue.slice(next, end), queue.slice(this.#next));
   }
 
-  /** The oldest message arrives, or else a timer runs out. @returns {Event | null} */
+  /**
+   * The oldest message arrives, or else a timer runs out.
+   * @returns {Event | null}
+   */
   #nextEvent() {
-    const { agenda, history, timers, round, world } = this.state, message = this.queue[this.#next];
+    const { agenda, history, timers, round, world } = this.state;
+    const message = this.queue[this.#next];
     if (agenda.length) return agenda[0];
     // Servers that poll for a lock never leave the network empty, so its holder must not wait for that.
     if (history && world.service) {
@@ -122,7 +143,10 @@ export class CalmRun {
     return timers.length ? timers.reduce((first, each) => turnOf(each) < turnOf(first) ? each : first) : null;
   }
 
-  /** A client that has its reply is done. @param {History} history */
+  /**
+   * A client that has its reply is done.
+   * @param {History} history
+   */
   #departure({ holding, service }) {
     const client = holding.find(({ server }) => !has(this.state.down, server));
     return client && service.arrival(client.server, service.farewell(client));
@@ -131,7 +155,8 @@ export class CalmRun {
   /**
    * Each waiting client asks each living server that it can, beginning with the one that replied last. Then the
    * oldest timer runs out, and they ask again.
-   * @param {Service} service @param {History} history
+   * @param {Service} service
+   * @param {History} history
    */
   #serviceEvent(service, history) {
     const { cutOff, down, asked, timers, world } = this.state;

@@ -12,12 +12,17 @@ import { list, mixed, text } from "../language/values.js";
 /** The sender or receiver that stands for any client of a service. */
 export const CLIENT = -1;
 
-/** The types of events. An `OUTPUT` is a reply or a deed in a service, and `DUE` is a start, restart or dawn. */
+/**
+ * The types of events. An `OUTPUT` is a reply or a deed in a service, and `DUE` is a start, restart or dawn.
+ */
 export const MESSAGE = 0, TIMER = 1, CANCEL = 2, REQUEST = 3, OUTPUT = 4, DUE = 5;
 /** Those in which no handler runs. A `BELL` ends a round. */
 export const DEATH = 6, PARTITION = 7, HEAL = 8, BELL = 9;
 
-/** @type {Record<string, number>} The kinds that a process has as its own events. A message's kind is in capitals. */
+/**
+ * @type {Record<string, number>} The kinds that a process has as its own events. A message's kind is in
+ *   capitals.
+ */
 const TYPES = {
   timer: TIMER,
   cancel: CANCEL,
@@ -42,7 +47,12 @@ export class Payload {
 }
 
 export class Event {
-  /** @param {number} sender @param {number} receiver @param {Payload} payload @param {number} type */
+  /**
+   * @param {number} sender
+   * @param {number} receiver
+   * @param {Payload} payload
+   * @param {number} type
+   */
   constructor(sender, receiver, payload, type) {
     this.sender = sender;
     this.receiver = receiver;
@@ -58,7 +68,11 @@ export class Event {
   }
 }
 
-/** Whether two arrays have equal events. @param {Event[]} these @param {Event[]} those */
+/**
+ * Whether two arrays have equal events.
+ * @param {Event[]} these
+ * @param {Event[]} those
+ */
 export function areEqual(these, those) {
   return these.length === those.length && these.every((each, at) => each.equals(those[at]));
 }
@@ -68,7 +82,10 @@ export class Events {
   /** @type {ValueMap<Payload>} */
   #payloads = new ValueMap();
 
-  /** @param {number} processes @param {boolean} includesMessages */
+  /**
+   * @param {number} processes
+   * @param {boolean} includesMessages
+   */
   constructor(processes, includesMessages) {
     this.processes = processes;
     /** Whether it interns the messages that handlers send. That is slow, and most searches do not need it. */
@@ -81,13 +98,22 @@ export class Events {
     return this.#payloads.get(whole) ?? this.#payloads.add(whole, new Payload(whole));
   }
 
-  /** @param {number} sender @param {number} receiver @param {Payload} payload an interned one */
+  /**
+   * @param {number} sender
+   * @param {number} receiver
+   * @param {Payload} payload an interned one
+   */
   between(sender, receiver, payload) {
-    const events = payload.events ??= [], at = (sender + 1) * (this.processes + 1) + receiver + 1;
+    const events = payload.events ??= [];
+    const at = (sender + 1) * (this.processes + 1) + receiver + 1;
     return events[at] ??= new Event(sender, receiver, payload, typeOf(sender, receiver, payload.kind));
   }
 
-  /** A process's own event, such as its "start" or its "death". @param {number} process @param {string} kind */
+  /**
+   * A process's own event, such as its "start" or its "death".
+   * @param {number} process
+   * @param {string} kind
+   */
   own(process, kind, /** @type {Datum[]} */ values = []) {
     return this.between(process, process, this.payload([text(kind), ...values]));
   }
@@ -98,7 +124,11 @@ export class Events {
   }
 }
 
-/** @param {number} sender @param {number} receiver @param {string} kind */
+/**
+ * @param {number} sender
+ * @param {number} receiver
+ * @param {string} kind
+ */
 function typeOf(sender, receiver, kind) {
   return sender === CLIENT ? REQUEST : receiver === CLIENT ? OUTPUT : TYPES[kind] ?? MESSAGE;
 }

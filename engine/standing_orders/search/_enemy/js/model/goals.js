@@ -1,5 +1,6 @@
 /**
- * Checks states against the level's goals, as in `goals.py`. States that look the same to them are checked once.
+ * Checks states against the level's goals, as in `goals.py`. States that look the same to them are checked
+ * once.
  * @module
  */
 
@@ -38,12 +39,20 @@ const SMALL_CAST = 6;
  * @typedef {{ people: Person[], names: Datum[] | null, judgement: Judgement | null }} Scene
  */
 
-/** The results of the goals in a state. An error in a goal breaks it: Python then finds that the level is to blame. */
+/**
+ * The results of the goals in a state. An error in a goal breaks it: Python then finds that the level is to
+ * blame.
+ */
 export class Judgement {
   /** @type {boolean | null} */
   #isUnmet = null;
 
-  /** @param {Goals} goals @param {Scene} scene @param {History | null} history @param {boolean} isBroken */
+  /**
+   * @param {Goals} goals
+   * @param {Scene} scene
+   * @param {History | null} history
+   * @param {boolean} isBroken
+   */
   constructor(goals, scene, history, isBroken) {
     this.goals = goals;
     this.scene = scene;
@@ -66,7 +75,10 @@ export class Goals {
   /** @type {Set<string>} The deeds whose count has reached its limit. A later call may be missed. */
   saturated = new Set();
 
-  /** @param {Program} program @param {Machine} machine */
+  /**
+   * @param {Program} program
+   * @param {Machine} machine
+   */
   constructor(program, machine) {
     const { goals, names, attributes } = program.data;
     this.program = program;
@@ -94,22 +106,39 @@ export class Goals {
     );
   }
 
-  /** Whether the goals can tell two states of a process apart. @param {number} process @param {Value} one @param {Value} other */
+  /**
+   * Whether the goals can tell two states of a process apart.
+   * @param {number} process
+   * @param {Value} one
+   * @param {Value} other
+   */
   canTell(process, one, other) {
     return one !== other && this.visible[process].some((at) => !identical(one.items[at], other.items[at]));
   }
 
-  /** @param {Value[]} locals @param {number} down the dead processes, as bits */
+  /**
+   * @param {Value[]} locals
+   * @param {number} down the dead processes, as bits
+   */
   sceneOf(locals, down) {
     return this.#scene(locals.map((each, process) => this.#person(process, each.items, down)));
   }
 
-  /** A scene in which one process has other variables. @param {Scene} scene @param {number} process @param {Value} local @param {number} down */
+  /**
+   * A scene in which one process has other variables.
+   * @param {Scene} scene
+   * @param {number} process
+   * @param {Value} local
+   * @param {number} down
+   */
   changed({ people }, process, local, down) {
     return this.#scene(people.with(process, this.#person(process, local.items, down)));
   }
 
-  /** @param {Scene} scene @param {History | null} history */
+  /**
+   * @param {Scene} scene
+   * @param {History | null} history
+   */
   judge(scene, history) {
     if (history) {
       return new Judgement(
@@ -141,12 +170,19 @@ export class Goals {
     return this.#scenes.get(key) ?? this.#scenes.add(key, { people, names: null, judgement: null });
   }
 
-  /** @param {number} process @param {Datum[]} variables @param {number} down */
+  /**
+   * @param {number} process
+   * @param {Datum[]} variables
+   * @param {number} down
+   */
   #person(process, variables, down) {
-    const places = this.visible[process], isDead = down >> process & 1;
-    const key = list([process, isDead, ...places.map((at) => variables[at])]), known = this.#people.get(key);
+    const places = this.visible[process];
+    const isDead = down >> process & 1;
+    const key = list([process, isDead, ...places.map((at) => variables[at])]);
+    const known = this.#people.get(key);
     if (known) return known;
-    const role = this.machine.roles[process], name = /** @type {Value} */ (this.machine.names[process]);
+    const role = this.machine.roles[process];
+    const name = /** @type {Value} */ (this.machine.names[process]);
     const fields = this.program.data.attributes.map((attribute) => {
       const place = places.find((at) => role.variables[at].name === attribute);
       return attribute === "name"
@@ -171,10 +207,13 @@ export class Goals {
     });
   }
 
-  /** The values of the level's names, in which each process is its record. @param {Value[]} people */
+  /**
+   * The values of the level's names, in which each process is its record.
+   * @param {Value[]} people
+   */
   #namesFor(people) {
-    const { roles, constants, setup: { faults: { traitors } } } = this.machine,
-      { names, protocol } = this.program.data;
+    const { roles, constants, setup: { faults: { traitors } } } = this.machine;
+    const { names, protocol } = this.program.data;
     const valueOf = (/** @type {string} */ name) => {
       if (name === "traitors") return list(traitors.map((each) => text(people[each].text)));
       const role = protocol.roles.find(({ id }) => name === `${id}s`);
@@ -186,7 +225,11 @@ export class Goals {
     return values;
   }
 
-  /** @param {string} when @param {Scene} scene @param {History | null} history */
+  /**
+   * @param {string} when
+   * @param {Scene} scene
+   * @param {History | null} history
+   */
   anyFails(when, scene, history) {
     const words = allocated.words; // None of their values is kept.
     try {
@@ -199,10 +242,14 @@ export class Goals {
     }
   }
 
-  /** @param {number} index @param {Scene} scene @param {History | null} history */
+  /**
+   * @param {number} index
+   * @param {Scene} scene
+   * @param {History | null} history
+   */
   #fails(index, scene, history) {
-    const { each, fails, reads, isLocal } = this.goals[index],
-      names = scene.names ??= this.#namesFor(scene.people.map((each) => each.record));
+    const { each, fails, reads, isLocal } = this.goals[index];
+    const names = scene.names ??= this.#namesFor(scene.people.map((each) => each.record));
     if (history) { for (const { name, at } of reads) names[at] = partOfHistory(history, name) ?? names[at]; }
     frame.names = names;
     if (!each) return truth(evaluate(fails));
@@ -216,14 +263,19 @@ export class Goals {
     return false;
   }
 
-  /** The scenes after each deed of a run in rounds, as in `moments.py`. @param {Scene} scene */
+  /**
+   * The scenes after each deed of a run in rounds, as in `moments.py`.
+   * @param {Scene} scene
+   */
   #moments({ people }) {
-    const { rounds } = this.machine.setup, moments = /** @type {Person[][]} */ ([]);
+    const { rounds } = this.machine.setup;
+    const moments = /** @type {Person[][]} */ ([]);
     for (let stage = 0; stage <= rounds + 1; stage++) {
       const stories = people.map((person) => this.#deedsInStage(person, stage));
       let combined = [stories.map((story) => story[0])];
       for (const [process, story] of stories.entries()) {
-        const isAtOnce = stage >= 1 && stage <= rounds, before = isAtOnce ? combined : combined.slice(-1);
+        const isAtOnce = stage >= 1 && stage <= rounds;
+        const before = isAtOnce ? combined : combined.slice(-1);
         combined = combined.concat(
           story.slice(1).flatMap((own) => before.map((all) => all.with(process, own))),
         );
@@ -234,14 +286,20 @@ export class Goals {
     return moments.map((each) => this.#scene(each));
   }
 
-  /** A process before a stage, and after each of its deeds in it. @param {Person} person @param {number} stage */
+  /**
+   * A process before a stage, and after each of its deeds in it.
+   * @param {Person} person
+   * @param {number} stage
+   */
   #deedsInStage({ process, isDead, variables: last }, stage) {
-    const { deeds, deedLog } = this.machine.roles[process], story = [];
+    const { deeds, deedLog } = this.machine.roles[process];
+    const story = [];
     const log = /** @type {Value[]} */ (/** @type {Value} */ (last[deedLog]).items);
     const countBefore = (/** @type {number} */ limit) =>
       log.filter((each) => Number(each.items[0]) < limit).length;
     for (let length = countBefore(stage); length <= countBefore(stage + 1); length++) {
-      const variables = last.slice(), done = log.slice(0, length).map((each) => each.items[1]);
+      const variables = last.slice();
+      const done = log.slice(0, length).map((each) => each.items[1]);
       for (const { name, place } of Object.values(deeds)) {
         variables[place] = list(/** @type {Value} */ (last[place]).items.slice(0, countOf(done, text(name))));
       }
@@ -259,7 +317,11 @@ function evaluate(code) {
   return value;
 }
 
-/** @param {History} history @param {string} name @returns {Datum | undefined} */
+/**
+ * @param {History} history
+ * @param {string} name
+ * @returns {Datum | undefined}
+ */
 function partOfHistory(history, name) {
   switch (name) {
     case "history":

@@ -33,7 +33,12 @@ export class History {
   /** @type {Value | null} */
   #requests = null;
 
-  /** An empty history, or one with an entry after an `earlier` one. @param {Service} service @param {History} [earlier] @param {Event} [entry] */
+  /**
+   * An empty history, or one with an entry after an `earlier` one.
+   * @param {Service} service
+   * @param {History} [earlier]
+   * @param {Event} [entry]
+   */
   constructor(service, earlier, entry) {
     this.service = service;
     /** @type {History | null} */
@@ -63,7 +68,8 @@ export class History {
 
   /** @param {Event} entry */
   #add({ type, sender, receiver, payload }) {
-    const time = this.length - 1, old = this.clientOf(payload);
+    const time = this.length - 1;
+    const old = this.clientOf(payload);
     if (type !== REQUEST) this.outputs++;
     if (payload.kind === "request") {
       const client = {
@@ -97,21 +103,28 @@ export class History {
     }
   }
 
-  /** The client whose ticket a payload begins with. @param {Payload} payload */
+  /**
+   * The client whose ticket a payload begins with.
+   * @param {Payload} payload
+   */
   clientOf(payload) {
     const ticket = payload.values[0] ?? null;
     for (const client of this.clients) if (equal(client.request.values[0], ticket)) return client;
     return undefined;
   }
 
-  /** The history after a request, a reply or a deed. One that only repeats an earlier one adds nothing. @param {Event} entry */
+  /**
+   * The history after a request, a reply or a deed. One that only repeats an earlier one adds nothing.
+   * @param {Event} entry
+   */
   after(entry) {
     return this.#repeats(entry) ? this : new History(this.service, this, entry);
   }
 
   /** @param {Event} entry */
   #repeats({ sender, payload }) {
-    const { machine } = this.service, { kind, whole } = payload;
+    const { machine } = this.service;
+    const { kind, whole } = payload;
     const isSame = (/** @type {Payload} */ other) =>
       other === payload || (!machine.tellsTrueFromOne && equal(other.whole, whole));
     if (kind === "request") return this.clientOf(payload) !== undefined;
@@ -131,14 +144,20 @@ export class History {
     return clients.sort((one, other) => one.answered - other.answered);
   }
 
-  /** Whether no new client comes to a server. @param {number} server */
+  /**
+   * Whether no new client comes to a server.
+   * @param {number} server
+   */
   isBusy(server) {
     return this.service.data.holds && this.clients.some((each) => each.server === server && !each.isDone);
   }
 
   // What the goals read.
 
-  /** The record of each entry. @returns {Value} */
+  /**
+   * The record of each entry.
+   * @returns {Value}
+   */
   get entries() {
     const missing = [];
     for (let each = /** @type {History | null} */ (this); each && !each.#entries; each = each.earlier) {
@@ -153,10 +172,11 @@ export class History {
   }
 
   #entryRecord() {
-    const entry = /** @type {Event} */ (this.entry),
-      { kind, values, whole } = entry.payload,
-      { service } = this;
-    const process = processOf(entry), names = service.fieldsOf(process, kind);
+    const entry = /** @type {Event} */ (this.entry);
+    const { kind, values, whole } = entry.payload;
+    const { service } = this;
+    const process = processOf(entry);
+    const names = service.fieldsOf(process, kind);
     return service.record(kind, (name) => {
       if (name === "kind") return whole.items[0];
       if (name === "process") return service.machine.names[process];
@@ -183,7 +203,8 @@ export class History {
 
   /** @param {Client} client */
   #clientRecord({ request, server, asked, replies, answered, replier, isDone }) {
-    const { names } = this.service.machine, fields = this.service.data.request;
+    const { names } = this.service.machine;
+    const fields = this.service.data.request;
     const valueOf = (/** @type {Payload} */ { values }) =>
       values.length === 2 ? values[1] : list(values.slice(1));
     return this.service.record(`ticket ${request.values[0]}`, (name) => {
@@ -206,5 +227,8 @@ export class History {
   }
 }
 
-/** The server of an entry. @param {Event} entry */
+/**
+ * The server of an entry.
+ * @param {Event} entry
+ */
 const processOf = (entry) => entry.sender === CLIENT ? entry.receiver : entry.sender;

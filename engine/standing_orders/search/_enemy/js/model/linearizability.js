@@ -53,7 +53,8 @@ export function linearization(operations, start, apply) {
     }
     if (deadline === Infinity) return node;
     for (let at = 0; at < operations.length; at++) {
-      const operation = operations[at], done = node.done | 1 << at;
+      const operation = operations[at];
+      const done = node.done | 1 << at;
       const state = done === node.done || operation.asked > deadline ? undefined : apply(node.state, operation);
       if (state === undefined || (operation.answered < 0 && state === node.state)) continue;
       const states = seen.get(done) ?? [];
@@ -72,7 +73,10 @@ export class Model {
   /** @type {Map<Value, Map<Payload, { state: Value, reply: Value }>>} */
   #results = new Map();
 
-  /** @param {Machine} machine @param {number} process */
+  /**
+   * @param {Machine} machine
+   * @param {number} process
+   */
   constructor(machine, process) {
     this.machine = machine;
     this.process = process;
@@ -84,12 +88,15 @@ export class Model {
     return this.#states.get(state) ?? this.#states.add(state, state);
   }
 
-  /** @param {Value} state @param {Payload} request */
+  /**
+   * @param {Value} state
+   * @param {Payload} request
+   */
   #result(state, request) {
     const results = this.#results.get(state) ?? new Map();
     if (!results.has(request)) {
-      const { events } = this.machine,
-        event = events.between(CLIENT, this.process, events.payload(request.whole.items));
+      const { events } = this.machine;
+      const event = events.between(CLIENT, this.process, events.payload(request.whole.items));
       const { after, outputs, error } = this.machine.react(state, event, 0);
       if (error || outputs.length !== 1 || outputs[0].type !== OUTPUT) mistake();
       this.#results.set(
@@ -100,13 +107,20 @@ export class Model {
     return results.get(request);
   }
 
-  /** @param {Value} state @param {Operation} operation @returns {Value | undefined} */
+  /**
+   * @param {Value} state
+   * @param {Operation} operation
+   * @returns {Value | undefined}
+   */
   #apply = (state, { request, answered, reply }) => {
     const result = this.#result(state, request);
     return answered < 0 || equal(result.reply, reply.whole) ? result.state : undefined;
   };
 
-  /** Whether a history is linearizable. It mostly is by adding to the order of the one before. @param {History} history */
+  /**
+   * Whether a history is linearizable. It mostly is by adding to the order of the one before.
+   * @param {History} history
+   */
   explains(history) {
     if (history.witness === undefined) history.witness = this.#witnessOf(history);
     return history.witness !== null;

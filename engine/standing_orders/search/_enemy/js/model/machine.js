@@ -17,7 +17,11 @@ import { decoded } from "./wire.js";
 /** @import { ProtocolData, RoleData, SetupData } from "./wire.js" */
 
 export class Role {
-  /** @param {RoleData} data @param {Code[]} functions @param {number} repeatLimit */
+  /**
+   * @param {RoleData} data
+   * @param {Code[]} functions
+   * @param {number} repeatLimit
+   */
   constructor(data, functions, repeatLimit) {
     const placeOf = (/** @type {string} */ name) => data.variables.findIndex((each) => each.name === name);
     this.id = data.id;
@@ -35,7 +39,11 @@ export class Role {
   }
 }
 
-/** Runs code in a new frame, and returns its error, if any. @param {Code} code @param {Datum[]} values */
+/**
+ * Runs code in a new frame, and returns its error, if any.
+ * @param {Code} code
+ * @param {Datum[]} values
+ */
 function errorOf(code, values) {
   frame.left = limits.work;
   try {
@@ -47,7 +55,11 @@ function errorOf(code, values) {
   return frame.left < 0 ? OUT_OF_ROOM : null;
 }
 
-/** Whether any variable has another value. @param {Datum[]} before @param {Datum[]} after */
+/**
+ * Whether any variable has another value.
+ * @param {Datum[]} before
+ * @param {Datum[]} after
+ */
 function differ(before, after) {
   for (let at = 0; at < after.length; at++) {
     if (after[at] !== before[at] && !identical(after[at], before[at])) return true;
@@ -59,7 +71,11 @@ export class Machine {
   /** The operations of all handlers so far. */
   work = 0;
 
-  /** @param {Program} program @param {ProtocolData} protocol @param {SetupData} setup */
+  /**
+   * @param {Program} program
+   * @param {ProtocolData} protocol
+   * @param {SetupData} setup
+   */
   constructor(program, protocol, setup) {
     const roles = protocol.roles.map((each) => new Role(each, program.functions, setup.repeatLimit));
     const names = program.data.names;
@@ -72,7 +88,9 @@ export class Machine {
     /** @type {Map<Datum, number>} Each kind of message, with its number of values. */
     this.arities = new Map(protocol.letters.map(([kind, count]) => [text(kind), count]));
     this.events = new Events(this.names.length, setup.faults.traitors.length > 0);
-    /** @type {Map<Datum, { start: Event, cancel: Event }>[]} For each process, by names that are simple values. */
+    /**
+     * @type {Map<Datum, { start: Event, cancel: Event }>[]} For each process, by names that are simple values.
+     */
     this.timers = this.names.map(() => new Map());
     this.constants = new Map(setup.constants.map(([name, value]) => [name, decoded(value)]));
     /** For each process, the values of the names that the level gives. Two of them depend on the event. */
@@ -83,12 +101,19 @@ export class Machine {
     this.roundAt = names.includes("round") && setup.rounds ? names.indexOf("round") : names.length;
   }
 
-  /** @param {number} sender @param {number} receiver */
+  /**
+   * @param {number} sender
+   * @param {number} receiver
+   */
   canWrite(sender, receiver) {
     return !this.setup.links || sender === receiver || this.setup.links[sender].includes(receiver);
   }
 
-  /** The events that start and cancel a timer. The first also stands for its timeout. @param {number} process @param {Datum} name */
+  /**
+   * The events that start and cancel a timer. The first also stands for its timeout.
+   * @param {number} process
+   * @param {Datum} name
+   */
   timer(process, name) {
     let timer = this.timers[process].get(name);
     if (!timer) {
@@ -104,11 +129,13 @@ export class Machine {
 
   /**
    * A process's variables at the start, or after a crash if `old` has those before it.
-   * @param {number} process @param {Datum[]} [old]
+   * @param {number} process
+   * @param {Datum[]} [old]
    * @returns {Value | symbol} the error, if a first value has one
    */
   firstValues(process, old) {
-    const role = this.roles[process], variables = frame.variables = /** @type {Datum[]} */ ([]);
+    const role = this.roles[process];
+    const variables = frame.variables = /** @type {Datum[]} */ ([]);
     frame.names = this.given[process];
     unload();
     for (const [at, { first, isKept }] of role.variables.entries()) {
@@ -123,12 +150,19 @@ export class Machine {
     return list(variables);
   }
 
-  /** Runs the handler for an event. @param {Value} before @param {Event} event @param {number} round */
+  /**
+   * Runs the handler for an event.
+   * @param {Value} before
+   * @param {Event} event
+   * @param {number} round
+   */
   react(before, event, round, notesLines = false) {
-    const reaction = new Reaction(event, round, before), { receiver, sender, payload } = event;
+    const reaction = new Reaction(event, round, before);
+    const { receiver, sender, payload } = event;
     const handler = this.roles[receiver].handlers.get(payload.whole.items[0]);
     if (!handler) return reaction;
-    const variables = frame.variables = before.items.slice(), given = frame.names = this.given[receiver];
+    const variables = frame.variables = before.items.slice();
+    const given = frame.names = this.given[receiver];
     given[this.senderAt] = sender < 0 ? null : this.names[sender];
     given[this.roundAt] = round;
     frame.notesLines = notesLines;

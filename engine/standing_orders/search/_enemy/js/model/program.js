@@ -12,13 +12,19 @@ import { commands } from "./reaction.js";
 /** @import { Datum } from "../language/values.js" */
 /** @import { ProgramData } from "./wire.js" */
 
-/** A handler, a goal or a first value. @typedef {(...values: Datum[]) => Datum} Code */
+/**
+ * A handler, a goal or a first value.
+ * @typedef {(...values: Datum[]) => Datum} Code
+ */
 
 export class Program {
   /** @type {Datum[]} The strings in the code. */
   #texts = [];
 
-  /** @param {ProgramData} data @param {(...parts: unknown[]) => Code[]} create the generated module's export */
+  /**
+   * @param {ProgramData} data
+   * @param {(...parts: unknown[]) => Code[]} create the generated module's export
+   */
   constructor(data, create) {
     this.data = data;
     this.functions = create(runtime, commands, this.#texts);

@@ -12,11 +12,18 @@ import { CLIENT, Event, MESSAGE, Payload } from "./events.js";
 /** @import { Datum, Value } from "../language/values.js" */
 /** @import { Machine } from "./machine.js" */
 
-/** A moment at which a crash can come: the variables then, and the number of outputs. @typedef {{ variables: Datum[], outputs: number }} Line */
+/**
+ * A moment at which a crash can come: the variables then, and the number of outputs.
+ * @typedef {{ variables: Datum[], outputs: number }} Line
+ */
 
 /** The result of one handler. */
 export class Reaction {
-  /** @param {Event} event @param {number} round @param {Value} before a list of the process's variables */
+  /**
+   * @param {Event} event
+   * @param {number} round
+   * @param {Value} before a list of the process's variables
+   */
   constructor(event, round, before) {
     this.event = event;
     this.round = round;
@@ -40,9 +47,9 @@ class Commands {
 
   /** Ends a line, if anything has changed since the last. */
   note(always = false) {
-    const { lines, outputs, before } = this.reaction,
-      last = lines.at(-1),
-      earlier = last?.variables ?? before.items;
+    const { lines, outputs, before } = this.reaction;
+    const last = lines.at(-1);
+    const earlier = last?.variables ?? before.items;
     const isSame = this.machine.tellsTrueFromOne ? identical : equal;
     const hasChanged = frame.variables.some((value, at) => !isSame(value, earlier[at]));
     if (always || hasChanged || outputs.length > (last?.outputs ?? 0)) {
@@ -52,16 +59,17 @@ class Commands {
 
   /** @param {Datum[]} given the receivers, the kind and the values */
   send(given) {
-    const { machine, reaction: { event, outputs } } = this,
-      { events } = machine,
-      to = given[0],
-      sent = outputs.length;
+    const { machine, reaction: { event, outputs } } = this;
+    const { events } = machine;
+    const to = given[0];
+    const sent = outputs.length;
     if (machine.arities.get(given[1]) !== given.length - 2) mistake();
     const payload = events.includesMessages
       ? events.payload(given.slice(1))
       : new Payload(list(given.slice(1)));
     for (const name of isCollection(to) ? to.items : [to]) {
-      const sender = event.receiver, receiver = machine.names.indexOf(name);
+      const sender = event.receiver;
+      const receiver = machine.names.indexOf(name);
       if (receiver < 0 || !machine.canWrite(sender, receiver)) {
         outputs.length = sent;
         mistake();
@@ -95,18 +103,21 @@ class Commands {
 
   /** A deed or a reply. A service has it in its history, and any other level in a variable. */
   output(/** @type {Value} */ name, /** @type {Datum[]} */ given) {
-    const { machine, reaction } = this, { variables } = frame, process = reaction.event.receiver;
+    const { machine, reaction } = this;
+    const { variables } = frame;
+    const process = reaction.event.receiver;
     if (machine.isService) {
       return this.#add(machine.events.between(process, CLIENT, machine.events.payload([name, ...given])));
     }
-    const role = machine.roles[process], { place, limit } = role.deeds[name.text];
-    const done = given.length === 1 ? given[0] : list(given),
-      earlier = /** @type {Value} */ (variables[place]);
+    const role = machine.roles[process];
+    const { place, limit } = role.deeds[name.text];
+    const done = given.length === 1 ? given[0] : list(given);
+    const earlier = /** @type {Value} */ (variables[place]);
     if (countOf(earlier.items, done) >= limit) return;
     variables[place] = appended(earlier, done);
     if (role.deedLog >= 0) {
-      const kind = reaction.event.payload.kind,
-        stage = kind === "start" ? 0 : reaction.round + +(kind === "dawn");
+      const kind = reaction.event.payload.kind;
+      const stage = kind === "start" ? 0 : reaction.round + +(kind === "dawn");
       variables[role.deedLog] = appended(/** @type {Value} */ (variables[role.deedLog]), list([stage, name]));
     }
     reaction.afterDeeds.push(variables.slice());

@@ -1,5 +1,6 @@
 /**
- * What traitors can do with seals, as in `seals.py`. They share their own, and copy those that have reached them.
+ * What traitors can do with seals, as in `seals.py`. They share their own, and copy those that have reached
+ * them.
  * @module
  */
 
@@ -8,12 +9,17 @@ import { compound, DICT, isCollection, isValue, LIST, list, SEAL } from "../lang
 
 /** @import { Datum, Value } from "../language/values.js" */
 
-/** @param {Datum} value @returns {value is Value} */
+/**
+ * @param {Datum} value
+ * @returns {value is Value}
+ */
 export const isSeal = (value) => isValue(value) && value.kind === SEAL;
 
 /**
  * The simple values and the seals in a value, or with `opensSeals`, the simple values under those.
- * @param {Datum} value @param {boolean} opensSeals @param {Datum[]} found
+ * @param {Datum} value
+ * @param {boolean} opensSeals
+ * @param {Datum[]} found
  */
 function partsOf(value, opensSeals, found = []) {
   if (isCollection(value)) {
@@ -24,20 +30,36 @@ function partsOf(value, opensSeals, found = []) {
   return found;
 }
 
-/** Those that are under no other. @param {Datum} value */
+/**
+ * Those that are under no other.
+ * @param {Datum} value
+ */
 export const sealsIn = (value) => partsOf(value, false).filter(isSeal);
 
-/** The simple values in a value, also under its seals. @param {Datum} value */
+/**
+ * The simple values in a value, also under its seals.
+ * @param {Datum} value
+ */
 export const wordsIn = (value) => partsOf(value, true);
 
-/** Whether traitors can write a value. @param {Datum} value @param {Datum[]} traitors @param {(seal: Value) => boolean} hasArrived @returns {boolean} */
+/**
+ * Whether traitors can write a value.
+ * @param {Datum} value
+ * @param {Datum[]} traitors
+ * @param {(seal: Value) => boolean} hasArrived
+ * @returns {boolean}
+ */
 export function canMake(value, traitors, hasArrived) {
   const isOwn = (/** @type {Value} */ { items: [signer, sealed] }) =>
     traitors.includes(signer) && canMake(sealed, traitors, hasArrived);
   return sealsIn(value).every((seal) => hasArrived(seal) || isOwn(seal));
 }
 
-/** A collection of the same kind, with each item, key and value converted. @param {Value} whole @param {(part: Datum) => Datum} convert */
+/**
+ * A collection of the same kind, with each item, key and value converted.
+ * @param {Value} whole
+ * @param {(part: Datum) => Datum} convert
+ */
 function mapped(whole, convert) {
   const items = whole.items.map(convert);
   return whole.kind === LIST
@@ -47,7 +69,12 @@ function mapped(whole, convert) {
     : setOf(items);
 }
 
-/** A value with some parts replaced throughout, also under its seals. @param {Datum} value @param {[Datum, Datum][]} changes @returns {Datum} */
+/**
+ * A value with some parts replaced throughout, also under its seals.
+ * @param {Datum} value
+ * @param {[Datum, Datum][]} changes
+ * @returns {Datum}
+ */
 export function substituted(value, changes) {
   if (isCollection(value)) return mapped(value, (each) => substituted(each, changes));
   const change = changes.find(([old]) => equal(old, value));
@@ -57,7 +84,13 @@ export function substituted(value, changes) {
   return compound(SEAL, [changes.find(([old]) => old === signer)?.[1] ?? signer, substituted(sealed, changes)]);
 }
 
-/** A value in which a traitor has sealed all that the traitors have no other seal for. @param {Datum} value @param {Datum} traitor @param {(seal: Value) => boolean} isAvailable @returns {Datum} */
+/**
+ * A value in which a traitor has sealed all that the traitors have no other seal for.
+ * @param {Datum} value
+ * @param {Datum} traitor
+ * @param {(seal: Value) => boolean} isAvailable
+ * @returns {Datum}
+ */
 export function resealed(value, traitor, isAvailable) {
   if (isCollection(value)) return mapped(value, (each) => resealed(each, traitor, isAvailable));
   if (!isSeal(value) || isAvailable(value)) return value;

@@ -18,7 +18,11 @@ import { decoded } from "./wire.js";
 /** @import { ServiceData } from "./wire.js" */
 
 export class Service {
-  /** @param {Program} program @param {Machine} machine @param {ServiceData} data */
+  /**
+   * @param {Program} program
+   * @param {Machine} machine
+   * @param {ServiceData} data
+   */
   constructor(program, machine, data) {
     const { model, attributes } = program.data;
     this.machine = machine;
@@ -46,29 +50,48 @@ export class Service {
     return this.data.operations.at(-1) === "read" && this.requests.some(asks);
   }
 
-  /** The names of the values in an entry of the history. @param {number} process @param {string} kind */
+  /**
+   * The names of the values in an entry of the history.
+   * @param {number} process
+   * @param {string} kind
+   */
   fieldsOf(process, kind) {
     const { request, reply } = this.data;
     if (kind === "request" || kind === "reply") return kind === "request" ? request : reply;
     return kind === "done" ? request.slice(0, 1) : this.machine.roles[process].deeds[kind].fields;
   }
 
-  /** A record with the attributes that any goal reads. @param {string} name @param {(attribute: string) => Datum} valueOf */
+  /**
+   * A record with the attributes that any goal reads.
+   * @param {string} name
+   * @param {(attribute: string) => Datum} valueOf
+   */
   record(name, valueOf) {
     return record(name, this.attributes.map(valueOf));
   }
 
-  /** The event in which a client says something at a server. @param {number} server @param {Payload} payload */
+  /**
+   * The event in which a client says something at a server.
+   * @param {number} server
+   * @param {Payload} payload
+   */
   arrival(server, payload) {
     return this.machine.events.between(CLIENT, server, payload);
   }
 
-  /** What a client says when it is done. @param {Client} client */
+  /**
+   * What a client says when it is done.
+   * @param {Client} client
+   */
   farewell(client) {
     return this.machine.events.payload([text("done"), client.request.values[0]]);
   }
 
-  /** Where a client can say this now, dead servers included. @param {History} history @param {Payload} payload */
+  /**
+   * Where a client can say this now, dead servers included.
+   * @param {History} history
+   * @param {Payload} payload
+   */
   serversFor(history, payload) {
     if (this.data.asks === "anywhere") return this.servers;
     const client = history.clientOf(payload);

@@ -22,9 +22,16 @@ export const NO_CRASH = -1;
 /** @type {never[]} */
 const NONE = [];
 
-/** The messages in flight are no part of it. Its arrays are replaced, and never changed, so a copy can share them. */
+/**
+ * The messages in flight are no part of it. Its arrays are replaced, and never changed, so a copy can share
+ * them.
+ */
 export class State {
-  /** The first state, or a copy of another. @param {World} world @param {State} [other] */
+  /**
+   * The first state, or a copy of another.
+   * @param {World} world
+   * @param {State} [other]
+   */
   constructor(world, other) {
     this.world = world;
     /** @type {Value[]} Each process's variables. */
@@ -67,7 +74,10 @@ export class State {
     return this.error ? this.error === OUT_OF_ROOM : this.isBroken && !this.judgement.isBroken;
   }
 
-  /** Whether the future of a run without faults is the same from both. @param {State} other */
+  /**
+   * Whether the future of a run without faults is the same from both.
+   * @param {State} other
+   */
   isLike(other) {
     return this.locals.every((each, at) => identical(each, other.locals[at])) &&
       areIdentical(this.timers, other.timers) &&
@@ -75,15 +85,21 @@ export class State {
       this.round === other.round && this.agenda.length === other.agenda.length;
   }
 
-  /** Whether a message's receiver is alive, and not beyond a partition. @param {Event} message */
+  /**
+   * Whether a message's receiver is alive, and not beyond a partition.
+   * @param {Event} message
+   */
   canArrive({ sender, receiver }) {
     return !has(this.down, receiver) && has(this.cutOff, sender) === has(this.cutOff, receiver);
   }
 
-  /** Whether the traitors have all the seals that a value needs. @param {Datum} value */
+  /**
+   * Whether the traitors have all the seals that a value needs.
+   * @param {Datum} value
+   */
   canWrite(value) {
-    const { setup, faults, machine } = this.world,
-      traitors = faults.traitors.map((each) => machine.names[each]);
+    const { setup, faults, machine } = this.world;
+    const traitors = faults.traitors.map((each) => machine.names[each]);
     return !setup.hasSeals || canMake(value, traitors, (seal) => this.#arrivalOf(seal) <= this.round);
   }
 
@@ -92,7 +108,10 @@ export class State {
     return this.overheard.find((each) => equal(each.seal, seal))?.round ?? Infinity;
   }
 
-  /** What an event would make its receiver do. @param {Event} event */
+  /**
+   * What an event would make its receiver do.
+   * @param {Event} event
+   */
   reactionTo(event, notesLines = false) {
     const { machine, setup } = this.world;
     return machine.react(this.locals[event.receiver], event, Math.min(this.round, setup.rounds), notesLines);
@@ -100,10 +119,13 @@ export class State {
 
   /**
    * Takes a step, and adds the messages that it puts in flight to `sent`.
-   * @param {Event} event @param {number} crash the number of lines that run before a crash, or `NO_CRASH` @param {Event[]} sent
+   * @param {Event} event
+   * @param {number} crash the number of lines that run before a crash, or `NO_CRASH`
+   * @param {Event[]} sent
    */
   apply(event, crash, sent) {
-    const { world } = this, process = event.receiver;
+    const { world } = this;
+    const process = event.receiver;
     switch (event.type) {
       case BELL:
         if (this.round++ < world.setup.rounds) sent.push(...this.later);
@@ -143,9 +165,14 @@ export class State {
     }
   }
 
-  /** Cuts a reaction short, and restarts its process. @param {Reaction} reaction @param {number} lines */
+  /**
+   * Cuts a reaction short, and restarts its process.
+   * @param {Reaction} reaction
+   * @param {number} lines
+   */
   #interrupt(reaction, lines) {
-    const process = reaction.event.receiver, last = reaction.lines[lines - 1];
+    const process = reaction.event.receiver;
+    const last = reaction.lines[lines - 1];
     const restarted = this.world.machine.firstValues(process, last?.variables ?? reaction.before.items);
     reaction.outputs.length = last?.outputs ?? 0;
     reaction.afterDeeds = NONE;
@@ -156,15 +183,21 @@ export class State {
     this.crashes++;
   }
 
-  /** @param {Event} output @param {Event} cause @param {Event[]} sent */
+  /**
+   * @param {Event} output
+   * @param {Event} cause
+   * @param {Event[]} sent
+   */
   #carryOut(output, cause, sent) {
-    const { world } = this, { type, sender, payload } = output;
+    const { world } = this;
+    const { type, sender, payload } = output;
     if (type === TIMER) this.timers = withNewest(this.timers, output);
     else if (type === CANCEL) {
       this.timers = without(this.timers, world.machine.timer(sender, payload.values[0]).start);
     } else if (type === OUTPUT) this.history = this.history?.after(output) ?? null;
     else if (type === MESSAGE) {
-      const { rounds, hasSeals } = world.setup, isLater = rounds > 0 && cause.payload.kind !== "start";
+      const { rounds, hasSeals } = world.setup;
+      const isLater = rounds > 0 && cause.payload.kind !== "start";
       if (has(world.traitors, output.receiver)) {
         if (hasSeals) this.#overhear(payload.whole, Math.min(this.round, rounds) + +isLater);
       } else if (!this.canArrive(output)) return;
@@ -173,19 +206,26 @@ export class State {
     }
   }
 
-  /** @param {Value} value @param {number} round */
+  /**
+   * @param {Value} value
+   * @param {number} round
+   */
   #overhear(value, round) {
     for (const seal of sealsIn(value)) {
       if (this.#arrivalOf(seal) > round) this.overheard = [{ seal, round }, ...this.overheard];
     }
   }
 
-  /** Stores the variables. A "never" goal also sees the moments between a handler's deeds. @param {Reaction} reaction */
+  /**
+   * Stores the variables. A "never" goal also sees the moments between a handler's deeds.
+   * @param {Reaction} reaction
+   */
   #judge({ event: { receiver: process }, before, after, afterDeeds }) {
     const { goals, setup } = this.world;
     if (after !== before) (this.locals = this.locals.slice())[process] = after;
     if (goals.canTell(process, before, after)) {
-      const moments = setup.rounds ? NONE : afterDeeds.slice(0, -1).map(list), { scene } = this.judgement;
+      const moments = setup.rounds ? NONE : afterDeeds.slice(0, -1).map(list);
+      const { scene } = this.judgement;
       for (const local of [...moments, after]) {
         this.judgement = goals.judge(goals.changed(scene, process, local, this.down), this.history);
         if (this.judgement.isBroken) return;
@@ -196,14 +236,20 @@ export class State {
   }
 }
 
-/** @param {Event[]} events @param {Event} event */
+/**
+ * @param {Event[]} events
+ * @param {Event} event
+ */
 function without(events, event) {
   const others = [];
   for (let at = 0; at < events.length; at++) if (events[at] !== event) others.push(events[at]);
   return others;
 }
 
-/** @param {Event[]} timers @param {Event} timer */
+/**
+ * @param {Event[]} timers
+ * @param {Event} timer
+ */
 function withNewest(timers, timer) {
   if (timers.length && timers[timers.length - 1] === timer) return timers;
   const all = without(timers, timer);

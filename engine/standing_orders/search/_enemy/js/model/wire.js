@@ -9,7 +9,10 @@ import { compound, DICT, isValue, list, SET, TEXT, text } from "../language/valu
 
 /** @import { Datum } from "../language/values.js" */
 
-/** A value. A collection or a seal is an array that begins with its kind. @typedef {null | boolean | number | string | unknown[]} Encoded */
+/**
+ * A value. A collection or a seal is an array that begins with its kind.
+ * @typedef {null | boolean | number | string | unknown[]} Encoded
+ */
 
 /**
  * @typedef {object} RoleData
@@ -70,7 +73,10 @@ import { compound, DICT, isValue, list, SET, TEXT, text } from "../language/valu
  * @property {Encoded[][]} requests for each client, its request for each operation
  */
 
-/** One step of a play. @typedef {{ verb: string, processes: number[] }} Instruction */
+/**
+ * One step of a play.
+ * @typedef {{ verb: string, processes: number[] }} Instruction
+ */
 
 /**
  * @typedef {object} SetupData
@@ -88,14 +94,21 @@ import { compound, DICT, isValue, list, SET, TEXT, text } from "../language/valu
  * @property {ServiceData | null} service
  */
 
-/** @param {Encoded} data @returns {Datum} */
+/**
+ * @param {Encoded} data
+ * @returns {Datum}
+ */
 export function decoded(data) {
   if (!Array.isArray(data)) return typeof data === "string" ? text(data) : data;
-  const kind = Number(data[0]), parts = /** @type {Encoded[]} */ (data.slice(1)).map(decoded);
+  const kind = Number(data[0]);
+  const parts = /** @type {Encoded[]} */ (data.slice(1)).map(decoded);
   return kind === DICT ? withEntries(list(parts)) : kind === SET ? setOf(parts) : compound(kind, parts);
 }
 
-/** @param {Datum} value @returns {Encoded} */
+/**
+ * @param {Datum} value
+ * @returns {Encoded}
+ */
 export function encoded(value) {
   if (!isValue(value)) return value;
   if (value.kind === TEXT) return value.text;

@@ -14,18 +14,27 @@ import { decoded } from "./wire.js";
 /** @import { Program } from "./program.js" */
 /** @import { SetupData } from "./wire.js" */
 
-/** A set of processes as bits. @param {Iterable<number>} processes */
+/**
+ * A set of processes as bits.
+ * @param {Iterable<number>} processes
+ */
 export function bitsOf(processes) {
   let bits = 0;
   for (const process of processes) bits |= 1 << process;
   return bits;
 }
 
-/** @param {number} bits @param {number} process */
+/**
+ * @param {number} bits
+ * @param {number} process
+ */
 export const has = (bits, process) => (bits >> process & 1) === 1;
 
 export class World {
-  /** @param {Program} program @param {SetupData} setup */
+  /**
+   * @param {Program} program
+   * @param {SetupData} setup
+   */
   constructor(program, setup) {
     program.reset();
     const machine = this.machine = new Machine(program, program.data.protocol, setup);
@@ -47,7 +56,12 @@ export class World {
     this.restarts = this.processes.map((process) => this.due("restart", ~(1 << process)));
   }
 
-  /** An event of each loyal process that has a handler for it. @param {string} kind @param {number} absent @returns {Event[]} */
+  /**
+   * An event of each loyal process that has a handler for it.
+   * @param {string} kind
+   * @param {number} absent
+   * @returns {Event[]}
+   */
   due(kind, absent) {
     const takesPart = (/** @type {number} */ process) => !has(absent | this.traitors, process);
     const processes = this.processes.filter((each) =>
@@ -56,7 +70,10 @@ export class World {
     return processes.map((process) => this.events.own(process, kind));
   }
 
-  /** The processes that the enemy can still stop for good. @param {number} down */
+  /**
+   * The processes that the enemy can still stop for good.
+   * @param {number} down
+   */
   mortals(down) {
     const { roles } = this.machine;
     return this.faults.deaths.flatMap(([role, most]) => {
@@ -66,7 +83,10 @@ export class World {
     });
   }
 
-  /** The messages that may arrive next, of those in flight. @param {Event[]} inFlight */
+  /**
+   * The messages that may arrive next, of those in flight.
+   * @param {Event[]} inFlight
+   */
   deliverable(inFlight) {
     if (this.faults.reorders) return inFlight;
     if (!this.faults.channels) return inFlight.slice(0, 1);

@@ -2,7 +2,8 @@
  * Steers the search toward rare situations, as in Go-Explore (Ecoffet et al. 2021).
  *
  * A situation is an abstract state, which keeps only how values compare: whose value is ahead, whose list is a
- * prefix of whose, which phase each is in. The archive keeps a short run to each, and resumes the least visited.
+ * prefix of whose, which phase each is in. The archive keeps a short run to each, and resumes the least
+ * visited.
  * @module
  */
 
@@ -17,7 +18,11 @@ import { ARCHIVE } from "./tuning.js";
 
 /** @typedef {{ run: Run, visits: number }} Entry */
 
-/** A copy of the run of an entry that is short and has had few visits. @param {Entry[]} entries @param {Random} random */
+/**
+ * A copy of the run of an entry that is short and has had few visits.
+ * @param {Entry[]} entries
+ * @param {Random} random
+ */
 export function rareRun(entries, random) {
   const costOf = (/** @type {Entry} */ { visits, run }) => ARCHIVE.stepsPerVisit * visits + run.length;
   let best = random.pick(entries);
@@ -41,14 +46,20 @@ export class Archive {
     this.peers = processes.map((process) =>
       processes.filter((other) => other !== process && roles[other] === roles[process])
     );
-    /** For each process, the variables that are compared: those on disk if there are any, since they matter for longest. */
+    /**
+     * For each process, the variables that are compared: those on disk if there are any, since they matter for
+     * longest.
+     */
     this.lasting = roles.map(({ variables }) => {
       const hasDisk = variables.some((each) => each.isKept && !each.isLevels);
       return [...variables.keys()].filter((at) => variables[at].isKept || !hasDisk);
     });
   }
 
-  /** Notes where a run is now. @param {Run} run */
+  /**
+   * Notes where a run is now.
+   * @param {Run} run
+   */
   add(run) {
     const situation = this.#situationOf(run.state.locals);
     let entry = this.#bySituation.get(situation);
@@ -59,7 +70,10 @@ export class Archive {
     entry.visits++;
   }
 
-  /** A hash. It does not matter which of two peers is which, or how many are alike. @param {Value[]} locals */
+  /**
+   * A hash. It does not matter which of two peers is which, or how many are alike.
+   * @param {Value[]} locals
+   */
   #situationOf(locals) {
     return hashOfSet(locals.map(({ items: own }, process) => {
       let hash = 0;
@@ -75,16 +89,20 @@ export class Archive {
     }));
   }
 
-  /** Strings and Booleans usually say which phase a process is in. Other values only count as set or not. @param {Datum} value @param {number} process */
+  /**
+   * Strings and Booleans usually say which phase a process is in. Other values only count as set or not.
+   * @param {Datum} value
+   * @param {number} process
+   */
   #modeOf(value, process) {
     if (!isValue(value)) return value === null || value === true ? 1 : 0;
     if (value.kind === TEXT) {
       return value === this.names[process] ? 2 : this.names.includes(value) ? 3 : value.hash;
     }
     if (value.kind === SET) return 4 + Math.min(value.items.length, 2);
-    const { items } = value,
-      isRecord = value.kind === LIST && items.length <= 3 &&
-        items.some((each) => typeOf(each) !== typeOf(items[0]));
+    const { items } = value;
+    const isRecord = value.kind === LIST && items.length <= 3 &&
+      items.some((each) => typeOf(each) !== typeOf(items[0]));
     let hash = isRecord ? 7 : 0;
     for (const item of isRecord ? items : []) {
       if (isValue(item) && item.kind === TEXT) hash = mixed(hash, item.hash);
@@ -105,16 +123,26 @@ function hashOfSet(hashes) {
   return sum >> 2;
 }
 
-const EQUAL = 0, DIFFERENT = 1, SMALLER = 2, PREFIX = 4, DIVERGED = 7;
+const EQUAL = 0;
+const DIFFERENT = 1;
+const SMALLER = 2;
+const PREFIX = 4;
+const DIVERGED = 7;
 
-/** How two processes' values of one variable compare. @param {Datum} mine @param {Datum} theirs */
+/**
+ * How two processes' values of one variable compare.
+ * @param {Datum} mine
+ * @param {Datum} theirs
+ */
 function relationOf(mine, theirs) {
   if (equal(mine, theirs)) return EQUAL;
   if (mine === null || theirs === null || kindOf(mine) !== kindOf(theirs)) return DIFFERENT;
   if (!isValue(mine) || !isValue(theirs)) return SMALLER + +(mine > theirs);
   if (mine.kind === SET) return SMALLER + +theirs.items.every((each) => find(mine, each) >= 0);
   if (mine.kind !== LIST && mine.kind !== DICT) return DIFFERENT;
-  const own = mine.items, other = theirs.items, longer = 1 + Math.sign(own.length - other.length);
+  const own = mine.items;
+  const other = theirs.items;
+  const longer = 1 + Math.sign(own.length - other.length);
   let same = 0;
   const areEqualAt = (/** @type {number} */ at) =>
     equal(own[at], other[at]) && (mine.kind === LIST || equal(mine.values[at], theirs.values[at]));

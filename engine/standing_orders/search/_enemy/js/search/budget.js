@@ -12,7 +12,10 @@ export const OUT_OF_STEPS = Symbol("out of steps");
 export class Budget {
   steps = 0;
 
-  /** @param {import("../model/machine.js").Machine} machine @param {number} limit */
+  /**
+   * @param {import("../model/machine.js").Machine} machine
+   * @param {number} limit
+   */
   constructor(machine, limit, maxWords = BUDGET.maxWords) {
     this.machine = machine;
     this.limit = limit + machine.work / BUDGET.operationsPerStep;

@@ -13,18 +13,30 @@ import { CLIENTS } from "./tuning.js";
 
 export const WRITE = 0, READ = -1;
 
-/** That of a run of a service. @param {Run} run */
+/**
+ * That of a run of a service.
+ * @param {Run} run
+ */
 export const historyOf = (run) => /** @type {History} */ (run.state.history);
 
-/** The next client's request for the operation with this index, if there is room for another client. @param {Run} run @param {number} operation */
+/**
+ * The next client's request for the operation with this index, if there is room for another client.
+ * @param {Run} run
+ * @param {number} operation
+ */
 export function newRequest(run, operation) {
   const { service, clients, waiting } = historyOf(run);
   return waiting.length < CLIENTS.maxWaiting ? service.requests[clients.length]?.at(operation) : undefined;
 }
 
-/** Mostly a new one that is no read. Otherwise a client asks again, perhaps although it was answered. @param {Run} run @param {Random} random */
+/**
+ * Mostly a new one that is no read. Otherwise a client asks again, perhaps although it was answered.
+ * @param {Run} run
+ * @param {Random} random
+ */
 export function randomRequest(run, random) {
-  const { service, clients, waiting, holding } = historyOf(run), count = service.data.operations.length;
+  const { service, clients, waiting, holding } = historyOf(run);
+  const count = service.data.operations.length;
   if (holding.length && random.happens(CLIENTS.chanceOfDone)) return service.farewell(random.pick(holding));
   const request = newRequest(
     run,
@@ -35,9 +47,15 @@ export function randomRequest(run, random) {
   return earlier.length ? random.pick(earlier).request : request;
 }
 
-/** A client goes to this server, or if it cannot, to another. @param {Run} run @param {number} server @param {Payload} [request] */
+/**
+ * A client goes to this server, or if it cannot, to another.
+ * @param {Run} run
+ * @param {number} server
+ * @param {Payload} [request]
+ */
 export function ask(run, server, request) {
-  const history = historyOf(run), allowed = request ? history.service.serversFor(history, request) : [];
+  const history = historyOf(run);
+  const allowed = request ? history.service.serversFor(history, request) : [];
   const chosen = allowed.includes(server) ? server : allowed[0];
   if (request && allowed.length && !has(run.state.down, chosen)) {
     run.handle(history.service.arrival(chosen, request));

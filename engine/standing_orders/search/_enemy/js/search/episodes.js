@@ -20,7 +20,11 @@ const NOBODY = -1;
 export class Episodes {
   #lastLeader = NOBODY;
 
-  /** @param {Run} run @param {Random} random @param {Steering} steering */
+  /**
+   * @param {Run} run
+   * @param {Random} random
+   * @param {Steering} steering
+   */
   constructor(run, random, steering) {
     this.run = run;
     this.random = random;
@@ -35,7 +39,8 @@ export class Episodes {
 
   /** One episode. */
   play() {
-    const { run, random, habits } = this, { network } = run;
+    const { run, random, habits } = this;
+    const { network } = run;
     if (random.happens(habits.chanceOfInstruction)) {
       this.#lastLeader = improvise(run, random, this.#lastLeader);
       return;
@@ -49,8 +54,8 @@ export class Episodes {
     const waves = random.happens(habits.chanceOfStoppingEarly) ? random.pick(habits.waves) : EPISODES.maxWaves;
     for (let wave = 0; wave < waves && network.inFlight.length && run.deeds === deeds; wave++) {
       if (random.happens(habits.chanceOfNewMinority)) {
-        const receivers = this.#receivers(),
-          count = random.pick(wave ? EPISODES.isolatedInLaterWaves : EPISODES.isolatedInFirstWave);
+        const receivers = this.#receivers();
+        const count = random.pick(wave ? EPISODES.isolatedInLaterWaves : EPISODES.isolatedInFirstWave);
         isolated = random.sample(receivers, Math.min(receivers.length - 1, count));
       }
       this.#wave(isolated);
@@ -62,7 +67,10 @@ export class Episodes {
     return world.processes.filter((process) => network.inFlight.some((each) => each.receiver === process));
   }
 
-  /** Some of the processes that the leader writes to, or else of all the others. @param {number} leader */
+  /**
+   * Some of the processes that the leader writes to, or else of all the others.
+   * @param {number} leader
+   */
   #minority(leader) {
     const receivers = this.#receivers().filter((each) => each !== leader);
     const others = receivers.length > 1
@@ -71,9 +79,13 @@ export class Episodes {
     return this.random.sample(others, this.random.between(1, Math.max(1, others.length >> 1)));
   }
 
-  /** The messages in flight arrive in a random order, or are delayed. @param {number[]} isolated */
+  /**
+   * The messages in flight arrive in a random order, or are delayed.
+   * @param {number[]} isolated
+   */
   #wave(isolated) {
-    const { run, random, habits } = this, missed = [];
+    const { run, random, habits } = this;
+    const missed = [];
     let room = EPISODES.maxWaveSize;
     for (const message of random.sample(run.network.take())) {
       if (room-- <= 0 || isolated.includes(message.receiver) || random.happens(habits.chanceOfDelay)) {
@@ -99,7 +111,8 @@ export class Episodes {
   // The stimuli. Each returns the process at which it happens, or `NOBODY` if it is impossible now.
 
   #stimulate() {
-    const { run, random } = this, isDone = !run.state.history && !run.state.judgement.isUnmet;
+    const { run, random } = this;
+    const isDone = !run.state.history && !run.state.judgement.isUnmet;
     // Once all is done, only what a process forgets can still matter.
     if (isDone && run.victims.length && random.happens(EPISODES.chanceOfCrashOnceDone)) return this.#crash();
     switch (random.key(this.stimuli)) {
@@ -122,12 +135,14 @@ export class Episodes {
 
   /** A process goes on where it was interrupted, or times out until it sends something that matters. */
   #takeTurn() {
-    const { run, random } = this, { network } = run;
+    const { run, random } = this;
+    const { network } = run;
     const mayBeNext = (/** @type {number} */ process) =>
       process !== this.#lastLeader || random.happens(EPISODES.chanceOfSameLeader);
     const rivals = run.world.processes.filter((process) => run.timerOf(process) && mayBeNext(process));
     if (!rivals.length) return this.#timeOut();
-    const process = this.#lastLeader = random.pick(rivals), unheard = network.unheard[process];
+    const process = this.#lastLeader = random.pick(rivals);
+    const unheard = network.unheard[process];
     if (unheard && random.happens(EPISODES.chanceOfResendingUnheard)) {
       network.inFlight = network.inFlight.concat(unheard);
       network.unheard[process] = null;
@@ -148,19 +163,21 @@ export class Episodes {
 
   /** Only the messages of the last timeout stay in flight. */
   #timeOutOften() {
-    const { run } = this, process = this.#timeOut();
-    for (
-      let left = this.random.pick(EPISODES.timeoutsInARow), timer;
-      left && (timer = run.timerOf(process));
-      left--
-    ) {
+    const { run } = this;
+    const process = this.#timeOut();
+    for (let left = this.random.pick(EPISODES.timeoutsInARow); left; left--) {
+      const timer = run.timerOf(process);
+      if (!timer) break;
       run.network.take();
       run.handle(timer);
     }
     return process;
   }
 
-  /** A test of whether an event would matter. @returns {(event: Event) => boolean} */
+  /**
+   * A test of whether an event would matter.
+   * @returns {(event: Event) => boolean}
+   */
   #matters() {
     const demandsChange = this.random.happens(EPISODES.chanceOfDemandingChange);
     return (event) => demandsChange ? this.run.changesState(event) : this.run.hasEffect(event);
@@ -168,10 +185,11 @@ export class Episodes {
 
   /** One or more requests, if possible at a server that does more than pass them on. */
   #request() {
-    const { run, random } = this, { service } = historyOf(run);
-    const request = randomRequest(run, random),
-      servers = random.sample(service.servers),
-      matters = this.#matters();
+    const { run, random } = this;
+    const { service } = historyOf(run);
+    const request = randomRequest(run, random);
+    const servers = random.sample(service.servers);
+    const matters = this.#matters();
     if (!request) return NOBODY;
     const server = servers.find((each) => matters(service.arrival(each, request)));
     if (server === undefined && random.happens(EPISODES.chanceOfTurnInsteadOfIgnoredRequest)) {
@@ -187,18 +205,23 @@ export class Episodes {
 
   /** A batch of delayed messages is in flight again. It is usually a recent one. */
   #resume() {
-    const { network } = this.run,
-      [batch] = network.delayed.splice(-this.random.pick(EPISODES.ageOfResumedBatch), 1);
+    const { network } = this.run;
+    const [batch] = network.delayed.splice(-this.random.pick(EPISODES.ageOfResumedBatch), 1);
     if (batch) network.inFlight = network.inFlight.concat(batch);
     return batch?.at(-1)?.sender ?? NOBODY;
   }
 
-  /** A late or repeated message, if possible one that changes its receiver's state. @param {number} receiver or `NOBODY` for any */
+  /**
+   * A late or repeated message, if possible one that changes its receiver's state.
+   * @param {number} receiver or `NOBODY` for any
+   */
   #deliverOld(receiver) {
-    const { run, random } = this, { delayed, sent } = run.network, matters = this.#matters(), candidates = [];
-    for (
-      const batch of delayed.length && random.happens(EPISODES.chanceOfDelayedBeforeRepeated) ? delayed : [sent]
-    ) {
+    const { run, random } = this;
+    const { delayed, sent } = run.network;
+    const matters = this.#matters();
+    const isLate = delayed.length && random.happens(EPISODES.chanceOfDelayedBeforeRepeated);
+    const candidates = [];
+    for (const batch of isLate ? delayed : [sent]) {
       for (const each of batch) if (receiver === NOBODY || each.receiver === receiver) candidates.push(each);
     }
     const message = random.sample(candidates, EPISODES.lookAhead).find(matters);

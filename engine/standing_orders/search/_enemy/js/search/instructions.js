@@ -13,12 +13,16 @@ import { PLAYS } from "./tuning.js";
 /** @import { Random } from "./random.js" */
 /** @import { Run } from "./run.js" */
 
-/** A `talk`, or an attempt to `lead`, ends after so many `messages`. @param {Run} run @param {Instruction} instruction */
+/**
+ * A `talk`, or an attempt to `lead`, ends after so many `messages`.
+ * @param {Run} run
+ * @param {Instruction} instruction
+ */
 export function perform(run, { verb, processes }, messages = PLAYS.talk) {
-  const { network } = run,
-    process = processes[0],
-    group = bitsOf(processes),
-    others = bitsOf(processes.slice(1));
+  const { network } = run;
+  const process = processes[0];
+  const group = bitsOf(processes);
+  const others = bitsOf(processes.slice(1));
   run.catchUp();
   switch (verb) {
     case "delay":
@@ -52,26 +56,42 @@ export function perform(run, { verb, processes }, messages = PLAYS.talk) {
   if (service.servers.includes(process)) ask(run, process, request);
 }
 
-/** Tests whether a message is from one of some processes to one of others. @param {number} senders @param {number} receivers */
+/**
+ * Tests whether a message is from one of some processes to one of others.
+ * @param {number} senders
+ * @param {number} receivers
+ */
 const between = (senders, receivers) => (/** @type {Event} */ each) =>
   has(senders, each.sender) && has(receivers, each.receiver);
 
-/** @param {Run} run @param {Event[]} messages */
+/**
+ * @param {Run} run
+ * @param {Event[]} messages
+ */
 function deliverAll(run, messages) {
   for (const message of messages) run.deliver(message);
 }
 
-/** Whether any of some processes has other variables than before. @param {Run} run @param {number} processes @param {unknown[]} before */
+/**
+ * Whether any of some processes has other variables than before.
+ * @param {Run} run
+ * @param {number} processes
+ * @param {unknown[]} before
+ */
 const anyHasChanged = (run, processes, before) =>
   run.state.locals.some((each, at) => has(processes, at) && each !== before[at]);
 
 /**
  * They read each other's messages until there are none, or one of them does a deed. If it `stalls`, the message
  * that would cause that deed is held back, or else the last one.
- * @param {Run} run @param {number} group @param {number} messages @param {boolean} stalls
+ * @param {Run} run
+ * @param {number} group
+ * @param {number} messages
+ * @param {boolean} stalls
  */
 function talk(run, group, messages, stalls) {
-  const { deeds, network } = run, isAmongThem = between(group, group);
+  const { deeds, network } = run;
+  const isAmongThem = between(group, group);
   for (let message; messages-- && run.deeds === deeds && (message = network.takeFirst(isAmongThem));) {
     if (stalls) {
       const ahead = run.fork();
@@ -88,11 +108,17 @@ function talk(run, group, messages, stalls) {
 /**
  * Timeouts and messages in a group, until the others have heard its first server, and that would take a write.
  * A server that only passes a request on, or only queues it, has not got that far.
- * @param {Run} run @param {number[]} group @param {number} messages
+ * @param {Run} run
+ * @param {number[]} group
+ * @param {number} messages
  */
 function lead(run, group, messages) {
-  const { network } = run, { service } = historyOf(run), [server, ...others] = group, before = run.state.locals;
-  const write = newRequest(run, WRITE), isAmongThem = between(bitsOf(group), bitsOf(group));
+  const { network } = run;
+  const { service } = historyOf(run);
+  const [server, ...others] = group;
+  const before = run.state.locals;
+  const write = newRequest(run, WRITE);
+  const isAmongThem = between(bitsOf(group), bitsOf(group));
   if (!write || !service.servers.includes(server)) return;
   for (let election = 0; election < PLAYS.elections; election++) {
     network.delay(network.take());
@@ -106,12 +132,18 @@ function lead(run, group, messages) {
   }
 }
 
-/** Round trips with some others only, and timeouts, until a process's messages change a receiver. @param {Run} run @param {number} process @param {number} others */
+/**
+ * Round trips with some others only, and timeouts, until a process's messages change a receiver.
+ * @param {Run} run
+ * @param {number} process
+ * @param {number} others
+ */
 function attempt(run, process, others) {
   const { network } = run;
   for (let left = PLAYS.attempts, matters = false; left && !matters; left--) {
     if (network.inFlight.every((each) => each.sender !== process)) run.timeOut(process);
-    const before = run.state.locals, messages = network.take(between(1 << process, others));
+    const before = run.state.locals;
+    const messages = network.take(between(1 << process, others));
     network.delay(network.take((each) => each.sender === process));
     network.delay(network.take((each) => each.receiver === process));
     deliverAll(run, messages);
@@ -120,9 +152,15 @@ function attempt(run, process, others) {
   }
 }
 
-/** Performs a random instruction in a majority, mostly at the same `leader` as before. Returns its server. @param {Run} run @param {Random} random @param {number} leader */
+/**
+ * Performs a random instruction in a majority, mostly at the same `leader` as before. Returns its server.
+ * @param {Run} run
+ * @param {Random} random
+ * @param {number} leader
+ */
 export function improvise(run, random, leader) {
-  const { servers: all, data: { operations } } = historyOf(run).service, drawn = random.key(PLAYS.verbWeights);
+  const { servers: all, data: { operations } } = historyOf(run).service;
+  const drawn = random.key(PLAYS.verbWeights);
   let servers = random.sample(all);
   if (
     all.includes(leader) &&
@@ -139,6 +177,10 @@ export function improvise(run, random, leader) {
   return servers[0];
 }
 
-/** With this chance, an instruction is cut short after a few messages. @param {Random} random @param {number} chance */
+/**
+ * With this chance, an instruction is cut short after a few messages.
+ * @param {Random} random
+ * @param {number} chance
+ */
 export const talkLength = (random, chance) =>
   random.happens(chance) ? random.between(1, PLAYS.maxShortTalk) : PLAYS.talk;

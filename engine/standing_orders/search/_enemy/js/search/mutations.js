@@ -13,15 +13,21 @@ import { MUTATIONS } from "./tuning.js";
 /** @returns {Datum[]} */
 const simpleValues = () => [null, true, false, 0, 1, 2, -1, 1_000, text(""), text("banana")];
 
-/** A value of another type, or one with an item more, fewer, changed or moved. @param {Datum} value @param {Datum[]} names @param {Random} random @returns {Datum} */
+/**
+ * A value of another type, or one with an item more, fewer, changed or moved.
+ * @param {Datum} value
+ * @param {Datum[]} names
+ * @param {Random} random
+ * @returns {Datum}
+ */
 export function mutated(value, names, random) {
   if (!isCollection(value) || random.happens(MUTATIONS.chanceOfOtherType)) {
     return replacement(value, names, random);
   }
   if (value.kind === DICT) return withOtherEntry(value, names, random);
   const edit = value.items.length ? random.key(MUTATIONS.editWeights) : "insert";
-  const items = edit === "shuffle" ? random.sample(value.items) : value.items.slice(),
-    at = random.below(items.length);
+  const items = edit === "shuffle" ? random.sample(value.items) : value.items.slice();
+  const at = random.below(items.length);
   if (edit === "remove") items.splice(at, 1);
   else if (edit === "change") items[at] = mutated(items[at], names, random);
   else if (edit === "insert") {
@@ -35,7 +41,12 @@ export function mutated(value, names, random) {
   return value.kind === SET ? setOf(items) : list(items);
 }
 
-/** @param {Datum} value @param {Datum[]} names @param {Random} random @returns {Datum} */
+/**
+ * @param {Datum} value
+ * @param {Datum[]} names
+ * @param {Random} random
+ * @returns {Datum}
+ */
 function replacement(value, names, random) {
   switch (random.key(MUTATIONS.replacementWeights)) {
     case "similar":
@@ -54,11 +65,15 @@ function replacement(value, names, random) {
   }
 }
 
-/** @param {Value} dictionary @param {Datum[]} names @param {Random} random */
+/**
+ * @param {Value} dictionary
+ * @param {Datum[]} names
+ * @param {Random} random
+ */
 function withOtherEntry(dictionary, names, random) {
-  const { items: keys, values } = dictionary,
-    key = random.pick([...keys, ...names]),
-    at = find(dictionary, key);
+  const { items: keys, values } = dictionary;
+  const key = random.pick([...keys, ...names]);
+  const at = find(dictionary, key);
   if (at >= 0 && random.happens(MUTATIONS.chanceOfRemovedKey)) {
     return dictOf(keys.toSpliced(at, 1), values.toSpliced(at, 1));
   }

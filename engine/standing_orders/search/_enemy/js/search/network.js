@@ -9,7 +9,10 @@
 const RECENT = 24;
 
 export class Network {
-  /** An empty one, or a copy. @param {Network} [other] */
+  /**
+   * An empty one, or a copy.
+   * @param {Network} [other]
+   */
   constructor(other) {
     /** @type {Event[]} Those that are neither delivered nor delayed yet, oldest first. */
     this.inFlight = other ? other.inFlight.slice() : [];
@@ -25,7 +28,10 @@ export class Network {
     if (other) other.ownsSent = false;
   }
 
-  /** Notes the messages in flight from an index on. @param {number} first */
+  /**
+   * Notes the messages in flight from an index on.
+   * @param {number} first
+   */
   noteSent(first) {
     for (let at = first; at < this.inFlight.length; at++) {
       const message = this.inFlight[at];
@@ -44,14 +50,20 @@ export class Network {
     return false;
   }
 
-  /** Removes the wanted messages from those in flight, or all, and returns them. @param {(message: Event) => boolean} [isWanted] */
+  /**
+   * Removes the wanted messages from those in flight, or all, and returns them.
+   * @param {(message: Event) => boolean} [isWanted]
+   */
   take(isWanted) {
     const all = this.inFlight;
     this.inFlight = isWanted ? all.filter((each) => !isWanted(each)) : [];
     return isWanted ? all.filter(isWanted) : all;
   }
 
-  /** The same for the oldest wanted message. @param {(message: Event) => boolean} isWanted */
+  /**
+   * The same for the oldest wanted message.
+   * @param {(message: Event) => boolean} isWanted
+   */
   takeFirst(isWanted) {
     const at = this.inFlight.findIndex(isWanted);
     return at < 0 ? undefined : this.inFlight.splice(at, 1)[0];

@@ -12,12 +12,19 @@ import { OUTAGES } from "./tuning.js";
 /** @import { World } from "../model/world.js" */
 /** @import { Run } from "./run.js" */
 
-/** The messages that are lost, and the processes whose timers do not run out, as bits. @typedef {{ loses: (message: Event) => boolean, slow: number }} Outage */
+/**
+ * The messages that are lost, and the processes whose timers do not run out, as bits.
+ * @typedef {{ loses: (message: Event) => boolean, slow: number }} Outage
+ */
 
 /** @type {Outage} */
 export const BLACKOUT = { loses: () => true, slow: 0 };
 
-/** Some processes hear nothing and do nothing. @param {number} cutOff @returns {Outage} */
+/**
+ * Some processes hear nothing and do nothing.
+ * @param {number} cutOff
+ * @returns {Outage}
+ */
 export const partition = (cutOff) => ({ loses: (message) => has(cutOff, message.receiver), slow: cutOff });
 
 /**
@@ -36,7 +43,12 @@ export function partialOutages({ processes, machine, setup }) {
   ];
 }
 
-/** Delivers up to `limit` messages in order, and loses the others on the way. @param {Run} run @param {Outage["loses"]} loses @param {number} limit */
+/**
+ * Delivers up to `limit` messages in order, and loses the others on the way.
+ * @param {Run} run
+ * @param {Outage["loses"]} loses
+ * @param {number} limit
+ */
 export function deliverInOrder(run, loses, limit) {
   for (let message; limit && (message = run.network.inFlight.shift());) {
     if (loses(message)) continue;
@@ -46,7 +58,11 @@ export function deliverInOrder(run, loses, limit) {
   run.network.take(loses);
 }
 
-/** Takes the steps of a run, and yields before each timeout. It ends if the run stops or loops. @param {Run} run @param {Outage} outage */
+/**
+ * Takes the steps of a run, and yields before each timeout. It ends if the run stops or loops.
+ * @param {Run} run
+ * @param {Outage} outage
+ */
 export function* during(run, { loses, slow }) {
   const { state, network } = run;
   /** @type {{ state: State, inFlight: Event[], last: number } | null} */

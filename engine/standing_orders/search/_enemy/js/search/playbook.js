@@ -1,5 +1,6 @@
 /**
- * Varies a level's known attacks. A play is a list of instructions, so it fits code that it was not written for.
+ * Varies a level's known attacks. A play is a list of instructions, so it fits code that it was not written
+ * for.
  * @module
  */
 
@@ -9,7 +10,12 @@ import { PLAYS } from "./tuning.js";
 /** @import { World } from "../model/world.js" */
 /** @import { Random } from "./random.js" */
 
-/** The same play, with the processes of each role shuffled. @param {Instruction[]} play @param {World} world @param {Random} random */
+/**
+ * The same play, with the processes of each role shuffled.
+ * @param {Instruction[]} play
+ * @param {World} world
+ * @param {Random} random
+ */
 export function renamed(play, { processes, machine: { roles } }, random) {
   const others = processes.slice();
   for (const role of new Set(roles)) {
@@ -19,18 +25,29 @@ export function renamed(play, { processes, machine: { roles } }, random) {
   return play.map(({ verb, processes }) => ({ verb, processes: processes.map((each) => others[each]) }));
 }
 
-/** A play with a few instructions left out, repeated, replaced or added. @param {Instruction[]} play @param {World} world @param {Random} random */
+/**
+ * A play with a few instructions left out, repeated, replaced or added.
+ * @param {Instruction[]} play
+ * @param {World} world
+ * @param {Random} random
+ */
 export function edited(play, world, random) {
   const instructions = renamed(play, world, random);
   for (let edits = random.pick(PLAYS.edits); edits; edits--) {
-    const at = random.below(instructions.length), edit = random.key(PLAYS.editWeights);
+    const at = random.below(instructions.length);
+    const edit = random.key(PLAYS.editWeights);
     if (edit === "remove" && instructions.length > 1) instructions.splice(at, 1);
     else instructions.splice(at, +(edit === "replace"), newInstruction(instructions[at], world, random));
   }
   return instructions;
 }
 
-/** @param {Instruction} old @param {World} world @param {Random} random @returns {Instruction} */
+/**
+ * @param {Instruction} old
+ * @param {World} world
+ * @param {Random} random
+ * @returns {Instruction}
+ */
 function newInstruction(old, world, random) {
   switch (random.key(PLAYS.newInstructionWeights)) {
     case "repeated":

@@ -1,6 +1,6 @@
 /**
- * A deed or a reply is a promise. A probe isolates or crashes its process in a copy of the run, and sees whether
- * the others contradict it.
+ * A deed or a reply is a promise. A probe isolates or crashes its process in a copy of the run, and sees
+ * whether the others contradict it.
  * @module
  */
 
@@ -12,7 +12,10 @@ import { OUTAGES, PROBES } from "./tuning.js";
 /** @import { Random } from "./random.js" */
 /** @import { Run } from "./run.js" */
 
-/** If the doer relies on a group of three or more, one of those is cut off too. @param {Run} run */
+/**
+ * If the doer relies on a group of three or more, one of those is cut off too.
+ * @param {Run} run
+ */
 export function probe(run) {
   const { doer, world: { processes, service, machine: { roles } } } = run;
   if (service) return readElsewhere(run);
@@ -25,7 +28,11 @@ export function probe(run) {
   }
 }
 
-/** @param {Run} run @param {number} cutOff @param {boolean} doerCrashes */
+/**
+ * @param {Run} run
+ * @param {number} cutOff
+ * @param {boolean} doerCrashes
+ */
 function waitForDeed(run, cutOff, doerCrashes) {
   run.network.take();
   if (doerCrashes) run.crash(run.doer);
@@ -35,9 +42,13 @@ function waitForDeed(run, cutOff, doerCrashes) {
   }
 }
 
-/** A new client reads at each other server, while the doer is cut off. @param {Run} run */
+/**
+ * A new client reads at each other server, while the doer is cut off.
+ * @param {Run} run
+ */
 function readElsewhere(run) {
-  const request = newRequest(run, READ), { loses } = partition(1 << run.doer);
+  const request = newRequest(run, READ);
+  const { loses } = partition(1 << run.doer);
   for (const server of historyOf(run).service.servers) {
     if (!request || server === run.doer) continue;
     const copy = run.fork();
@@ -52,10 +63,16 @@ function readElsewhere(run) {
   }
 }
 
-/** A server gets new requests, and hears nothing but old messages. If it then replies, that is probed. @param {Run} run @param {Random} random */
+/**
+ * A server gets new requests, and hears nothing but old messages. If it then replies, that is probed.
+ * @param {Run} run
+ * @param {Random} random
+ */
 export function probeWithOldMessages(run, random) {
-  const copy = run.fork(), server = random.pick(historyOf(run).service.servers);
-  const old = run.network.sent.filter((each) => each.receiver === server), first = random.below(old.length);
+  const copy = run.fork();
+  const server = random.pick(historyOf(run).service.servers);
+  const old = run.network.sent.filter((each) => each.receiver === server);
+  const first = random.below(old.length);
   const readsOwn = random.happens(PROBES.chanceOfReadingOwnMessages);
   copy.network.take();
   for (let left = random.pick(PROBES.newRequests); left; left--) ask(copy, server, newRequest(copy, WRITE));
@@ -64,7 +81,8 @@ export function probeWithOldMessages(run, random) {
       if (readsOwn && message.receiver === server) copy.deliver(message);
     }
     // A message that makes it send something may also make it start again, so only half of those are read.
-    const message = old[(first + at) % old.length], { outputs } = copy.state.reactionTo(message);
+    const message = old[(first + at) % old.length];
+    const { outputs } = copy.state.reactionTo(message);
     if (!outputs.length || outputs.some((each) => each.type === OUTPUT) || random.below(2)) {
       copy.deliver(message);
     }

@@ -27,21 +27,34 @@ export class Random {
     return this.next() * limit | 0;
   }
 
-  /** From `least` to `most`. @param {number} least @param {number} most */
+  /**
+   * From `least` to `most`.
+   * @param {number} least
+   * @param {number} most
+   */
   between(least, most) {
     return least + this.below(most - least + 1);
   }
 
-  /** @template T @param {readonly T[]} items */
+  /**
+   * @template T
+   * @param {readonly T[]} items
+   */
   pick(items) {
     return items[this.below(items.length)];
   }
 
-  /** Up to `count` of the items, in a random order. @template T @param {readonly T[]} items */
+  /**
+   * Up to `count` of the items, in a random order.
+   * @template T
+   * @param {readonly T[]} items
+   */
   sample(items, count = items.length) {
-    const all = items.slice(), size = Math.min(count, all.length);
+    const all = items.slice();
+    const size = Math.min(count, all.length);
     for (let at = 0; at < size; at++) {
-      const other = at + this.below(all.length - at), item = all[other];
+      const other = at + this.below(all.length - at);
+      const item = all[other];
       all[other] = all[at];
       all[at] = item;
     }
@@ -49,9 +62,13 @@ export class Random {
     return all;
   }
 
-  /** An index, chosen by its weight; -1 if all are zero. @param {readonly number[]} weights */
+  /**
+   * An index, chosen by its weight; -1 if all are zero.
+   * @param {readonly number[]} weights
+   */
   index(weights) {
-    let left = 0, chosen = -1;
+    let left = 0;
+    let chosen = -1;
     for (const weight of weights) left += weight;
     left *= this.next();
     for (let at = 0; at < weights.length && left >= 0; at++) {
@@ -60,14 +77,18 @@ export class Random {
     return chosen;
   }
 
-  /** A key, chosen by its weight. @template {string} Key @param {Record<Key, number>} weights */
+  /**
+   * A key, chosen by its weight.
+   * @template {string} Key
+   * @param {Record<Key, number>} weights
+   */
   key(weights) {
     return /** @type {Key} */ (Object.keys(weights)[this.index(Object.values(weights))]);
   }
 
   /**
-   * One value from each list. Each run gets habits of its own like this, because without some faults, the others
-   * go deeper (swarm testing, Groce et al. 2012).
+   * One value from each list. Each run gets habits of its own like this, because without some faults, the
+   * others go deeper (swarm testing, Groce et al. 2012).
    * @template {Record<string, readonly unknown[]>} Options @param {Options} options
    */
   habits(options) {

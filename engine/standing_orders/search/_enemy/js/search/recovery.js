@@ -2,7 +2,8 @@
  * Checks that the work gets done once the faults stop (liveness), as in `recovery.py`.
  *
  * The enemy's last act may be to kill some processes. Messages that are under way then are lost, if the network
- * can lose them, and the rest of the run is calm. Asking for more would be asking for what FLP proves impossible.
+ * can lose them, and the rest of the run is calm. Asking for more would be asking for what FLP proves
+ * impossible.
  * @module
  */
 
@@ -30,10 +31,13 @@ export class Recovery {
 
   /**
    * How a run ends if the faults stop now. If that breaks a goal, its steps are taken in `run`, which throws.
-   * @param {Run} run @param {number} patience multiplies the time that it gets
+   * @param {Run} run
+   * @param {number} patience multiplies the time that it gets
    */
   outcome(run, patience = run.world.rules.patience) {
-    const { rules, faults } = run.world, key = keyOf(run), earned = rules.timeoutsPerStep * run.length;
+    const { rules, faults } = run.world;
+    const key = keyOf(run);
+    const earned = rules.timeoutsPerStep * run.length;
     if (key && this.#finishing.has(key)) return FINISHES;
     const mayWatch = this.alwaysWatches || this.#watched <= RECOVERY.watchedShare * run.budget.steps;
     const calm = new CalmRun(run.state, faults.asynchronous ? [] : run.network.inFlight);
@@ -47,7 +51,8 @@ export class Recovery {
       watched: mayWatch ? rules.watchedSteps : 0,
     });
     coverage.purpose = LOOKING_AHEAD;
-    const steps = calm.events.length, watched = calm.doneAt < 0 ? 0 : steps - calm.doneAt;
+    const steps = calm.events.length;
+    const watched = calm.doneAt < 0 ? 0 : steps - calm.doneAt;
     this.steps += steps - watched;
     this.#watched += watched;
     if (outcome === VIOLATION) {
@@ -65,7 +70,11 @@ export class Recovery {
     return FINISHES;
   }
 
-  /** Throws a `Failure` if a copy of the run does not recover without these processes. @param {Run} run @param {number[]} dead */
+  /**
+   * Throws a `Failure` if a copy of the run does not recover without these processes.
+   * @param {Run} run
+   * @param {number[]} dead
+   */
   check(run, dead = []) {
     const copy = run.fork();
     for (const process of dead) if (copy.mortals.includes(process)) copy.cause(process, "death");
@@ -73,7 +82,10 @@ export class Recovery {
   }
 }
 
-/** A hash of all that a recovery depends on, unless that includes messages or a history, which are rarely the same twice. */
+/**
+ * A hash of all that a recovery depends on, unless that includes messages or a history, which are rarely the
+ * same twice.
+ */
 function keyOf(/** @type {Run} */ { world, state: { locals, timers, down, history } }) {
   return world.faults.asynchronous && !history
     ? list([down, bitsOf(timers.map((each) => each.receiver)), ...locals]).hash

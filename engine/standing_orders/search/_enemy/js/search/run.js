@@ -18,7 +18,10 @@ import { PLAYS } from "./tuning.js";
 /** @import { Budget } from "./budget.js" */
 /** @import { Random } from "./random.js" */
 
-/** A step, with those before it. Copies of a run share them. @typedef {{ event: Event, crash: number, before: Step | null }} Step */
+/**
+ * A step, with those before it. Copies of a run share them.
+ * @typedef {{ event: Event, crash: number, before: Step | null }} Step
+ */
 
 /** Ends the search with a run that breaks a goal, or that does not recover. */
 export class Failure {
@@ -28,7 +31,10 @@ export class Failure {
   }
 }
 
-/** Calls a function, and ignores it if it abandons its run. @param {() => void} attack */
+/**
+ * Calls a function, and ignores it if it abandons its run.
+ * @param {() => void} attack
+ */
 export function unlessAbandoned(attack) {
   try {
     attack();
@@ -46,7 +52,12 @@ export class Run {
   /** Whether the search watches its comparisons and new lines. */
   isSteered = false;
 
-  /** A new run, or a copy of another. @param {World} world @param {Budget} budget @param {Run} [other] */
+  /**
+   * A new run, or a copy of another.
+   * @param {World} world
+   * @param {Budget} budget
+   * @param {Run} [other]
+   */
   constructor(world, budget, other) {
     this.world = world;
     this.budget = budget;
@@ -75,9 +86,14 @@ export class Run {
     return steps.reverse();
   }
 
-  /** Takes a step that is possible now. Returns the number of messages that it has put in flight. @param {Event} event */
+  /**
+   * Takes a step that is possible now. Returns the number of messages that it has put in flight.
+   * @param {Event} event
+   */
   do(event, crash = NO_CRASH) {
-    const { state, network, world } = this, { history, judgement } = state, earlier = network.inFlight.length;
+    const { state, network, world } = this;
+    const { history, judgement } = state;
+    const earlier = network.inFlight.length;
     this.budget.spend();
     coverage.purpose = this.isSteered ? STEERING : RUNNING;
     state.apply(event, crash, network.inFlight);
@@ -107,7 +123,10 @@ export class Run {
     while (this.state.agenda.length) this.#step(this.state.agenda[0]);
   }
 
-  /** A step, and all that is due after it. @param {Event} event */
+  /**
+   * A step, and all that is due after it.
+   * @param {Event} event
+   */
   handle(event) {
     this.#step(event);
     this.catchUp();
@@ -127,12 +146,18 @@ export class Run {
 
   // Timers.
 
-  /** A process's oldest timer. @param {number} process */
+  /**
+   * A process's oldest timer.
+   * @param {number} process
+   */
   timerOf(process) {
     return this.state.timers.find((each) => each.receiver === process);
   }
 
-  /** A process's timers run out until it sends something, since it may be counting ticks. @param {number} process */
+  /**
+   * A process's timers run out until it sends something, since it may be counting ticks.
+   * @param {number} process
+   */
   timeOut(process) {
     for (let ticks = 0, timer; ticks < PLAYS.ticks && (timer = this.timerOf(process)); ticks++) {
       if (this.#step(timer) || this.state.agenda.length) break;
@@ -142,7 +167,11 @@ export class Run {
 
   // Crashes.
 
-  /** From now on, a handler may crash half way. Those of a copy do not. @param {Random} random @param {number} chance */
+  /**
+   * From now on, a handler may crash half way. Those of a copy do not.
+   * @param {Random} random
+   * @param {number} chance
+   */
   tear(random, chance) {
     this.tearing = chance && this.world.faults.crashes ? { random, chance } : null;
   }
@@ -156,9 +185,13 @@ export class Run {
     return this.world.processes.filter((process) => this.mayCrash(process));
   }
 
-  /** A crash interrupts a handler before its first line, so something must happen to the process. @param {number} process */
+  /**
+   * A crash interrupts a handler before its first line, so something must happen to the process.
+   * @param {number} process
+   */
   crash(process) {
-    const { service } = this.world, { history } = this.state;
+    const { service } = this.world;
+    const { history } = this.state;
     let event = this.timerOf(process) ?? this.network.sent.findLast((each) => each.receiver === process);
     if (!event && service && history) {
       const client = history.clients.find(({ request }) =>
@@ -170,9 +203,13 @@ export class Run {
     this.catchUp();
   }
 
-  /** Where the handler for an event crashes, if it does. @param {Event} event */
+  /**
+   * Where the handler for an event crashes, if it does.
+   * @param {Event} event
+   */
   #crashIn(event) {
-    const process = event.receiver, { tearing } = this;
+    const process = event.receiver;
+    const { tearing } = this;
     if (!this.mayCrash(process)) return NO_CRASH;
     if (has(this.fragile, process)) {
       const [first = NO_CRASH] = this.#halfDone(event);
@@ -181,16 +218,21 @@ export class Run {
     }
     if (!tearing?.random.happens(tearing.chance)) return NO_CRASH;
     const points = this.#halfDone(event);
-    if (event.type === REQUEST && this.world.service?.data.asks !== "anywhere") points.push(0); // Others can overtake it.
+    // Others can overtake it.
+    if (event.type === REQUEST && this.world.service?.data.asks !== "anywhere") points.push(0);
     return tearing.random.pick(points) ?? NO_CRASH;
   }
 
-  /** The moments in a handler after a message or a write, and before its last write or deed. @param {Event} event */
+  /**
+   * The moments in a handler after a message or a write, and before its last write or deed.
+   * @param {Event} event
+   */
   #halfDone(event) {
-    const { before, lines, outputs } = this.state.reactionTo(event, true), points = [];
+    const { before, lines, outputs } = this.state.reactionTo(event, true);
+    const points = [];
     if (lines.length < 2) return [];
-    const { variables } = this.world.machine.roles[event.receiver],
-      canAskElsewhere = this.world.service?.data.asks === "anywhere";
+    const { variables } = this.world.machine.roles[event.receiver];
+    const canAskElsewhere = this.world.service?.data.asks === "anywhere";
     const disks = [before.items, ...lines.map((each) => each.variables)].map((all) =>
       list(all.filter((_, at) => variables[at].isKept))
     );
@@ -214,12 +256,16 @@ export class Run {
 
   /** The processes that the enemy can still cut off. */
   get isolable() {
-    const { down, cutOff } = this.state, { processes, faults } = this.world;
+    const { down, cutOff } = this.state;
+    const { processes, faults } = this.world;
     const hasRoom = processes.filter((each) => has(cutOff, each)).length < faults.partitions;
     return hasRoom ? processes.filter((each) => !has(down | cutOff, each)) : [];
   }
 
-  /** @param {number} process @param {"death" | "partition" | "heal" | "bell"} kind */
+  /**
+   * @param {number} process
+   * @param {"death" | "partition" | "heal" | "bell"} kind
+   */
   cause(process, kind) {
     this.do(this.world.events.own(process, kind));
   }
@@ -232,13 +278,19 @@ export class Run {
     return this.state.reactionTo(event);
   }
 
-  /** Whether an event would change its receiver's variables. @param {Event} event */
+  /**
+   * Whether an event would change its receiver's variables.
+   * @param {Event} event
+   */
   changesState(event) {
     const { before, after, error } = this.#lookAhead(event);
     return after !== before || error !== null;
   }
 
-  /** Whether it would change them, and also send a message to another process. @param {Event} event */
+  /**
+   * Whether it would change them, and also send a message to another process.
+   * @param {Event} event
+   */
   startsWork(event) {
     const { before, after, outputs } = this.#lookAhead(event);
     return after !== before &&
@@ -247,7 +299,10 @@ export class Run {
       );
   }
 
-  /** Whether it would do anything at all. @param {Event} event */
+  /**
+   * Whether it would do anything at all.
+   * @param {Event} event
+   */
   hasEffect(event) {
     const { before, after, error, outputs } = this.#lookAhead(event);
     return after !== before || error !== null ||

@@ -1,8 +1,8 @@
 /**
  * Runs on networks that lose nothing by themselves, where the enemy's main weapon is the order of events.
  *
- * On reliable links, each link has a speed, and some are very slow. A message on a slow link is then overtaken by
- * whole exchanges on the others, which a uniform choice would almost never allow.
+ * On reliable links, each link has a speed, and some are very slow. A message on a slow link is then overtaken
+ * by whole exchanges on the others, which a uniform choice would almost never allow.
  * @module
  */
 
@@ -24,7 +24,11 @@ export class Schedule {
   /** @type {Map<number, number>} Those of the links or the messages, as far as they have been drawn. */
   #speeds = new Map();
 
-  /** @param {Run} run @param {Random} random @param {Traitors} traitors */
+  /**
+   * @param {Run} run
+   * @param {Random} random
+   * @param {Traitors} traitors
+   */
   constructor(run, random, traitors) {
     this.run = run;
     this.random = random;
@@ -38,7 +42,8 @@ export class Schedule {
 
   /** @param {Steering} steering */
   play(steering) {
-    const { run, random, traitors } = this, { world, state, network } = run;
+    const { run, random, traitors } = this;
+    const { world, state, network } = run;
     traitors.begin();
     run.catchUp();
     for (let left = this.habits.steps; left; left--) {
@@ -48,8 +53,8 @@ export class Schedule {
         // Silence from now on leaves the work half done.
         if (!network.inFlight.length && !state.timers.length && run.deeds && state.judgement.isUnmet) return;
       }
-      const ready = world.deliverable(network.inFlight),
-        rates = ready.map((each) => this.#speedOf(each) * traitors.interest(each));
+      const ready = world.deliverable(network.inFlight);
+      const rates = ready.map((each) => this.#speedOf(each) * traitors.interest(each));
       if (network.inFlight.length < SCHEDULES.backlog) this.#addRates(rates);
       const chosen = random.index(rates);
       if (chosen < 0) return;
@@ -68,7 +73,10 @@ export class Schedule {
     return speed;
   }
 
-  /** Those of the `STIMULI`. One that is impossible now has none, so that no step is wasted. @param {number[]} rates */
+  /**
+   * Those of the `STIMULI`. One that is impossible now has none, so that no step is wasted.
+   * @param {number[]} rates
+   */
   #addRates(rates) {
     const { habits, traitors, run: { world, state: { timers, history } } } = this;
     rates.push(
@@ -77,8 +85,8 @@ export class Schedule {
       world.faults.deaths.length ? habits.deathRate : 0,
     );
     if (!history) return;
-    const { clients, service } = history,
-      hasRoom = clients.length < this.earlierClients + habits.maxClients && newRequest(this.run, 0);
+    const { clients, service } = history;
+    const hasRoom = clients.length < this.earlierClients + habits.maxClients && newRequest(this.run, 0);
     rates.push(
       hasRoom && this.#freeServers().length ? habits.newClientRate : 0,
       clients.length && service.data.asks !== "once" ? habits.retryRate : 0,
@@ -125,7 +133,11 @@ export class Schedule {
   }
 }
 
-/** One message is late, with any that must stay behind it. All others arrive, and then timers run out. @param {Run} run @param {Event} late */
+/**
+ * One message is late, with any that must stay behind it. All others arrive, and then timers run out.
+ * @param {Run} run
+ * @param {Event} late
+ */
 export function overtake(run, late) {
   const { world, network, state } = run;
   for (let step = 0; step < SCHEDULES.overtakingSteps; step++) {
@@ -139,9 +151,15 @@ export function overtake(run, late) {
   }
 }
 
-/** Every message arrives in order, unless a partition stops it. Only the requests and faults are random. @param {Run} run @param {Random} random @param {Steering} steering */
+/**
+ * Every message arrives in order, unless a partition stops it. Only the requests and faults are random.
+ * @param {Run} run
+ * @param {Random} random
+ * @param {Steering} steering
+ */
 export function timelyRun(run, random, steering) {
-  const { state, network } = run, habits = random.habits(TIMELY_HABITS);
+  const { state, network } = run;
+  const habits = random.habits(TIMELY_HABITS);
   run.catchUp();
   for (let left = habits.steps; left; left--) {
     run.budget.spend();
@@ -155,10 +173,15 @@ export function timelyRun(run, random, steering) {
   }
 }
 
-/** Ends a partition, or else begins one, or kills a process: often the first, which many designs favour. @param {Run} run @param {Random} random */
+/**
+ * Ends a partition, or else begins one, or kills a process: often the first, which many designs favour.
+ * @param {Run} run
+ * @param {Random} random
+ */
 function causeFault(run, random) {
   if (run.state.cutOff) return run.cause(0, "heal");
-  const { isolable } = run, mortals = run.mortals.slice(0, random.pick([1, Infinity]));
+  const { isolable } = run;
+  const mortals = run.mortals.slice(0, random.pick([1, Infinity]));
   const chosen = random.below(isolable.length + mortals.length);
   if (chosen < isolable.length) run.cause(isolable[chosen], "partition");
   else if (mortals.length) run.cause(mortals[chosen - isolable.length], "death");

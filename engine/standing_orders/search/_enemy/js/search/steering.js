@@ -2,9 +2,9 @@
  * Steers the search toward lines that have not run, and toward the numbers that guard them.
  *
  * Short random runs never reach `if timeouts >= 50` or the end of `clock % 32`. So, like libFuzzer's value
- * profile, this watches how far apart the sides of each comparison are. It saves the runs that come closest, and
- * those that first reach a line, for other runs to go on from. An event that has brought a threshold closer is
- * repeated.
+ * profile, this watches how far apart the sides of each comparison are. It saves the runs that come closest,
+ * and those that first reach a line, for other runs to go on from. An event that has brought a threshold closer
+ * is repeated.
  * @module
  */
 
@@ -31,9 +31,14 @@ class Threshold {
     this.first = this.closest = Math.abs(gap);
   }
 
-  /** Returns whether the run is closer than any before. @param {number} gap @param {Run} run */
+  /**
+   * Returns whether the run is closer than any before.
+   * @param {number} gap
+   * @param {Run} run
+   */
   note(gap, run) {
-    const distance = Math.max(-1, gap * this.sign), isCloser = distance < this.closest;
+    const distance = Math.max(-1, gap * this.sign);
+    const isCloser = distance < this.closest;
     if (distance >= this.first || distance >= this.closest + STEERING.distances) return false;
     const entry = this.entries.get(distance);
     if (!entry) this.entries.set(distance, { run: run.fork(), visits: 0 });
@@ -47,8 +52,11 @@ class Threshold {
   }
 }
 
-/** There are few clients, so a run is better if it has more of them left. @param {Run} run */
-const costOf = (run) => run.length + 1_000 * (run.state.history?.clients.length ?? 0);
+/**
+ * There are few clients, so a run is better if it has more of them left.
+ * @param {Run} run
+ */
+const costOf = (run) => run.length + STEERING.stepsPerClient * (run.state.history?.clients.length ?? 0);
 
 export class Steering {
   /** @type {Map<number, Threshold>} */
@@ -59,17 +67,24 @@ export class Steering {
   #steps = 0;
   #resumedAt = -1;
 
-  /** @param {Budget} budget @param {Random} random */
+  /**
+   * @param {Budget} budget
+   * @param {Random} random
+   */
   constructor(budget, random) {
     this.budget = budget;
     this.random = random;
   }
 
-  /** The next run, which is steered: a saved one if it is time for that, or else `usual()`. @param {() => Run} usual */
+  /**
+   * The next run, which is steered: a saved one if it is time for that, or else `usual()`.
+   * @param {() => Run} usual
+   */
   nextRun(usual) {
     const { budget } = this;
     if (this.#resumedAt >= 0) this.#steps += budget.steps - this.#resumedAt;
-    const saved = this.#steps < STEERING.share * budget.steps ? this.#savedRun() : null, run = saved ?? usual();
+    const saved = this.#steps < STEERING.share * budget.steps ? this.#savedRun() : null;
+    const run = saved ?? usual();
     this.#resumedAt = saved ? budget.steps : -1;
     run.isSteered = true;
     coverage.gaps.clear();
@@ -77,7 +92,8 @@ export class Steering {
   }
 
   #savedRun() {
-    const { random } = this, thresholds = [...this.#thresholds.values()].filter((each) => each.entries.size);
+    const { random } = this;
+    const thresholds = [...this.#thresholds.values()].filter((each) => each.entries.size);
     if (thresholds.length && random.happens(STEERING.chanceOfThreshold)) {
       const entries = [...random.pick(thresholds).entries.values()];
       return random.pick(entries).run.fork();
@@ -87,7 +103,10 @@ export class Steering {
     return late.length ? rareRun(late, random) : null;
   }
 
-  /** Call this whenever a steered run could be resumed. It may take more steps. @param {Run} run */
+  /**
+   * Call this whenever a steered run could be resumed. It may take more steps.
+   * @param {Run} run
+   */
   observe(run) {
     const event = run.lastStep?.event;
     if (this.#hasComeCloser(run) && event && !run.world.isTimely) this.#repeat(run, event);
@@ -100,7 +119,8 @@ export class Steering {
     coverage.hasNewBlock = false;
     if (!coverage.gaps.size) return false;
     for (const [comparison, gap] of coverage.gaps) {
-      const threshold = this.#thresholds.get(comparison), distance = Math.abs(gap);
+      const threshold = this.#thresholds.get(comparison);
+      const distance = Math.abs(gap);
       if (threshold) isCloser = threshold.note(gap, run) || isCloser;
       else if (distance < STEERING.minGap || distance > STEERING.maxGap) coverage.isIgnored[comparison] = 1;
       else this.#thresholds.set(comparison, new Threshold(gap));
@@ -109,22 +129,26 @@ export class Steering {
     return isCloser;
   }
 
-  /** @param {Run} run @param {Event} event */
+  /**
+   * @param {Run} run
+   * @param {Event} event
+   */
   #repeat(run, event) {
-    const delivers = this.random.happens(STEERING.chanceOfDeliveriesInBetween);
+    const { network } = run;
+    const mayStay = this.random.happens(STEERING.chanceOfDeliveriesInBetween) ? 0 : SCHEDULES.backlog - 2;
     for (let misses = 0; misses < STEERING.misses && this.#happenAgain(run, event);) {
-      for (
-        let left = SCHEDULES.backlog;
-        left && run.network.inFlight.length > (delivers ? 0 : SCHEDULES.backlog - 2);
-        left--
-      ) {
-        run.deliver(/** @type {Event} */ (run.network.inFlight.shift()));
+      for (let left = SCHEDULES.backlog; left && network.inFlight.length > mayStay; left--) {
+        run.deliver(/** @type {Event} */ (network.inFlight.shift()));
       }
       misses = this.#hasComeCloser(run) ? 0 : misses + 1;
     }
   }
 
-  /** The same timer, or the same request by a new client. Returns whether that is possible. @param {Run} run @param {Event} event */
+  /**
+   * The same timer, or the same request by a new client. Returns whether that is possible.
+   * @param {Run} run
+   * @param {Event} event
+   */
   #happenAgain(run, event) {
     if (run.network.inFlight.length >= SCHEDULES.backlog) return false;
     if (event.type === TIMER && run.state.timers.includes(event)) {

@@ -20,14 +20,26 @@ import { BUDGET, STORIES } from "./tuning.js";
 /** @import { Random } from "./random.js" */
 /** @import { Run } from "./run.js" */
 
-/** A word, or `undefined` for lies about anything. @typedef {Datum | undefined} Story */
+/**
+ * A word, or `undefined` for lies about anything.
+ * @typedef {Datum | undefined} Story
+ */
 
-/** The simple values in a message, other than names. @param {Payload} payload @param {World} world */
+/**
+ * The simple values in a message, other than names.
+ * @param {Payload} payload
+ * @param {World} world
+ */
 export function wordsOf(payload, { machine }) {
   return setOf(payload.values.flatMap(wordsIn)).items.filter((each) => !machine.names.includes(each));
 }
 
-/** A message with some words, signers or seals replaced throughout. @param {Payload} payload @param {[Datum, Datum][]} changes @param {World} world */
+/**
+ * A message with some words, signers or seals replaced throughout.
+ * @param {Payload} payload
+ * @param {[Datum, Datum][]} changes
+ * @param {World} world
+ */
 export function changed({ whole, values }, changes, { events }) {
   return events.payload([whole.items[0], ...values.map((each) => substituted(each, changes))]);
 }
@@ -36,7 +48,9 @@ export function changed({ whole, values }, changes, { events }) {
 const lengthOf = (payload) => payload.values.flatMap(wordsIn).length;
 
 export class Storytellers extends Traitors {
-  /** @type {Map<Story, Map<string, Payload[]>>} For each story, the messages that can be part of it, by kind. */
+  /**
+   * @type {Map<Story, Map<string, Payload[]>>} For each story, the messages that can be part of it, by kind.
+   */
   #models = new Map();
   /** @type {Map<Payload, Datum[]>} The words of each. */
   #words = new Map();
@@ -44,7 +58,10 @@ export class Storytellers extends Traitors {
   #vocabulary = [];
   /** @type {string[]} */
   #kinds = [];
-  /** @type {Map<number, Event[]>} For a receiver, a round and a story, the lies that have had an effect in any run. */
+  /**
+   * @type {Map<number, Event[]>} For a receiver, a round and a story, the lies that have had an effect in any
+   *   run.
+   */
   #worked = new Map();
   /** @type {Story[]} That of each process in this run. */
   #stories = [];
@@ -52,7 +69,10 @@ export class Storytellers extends Traitors {
   /** In a divided run, the kind of lie that comes with every story, for its receiver to pass them all on. */
   #toldToAll = "";
 
-  /** @param {World} world @param {Random} random */
+  /**
+   * @param {World} world
+   * @param {Random} random
+   */
   constructor(world, random) {
     super(world, random);
     /** Without it, a chain of seals would grow from run to run, up to the limits of the language. */
@@ -83,21 +103,30 @@ export class Storytellers extends Traitors {
     return this.#vocabulary.slice(0, this.random.pick(STORIES.wordChoices));
   }
 
-  /** @override @param {Event} message */
+  /**
+   * @override
+   * @param {Event} message
+   */
   interest({ payload, receiver }) {
     const words = this.#isDivided ? this.#words.get(payload) : undefined;
     return words?.length && !words.includes(this.#stories[receiver] ?? null) ? STORIES.offStorySpeed : 1;
   }
 
-  /** The traitors keep silent, or lie to one process only, to some, or to all alike. @override @param {number[]} loyal */
+  /**
+   * The traitors keep silent, or lie to one process only, to some, or to all alike. @override
+   * @param {number[]} loyal
+   */
   receiversInRound(loyal) {
-    const { random } = this,
-      all = loyal.length,
-      receivers = random.sample(loyal, random.pick([0, 1, 1, random.between(0, all), all, all]));
+    const { random } = this;
+    const all = loyal.length;
+    const receivers = random.sample(loyal, random.pick([0, 1, 1, random.between(0, all), all, all]));
     return Array(random.pick(STORIES.liesPerReceiver)).fill(receivers).flat();
   }
 
-  /** What loyal processes make of a mutation is no model, or there would soon be little else. @override @param {Event[]} messages */
+  /**
+   * What loyal processes make of a mutation is no model, or there would soon be little else. @override
+   * @param {Event[]} messages
+   */
   remember(messages) {
     if (this.chanceOfMutation) return;
     for (const { payload } of messages) {
@@ -118,18 +147,25 @@ export class Storytellers extends Traitors {
     }
   }
 
-  /** @param {Run} run @param {number} receiver */
+  /**
+   * @param {Run} run
+   * @param {number} receiver
+   */
   #occasion(run, receiver) {
     const story = this.#stories[receiver];
     return list([receiver, run.state.round, ...story === undefined ? [] : [story]]).hash;
   }
 
-  /** @override @param {Run} run @param {Event} lie */
+  /**
+   * @override
+   * @param {Run} run
+   * @param {Event} lie
+   */
   tell(run, lie) {
-    const { world } = this,
-      { sender, receiver, payload } = lie,
-      own = this.#stories[receiver],
-      occasion = this.#occasion(run, receiver);
+    const { world } = this;
+    const { sender, receiver, payload } = lie;
+    const own = this.#stories[receiver];
+    const occasion = this.#occasion(run, receiver);
     if (world.setup.hasSeals && !this.#worked.get(occasion)?.includes(lie)) addTo(this.#worked, occasion, lie);
     super.tell(run, lie);
     for (const story of payload.kind === this.#toldToAll ? new Set(this.#stories) : []) {
@@ -140,10 +176,14 @@ export class Storytellers extends Traitors {
     }
   }
 
-  /** @override @param {Run} run @param {number} receiver */
+  /**
+   * @override
+   * @param {Run} run
+   * @param {number} receiver
+   */
   candidate(run, receiver) {
-    const { random } = this,
-      worked = this.world.setup.hasSeals && this.#worked.get(this.#occasion(run, receiver));
+    const { random } = this;
+    const worked = this.world.setup.hasSeals && this.#worked.get(this.#occasion(run, receiver));
     if (!worked || !random.happens(STORIES.chanceOfLieThatWorked)) {
       return this.lie(receiver, this.#invented(run, this.#stories[receiver]));
     }
@@ -151,9 +191,15 @@ export class Storytellers extends Traitors {
     return run.state.canWrite(lie.payload.whole) ? lie : null;
   }
 
-  /** Any model can be made to fit a story. @param {Run} run @param {Story} story */
+  /**
+   * Any model can be made to fit a story.
+   * @param {Run} run
+   * @param {Story} story
+   */
   #invented(run, story) {
-    const { random, world } = this, { hasSeals } = world.setup, kind = random.pick(this.#kinds);
+    const { random, world } = this;
+    const { hasSeals } = world.setup;
+    const kind = random.pick(this.#kinds);
     if (story === undefined && this.#vocabulary.length && random.happens(STORIES.chanceOfRandomWord)) {
       story = random.pick(this.#someWords());
     }
@@ -181,17 +227,26 @@ export class Storytellers extends Traitors {
     return this.world.machine.names[this.random.pick(this.world.faults.traitors)];
   }
 
-  /** This can repeat a signer, or leave out the one who should be first. @param {Payload} payload */
+  /**
+   * This can repeat a signer, or leave out the one who should be first.
+   * @param {Payload} payload
+   */
   #withOtherSigners(payload) {
     const replaced = this.world.machine.names.filter(() => this.random.happens(STORIES.chanceOfReplacedSigner));
     return changed(payload, replaced.map((name) => [name, this.#anyTraitor()]), this.world);
   }
 
-  /** With another word throughout, with a seal from elsewhere, or with any mutation outside its seals. @param {Run} run @param {Payload} payload */
+  /**
+   * With another word throughout, with a seal from elsewhere, or with any mutation outside its seals.
+   * @param {Run} run
+   * @param {Payload} payload
+   */
   #varied(run, payload) {
-    const { random, world } = this, change = random.pick(["word", "seal", "shape"]);
+    const { random, world } = this;
+    const change = random.pick(["word", "seal", "shape"]);
     const old = change === "word" ? wordsOf(payload, world) : change === "seal" ? sealsIn(payload.whole) : [];
-    const part = random.pick(old), overheard = run.state.overheard.map((each) => each.seal);
+    const part = random.pick(old);
+    const overheard = run.state.overheard.map((each) => each.seal);
     if (part === undefined || (change === "seal" && !overheard.length)) return this.mutated(payload);
     const others = change === "seal"
       ? overheard

@@ -29,14 +29,22 @@ import { ARCHIVE, EPISODES, OUTAGES, PLAYS, RECOVERY, SCHEDULES } from "./tuning
 /** @import { Outage } from "./outages.js" */
 /** @import { Random } from "./random.js" */
 
-/** @typedef {"rounds" | "schedules" | "stragglers" | "timely" | "episodes" | "playbook" | "outages" | "afterOutages" | "silences" | "earlyDeaths"} Strategy */
+/**
+ * @typedef {"rounds" | "schedules" | "stragglers" | "timely" | "episodes" | "playbook" | "outages" |
+ *   "afterOutages" | "silences" | "earlyDeaths"} Strategy
+ */
 
 export class Strategies {
   #recovery = new Recovery();
   /** @type {Set<number>} The hashes of the variables that have been probed. */
   #probed = new Set();
 
-  /** @param {World} world @param {Budget} budget @param {Random} random @param {(index: number) => boolean} isOwn which of the outages are this job's */
+  /**
+   * @param {World} world
+   * @param {Budget} budget
+   * @param {Random} random
+   * @param {(index: number) => boolean} isOwn which of the outages are this job's
+   */
   constructor(world, budget, random, isOwn) {
     this.world = world;
     this.budget = budget;
@@ -68,7 +76,8 @@ export class Strategies {
 
   /** On reliable links, each message in turn is very late. Random schedules are too short for that. */
   stragglers() {
-    const calm = this.#newRun(), { network } = calm;
+    const calm = this.#newRun();
+    const { network } = calm;
     calm.catchUp();
     for (let left = SCHEDULES.stragglers; left && network.inFlight.length; left--) {
       unlessAbandoned(() => {
@@ -89,10 +98,12 @@ export class Strategies {
 
   /** Each play as it is written, and then with random edits. */
   playbook() {
-    const { world, random } = this, { plays } = world.setup;
+    const { world, random } = this;
+    const { plays } = world.setup;
     for (const play of plays) this.#play(play, this.#newRun());
     while (plays.length) {
-      const run = this.#newRun(), play = random.pick(plays);
+      const run = this.#newRun();
+      const play = random.pick(plays);
       if (world.faults.crashes && random.happens(PLAYS.chanceOfCrashesOnly)) {
         run.tear(random, random.pick(PLAYS.chanceOfCrashMidway));
         this.#play(renamed(play, world, random), run);
@@ -102,8 +113,8 @@ export class Strategies {
 
   /** Long outages, and each play from some moments in them, when the counters are high. */
   outages() {
-    const { world, random } = this,
-      moments = this.#momentsIn(this.#allOutages().filter((_, at) => this.isOwn(at)));
+    const { world, random } = this;
+    const moments = this.#momentsIn(this.#allOutages().filter((_, at) => this.isOwn(at)));
     const plays = world.service ? [] : world.setup.plays; // Those of a service take too long.
     for (const moment of moments.sort((one, other) => one.length - other.length)) {
       for (const play of [...plays, ...plays]) this.#play(renamed(play, world, random), moment.fork());
@@ -112,15 +123,17 @@ export class Strategies {
 
   /** Episodes from moments in a few outages. */
   afterOutages() {
-    const { random } = this,
-      moments = this.#momentsIn(random.sample(this.#allOutages(), OUTAGES.perJob), false);
+    const { random } = this;
+    const moments = this.#momentsIn(random.sample(this.#allOutages(), OUTAGES.perJob), false);
     while (moments.length) {
       const moment = random.pick(moments);
       this.#explore(() => moment.fork(), OUTAGES.runsPerMoment);
     }
   }
 
-  /** Each process in turn is not heard, and no timer runs out. Messages to oneself can then serve as a clock. */
+  /**
+   * Each process in turn is not heard, and no timer runs out. Messages to oneself can then serve as a clock.
+   */
   silences() {
     const { maxMessages, patience } = this.world.rules;
     const deliver = (/** @type {Run} */ run, /** @type {number} */ unheard, /** @type {number} */ limit) =>
@@ -158,7 +171,10 @@ export class Strategies {
     return this.steering.nextRun(() => this.#newRun());
   }
 
-  /** @param {() => Run} start @param {(run: Run) => void} attack */
+  /**
+   * @param {() => Run} start
+   * @param {(run: Run) => void} attack
+   */
   #repeatedly(start, attack) {
     for (;;) {
       unlessAbandoned(() => {
@@ -169,9 +185,13 @@ export class Strategies {
     }
   }
 
-  /** @param {() => Run} start @param {number} runs */
+  /**
+   * @param {() => Run} start
+   * @param {number} runs
+   */
   #explore(start, runs) {
-    const { random } = this, archive = new Archive(this.world);
+    const { random } = this;
+    const archive = new Archive(this.world);
     const usualRun = () =>
       archive.entries.length && random.happens(ARCHIVE.chanceOfResuming)
         ? rareRun(archive.entries, random)
@@ -182,9 +202,13 @@ export class Strategies {
     }
   }
 
-  /** @param {Run} run @param {Archive} archive */
+  /**
+   * @param {Run} run
+   * @param {Archive} archive
+   */
   #playEpisodes(run, archive) {
-    const { random, steering, world: { service } } = this, episodes = new Episodes(run, random, steering);
+    const { random, steering, world: { service } } = this;
+    const episodes = new Episodes(run, random, steering);
     for (let left = EPISODES.count; left; left--) {
       const deeds = run.deeds;
       episodes.play();
@@ -200,7 +224,11 @@ export class Strategies {
     }
   }
 
-  /** Its last deed is probed again at the end, since a later step may have undone what that relied on. @param {Instruction[]} play @param {Run} run */
+  /**
+   * Its last deed is probed again at the end, since a later step may have undone what that relied on.
+   * @param {Instruction[]} play
+   * @param {Run} run
+   */
   #play(play, run, chanceOfShortTalk = 0) {
     unlessAbandoned(() => {
       for (const instruction of play) {
@@ -225,9 +253,14 @@ export class Strategies {
     if (isDue && this.random.happens(RECOVERY.chanceOfCheck)) this.#checkRecovery(run);
   }
 
-  /** A service gets a client to answer, and then some processes may die. @param {Run} run */
+  /**
+   * A service gets a client to answer, and then some processes may die.
+   * @param {Run} run
+   */
   #checkRecovery(run) {
-    const { random, world } = this, { history } = run.state, copy = run.fork();
+    const { random, world } = this;
+    const { history } = run.state;
+    const copy = run.fork();
     if (history && (!history.waiting.length || random.happens(RECOVERY.chanceOfAnotherClient))) {
       const server = random.pick(history.service.servers);
       if (world.faults.outlasts && copy.isolable.includes(server)) copy.cause(server, "partition");
@@ -239,9 +272,14 @@ export class Strategies {
     this.#recovery.check(copy);
   }
 
-  /** Each outage with a run that it begins in. If the first messages are of several kinds, their order decides who gets ahead. */
+  /**
+   * Each outage with a run that it begins in. If the first messages are of several kinds, their order decides
+   * who gets ahead.
+   */
   #allOutages() {
-    const first = this.#newRun(), openings = [first], blackout = { outage: BLACKOUT, start: this.#newRun() };
+    const first = this.#newRun();
+    const openings = [first];
+    const blackout = { outage: BLACKOUT, start: this.#newRun() };
     first.catchUp();
     if (this.world.service) ask(first, this.world.service.servers[0], newRequest(first, WRITE));
     if (new Set(first.network.inFlight.map((each) => each.payload.kind)).size > 1) {
@@ -254,12 +292,16 @@ export class Strategies {
     ];
   }
 
-  /** Copies of the run of each outage at some moments. If it is `followedToEnd`, they must all recover. @param {{ outage: Outage, start: Run }[]} outages */
+  /**
+   * Copies of the run of each outage at some moments. If it is `followedToEnd`, they must all recover.
+   * @param {{ outage: Outage, start: Run }[]} outages
+   */
   #momentsIn(outages, followedToEnd = true) {
     /** @type {Run[]} */
     const moments = [];
     for (const { outage, start } of outages) {
-      const run = start.fork(), isLong = outage === BLACKOUT && followedToEnd;
+      const run = start.fork();
+      const isLong = outage === BLACKOUT && followedToEnd;
       unlessAbandoned(() => {
         run.catchUp();
         let timers = 0;

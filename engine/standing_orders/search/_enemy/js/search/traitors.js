@@ -15,7 +15,13 @@ import { LIES } from "./tuning.js";
 /** @import { Random } from "./random.js" */
 /** @import { Run } from "./run.js" */
 
-/** Adds an item to the list for a key. @template Key, Item @param {Map<Key, Item[]>} lists @param {Key} key @param {Item} item */
+/**
+ * Adds an item to the list for a key.
+ * @template Key, Item
+ * @param {Map<Key, Item[]>} lists
+ * @param {Key} key
+ * @param {Item} item
+ */
 export function addTo(lists, key, item) {
   if (!lists.get(key)?.push(item)) lists.set(key, [item]);
 }
@@ -31,7 +37,10 @@ export class Traitors {
   /** The number of lies in this run. */
   told = 0;
 
-  /** @param {World} world @param {Random} random */
+  /**
+   * @param {World} world
+   * @param {Random} random
+   */
   constructor(world, random) {
     this.world = world;
     this.random = random;
@@ -44,7 +53,10 @@ export class Traitors {
     this.told = 0;
   }
 
-  /** A factor on the speed of a message. @param {Event} _message */
+  /**
+   * A factor on the speed of a message.
+   * @param {Event} _message
+   */
   interest(_message) {
     return 1;
   }
@@ -54,7 +66,10 @@ export class Traitors {
     return this.world.processes.filter((process) => !has(this.world.traitors | run.state.down, process));
   }
 
-  /** Learns from the messages of loyal processes. @param {Event[]} messages */
+  /**
+   * Learns from the messages of loyal processes.
+   * @param {Event[]} messages
+   */
   remember(messages) {
     for (const { payload } of messages) {
       if (!this.#known.has(payload)) addTo(this.#heard, payload.kind, payload);
@@ -62,7 +77,11 @@ export class Traitors {
     }
   }
 
-  /** Tells a process a lie that it does not ignore, if one is found. @param {Run} run @param {number} receiver */
+  /**
+   * Tells a process a lie that it does not ignore, if one is found.
+   * @param {Run} run
+   * @param {number} receiver
+   */
   lieTo(run, receiver) {
     for (let left = this.#forged.size ? LIES.tries : 0; left; left--) {
       const lie = this.candidate(run, receiver);
@@ -70,15 +89,23 @@ export class Traitors {
     }
   }
 
-  /** @param {Run} run @param {Event} lie */
+  /**
+   * @param {Run} run
+   * @param {Event} lie
+   */
   tell(run, lie) {
     this.told++;
     run.handle(lie);
   }
 
-  /** @param {Run} _run @param {number} receiver @returns {Event | null} */
+  /**
+   * @param {Run} _run
+   * @param {number} receiver
+   * @returns {Event | null}
+   */
   candidate(_run, receiver) {
-    const { random } = this, [kind, forged] = random.pick([...this.#forged]);
+    const { random } = this;
+    const [kind, forged] = random.pick([...this.#forged]);
     const heard = random.happens(LIES.chanceOfLoyalMessage) && this.#heard.get(kind);
     let payload = heard
       ? random.pick(heard)
@@ -87,7 +114,11 @@ export class Traitors {
     return this.lie(receiver, payload);
   }
 
-  /** A message from any traitor. @param {number} receiver @param {Payload} payload */
+  /**
+   * A message from any traitor.
+   * @param {number} receiver
+   * @param {Payload} payload
+   */
   lie(receiver, payload) {
     return this.world.events.between(this.random.pick(this.world.faults.traitors), receiver, payload);
   }
@@ -98,13 +129,19 @@ export class Traitors {
     return this.world.events.payload(items.with(at, mutated(items[at], this.world.machine.names, this.random)));
   }
 
-  /** A process for each lie of the next round. @param {number[]} loyal */
+  /**
+   * A process for each lie of the next round.
+   * @param {number[]} loyal
+   */
   receiversInRound(loyal) {
     const most = this.world.traitors ? this.random.pick(LIES.perRound) : 0;
     return loyal.flatMap((process) => Array(this.random.between(0, most)).fill(process));
   }
 
-  /** A whole run in rounds. @param {Run} run */
+  /**
+   * A whole run in rounds.
+   * @param {Run} run
+   */
   playRounds(run) {
     const loyal = this.loyal(run);
     this.begin();

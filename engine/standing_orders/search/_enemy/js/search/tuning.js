@@ -14,7 +14,9 @@ export const BUDGET = {
 };
 
 export const RECOVERY = {
-  /** The parts of the steps that check whether runs recover, and that watch whether finished work stays done. */
+  /**
+   * The parts of the steps that check whether runs recover, and that watch whether finished work stays done.
+   */
   share: 0.2,
   watchedShare: 0.15,
   chanceOfCheck: 0.5,
@@ -25,7 +27,9 @@ export const RECOVERY = {
 
 export const ARCHIVE = {
   chanceOfResuming: 0.8,
-  /** How many situations are drawn to choose the best, and how many steps of a run weigh as much as one visit. */
+  /**
+   * How many situations are drawn to choose the best, and how many steps of a run weigh as much as one visit.
+   */
   candidates: 4,
   stepsPerVisit: 5,
 };
@@ -42,6 +46,8 @@ export const STEERING = {
   /** An event is repeated until it has failed this often in a row to get closer. */
   misses: 3,
   chanceOfDeliveriesInBetween: 0.5,
+  /** Of two runs that come as close, the one with fewer clients is better, unless it has so many more steps. */
+  stepsPerClient: 1_000,
 };
 
 export const EPISODES = {
@@ -220,7 +226,9 @@ export const STORIES = {
   wordChoices: [2, 3, 5, Infinity],
   /** That a story is about a value which code may take for "nothing yet", such as None. */
   chanceOfEmptyWord: 0.15,
-  /** That each process hears what fits its own story long before anything else, and how slow the rest then is. */
+  /**
+   * That each process hears what fits its own story long before anything else, and how slow the rest then is.
+   */
   chanceOfDivision: 0.7,
   offStorySpeed: 0.01,
   chanceOfLieThatWorked: 0.4,

@@ -1,8 +1,8 @@
 /**
  * A plan is a run that can be edited, and replayed with other faults, as in `plans.py`.
  *
- * Each step names its message by the step that sent it, as in DEMi (Scott et al. 2016). So the plan survives when
- * an early attempt is cut out, and the number of every later attempt changes.
+ * Each step names its message by the step that sent it, as in DEMi (Scott et al. 2016). So the plan survives
+ * when an early attempt is cut out, and the number of every later attempt changes.
  * @module
  */
 
@@ -27,14 +27,21 @@ import { deliverInOrder } from "../search/outages.js";
 /** @typedef {PlannedStep[]} Plan */
 /** @typedef {[number, number, number, Encoded, number | null, [number, number] | null][]} PlanData */
 
-/** @param {Plan} plan @returns {PlanData} */
+/**
+ * @param {Plan} plan
+ * @returns {PlanData}
+ */
 export function planData(plan) {
   return plan.map((
     { id, event, crash, origin },
   ) => [id, event.sender, event.receiver, encoded(event.payload.whole), crash < 0 ? null : crash, origin]);
 }
 
-/** @param {PlanData} data @param {World} world @returns {Plan} */
+/**
+ * @param {PlanData} data
+ * @param {World} world
+ * @returns {Plan}
+ */
 export function planFrom(data, { events }) {
   events.includesMessages = true;
   return data.map(([id, sender, receiver, whole, crash, origin]) => {
@@ -43,20 +50,27 @@ export function planFrom(data, { events }) {
   });
 }
 
-/** @param {Event[]} messages @param {Event} wanted */
+/**
+ * @param {Event[]} messages
+ * @param {Event} wanted
+ */
 const alike = (messages, wanted) =>
   messages.filter((each) => each.receiver === wanted.receiver && each.payload.kind === wanted.payload.kind);
 
-/** @param {Run} run @returns {Plan} */
+/**
+ * @param {Run} run
+ * @returns {Plan}
+ */
 export function planOf(run) {
   /** @type {Map<Event, [number, number]>} */
   const origins = new Map();
-  const state = new State(run.world), { events } = run.world;
+  const state = new State(run.world);
+  const { events } = run.world;
   events.includesMessages = true;
   return run.steps.map(({ event: taken, crash }, id) => {
-    const event = events.interned(taken),
-      origin = origins.get(event) ?? null,
-      sent = /** @type {Event[]} */ ([]);
+    const event = events.interned(taken);
+    const origin = origins.get(event) ?? null;
+    const sent = /** @type {Event[]} */ ([]);
     state.apply(event, crash, sent);
     for (const message of sent) origins.set(message, [id, alike(sent, message).indexOf(message)]);
     return { id, event, crash, origin };
@@ -94,9 +108,14 @@ export class Follower {
     run.catchUp();
   }
 
-  /** What a step stands for in this run, if anything. Messages that must arrive before it are delivered. @param {PlannedStep} step */
+  /**
+   * What a step stands for in this run, if anything. Messages that must arrive before it are delivered.
+   * @param {PlannedStep} step
+   */
   #eventFor(step) {
-    const { run, run: { state, world, network } } = this, { event } = step, process = event.receiver;
+    const { run, run: { state, world, network } } = this;
+    const { event } = step;
+    const process = event.receiver;
     if (event.type === BELL || (event.type === TIMER && world.isTimely && !has(state.down, process))) {
       deliverInOrder(run, () => false, world.rules.maxMessages);
     }
@@ -123,9 +142,14 @@ export class Follower {
       : this.#messageFor(step);
   }
 
-  /** The same operation, asked by the next client if it is new. Earlier clients may have been left out. @param {Event} event */
+  /**
+   * The same operation, asked by the next client if it is new. Earlier clients may have been left out.
+   * @param {Event} event
+   */
   #arrivalFor({ receiver, payload }) {
-    const history = historyOf(this.run), { service } = history, ticket = payload.values[0];
+    const history = historyOf(this.run);
+    const { service } = history;
+    const ticket = payload.values[0];
     let request = this.#tickets.get(ticket);
     if (payload.kind === "done") {
       const client = request && history.clientOf(request);
@@ -139,10 +163,13 @@ export class Follower {
     return service.arrival(receiver, request);
   }
 
-  /** The message that its origin has sent this time, or else an equal one from any other step. @param {PlannedStep} step */
+  /**
+   * The message that its origin has sent this time, or else an equal one from any other step.
+   * @param {PlannedStep} step
+   */
   #messageFor({ event, origin }) {
-    const { world, state, network } = this.run,
-      others = origin ? alike(this.#sent.get(origin[0]) ?? [], event) : [];
+    const { world, state, network } = this.run;
+    const others = origin ? alike(this.#sent.get(origin[0]) ?? [], event) : [];
     const message = origin && others.length && !others.includes(event)
       ? others[Math.min(origin[1], others.length - 1)]
       : event;

@@ -26,7 +26,12 @@ const SHORT_PLAN = 60;
 /** How many of the protocol's own values are tried in place of an odd one in the lies. */
 const PLAIN_WORDS = 6;
 
-/** How a plan ends, by `recover` unless it breaks a goal. @param {Follower} follower @param {Plan} plan @param {(run: Run) => number} recover */
+/**
+ * How a plan ends, by `recover` unless it breaks a goal.
+ * @param {Follower} follower
+ * @param {Plan} plan
+ * @param {(run: Run) => number} recover
+ */
 function outcomeOf(follower, plan, recover) {
   try {
     follower.follow(plan);
@@ -38,13 +43,22 @@ function outcomeOf(follower, plan, recover) {
   }
 }
 
-/** The run of a plan, and how it ends. If its recovery breaks a goal, that is part of the run. @param {World} world @param {Plan} plan */
+/**
+ * The run of a plan, and how it ends. If its recovery breaks a goal, that is part of the run.
+ * @param {World} world
+ * @param {Plan} plan
+ */
 function replayed(world, plan) {
   const run = new Run(world, new Budget(world.machine, Infinity, Infinity));
   return { run, outcome: outcomeOf(new Follower(run), plan, (each) => new Recovery(true).outcome(each)) };
 }
 
-/** A shorter plan, whose outcome is at least as clear. Null if it does not fail. @param {World} world @param {Plan} plan @returns {Plan | null} */
+/**
+ * A shorter plan, whose outcome is at least as clear. Null if it does not fail.
+ * @param {World} world
+ * @param {Plan} plan
+ * @returns {Plan | null}
+ */
 export function shortened(world, plan) {
   const { run, outcome } = replayed(world, plan);
   if (outcome === FINISHES) return null;
@@ -55,14 +69,18 @@ export function shortened(world, plan) {
     if (error !== OUT_OF_STEPS) throw error;
   }
   const short = replayed(world, shrinker.plan);
-  if (short.outcome === FINISHES) return planOf(run); // The shrinker's limits are short, so its plan was only slow.
+  // The shrinker's limits are short, so its plan was only slow.
+  if (short.outcome === FINISHES) return planOf(run);
   return short.outcome > outcome ? shortened(world, planOf(short.run)) : planOf(short.run);
 }
 
 class Shrinker {
   #recovery = new Recovery(true);
 
-  /** @param {Run} run @param {number} outcome */
+  /**
+   * @param {Run} run
+   * @param {number} outcome
+   */
   constructor(run, outcome) {
     this.world = run.world;
     this.outcome = outcome;
@@ -90,7 +108,10 @@ class Shrinker {
     }
   }
 
-  /** Keeps this plan if it still fails. @param {Plan} plan */
+  /**
+   * Keeps this plan if it still fails.
+   * @param {Plan} plan
+   */
   #try(plan) {
     const follower = new Follower(new Run(this.world, this.budget));
     const recover = (/** @type {Run} */ run) =>
@@ -107,13 +128,19 @@ class Shrinker {
     return fewer.length < this.plan.length && this.#try(fewer);
   }
 
-  /** Stops at the first group that can be left out. @param {Iterable<Plan>} groups */
+  /**
+   * Stops at the first group that can be left out.
+   * @param {Iterable<Plan>} groups
+   */
   #tryWithoutAny(groups) {
     for (const group of groups) if (this.#tryWithout(group)) return true;
     return false;
   }
 
-  /** The steps with each key. @param {(step: PlannedStep) => unknown} keyOf undefined for those to skip */
+  /**
+   * The steps with each key.
+   * @param {(step: PlannedStep) => unknown} keyOf undefined for those to skip
+   */
   #groupsBy(keyOf) {
     /** @type {Map<unknown, Plan>} */
     const groups = new Map();
@@ -131,7 +158,8 @@ class Shrinker {
   /** Large pieces first, and from the end, since few steps depend on those. */
   #leaveOutSteps() {
     for (let size = this.plan.length >> 1 || 1; size; size >>= 1) {
-      const steps = this.plan, stride = size > 8 || steps.length > SHORT_PLAN ? size : 1;
+      const steps = this.plan;
+      const stride = size > 8 || steps.length > SHORT_PLAN ? size : 1;
       for (let start = Math.floor((steps.length - 1) / stride) * stride; start >= 0; start -= stride) {
         this.#tryWithout(steps.slice(start, start + size));
       }
@@ -172,7 +200,8 @@ class Shrinker {
 
   /** After many cuts, a step may read another message than its plan says, which hides needless steps. */
   #leaveOutAfterRelinking() {
-    const before = this.plan, whole = this.plan = this.#asItRuns(before);
+    const before = this.plan;
+    const whole = this.plan = this.#asItRuns(before);
     for (const step of whole.toReversed()) this.#tryWithout([step]);
     if (this.#asItRuns(this.plan).length >= whole.length) this.plan = before;
   }
@@ -196,10 +225,10 @@ class Shrinker {
 
   /** An odd value would look like the cause of the failure, even where any other would do. */
   #preferPlainWords() {
-    const { world } = this, plain = [...new Set(world.forged.flatMap((each) => wordsOf(each, world)))];
-    for (
-      const odd of new Set(this.plan.filter(this.#isLie).flatMap(({ event }) => wordsOf(event.payload, world)))
-    ) {
+    const { world } = this;
+    const plain = [...new Set(world.forged.flatMap((each) => wordsOf(each, world)))];
+    const told = this.plan.filter(this.#isLie).flatMap(({ event }) => wordsOf(event.payload, world));
+    for (const odd of new Set(told)) {
       before(plain, odd).slice(0, PLAIN_WORDS).some((word) =>
         this.#tryLies(({ event }) => changed(event.payload, [[odd, word]], world))
       );
@@ -215,10 +244,19 @@ class Shrinker {
   }
 }
 
-/** The items before one, or all if it is not there. @template T @param {T[]} items @param {T} item */
+/**
+ * The items before one, or all if it is not there.
+ * @template T
+ * @param {T[]} items
+ * @param {T} item
+ */
 const before = (items, item) => items.includes(item) ? items.slice(0, items.indexOf(item)) : items;
 
-/** @template T @param {T[]} items @returns {Generator<[T, T]>} */
+/**
+ * @template T
+ * @param {T[]} items
+ * @returns {Generator<[T, T]>}
+ */
 function* pairsOf(items) {
   for (const [at, one] of items.entries()) for (const other of items.slice(at + 1)) yield [one, other];
 }
