@@ -252,7 +252,9 @@ function frozen(value, depth = 0) {
     const parts = inCells.map((each) => frozen(each, depth + 1));
     charge(parts.length);
     if (!value.frozenParts || !areIdentical(parts, value.frozenParts)) {
-      checkLimits(value.frozen = withParts(content, parts));
+      const whole = withParts(content, parts);
+      checkLimits(whole);
+      value.frozen = whole;
       value.frozenParts = parts;
     }
     value.frozenAt = changes;
