@@ -11,6 +11,7 @@ from engine.standing_orders.search.driver import Options, check
 from engine.standing_orders.search.verdict_data import to_data
 from levels.format.campaign import page_topics, shipped
 from levels.format.page.page import page_of
+from levels.page._enemies import slower_enemy
 from levels.page.rulings import rule, tidied
 from tests.engine.enemy.mutants import mutants
 from tests.levels.page.doorbell import COUNTS_RINGS, doorbell
@@ -84,14 +85,23 @@ def test_a_verdict_is_the_same_with_any_number_of_cores(name):
 
 @pytest.mark.parametrize(
     "statement",
-    ["while True:\n            pass", "x = [0] * 10 ** 9", "x = 2\n        while x:\n            x *= x"],
+    [
+        "while True: pass",
+        "while True: send(Anna, NO)",
+        "log = [0] * 1000000000",
+        "while True: log = [log, log]",
+        "while True: number *= number",
+    ],
 )
-def test_code_that_loops_or_grows_in_a_late_run_gets_the_slower_enemys_message(statement):
-    page, text = (
-        doorbell(),
-        f"{COUNTS_RINGS}    if number == 3 and not seen:\n        {statement}\n    seen = True\n",
+def test_code_that_loops_floods_or_grows_gets_the_same_message_from_both_enemies(statement):
+    """Only a lost letter leads there, so the calm run does not."""
+    text = f"host, memory:\n    log = []\n{COUNTS_RINGS}"
+    text += (
+        f"    if number == 3 and not log:\n        {statement}\n    log = [1]\nvisitor, on NO():\n    pass\n"
     )
-    text = f"host, memory:\n    seen = False\n{text}"
-    usual, slower = (verdict_on(page, text, enemy=each).attack.failure for each in ("compiled", "python"))
+    usual = rule(doorbell(), tidied(text))
+    with slower_enemy():
+        slower = rule(doorbell(), tidied(text))
+    assert usual.weather.title == slower.weather.title == "Storm"
     assert (usual.error.line, str(usual.error)) == (slower.error.line, str(slower.error))
-    assert usual.error.line in range(16, 19)
+    assert statement in text.splitlines()[usual.error.line - 1]
