@@ -212,7 +212,8 @@ class PageScreen(GameScreen):
             details = f"{self.game.keyring.key('show-result')} shows it."
             return f"Your protocol cannot be judged, because of a mistake in the level. {details}", "gold"
         if shown and shown.verdict.holds and (untested := never_ran_note(shown)):
-            return f"{victory(shown)}. {untested}", "gold"
+            scores = f": {amounts(shown.scores)}" if shown.scores else ""
+            return f"{victory(shown)}{scores}. {untested}", "gold"
         if shown and shown.scores:
             return f"{victory(shown)}: {amounts(shown.scores)}. {open_records(self._page, self._now)}", "loyal"
         if shown:
