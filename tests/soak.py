@@ -77,7 +77,7 @@ SAMPLE_LEVELS = (
 """Quick levels from every chapter, for tests that need not play the whole campaign in `make test`."""
 
 SLOW_LEVELS = (
-    *("chronicle", "head-count", "nine-towns", "ticket-office", "the-audit", "one-gate"),
+    *("chronicle", "five-scribes", "head-count", "nine-towns", "ticket-office", "the-audit", "one-gate"),
     *("road", "archive", "scribes", "three-scribes", "autopilot"),
 )
 """Each win takes a long search. In `make soak`, they are certified, and won once by keys."""

@@ -92,7 +92,7 @@ def test_plain_mode_json_export_feedback_and_the_report_have_the_run(id, use, tm
     assert result.get("run", result)["consequence"] == told.consequence
 
     Path("week").mkdir()
-    Path("week/pack.toml").write_text(f'format = 4\nid = "week"\ntitle = "Week"\norder = ["{id}"]\n')
+    Path("week/pack.toml").write_text(f'format = 5\nid = "week"\ntitle = "Week"\norder = ["{id}"]\n')
     typed = "1\nrun wrong.txt\nquit\n"
     assert has_run(output("play", "week", "--plain", "--student", "ada", typed=typed))
     output("export", "week", "-o", "ada.jsonl")

@@ -107,7 +107,8 @@ async def test_enter_on_a_won_page_leads_on_along_the_players_track(tmp_path, ke
     [
         (False, ["road"], "chronicle"),
         (True, ["road"], "chronicle"),
-        (True, ["chronicle", "road"], "archive"),
+        (True, ["chronicle"], "five-scribes"),
+        (True, ["five-scribes", "chronicle", "road"], "archive"),
         (True, ["ticket-office", "first-page"], "nine-towns"),
         (False, ["ticket-office"], "nine-towns"),
         (False, ["treaty"], "granary-key"),
@@ -134,7 +135,7 @@ async def test_the_end_of_the_main_path_leads_to_the_chronicle(tmp_path):
     ("query", "first"),
     [
         ("blank", list(page_topics())),
-        ("Raft", ["chronicle", "written-in-pencil"]),
+        ("Raft", ["chronicle", "five-scribes", "written-in-pencil"]),
         ("paxos", ["three-scribes", "road"]),
         ("CRDTs", ["head-count"]),
         ("mutual exclusion", ["one-gate"]),

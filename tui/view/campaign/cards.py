@@ -70,6 +70,7 @@ UNNUMBERED = (
     "head-count",
     "one-more-receipt",
     "ballot-after-ballot",
+    "five-scribes",
 )
 """Levels that are newer than plain mode's menus. They come last there, since scripts rely on the numbers."""
 
