@@ -10,6 +10,7 @@ from engine.standing_orders.search._enemy.workers import cores
 from engine.standing_orders.search.driver import Options, check
 from engine.standing_orders.search.verdict_data import to_data
 from levels.format.campaign import page_topics, shipped
+from levels.format.load import load
 from levels.format.page.page import page_of
 from levels.page._enemies import slower_enemy
 from levels.page.rulings import rule, tidied
@@ -105,3 +106,9 @@ def test_code_that_loops_floods_or_grows_gets_the_same_message_from_both_enemies
     assert usual.weather.title == slower.weather.title == "Storm"
     assert (usual.error.line, str(usual.error)) == (slower.error.line, str(slower.error))
     assert statement in text.splitlines()[usual.error.line - 1]
+
+
+def test_goals_that_read_a_long_history_neither_fill_the_memory_nor_stall_an_attack():
+    page = page_of(load(Path(__file__).with_name("election.toml")))
+    forgetful = page.solutions[0].replace("\nserver, memory:\n", "").replace("disk:", "memory:")
+    assert verdict_on(page, forgetful).results == ("proved", "tested", "fails")

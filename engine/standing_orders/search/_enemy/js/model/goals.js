@@ -252,15 +252,26 @@ export class Goals {
     const names = scene.names ??= this.#namesFor(scene.people.map((each) => each.record));
     if (history) { for (const { name, at } of reads) names[at] = partOfHistory(history, name) ?? names[at]; }
     frame.names = names;
-    if (!each) return truth(evaluate(fails));
-    const items = evaluate(each);
+    if (!each) return truth(this.#evaluate(fails));
+    const items = this.#evaluate(each);
     if (!isCollection(items) || items.kind === DICT) mistake();
     for (const item of items.items) {
       const person = isLocal && !history ? scene.people.find(({ record }) => record === item) : undefined;
       names[this.itAt] = item;
-      if (person ? person.results[index] ??= truth(evaluate(fails)) : truth(evaluate(fails))) return true;
+      if (person ? person.results[index] ??= truth(this.#evaluate(fails)) : truth(this.#evaluate(fails))) {
+        return true;
+      }
     }
     return false;
+  }
+
+  /** @param {() => Datum} code */
+  #evaluate(code) {
+    frame.left = limits.work;
+    const value = code();
+    this.machine.work += limits.work - frame.left;
+    if (frame.left < 0) throw OUT_OF_ROOM;
+    return value;
   }
 
   /**
@@ -307,14 +318,6 @@ export class Goals {
     }
     return story;
   }
-}
-
-/** @param {() => Datum} code */
-function evaluate(code) {
-  frame.left = limits.work;
-  const value = code();
-  if (frame.left < 0) throw OUT_OF_ROOM;
-  return value;
 }
 
 /**

@@ -32,6 +32,8 @@ export class History {
   #recent = null;
   /** @type {Value | null} */
   #requests = null;
+  /** @type {Value | null} */
+  #record = null;
 
   /**
    * An empty history, or one with an entry after an `earlier` one.
@@ -155,20 +157,22 @@ export class History {
   // What the goals read.
 
   /**
-   * The record of each entry.
+   * The record of each entry. It takes the list over from the history before, or a long run would keep them all.
    * @returns {Value}
    */
   get entries() {
-    const missing = [];
-    for (let each = /** @type {History | null} */ (this); each && !each.#entries; each = each.earlier) {
-      missing.push(each);
+    if (this.#entries) return this.#entries;
+    const { earlier } = this;
+    if (earlier && earlier.#entries) {
+      this.#entries = appended(earlier.#entries, this.#record ??= this.#entryRecord());
+      earlier.#entries = earlier.#recent = null;
+      return this.#entries;
     }
-    for (const each of missing.reverse()) {
-      each.#entries = each.earlier
-        ? appended(/** @type {Value} */ (each.earlier.#entries), each.#entryRecord())
-        : list([]);
+    const records = [];
+    for (let each = /** @type {History} */ (this); each.earlier; each = each.earlier) {
+      records.push(each.#record ??= each.#entryRecord());
     }
-    return /** @type {Value} */ (this.#entries);
+    return this.#entries = list(records.reverse());
   }
 
   #entryRecord() {

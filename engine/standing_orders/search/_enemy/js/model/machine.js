@@ -68,7 +68,7 @@ function differ(before, after) {
 }
 
 export class Machine {
-  /** The operations of all handlers so far. */
+  /** The operations of all handlers and goals so far. */
   work = 0;
 
   /**

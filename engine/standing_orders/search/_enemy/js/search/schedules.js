@@ -8,7 +8,7 @@
 
 import { has } from "../model/world.js";
 import { ask, historyOf, newRequest, randomRequest } from "./clients.js";
-import { CLIENTS, SCHEDULE_HABITS, SCHEDULES, TIMELY_HABITS } from "./tuning.js";
+import { CLIENTS, SCHEDULE_HABITS, SCHEDULES, TIMELY_FAULTS, TIMELY_HABITS } from "./tuning.js";
 
 /** @import { Event } from "../model/events.js" */
 /** @import { Random } from "./random.js" */
@@ -174,14 +174,16 @@ export function timelyRun(run, random, steering) {
 }
 
 /**
- * Ends a partition, or else begins one, or kills a process: often the first, which many designs favour.
+ * Ends a partition, cuts a process off, or kills a process: often the first, which many designs favour.
  * @param {Run} run
  * @param {Random} random
  */
 function causeFault(run, random) {
-  if (run.state.cutOff) return run.cause(0, "heal");
   const { isolable } = run;
-  const mortals = run.mortals.slice(0, random.pick([1, Infinity]));
+  if (run.state.cutOff && (!isolable.length || random.happens(TIMELY_FAULTS.chanceOfHealing))) {
+    return run.cause(0, "heal");
+  }
+  const mortals = run.mortals.slice(0, random.pick(TIMELY_FAULTS.mortalChoices));
   const chosen = random.below(isolable.length + mortals.length);
   if (chosen < isolable.length) run.cause(isolable[chosen], "partition");
   else if (mortals.length) run.cause(mortals[chosen - isolable.length], "death");

@@ -5,7 +5,7 @@
  */
 
 export const BUDGET = {
-  /** So many operations of the protocol's code count as one more step, so heavy handlers get fewer steps. */
+  /** So many operations of handlers and goals count as one more step, so heavy handlers get fewer steps. */
   operationsPerStep: 400,
   /** A job ends early if its values have needed this many words of memory, which it might all keep. */
   maxWords: 24_000_000,
@@ -166,6 +166,13 @@ export const TIMELY_HABITS = {
   chanceOfInterruption: [0, 0.1, 0.3],
   chanceOfFault: [0.05, 0.15, 0.3],
   chanceOfTimeout: [0.5],
+};
+
+export const TIMELY_FAULTS = {
+  /** That a partition ends, although it could still cut off another process. */
+  chanceOfHealing: 0.3,
+  /** How many of the processes that may die the victim is drawn from. */
+  mortalChoices: [1, Infinity],
 };
 
 export const SCHEDULES = {
