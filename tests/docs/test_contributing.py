@@ -10,6 +10,7 @@ from tests.docs.pages import text
 
 PAGE = text("CONTRIBUTING.md")
 TOUR = re.findall(r"^\| `(\S+)\.py` \| (.+?) \|", PAGE, re.MULTILINE)
+SCRIPTS = re.findall(r"^\| `(\S+\.js)` \| `(\w+)` \|", PAGE, re.MULTILINE)
 NAMED = [
     *((file, name) for file, names in TOUR for name in re.findall(r"`(.+?)`", names)),
     *((file, name) for name, file in re.findall(r"`([\w.]+)`\s\(`(\S+)\.py`\)", PAGE)),
@@ -17,7 +18,7 @@ NAMED = [
 
 
 def test_the_tour_has_ten_files():
-    assert len(dict(TOUR)) == 10
+    assert len(dict(TOUR) | dict(SCRIPTS)) == 10
 
 
 @pytest.mark.parametrize(("file", "name"), NAMED)
@@ -25,3 +26,8 @@ def test_each_name_is_defined_in_its_file(file, name):
     module = import_module(file.replace("/", "."))
     found = reduce(getattr, name.split("."), module)
     assert not callable(found) or found.__module__ == module.__name__
+
+
+@pytest.mark.parametrize(("file", "name"), SCRIPTS)
+def test_each_class_is_defined_in_its_script(file, name):
+    assert f"export class {name} " in text(file)
