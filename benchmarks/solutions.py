@@ -1,5 +1,6 @@
 """The verdict on each page's last solution, side by side with the last release whose enemy ran in Python.
 
+Only tested wins are compared, since a proof ends the attack.
 `PAGES` is a glob pattern that selects some pages. This needs git.
 """
 
@@ -30,7 +31,7 @@ def figures() -> Iterator[Figure]:
                 now = measured(id, id, text)
                 yield Figure(f"{id}, win", now.seconds if now.verdict == "wins" else None, 5, "s")
                 yield Figure(f"{id}, peak memory", now.megabytes, 400, "MB")
-                if any(release.glob(f"levels/**/*{id}.toml")):
+                if now.is_tested and any(release.glob(f"levels/**/*{id}.toml")):
                     yield from _compared(now, measured(f"{id} at {RELEASE}", id, text, checkout=release))
 
 

@@ -30,6 +30,7 @@ class Cost(NamedTuple):
     megabytes: float
     steps: int
     shown_steps: int
+    is_tested: bool
 
 
 # Unlike an import, this finds the same copy of this file in any checkout, and that checkout's engine.
@@ -67,7 +68,16 @@ def _judged(name: str, level: str, text: str, effort: int) -> Cost:
     seconds, cpu_seconds, found = perf_counter() - began, _cpu_seconds() - cpu_before, ruling.verdict
     verdict = "rejected" if ruling.mistake else {True: "wins", False: "fails", None: "undecided"}[found.holds]
     shown = len(Story(ruling.program, found.attack).steps) if ruling.program and found.attack else 0
-    return Cost(name, verdict, seconds, cpu_seconds, _peak_megabytes(), found.simulated, shown)
+    return Cost(
+        name,
+        verdict,
+        seconds,
+        cpu_seconds,
+        _peak_megabytes(),
+        found.simulated,
+        shown,
+        "tested" in found.results,
+    )
 
 
 def _cpu_seconds() -> float:
