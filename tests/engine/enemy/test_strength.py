@@ -24,7 +24,7 @@ from tests.soak import exhaustive, soak, soak_except, times_scale
 from tui.view.page.results import narrator_of
 
 SAMPLES = {each.stem: each for each in sorted(Path(__file__).with_name("protocols").glob("*.txt"))}
-"""Model-written protocols that version 0.5.0 judged wrongly, or slowly."""
+"""Model-written protocols that are hard to judge."""
 
 
 def verdict_on(page, text, **options):

@@ -85,7 +85,7 @@ def skipped_letters(story: Story) -> Iterator[Fact]:
         equal = [each for _, each in heeded if each.envelope == letter.envelope]
         is_new = all(each is not letter and each.scene is letter.scene for each in equal)
         if is_new and any(story.deeds(other) or each.scene is letter.scene for other, each in alike):
-            yield described(story, step, "changes nothing")
+            yield described(story, step, "changes no variable" if step.sent else "changes nothing")
             return
 
 

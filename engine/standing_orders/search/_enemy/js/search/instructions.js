@@ -116,12 +116,14 @@ function lead(run, group, messages) {
   const { network } = run;
   const { service } = historyOf(run);
   const [server, ...others] = group;
+  wake(run, server);
   const before = run.state.locals;
   const write = newRequest(run, WRITE);
   const isAmongThem = between(bitsOf(group), bitsOf(group));
   if (!write || !service.servers.includes(server)) return;
   for (let election = 0; election < PLAYS.elections; election++) {
     network.delay(network.take());
+    if (election) wake(run, server);
     // In some designs, the others must give up on their leader too.
     for (const process of 2 * election >= PLAYS.elections ? group : [server]) run.timeOut(process);
     for (let left = messages, message; (message = network.takeFirst(isAmongThem));) {
@@ -130,6 +132,18 @@ function lead(run, group, messages) {
       if (!--left || (isAnswered && run.startsWork(service.arrival(server, write)))) return;
     }
   }
+}
+
+/**
+ * Sends a client to a server that has no timer and takes no write. It may stand for election only on demand.
+ * @param {Run} run
+ * @param {number} server
+ */
+function wake(run, server) {
+  const { service, waiting } = historyOf(run);
+  if (run.timerOf(server) || !service.servers.includes(server)) return;
+  const request = waiting.at(-1)?.request ?? newRequest(run, WRITE);
+  if (request && !run.startsWork(service.arrival(server, request))) ask(run, server, request);
 }
 
 /**
