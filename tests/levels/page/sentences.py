@@ -169,9 +169,10 @@ class Run:
             assert self.names.index(step.who) not in map(
                 self.trace.world.owner_of, self.trace.states[-1].timers
             )
-        elif text in ("does nothing", "changes nothing"):
+        elif text in ("does nothing", "changes nothing", "changes no variable"):
             assert step.held[0] == step.held[-1]
-            assert text == "changes nothing" or not step.commands
+            assert text != "does nothing" or not step.commands
+            assert text != "changes nothing" or not step.sent
         elif text in ("sends nothing", "does no deed"):
             assert not (step.sent if text == "sends nothing" else step.deeds)
         elif text.startswith("calls "):

@@ -169,8 +169,8 @@ def test_the_finale_asks_for_a_worse_moment_until_the_victim_has_signed():
 
 
 CAUSES = {
-    "first-page-wrong-by-shop": r"reads Anna's PAY baker 5 and, with paid = {baker}, changes nothing",
-    "first-page-wrong-by-contents": r"In step 3, Bank reads Anna's PAY baker 3 again and, .* changes nothing",
+    "first-page-wrong-by-shop": r"reads Anna's PAY baker 5 and, with paid = {baker}, changes no",
+    "first-page-wrong-by-contents": r"In step 3, Bank reads Anna's PAY baker 3 again and, .* changes no",
     "first-page-wrong-one-receipt": r"no answer from Bank\. .* PAY 1 smith 5 again .* does nothing",
     "first-page-wrong-counts-round": r"again and, with n = 3, calls pay",
     "first-page-wrong-cancels-early": r"is not sent again\. In step 3, .* calls cancel_timer\(\)",
@@ -182,13 +182,13 @@ CAUSES = {
     "treaty-wrong-cancels-on-deciding": r"Anna keeps sending VOTE, and gets no answer from Bruno or Carla",
     "treaty-wrong-tests-the-keys": r"with votes = {Anna: True, Bruno: False}, calls sign",
     "archive-wrong-reads-one": r"sends WRITE green \(0, None\) with replies = {S\d: \(0, None\)}",
-    "road-wrong-late-report": r"overwrites road = north with south",
+    "road-wrong-late-report": r"Anna sends WRITE 5 north .* Anna calls march\(south\)",
     "road-wrong-shared-ranks": r"Anna sends WRITE 2 north .* Bruno sends WRITE 2 south",
     "road-wrong-lowest-report": r"sends WRITE 3 north with reports = {\(1, north, .*, \(2, south",
     "road-wrong-write-is-no-promise": r"WRITE 1 north, and held goes back from \(2, south\) to",
     "road-wrong-holds-not-reset": r"a reply to WRITE 2 south .* a reply to WRITE 4 south .* both in holds",
-    "road-wrong-stale-votes": r"a reply to ACCEPT 2 south .* ACCEPT 4 south .* both in accepts",
-    "road-wrong-proposes-again": r"Bruno sends ACC 4 south .* PROM 4 .* overwrites val = south with north",
+    "road-wrong-stale-votes": r"a reply to ACCEPT 1 south .* ACCEPT 5 south .* both in accepts",
+    "road-wrong-proposes-again": r"Anna sends ACC 3 north .* PROM 3 .* overwrites val = north with south",
     "road-wrong-old-report-after-refusal": r"a reply to ASK 1 .* a reply to ASK 3 .* both in reports",
     "road-wrong-ballots-have-a-ceiling": r"NO 8 and, with b = 7 and done = False, sends 3 letters \(ASK\)",
     "road-wrong-ballots-wrap": r"no answer from S1, S2 or S3\. .* PREPARE \d+ and, with promised = \d+, does",
@@ -362,7 +362,7 @@ def test_a_bug_at_a_late_ballot_gets_a_short_run_that_shows_the_write(condition)
     name = "road-wrong-careless-from-seven"
     told = narrator_of(rule(page_for(name), tidied(text_of(name).replace("b < 7", condition))))
     assert len(told.story.steps) < 100
-    assert re.search(r"sends WRITE \d+ north with \w+ = {[^}]*south", told.text)
+    assert re.search(r"sends WRITE \d+ (north with \w+ = {[^}]*south|south with \w+ = {[^}]*north)", told.text)
 
 
 def test_in_rounds_a_letter_is_never_read_in_the_round_that_sends_it():

@@ -9,6 +9,7 @@ from random import Random
 
 import pytest
 
+from engine.standing_orders.search._enemy.schedule import GLANCE_STEPS
 from engine.standing_orders.search.simulation.counterexample import simulated_world, translated
 from engine.standing_orders.search.simulation.run import Run
 from engine.standing_orders.search.verdict_data import from_data, to_data
@@ -70,7 +71,7 @@ def test_a_protocol_that_grows_only_after_a_retry_gets_a_run_too(name):
     text = FAILS_IN["Plague"].replace("    if me == S1:\n", f"{again}    if me == S1 and not broken:\n")
     ruling = rule(PAGE, tidied(text.replace("memory:\n", "memory:\n    broken = False\n") + handler))
     assert ruling.weather.title == "Crowd"
-    assert ruling.verdict.simulated < 2_000
+    assert ruling.verdict.simulated < GLANCE_STEPS
     assert_is_real(ruling.verdict.attack)
     assert message in narrator_of(ruling).text
 
