@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, Final
 
-from engine.standing_orders.library import Misuse, call_method
+from engine.standing_orders.library import FIND_SEALER, FUNCTIONS, MAKE_SEAL, Misuse, call_method
 from engine.standing_orders.run._place import Place, Value
 from engine.standing_orders.run.call_frame import Frame
 from engine.standing_orders.values import size_of, text_of, total_size
@@ -12,6 +12,8 @@ ENDLESS_TURNS: Final = 1_000
 """A `while` loop that runs out of work in fewer turns may just have large values, and is not called endless."""
 _PAIR_OF_NUMBERS: Final = 5
 """What `display` charges for a pair of numbers."""
+_SEALING: Final = FUNCTIONS[MAKE_SEAL], FUNCTIONS[FIND_SEALER]
+"""They get a set as it is. Otherwise a seal on a list would also fit the set of its items."""
 
 
 def no_field(frame: Frame, value: Any, name: str) -> None:
@@ -46,7 +48,7 @@ def spread(frame: Frame, value: Any) -> tuple[Any, ...]:
 
 def call(frame: Frame, function: Callable[..., Any], arguments: list[Any], options: Mapping[str, Value]) -> Any:
     for at, argument in enumerate(arguments):
-        if type(argument) is frozenset:
+        if type(argument) is frozenset and function not in _SEALING:
             arguments[at] = frame.items(argument)
     frame.scan(*arguments)
     if options:

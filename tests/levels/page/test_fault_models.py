@@ -22,6 +22,7 @@ from levels.session import moves
 from levels.session.move_rules import Refused
 from levels.war_room.protocol_cluster import open_protocol
 from strategikon.released.enemy.simulator import Simulator
+from tests.levels.page.doorbell import doorbell_text
 from tests.levels.page.sentences import assert_is_true
 from tests.levels.page.test_live import assert_plays_as_told, run
 from tests.levels.page.test_protocols import assert_is_real
@@ -410,3 +411,10 @@ def test_a_level_can_define_a_score_and_each_weather_has_its_rule():
         "before any timeout. A partition may cut one shop off from the others, until its own clients have "
         "their replies.",
     ]
+
+
+@pytest.mark.parametrize(("sealed", "checked"), [("[1]", "{1}"), ("{1}", "[1]"), ("{1}", "{1}")])
+def test_a_seal_tells_a_set_from_a_list(sealed, checked):
+    text = doorbell_text().replace("host.deeds.open", "host.seal = true\nhost.deeds.open")
+    code = f"host, on start():\n    if sealer(seal({sealed}), {checked}):\n        open()\n"
+    assert rule(page_of(loads(text)), code).verdict.holds is (sealed == checked)

@@ -236,14 +236,14 @@ export function callBuiltin(builtin, given, options = NO_OPTIONS) {
 }
 
 /**
- * Calls a function. A set reaches it as a sorted list.
+ * Calls a function. A set reaches it as a sorted list, unless it is to be sealed or checked against a seal.
  * @param {Builtin} builtin
  * @param {Datum[]} given
  */
 export function call(builtin, given, options = NO_OPTIONS) {
   for (let at = 0; at < given.length; at++) {
     const each = given[at];
-    if (isValue(each) && each.kind === SET) {
+    if (isValue(each) && each.kind === SET && builtin[2] !== seal && builtin[2] !== sealer) {
       charge(each.size);
       given[at] = list(each.items);
     }
