@@ -224,4 +224,5 @@ def _cause(error: Exception) -> str:
         return "the item is not in the list"
     for name, written in _TYPE_NAMES.items():
         text = text.replace(name, written)
-    return text
+    # Python accepts a few more, such as `votes |= pairs`.
+    return text.replace("unsupported operand type(s)", "these types do not work here")
