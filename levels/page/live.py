@@ -19,6 +19,7 @@ from engine.standing_orders.parse.program import Program
 from engine.standing_orders.search.rounds.forgery import situations
 from engine.standing_orders.setup import RESTART, START, Setup
 from levels.format.page.page import Page
+from levels.page._attack_clock import AttackClock
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import CALM, HEAL, PARTITION, ROUND, Scene, Sent, Story
 
@@ -87,11 +88,12 @@ def own_film(page: Page, clock: ProtocolClock, moments: Sequence[Moment]) -> Fil
 def attack_film(page: Page, story: Story, title: str) -> Film:
     clock, cues = live_clock(page, story.program, story.trace.world.setup), _cues(story)
     frames = _frames(Performance(clock, cues), story)
+    narrator = Narrator(page, story)
     if not frames[-1].violations:
-        narrator = Narrator(page, story)
         ending = f"{upper(narrator.consequence)} {narrator.ending}".strip() or "The run ends here."
         frames.append(_last_word(frames[-1], Caption(ending, is_stuck=bool(story.trace.failure))))
     times = tuple(time_of(index) for index, cue in enumerate(cues) if cue.number)
+    clock = AttackClock(clock.model, player=clock.player, narrator=narrator)
     return _film(page, title, clock, frames)._replace(times=times)
 
 

@@ -432,10 +432,15 @@ MOVED = {
     "tui.view.scenes.ring._accounts.computers": "tui.view.protocols.majority_vote",
     "tui.view.scenes.ring._accounts.broadcast": "tui.view.protocols.reliable_broadcast",
     "tui.view.boards.history.fact_wording": "strategikon.released.fact_wording",
+    "tui.view.page.holdings": "strategikon.released.page_holdings",
+    "tui.view.page.logs": "strategikon.released.page_logs",
 }
 """Old module or package -> its new name, which may itself be listed. Losing an underscore needs no entry."""
 
 SPLIT = {
+    "tui.view.page.run": "strategikon.released.page_tables",
+    "levels.page.explain.facts": "strategikon.released.page_stalls",
+    "levels.page.explain.facts.stalls": "strategikon.released.page_stalls",
     "engine.machine": "engine.events",
     "engine.oracle.ben_or.valency": "engine.oracle.possible_decisions strategikon.released.ben_or_schedules",
     "engine.oracle.signed.position": "engine.oracle.signed.final_orders",

@@ -6,12 +6,12 @@ from itertools import chain, combinations
 from typing import Final, NamedTuple
 
 from engine.standing_orders.world.goals import JAM as JAM
-from levels.page.explain import facts
 from levels.page.explain.facts import deeds as deed_facts
 from levels.page.explain.facts import faults, steps, values
 from levels.page.explain.facts import stalls as stall_facts
 from levels.page.explain.facts.values import contains as contains
 from levels.page.explain.story import DEATH, Scene, Story
+from strategikon.released import page_stalls
 
 MAX_CAUSES: Final = 3
 _ROOM: Final = 400
@@ -33,7 +33,7 @@ def _acts(story: Story) -> list[Scene]:
 
 
 def causes(story: Story, crash: Callable[[Scene], str]) -> list[Cause]:
-    return list(_as_causes(facts.facts(story, crash, "crashes", _ROOM)))[:MAX_CAUSES]
+    return list(_as_causes(page_stalls.facts(story, crash, "crashes", _ROOM)))[:MAX_CAUSES]
 
 
 def stale_counts(story: Story) -> Iterator[Cause]:
@@ -106,7 +106,7 @@ def reversals(story: Story) -> Iterator[Cause]:
 
 
 def stalls(story: Story) -> Iterator[Cause]:
-    return _as_causes(stall_facts.final_losses(story), stall_facts.ignored_letters(story))
+    return _as_causes(stall_facts.final_losses(story), page_stalls.ignored_letters(story))
 
 
 def floods(story: Story) -> Iterator[Cause]:
@@ -114,7 +114,7 @@ def floods(story: Story) -> Iterator[Cause]:
 
 
 def ignored_requests(story: Story) -> Iterator[Cause]:
-    return _as_causes(stall_facts.skipped_letters(story))
+    return _as_causes(page_stalls.skipped_letters(story))
 
 
 def has_final_loss(story: Story) -> bool:

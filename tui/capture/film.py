@@ -13,32 +13,26 @@ from levels.page.live import Film
 from tui.capture._animated_svg import animated_svg
 from tui.capture.svg import clean_svg
 from tui.look.theme import NIGHT, Ink, palette
-from tui.view.page.film import frame
+from tui.view.page._board.animation import shots
+from tui.view.page._board.pins import Pins
 from tui.view.panels.glyphs import UNICODE
 from tui.view.panels.lines import InkLine, fill, wrap
 
 WIDTH, HEIGHT = 80, 19
 MAX_FRAMES: Final = 200
-_TICK: Final = 10
-_SECONDS: Final = 0.2
-"""A frame is this many simulated milliseconds, unless the run is long, and is shown for this many seconds."""
-_FIRST_SECONDS, _LAST_SECONDS = 1.5, 6.0
 
 
-def animation_of(film: Film, limits: SearchLimits = DEFAULT_LIMITS) -> str:
-    """Returns "" if it is cancelled. Without motion, a browser shows the last frame."""
-    start, end = film.clock.frames[0].time, film.clock.frames[-1].time
-    times = [*range(start, end, _TICK * (1 + (end - start) // (_TICK * MAX_FRAMES))), end]
+def animation_of(film: Film, limits: SearchLimits = DEFAULT_LIMITS, pins: Pins | None = None) -> str:
+    """Returns "" if it is cancelled. Without motion, a browser shows the turning point, or else the end."""
     texts = ((film.title, "gold bold"), *((each, "muted") for each in film.subtitle.split("\n")))
     heading: list[InkLine] = [((part, style),) for text, style in texts for part in wrap(text, WIDTH - 2)]
-    frames = []
-    for time in times:
+    frames, chosen = [], shots(film, MAX_FRAMES, pins)
+    for shot in chosen:
         if limits.stopped:
             return ""
-        lines = [*heading, *frame(film, time, WIDTH - 2, HEIGHT, UNICODE)]
-        seconds = _LAST_SECONDS if time == end else _FIRST_SECONDS if time == start else _SECONDS
-        frames.append((_svg([((" ", "plain"), *line) for line in lines]), seconds))
-    return animated_svg(frames, still=len(frames) - 1)
+        lines = [*heading, *shot.draw(WIDTH - 2, HEIGHT + film.clock.protocol.processes, UNICODE)]
+        frames.append((_svg([((" ", "plain"), *line) for line in lines]), shot.seconds))
+    return animated_svg(frames, still=[each.is_key for each in chosen].index(True))
 
 
 def save(svg: str, folder: Path, stem: str) -> Path:

@@ -228,7 +228,8 @@ class Ink:
     """Converts a drawing's style names to Rich styles.
 
     A name is a tone plus any of `bold`, `under` and `chosen`, in any order: "attack bold chosen". `chosen` adds
-    the cursor's background, or reverse video if there are too few colours.
+    the cursor's background, or reverse video if there are too few colours. `solid` makes the tone a cell's
+    background. So does `edge`, for the cell's brackets, which are seen only without colour.
     """
 
     theme: str
@@ -254,6 +255,9 @@ def _style(theme: str, depth: Depth, name: str) -> Style:
     if depth == "none":
         ground = Style(color=roles.text, bgcolor=roles.panel, reverse=chosen or None)
         return ground + _COLOURLESS.get(tone, Style()) + weight
+    if "solid" in words or "edge" in words:
+        colour = getattr(roles, _ROLE[tone])
+        return Style(color=colour if "edge" in words else roles.ground, bgcolor=colour) + weight
     if depth == "sixteen" and chosen:
         # Use a single colour, since a reversed multicoloured line is unreadable.
         return Style(color=roles.text, bgcolor=roles.panel, reverse=True) + weight

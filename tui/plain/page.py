@@ -37,7 +37,7 @@ from tui.plain.console import Console, Ended
 from tui.view.page._notes import proof_note
 from tui.view.page._progress import Progress, following, slower_offer
 from tui.view.page.report import report, steps
-from tui.view.page.results import saved_texts
+from tui.view.page.results import narrator_of, saved_texts
 
 _TABLE_WIDTH: Final = 79
 _SECTIONS: Final = {"task": slice(0, 3), "language": slice(3, 4), "records": slice(4, 5), "rules": slice(5, 6)}
@@ -95,6 +95,7 @@ class PlainPage:
             "run": (True, lambda: None),
             "edit": (self._draft, self._edit),
             "show": (True, self._show),
+            "steps": (self._failure, self._print_steps),
             "live": (True, self._run_live),
             "hint": (self._level.hints_for(0), self._hint),
             "protocols": (self._draft, self._open_saved),
@@ -115,6 +116,7 @@ class PlainPage:
         return {
             "edit": no_draft,
             "protocols": no_draft,
+            "steps": "That lists every step of a failing run, and there is none.",
             "hint": "This level has no hints.",
             "dare": f"You cannot dare a friend: {no_dare}.",
             "longer": "A longer attack needs a protocol that has just won.",
@@ -216,6 +218,16 @@ class PlainPage:
             else:
                 for line in part:
                     self._console.line(line)
+
+    @property
+    def _failure(self) -> Ruling | None:
+        last = self._reported or self._match.run.now.last
+        return last if last and last.verdict.attack else None
+
+    def _print_steps(self) -> None:
+        narrator = self._failure and narrator_of(self._failure)
+        for text in steps(narrator) if narrator else ():
+            self._console.say(text)
 
     def _dare(self) -> None:
         line = dare_with(self._level, self._match.run.now.last.text).line

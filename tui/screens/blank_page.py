@@ -55,6 +55,7 @@ from tui.screens.protocol_cluster import ProtocolClusterScreen
 from tui.screens.worker import BACKGROUND, Wait, Worker
 from tui.view.campaign.cards import card_of
 from tui.view.campaign.tracks import level_after_win
+from tui.view.page._board.live import clock_board
 from tui.view.page._notes import PROVING, never_ran, never_ran_note, proof_note
 from tui.view.page.report import paragraphs
 from tui.view.page.results import amounts, headline, mark, open_records, saved_texts, title_line, victory
@@ -513,6 +514,7 @@ class PageScreen(GameScreen):
                 film = same_attack(page, Story(failure.program, failure.verdict.attack), program)
                 return open_protocol(film.clock, film.title), film
             clock = live_clock(page, program, setups[situation % len(setups)])
+            clock_board(clock)  # Its sample run is cached, and would be too slow for the UI thread.
             return open_protocol(clock, f"{self._level.title}, live"), None
 
         def show(prepared: tuple[Session, Film | None]) -> None:

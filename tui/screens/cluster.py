@@ -136,7 +136,7 @@ class ClusterScreen(GameScreen):
         return Panel("cluster", "How to play", Prose(()), "main", HELP)
 
     def inactive_commands(self) -> set[str]:
-        only_typed = {"read-request", "save-animation", "next-situation"}
+        only_typed = {"read-request", "save-animation", "next-situation", "variables"}
         return only_typed if self.match.part.words else {"lie", "send", "honest", *only_typed}
 
     def unsupported_commands(self) -> set[str]:
@@ -228,6 +228,9 @@ class ClusterScreen(GameScreen):
 
     def do_next_situation(self) -> None:
         self.say(BY_ID["next-situation"].idle, "gold")
+
+    def do_variables(self) -> None:
+        self.say(BY_ID["variables"].idle, "gold")
 
     def do_timeout(self) -> None:
         self._poke("timeout")

@@ -11,6 +11,7 @@ from levels.io.files import reason
 from levels.io.sanitize import clean
 from levels.page.live import Film
 from tui.platform import IN_BROWSER
+from tui.screens._pins import pins_of
 from tui.screens.dialogs import Notice
 from tui.screens.worker import Wait, Worker
 
@@ -26,7 +27,7 @@ def save_film(screen: Screen[Any], worker: Worker, make_film: Callable[[], Film]
 
     def work(limits: SearchLimits) -> list[str]:
         film = make_film()
-        svg = animation_of(film, limits)
+        svg = animation_of(film, limits, pins_of(app, film.level))
         try:
             path = save(svg, folder, film.level) if svg else folder
         except OSError as error:

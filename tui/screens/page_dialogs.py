@@ -1,7 +1,9 @@
 """The dialogs of a blank page: the task with its reference, and a win."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from functools import partial
+from itertools import cycle
 from typing import Final, Literal
 
 from textual.app import ComposeResult
@@ -19,13 +21,17 @@ from levels.page.live import Film
 from levels.page.rulings import Ruling
 from levels.session.session import Session
 from tui.look.rich_text import keys_line, styled_line
+from tui.screens._pins import pins_of
 from tui.screens.animator import Animator
 from tui.screens.dialogs import Notice
 from tui.screens.film_saving import save_film
 from tui.screens.window import Reading, titled_box
 from tui.screens.worker import BACKGROUND, Worker
+from tui.view.page._board.animation import pacing, show_frame
+from tui.view.page._board.board import ProtocolBoard
+from tui.view.page._board.live import clock_board
 from tui.view.page._notes import enemy_note, never_ran_note
-from tui.view.page.film import win_film, win_picture
+from tui.view.page.film import win_film
 from tui.view.page.results import (
     longer_offer,
     mark,
@@ -45,9 +51,8 @@ _NOTICE_WIDTH: Final = 68
 _WIDE: Final = 100
 _FRAME_ROWS: Final = 3
 """The two borders of a win, and its keys."""
-_MS_PER_TICK: Final = 6
-_REVEAL_TICKS: Final = 24
-"""In a win: the simulated milliseconds of a frame, and the frames in which the text appears."""
+_MIN_SHOW, _MAX_SHOW = 7, 20
+"""The rows of the board above the text of a win."""
 _TABS: Final = {"Task": slice(0, 3), "Language": slice(3, 4), "Records": slice(4, 5), "Rules": slice(5, 6)}
 _EDITING: Final = Section(
     "The editor",
@@ -183,8 +188,9 @@ class Victory(Reading[Next]):
             keys.append(("n", onward))
         self.KEYS = tuple(keys)
         self.animator, self._worker = Animator(self), Worker(self)
-        self._film: Film | None = None
-        self._time, self._is_playing = 0, False
+        self._show: tuple[Film, ProtocolBoard] | None = None
+        self._frames: Iterator[tuple[int, float]] = iter(())
+        self._time = 0
         self._proof: tuple[str, str] = ("", "plain")
         """How the search for a proof stands, and the style of that."""
 
@@ -193,7 +199,7 @@ class Victory(Reading[Next]):
         self._ruling, self._proof = ruling if ruling.verdict.holds else self._ruling, (note, style)
         if self.is_mounted:
             self.query_one(".dialog").border_title = victory(self._ruling)
-            self._show_text(None)
+            self._show_text()
 
     def compose(self) -> ComposeResult:
         with titled_box(victory(self._ruling)):
@@ -203,49 +209,43 @@ class Victory(Reading[Next]):
             yield Static(keys_line(*self.KEYS), classes="keys")
 
     def on_mount(self) -> None:
-        self._show_text(1 if self.animator.enabled else None)
-        self._worker.start(lambda _: win_film(self._ruling), self._play, BACKGROUND)
+        self._show_text()
+        self._worker.start(self._prepare, self._play, BACKGROUND)
 
     def on_resize(self) -> None:
-        if self._film:
-            self._show_text(None)
+        self._show_text()
 
-    def _play(self, film: Film) -> None:
-        def show(tick: int) -> None:
-            self._time = tick * _MS_PER_TICK
+    def _prepare(self, _: object) -> tuple[Film, ProtocolBoard]:
+        film = win_film(self._ruling)
+        return film, clock_board(film.clock)
+
+    def _play(self, prepared: tuple[Film, ProtocolBoard]) -> None:
+        film, board = prepared
+        self._show = film, replace(board, pins=pins_of(self.app, film.level))
+        timed = pacing(film)
+        self._frames = cycle(timed if self.animator.enabled else timed[-1:])
+        self._next_frame()
+
+    def _next_frame(self) -> None:
+        """The show loops. Without motion, it stays on its last frame."""
+        self._time, seconds = next(self._frames)
+        if self.is_active:
             self.query_one("#storm").refresh()
-            if tick <= _REVEAL_TICKS:
-                self._show_text(1 + tick // 2 if tick < _REVEAL_TICKS else None)
-
-        def end() -> None:
-            self._is_playing = False
-            show(ticks)
-            self._show_text(None)
-
-        self._film, self._is_playing = film, self.animator.enabled
-        ticks = max(_REVEAL_TICKS, film.clock.frames[-1].time // _MS_PER_TICK + 1)
-        if self.animator.enabled:
-            self.animator.play(ticks, show, end)
-        else:
-            end()
+        if self.animator.enabled and not self.animator.manual:
+            self.set_timer(seconds, self._next_frame)
 
     def _picture(self, width: int, height: int) -> list[InkLine]:
-        if self._film is None:
-            return []
-        lines = win_picture(self._ruling.page, self._film, self._time, width, height - 1, self.game.glyphs)
-        return [*lines, ((self.game.glyphs.rule * width, "line"),)]
+        page, glyphs = self._ruling.page, self.game.glyphs
+        return show_frame(page, *self._show, self._time, width, height, glyphs) if self._show else []
 
-    def _show_text(self, count: int | None) -> None:
-        """Its first lines, or all. Once the storm is over, it keeps only the rows that the text leaves."""
+    def _show_text(self) -> None:
+        """The show keeps a row for each process, even if the text must then be scrolled."""
         lines = list(self._lines(self.game.glyphs, min(self.app.size.width - 6, _WIDE)))
-        spare, storm = self.app.size.height - _FRAME_ROWS - len(lines), self.query_one("#storm")
-        levels = len(self._ruling.page.file.page.cast) // 2 + 1
-        least, most = 2 * levels + 2, 5 * levels + 2
-        rows = max(spare, least) if self._is_playing else spare
-        storm.display = rows >= least
-        storm.styles.height = max(0, min(rows, most))
-        self.query_one(".dialog").border_subtitle = "up down: scroll for more" if spare < 0 else ""
-        self.query_one("#win", Static).update(content_of(lines[:count]))
+        spare, cast = self.app.size.height - _FRAME_ROWS - len(lines), self._ruling.page.file.page.cast
+        rows = max(min(spare, _MAX_SHOW), _MIN_SHOW, len(cast) + len(set(cast.values())) + 2)
+        self.query_one("#storm").styles.height = rows
+        self.query_one(".dialog").border_subtitle = "up down: scroll for more" if spare < rows else ""
+        self.query_one("#win", Static).update(content_of(lines))
 
     def _lines(self, glyphs: Glyphs, width: int = _WIDTH) -> Iterator[InkLine]:
         def text(words: str, style: str = "plain") -> Iterator[InkLine]:
@@ -287,8 +287,7 @@ class Victory(Reading[Next]):
             self.game.keyboard.explain("Every run has been tried, so a longer attack would find nothing.")
 
     def action_save(self) -> None:
-        self.animator.finish()
-        if self._film:
+        if self._show:
             save_film(self, self._worker, partial(win_film, self._ruling))
 
     def action_task(self) -> None:

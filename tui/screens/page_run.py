@@ -1,6 +1,7 @@
 """Steps through a run of the player's protocol."""
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 
 from textual import events
 from textual.app import ComposeResult
@@ -22,6 +23,7 @@ from levels.session.move_rules import Refused
 from levels.session.session import Session
 from levels.war_room.protocol_cluster import open_protocol
 from tui.input.keymap import BY_ID, bindings, shown
+from tui.screens._pins import choose_pins, pins_of
 from tui.screens.base import END_DISTANCE, GameScreen
 from tui.screens.dialogs import Notice
 from tui.screens.film_saving import save_film
@@ -32,6 +34,9 @@ from tui.screens.protocol_cluster import ProtocolClusterScreen
 from tui.screens.window import ClosesOnce
 from tui.screens.worker import Wait, Worker
 from tui.view.page import run
+from tui.view.page._board.columns import legend
+from tui.view.page._board.debugger import Debugger
+from tui.view.page._board.recorded import recording_of
 from tui.view.page.report import steps
 from tui.view.page.results import effort_note, title_line, weathers
 from tui.view.panels.lines import InkLine, width_of
@@ -63,6 +68,8 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         assert self._ruling.program is not None
         self.narrator = Narrator(self._ruling.page, Story(self._ruling.program, trace))
         self._step = self.narrator.decisive.number - 1
+        pins = pins_of(self.app, self._ruling.page.file.id)
+        self._debugger = Debugger(self.narrator, recording_of(self.narrator).board(pins))
         self._jumps: list[Scene] = []
         """The steps from which the player has jumped."""
         self._watched: tuple[int, str] | None = None
@@ -71,6 +78,10 @@ class RunScreen(GameScreen, ClosesOnce[None]):
     @property
     def scene(self) -> Scene:
         return self.narrator.story.steps[self._step]
+
+    @property
+    def _views(self) -> list[run.View]:
+        return run.views(self.narrator, self._note, self._debugger)
 
     def compose(self) -> ComposeResult:
         yield Drawn(self._header, "page-header")
@@ -88,7 +99,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         return [title_line(title, "", page, self._ruling, width, glyphs)]
 
     def _picture(self, width: int, height: int) -> Sequence[InkLine]:
-        view = run.views(self.narrator, self._note)[self._view]
+        view = self._views[self._view]
         picture = view.draw(self.narrator, self._step, view.caption, width, height, self.game.glyphs)
         self._steps_at = picture.steps
         return picture.lines
@@ -106,9 +117,11 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         return self.inactive_commands()
 
     def footer_keys(self) -> list[tuple[str, str]]:
-        switch, views = self.game.keyring.key("who-held-what"), run.views(self.narrator)
+        switch, views = self.game.keyring.key("who-held-what"), self._views
         following = views[(self._view + 1) % len(views)].name
         labels = {switch: following, self.game.keyring.key("story"): "task"}
+        others = "fewer steps" if self._debugger.shows_all else "all steps"
+        labels[self.game.keyring.key("all-steps")] = others * bool(self.narrator.folds)
         if self._watched:
             labels[self.game.keyring.key("to-change")] = short(self._watched[1], 30)
         if not self._jumps:
@@ -126,10 +139,10 @@ class RunScreen(GameScreen, ClosesOnce[None]):
             (glyphs.hollow + glyphs.full + glyphs.star, f"a client's request arrives, and a {who} replies"),
             (glyphs.hollow + glyphs.lane_ahead, "a request without a reply; a write may still take effect"),
             (f"{glyphs.cross} 47", "a ticket with one of the replies that cannot all be true"),
-            ("[1,47,owl]", f"in the table of {who}s, a list of one tuple or dictionary with these values"),
             ("late", "a letter that arrives after a timeout, or after a newer one from its sender"),
         ]
         return [
+            *legend(glyphs),
             *(timeline if service else ()),
             (glyphs.bullet, f"a step of this {who}: one handler runs"),
             (glyphs.rule + glyphs.right, "the letter that it reads, from its sender"),
@@ -142,9 +155,8 @@ class RunScreen(GameScreen, ClosesOnce[None]):
             ),
             (glyphs.cross, f"the {who} {self.narrator.words.crashes}, and restarts"),
             (glyphs.dagger, f"the {who} stops for good"),
-            ("*term=2", "a variable that the selected step changes; in a table, a change is underlined"),
             (glyphs.wire_draft, "in the code, the rest of the line above"),
-            (glyphs.dot * 3, f"hidden steps that repeat earlier ones; the {left} and {right} keys show them"),
+            (glyphs.dot * 3, f"steps that are left out; the {left} and {right} keys go through them"),
         ]
 
     def action_command(self, id: str) -> None:
@@ -160,14 +172,20 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         self._skip(1)
 
     def _skip(self, way: int) -> None:
-        """Move by one step, or over a closed fold. Among the servers, move to the next step that matters."""
-        now = self.scene.number
-        if self.narrator.servers and run.views(self.narrator)[self._view].draw is run.draw_table:
-            distances = ((e.number - now) * way for e in self.narrator.key_scenes if e.number)
-            self._move(way * min((each for each in distances if each > 0), default=0))
+        """Move by one step, or over a closed fold if there is a step beyond it."""
+        now, folds = self.scene.number, [] if self._debugger.shows_all else self.narrator.folds
+        by = way * (1 + len(next((each for each in folds if now + way in each and now not in each), ())))
+        self._move(by if 0 <= self._step + by < len(self.narrator.story.steps) else 0)
+
+    def do_all_steps(self) -> None:
+        if not self.narrator.folds:
+            self.announce(BY_ID["all-steps"].idle)
             return
-        closed = (each for each in self.narrator.folds if now + way in each and now not in each)
-        self._move(way * (1 + len(next(closed, ()))))
+        self._debugger = replace(self._debugger, shows_all=not self._debugger.shows_all)
+        self._move(0)
+
+    def do_variables(self) -> None:
+        choose_pins(self, self._debugger.board, self.query_one("#page-run").refresh)
 
     def do_left(self) -> None:
         self._move(-1)
@@ -193,7 +211,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
             self._move(self._steps_at[offset.y] - self._step)
 
     def do_who_held_what(self) -> None:
-        self._view = (self._view + 1) % len(run.views(self.narrator))
+        self._view = (self._view + 1) % len(self._views)
         self._move(0)
 
     def _jump(self, step: Scene) -> None:
@@ -248,7 +266,11 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         self.app.push_screen(task_notice(self._ruling.page, self.game.glyphs))
 
     def do_describe(self) -> None:
-        lines = [*steps(self.narrator, folded=True), "", f"{self.narrator.text} {self._note}".strip()]
+        lines = [
+            *steps(self.narrator, folded=not self._debugger.shows_all),
+            "",
+            f"{self.narrator.text} {self._note}".strip(),
+        ]
         self.app.push_screen(Notice("The run in words", lines).add_class("-wide"))
 
     def do_edit_here(self) -> None:

@@ -2,7 +2,9 @@
 
 from collections.abc import Callable
 from dataclasses import replace
+from typing import cast
 
+from engine.cached import cached_property
 from engine.standing_orders.live_protocol.clock import ProtocolClock
 from engine.standing_orders.live_protocol.machine import NewRequest
 from levels.format.page.page import Page
@@ -11,11 +13,15 @@ from levels.session import moves
 from levels.session.session import Session
 from levels.war_room.cluster import ClusterGame
 from levels.war_room.protocol_cluster import READ, TAKE_OVER, from_the_start, moments_so_far
+from tui.screens._pins import choose_pins, pins_of
 from tui.screens.cluster import ClusterScreen
 from tui.screens.film_saving import save_film
 from tui.view.board import Board
 from tui.view.cluster import details_of
-from tui.view.cluster.board import story_of
+from tui.view.cluster.board import ClusterScene, story_of
+from tui.view.page._board.board import ProtocolBoard
+from tui.view.page._board.columns import legend
+from tui.view.page._board.live import BoardPicture, clock_board
 
 
 class ProtocolClusterScreen(ClusterScreen):
@@ -36,14 +42,32 @@ class ProtocolClusterScreen(ClusterScreen):
         self._level_page, self._film, self._on_step, self._on_next = page, film, on_step, on_next
         self.clock.running = film is not None and not self.clock.moment.time
 
+    @property
+    def _protocol_clock(self) -> ProtocolClock:
+        game = self.match.step.position.game
+        assert isinstance(game, ClusterGame)
+        assert isinstance(game.clock, ProtocolClock)
+        return game.clock
+
+    @cached_property
+    def _protocol_board(self) -> ProtocolBoard:
+        return replace(clock_board(self._protocol_clock), pins=pins_of(self.app, self._level_page.file.id))
+
     def _decorated(self, board: Board) -> Board:
         """While the clock is paused, the story is of the last step, even if that changed nothing."""
         board, moment = super()._decorated(board), self.clock.moment
-        if self.clock.running or board.scene is None:
-            return board
-        story = story_of(replace(details_of(self.match.turns.protocol, moment), since=moment.time))
-        scene = replace(board.scene, story=story)
+        scene = cast(ClusterScene, board.scene)
+        scene = replace(scene, picture=replace(cast(BoardPicture, scene.picture), board=self._protocol_board))
+        if not self.clock.running:
+            details = replace(details_of(self.match.turns.protocol, moment), since=moment.time)
+            scene = replace(scene, story=story_of(details))
         return replace(board, build_scene=lambda: scene)
+
+    def signs(self) -> list[tuple[str, str]]:
+        return legend(self.game.glyphs)
+
+    def do_variables(self) -> None:
+        choose_pins(self, self._protocol_board, self.view.redraw)
 
     @property
     def _is_recorded(self) -> bool:
@@ -55,6 +79,7 @@ class ProtocolClusterScreen(ClusterScreen):
             "request": NewRequest(is_read=False) in timers,
             "read-request": NewRequest(is_read=True) in timers,
             "save-animation": True,
+            "variables": True,
             "find-bug": False,
             "next-situation": self._on_next is not None,
             "send": self._is_recorded or bool(self.match.part.words),
@@ -68,7 +93,12 @@ class ProtocolClusterScreen(ClusterScreen):
             return keys
         if self._is_recorded:
             return [(key("send"), "take over"), *keys[:3], (key("save-animation"), "save"), *keys[3:]]
-        own = {"read-request": "read", "next-situation": "other inputs", "save-animation": "save"}
+        own = {
+            "read-request": "read",
+            "next-situation": "other inputs",
+            "save-animation": "save",
+            "variables": "variables",
+        }
         idle = self.inactive_commands() | (set() if self.clock.moment.violations else {"save-animation"})
         return [*keys[:1], *((key(id), text) for id, text in own.items() if id not in idle), *keys[1:]]
 
@@ -109,9 +139,7 @@ class ProtocolClusterScreen(ClusterScreen):
     def do_save_animation(self) -> None:
         self.clock.pause()
         film, position = self._film if self._is_recorded else None, self.match.step.position
-        assert isinstance(position.game, ClusterGame)
-        clock = position.game.clock
-        assert isinstance(clock, ProtocolClock)
+        clock = self._protocol_clock
         save_film(
             self, self._worker, lambda: film or own_film(self._level_page, clock, moments_so_far(position))
         )

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 from weakref import WeakKeyDictionary
 
-from engine.standing_orders.parse.syntax import Code, CodeError, Template
+from engine.standing_orders.parse.syntax import CARD_LIMITS, Code, CodeError, Template
 from engine.standing_orders.run._cells import without_cells
 from engine.standing_orders.run.call_frame import MAX_WORK, Frame, Meter, Statement, Stop
 from engine.standing_orders.run.compiler import body_of, value_of
@@ -94,4 +94,5 @@ def _printed(code: Code, names: Mapping[str, Any], meter: Meter) -> str:
     value = evaluate(code, names, meter)
     with Frame(code, names, meter) as frame:
         frame.charge(size_of(value))
-    return text_of(value)
+    is_typed = code.limits != CARD_LIMITS  # Whoever types code knows None by that name.
+    return "None" if value is None and is_typed else text_of(value)

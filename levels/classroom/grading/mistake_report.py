@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from html import escape
 from typing import Final, NamedTuple
 
+from levels.classroom.grading._pictures import PICTURE_STYLE, Illustrated
 from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.misconceptions import Mistake, NightMistakes, most_common
 from levels.classroom.grading.publishing import _first_few
@@ -27,7 +28,8 @@ _ABOUT_PROTOCOLS: Final = (
     " past a mistake if it was their last one, and none of their protocols won."
 )
 
-MISTAKE_STYLE: Final = """
+MISTAKE_STYLE: Final = (
+    """
 .mistake { border-top: 1px solid var(--line); padding: .6rem 0; overflow-wrap: anywhere }
 .mistake p { margin: .2rem 0 }
 .mistake .bar { height: .5rem; max-width: 24rem; margin: .3rem 0 }
@@ -37,6 +39,8 @@ MISTAKE_STYLE: Final = """
 .example pre { font-size: .85rem; white-space: pre-wrap }
 summary { cursor: pointer }
 """
+    + PICTURE_STYLE
+)
 
 
 class ExampleText(NamedTuple):
@@ -122,6 +126,8 @@ def _mistake(night: NightMistakes, each: Mistake, example: ExampleText | None, i
     if example:
         orders, run = ("\n".join(map(_text, lines)) for lines in (example.orders, example.run))
         yield f"<p>For example: {escape(clean(example.conclusion))}</p>"
+        if isinstance(example, Illustrated):
+            yield example.html()
         summary = "A typical protocol, and its run" if night.level.is_page else "Typical orders, and their run"
         yield f"<details{' open' * is_open}><summary>{summary}</summary>"
         yield f'<div class="example"><pre>{orders}</pre><pre>{run}</pre></div></details>'

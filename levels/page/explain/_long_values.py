@@ -26,6 +26,15 @@ def changed_entry(name: str, old: Any, new: Any) -> tuple[str, str]:
     return name, text
 
 
+def changed_part(name: str, old: Any, new: Any) -> tuple[str, Any, Any]:
+    """The place of a change, with its old and new value: a variable, or the one entry of it that differs."""
+    if isinstance(old, dict) and isinstance(new, dict) and old.keys() == new.keys():
+        keys = [key for key in new if old[key] != new[key]]
+        if len(keys) == 1:
+            return changed_part(f"{name}[{readable(keys[0], is_key=True)}]", old[keys[0]], new[keys[0]])
+    return name, old, new
+
+
 def without_repeats(text: str, values: Any) -> str:
     """A text in which each certificate among these values is spelled out only once."""
     found = {whole: signers for whole, signers in certificates(values) if whole in text}

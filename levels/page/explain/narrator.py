@@ -4,13 +4,13 @@ import re
 from collections.abc import Iterator
 from itertools import groupby
 
+from engine.cached import cached_property
 from engine.events import CancelTimer, RestartTimer, Send
-from engine.grammar import full_stop, join_names, upper, with_article
+from engine.grammar import full_stop, join_names, quantity, upper, with_article
 from engine.standing_orders._readable import readable
 from engine.standing_orders.parse._sharing.nodes import SHARING
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.run.interpreter import Record, fill
-from engine.standing_orders.search.asynchronous.progress import MAX_TIMEOUTS
 from engine.standing_orders.search.simulation._harassment import MAX_WAITS
 from engine.standing_orders.setup import CLIENT, DAWN, RESTART, START, TIMER, Block
 from engine.standing_orders.world._calm import relapses
@@ -18,10 +18,14 @@ from engine.standing_orders.world.goals import JAM, MAX_TIMERS, TIMER_FLOOD, UNA
 from levels.format.page.page import Page
 from levels.page.explain._betrayal.checks import dropped
 from levels.page.explain._betrayal.lies import betrayal
+from levels.page.explain._focus import hidden_steps
 from levels.page.explain._long_values import changed_entry, without_repeats
+from levels.page.explain._selection import Wording, selected_facts
+from levels.page.explain._stall.missing import Missing, lacking_in
 from levels.page.explain.clients import ClientView
-from levels.page.explain.facts import breaking_step, facts
-from levels.page.explain.facts.deeds import deed
+from levels.page.explain.facts import breaking_step
+from levels.page.explain.facts._evidence import Evidence, turning_point
+from levels.page.explain.facts.deeds import breaking_steps, deed
 from levels.page.explain.facts.steps import Fact, request_words, short
 from levels.page.explain.folds import LONG_RUN, folds
 from levels.page.explain.holdings import Holding, holdings
@@ -29,10 +33,10 @@ from levels.page.explain.servers import Servers
 from levels.page.explain.story import CALM, DEATH, HEAL, PARTITION, ROUND, Scene, Sent, Story
 
 _MAX_FORGOTTEN = 3
-_MAX_CHARACTERS = 500
-"""An explanation of this length takes seven lines at 80x24."""
+_MAX_CHARACTERS = 480
+"""With its faults, an explanation of this length takes about seven lines at 80x24."""
 _MAX_CONSEQUENCE = 400
-_MAX_BELOW_LOGS = 300
+_MAX_BESIDE_CONFLICT = 340
 _MAX_ACTION = 200
 _MAX_CHANGED = 50
 
@@ -45,22 +49,40 @@ class Narrator:
         self.servers = Servers(story) if story.service else None
         self.conflict = " ".join(self.clients.sentences()) if self.clients else ""
         """Which replies of a service cannot all be true, and why."""
-        room, first = _MAX_CHARACTERS - len(self.consequence) - len(self.ending), list[Fact]()
+
+    @cached_property
+    def _missing(self) -> Missing | None:
+        failure = self.story.trace.failure
+        return lacking_in(self.story, self._page.consequences.get(failure.goal, ())) if failure else None
+
+    @cached_property
+    def _facts(self) -> list[Evidence]:
+        story, first = self.story, list[Fact]()
+        room = _MAX_CHARACTERS - len(self.consequence) - len(self.ending)
         if self.clients and self.servers and self.clients.culprits:
-            room = _MAX_BELOW_LOGS
+            room = _MAX_BESIDE_CONFLICT
             first = list(self.servers.lost_entry(self.clients.culprits, self.words.crashes))
-            if not first:
-                first = [deed(story, each) for each in reversed(self.clients.culprits)]
+            first = first or [deed(story, self.clients.culprits[-1])]
         elif lie := betrayal(story):
-            first = [lie.fact]
-        self._facts = facts(story, self.crash, self.words.crashes, room, first)
-        self._decisive = breaking_step(story) if story.trace.failure else story.steps[0]
-        self.folds = folds(story, self._mentioned) if len(self._steps) > LONG_RUN else []
-        """The numbers of the steps that can be left out."""
-        self.key_scenes = self.servers.scenes(self._mentioned) if self.servers else []
-        """The rows of a service's table of servers."""
-        if len(self.key_scenes) > LONG_RUN:
-            self.key_scenes = [e for e in self.key_scenes if all(e.number not in fold for fold in self.folds)]
+            first = [turning_point(lie.fact)]
+        replies = self.clients.culprits if self.clients else []
+        return selected_facts(
+            story, Wording(self.crash, self.words.crashes, room), first, self._missing, replies
+        )
+
+    @cached_property
+    def folds(self) -> list[range]:
+        """The numbers of the steps that can be left out. In a failing run, those that do not concern it."""
+        if self.story.trace.failure:
+            return hidden_steps(self.story, self._facts, self._landmarks)
+        return folds(self.story, self._mentioned) if len(self._steps) > LONG_RUN else []
+
+    @cached_property
+    def key_scenes(self) -> list[Scene]:
+        """The steps at which the servers of a service are worth comparing."""
+        scenes = self.servers.scenes(self._mentioned) if self.servers else []
+        hidden = self.folds if len(scenes) > LONG_RUN else []
+        return [each for each in scenes if all(each.number not in fold for fold in hidden)]
 
     # One step.
 
@@ -166,7 +188,7 @@ class Narrator:
             if fold is None:
                 yield f"{number:>4} {self.sentence(scene)}"
             elif scene.number == fold[0]:
-                yield f"     Steps {fold[0]} to {fold[-1]} run the same lines as earlier steps."
+                yield f"     ({quantity(len(fold), 'step')} left out)"
 
     def _nothing(self, scene: Scene) -> str:
         block = Block(self.story.machine.role_ids[scene.process], scene.event)
@@ -257,8 +279,7 @@ class Narrator:
         if trace.ending == "harassed":
             return f"The run goes on: with no letter late, lies delay the work for {MAX_WAITS} timer periods."
         loop, relapse = self.story.loop, ""
-        undoing = relapses(trace, loop[0].at if loop else max(0, len(trace.moves) - 1))
-        for step in (each for each in self._steps if each.at in undoing[:1]):
+        for step in self._relapse:
             relapse = f"All goals are met before step {step.number}, but they do not stay met."
         if loop:
             first, last = loop[0], loop[-1]
@@ -270,9 +291,7 @@ class Narrator:
             return relapse
         if trace.states[-1].road:
             return "The letters keep coming, and the work is not done."
-        if self.story.service:
-            return "The run goes on, and the work is still not done."
-        return f"The run goes on: after {MAX_TIMEOUTS} timeouts, the work is still not done."
+        return "The run goes on, and the work is still not done."
 
     @property
     def cause(self) -> str:
@@ -294,16 +313,37 @@ class Narrator:
         return holdings(self.story, {each.step.number for each in self._facts if each.topic != "faults"})
 
     @property
+    def _landmarks(self) -> list[Scene]:
+        """The turning point, and the steps that break the promise."""
+        culprits = self.clients.culprits if self.clients else []
+        return [self.decisive, *culprits, *breaking_steps(self.story), *self._relapse]
+
+    @property
+    def _relapse(self) -> list[Scene]:
+        """The step that undoes finished work, in a run without end."""
+        trace, loop = self.story.trace, self.story.loop
+        if trace.ending not in ("loop", "cut"):
+            return []
+        undoing = relapses(trace, loop[0].at if loop else max(0, len(trace.moves) - 1))
+        return [each for each in self._steps if each.at in undoing[:1]]
+
+    @property
     def _mentioned(self) -> set[int]:
         """The numbers of the steps that the explanation refers to."""
-        mentions = re.findall(r"[Ss]teps? (\d+(?:(?:,| and| to) \d+)*)", self.cause)
-        named = {int(number) for each in mentions for number in re.findall(r"\d+", each)}
-        return {*named, self.decisive.number}
+        cited = (step for each in self._facts for step in (each.step, *each.others))
+        return {each.number for each in (*cited, *(self._landmarks if self._facts else [self.decisive]))}
 
     @property
     def decisive(self) -> Scene:
-        """The step to look at first: where the promise breaks, which need not be where the mistake is."""
+        """The step to look at first: the turning point, or else the step in which the promise breaks."""
         return self._decisive
+
+    @cached_property
+    def _decisive(self) -> Scene:
+        if self.story.trace.failure is None:
+            return self._steps[0]
+        turning_points = (each.step for each in self._facts if each.is_turning_point)
+        return next(turning_points, None) or breaking_step(self.story)
 
     def line_of(self, scene: Scene) -> int | None:
         """The last line that does something in a step, or that a crash prevents, or else the heading.

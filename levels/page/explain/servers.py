@@ -10,7 +10,8 @@ from engine.grammar import join_names
 from engine.standing_orders._readable import readable
 from engine.standing_orders.setup import RESTART
 from engine.standing_orders.values import items_of
-from levels.page.explain.facts.steps import Fact, short
+from levels.page.explain.facts._evidence import Evidence, evidence, turning_point
+from levels.page.explain.facts.steps import Fact, short, uses
 from levels.page.explain.story import CALM, DEATH, Scene, Story
 
 _MAX_SHORT: Final = 15
@@ -117,14 +118,32 @@ class Servers:
                     holders = join_names([names[p] for p, log in logs.items() if entry in entries_of(log)])
                     when = f"When {names[first.process]} replies in step {first.number}"
                     parts = [f"{when}, {short(readable(entry))} is in {self.log} at {holders}."]
+                    ages = list(self._age(first, entry))[:1]
+                    parts += (each.text for each in ages)
                     later = [each for each in story.steps[first.number - 1 :] if each.process in self.processes]
                     losses = {each: how for each in later if (how := self._loss(each, entry, data, crashes))}
                     parts += (f"{names[e.process]} {how} in step {e.number}." for e, how in losses.items())
                     parts.append(
                         f"{names[last.process]} does not have it when it replies in step {last.number}."
                     )
-                    yield Fact(next(iter(losses), first), " ".join(parts), "entry")
+                    fact = Fact(next(iter(losses), last), " ".join(parts), "entry")
+                    fact = evidence(fact, first, last, *losses, variables=[self.log], entry=entry)
+                    for age in ages:
+                        fact = evidence(fact, age.step, variables=age.variables)
+                    yield turning_point(fact) if losses else fact
                     return
+
+    def _age(self, reply: Scene, entry: Any) -> Iterator[Evidence]:
+        """The step that made an entry, if a number in it is out of date at the reply."""
+        story, now = self._story, self._story.variables(reply.process, reply.before)
+        own = (each for each in story.steps if each.process in self.processes)
+        made = next(each for each in own if entry in entries_of(self._log_in(each)))
+        for _, name, value in uses(story, made):
+            is_copied = name in self.labels and type(value) is int and value in _atoms(entry) - self._data
+            if is_copied and now[name] != value:
+                late = f"{story.names[reply.process]} has {name} = {readable(now[name])} by then"
+                text = f"It was made with {name} = {value} in step {made.number}, but {late}."
+                yield evidence(Fact(made, text), variables=[name])
 
     def _replies(self, at: int) -> object:
         return self._story.trace.world.history(self._story.trace.states[at]).replies
@@ -144,4 +163,5 @@ class Servers:
         if entry not in entries_of(before):
             return ""
         new = [each for each in entries_of(middle) if each not in entries_of(before)]
+        new = [each for each in new if isinstance(each, type(entry))]
         return f"replaces it with {short(readable(new[0]))}" if new else "removes it"

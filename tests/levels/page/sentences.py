@@ -13,20 +13,11 @@ from engine.standing_orders._readable import readable
 from engine.standing_orders.parse.program import calls_in
 from engine.standing_orders.setup import CLIENT, ERROR
 from tests.levels.page.lie_sentences import Lies
+from tests.levels.page.stall_sentences import Stalls, names_in, same
 
 EVENTS = {"begins": "start", "times out": "timer", "restarts": "restart", "sees the dawn": "dawn"}
 VERB = "(?:calls|sends|sets|does|stops|changes|overwrites)"
 REPLY = r"a reply to (.+) in step (\d+)"
-
-
-def same(said, real):
-    """A long text has lost its middle."""
-    start, dots, end = said.partition("...")
-    return said == real or (bool(dots) and real.startswith(start) and real.endswith(end))
-
-
-def names_in(text):
-    return re.split(", | and | or ", text)
 
 
 def assignments(text):
@@ -37,7 +28,7 @@ def assignments(text):
 
 def entries(name, value):
     """A variable and all the entries of its dictionaries, as they are written."""
-    yield name, readable(value)
+    yield name, value
     for key, item in value.items() if isinstance(value, dict) else ():
         yield from entries(f"{name}[{readable(key, is_key=True)}]", item)
 
@@ -104,13 +95,17 @@ class Step:
     def named(self, values):
         return dict(zip(self.role.variables, values, strict=True))
 
-    def goes(self, name, old, new):
-        return (
-            same(old, readable(self.held[0][name])) and same(new, readable(self.held[-1][name])) and old != new
-        )
+    def ends(self, place):
+        """A variable or an entry of it, before and after the step's code."""
+        name = place.partition("[")[0]
+        return [dict(entries(name, each[name])).get(place) for each in (self.held[0], self.held[-1])]
+
+    def goes(self, place, old, new):
+        was, now = self.ends(place)
+        return same(old, readable(was)) and same(new, readable(now)) and was != now
 
 
-class Run(Lies):
+class Run(Lies, Stalls):
     def __init__(self, narrator):
         story, self.crashes = narrator.story, narrator.words.crashes
         self.trace, self.names, self.code = story.trace, story.names, story.program.text.split("\n")
@@ -123,7 +118,7 @@ class Run(Lies):
         """The variable and the entry that "it" stands for."""
 
     def check(self, sentence):
-        for pattern, method in (*self.LIES, *self.FORMS):
+        for pattern, method in (*self.LIES, *self.STALLS, *self.FORMS):
             if found := re.fullmatch(pattern.replace("CRASHES", self.crashes), sentence):
                 method(self, *found.groups())
                 return
@@ -155,7 +150,9 @@ class Run(Lies):
         sender, words, again = re.fullmatch(r"reads (\w+)'s (.+?)( again)?", text).groups()
         assert sender == step.read[0]
         assert same(words, step.read[1])
-        assert bool(again) == any(each.read == step.read and each.at < step.at for each in self.of(step.who))
+        may_repeat = self.trace.world.enemy.asynchronous or sender in self.trace.world.enemy.traitors
+        has_read = any(each.read == step.read and each.at < step.at for each in self.of(step.who))
+        assert bool(again) == (may_repeat and has_read)
 
     def action(self, step, text):
         kinds = list(map(type, step.commands))
@@ -185,7 +182,10 @@ class Run(Lies):
             assert text != "changes nothing" or not step.sent
         elif text in ("sends nothing", "does no deed"):
             assert not (step.sent if text == "sends nothing" else step.deeds)
+        elif re.match(r"does not call |sends no |sends .+, without ", text):
+            self.omits(step, text)
         elif text.startswith("calls "):
+            text = text.replace("calls only ", "calls ")
             assert sorted(re.split(r"(?<=\))(?:, | and )(?=\w+\()", text[6:])) == sorted(step.deeds)
         else:
             assert text.startswith("sends ")
@@ -200,7 +200,7 @@ class Run(Lies):
         for name, value in assignments(values) if values else ():
             variable = name.partition("[")[0]
             real = (pair for each in step.held for pair in entries(variable, each[variable]))
-            assert any(place == name and same(value, text) for place, text in real), name
+            assert any(place == name and same(value, readable(item)) for place, item in real), name
         self.action(step, action)
 
     def counts(self, number, who, action, values):
@@ -210,7 +210,7 @@ class Run(Lies):
         step = self.step(number, who)
         self.trigger(step, trigger)
         assert step.goes(name, old, new)
-        was, now = (each[name] for each in (step.held[0], step.held[-1]))
+        was, now = step.ends(name)
         while isinstance(was, tuple):
             was, now = was[0], now[0]
         assert now < was
@@ -253,36 +253,19 @@ class Run(Lies):
     def is_lost(self, who, words, receivers, number, fate):
         step = self.step(number, who)
         assert (fate == "never arrives") == (self.names.index(who) in self.trace.states[-1].down)
+        self.letter = step, words, receivers
         for receiver in names_in(receivers):
             letter = next(real for to, real in step.sent if to == receiver and same(words, real))
-            assert all(each.read != (who, letter) for each in self.of(receiver))
+            later = [each for each in self.of(receiver) if each.at > step.at]
+            assert all(each.read != (who, letter) for each in later)
             assert all((receiver, letter) not in each.sent for each in self.of(who) if each.at > step.at)
             on_road = map(self.trace.world.envelope, self.trace.states[-1].road)
             assert letter not in (self.trace.world.machine.words(each.letter) for each in on_road)
-
-    def no_answer_since(self, number, who, kind, receivers):
-        self.no_answer(who, kind, receivers, list(self.steps.values())[int(number) - 1 :])
-
-    def no_answer(self, who, kind, receivers, steps=None):
-        for receiver in names_in(receivers):
-            reads = [
-                e for e in steps or self.endless() if (e.who, e.event) == (receiver, kind) and e.read[0] == who
-            ]
-            assert reads
-            assert not any(each.sent for each in reads)
-            timeouts = (e for e in steps or self.endless() if (e.who, e.event) == (receiver, "timer"))
-            assert all(to != who for each in timeouts for to, _ in each.sent)
 
     def to_the_dead(self, who, kind, dead):
         assert self.names.index(dead) in self.trace.states[-1].down
         sent = [(to, words.split()[0]) for each in self.endless() if each.who == who for to, words in each.sent]
         assert (dead, kind) in sent
-
-    def keeps_sending(self, who):
-        assert who == self.last.read[0]
-        assert any(
-            each.who == who and (self.last.who, self.last.read[1]) in each.sent for each in self.endless()
-        )
 
     def is_last(self, who):
         assert self.of(who)[-1] is self.last
@@ -304,11 +287,7 @@ class Run(Lies):
 
     def faults(self, text):
         for fault in text.split("; "):
-            if found := re.fullmatch(r"(\d+) letters? (?:is lost|are lost)", fault):
-                assert int(found[1]) == self.lost_letters()
-            elif found := re.fullmatch(r"(\d+) letters? (?:is|are) lost or late", fault):
-                assert int(found[1]) == self.late_letters()
-            elif found := re.fullmatch(r"(\w+) is cut off from step (\d+) (?:on|to step (\d+))", fault):
+            if found := re.fullmatch(r"(\w+) is cut off from step (\d+) (?:on|to step (\d+))", fault):
                 self.is_cut_off(*found.groups())
             elif found := re.fullmatch(r"(\w+) is cut off in step (\d+)", fault):
                 self.is_cut_off(found[1], found[2], found[2])
@@ -323,30 +302,6 @@ class Run(Lies):
                 real = [number for number, each in self.steps.items() if self.suffers(each, what)]
                 numbers = list(map(int, re.findall(r"\d+", where)))
                 assert numbers[0] <= len(real) if "of the steps" in where else set(numbers) <= set(real)
-
-    def lost_letters(self):
-        """Those that the enemy has taken, and copies that it holds for ever, unless their receiver dies."""
-        trace, world = self.trace, self.trace.world
-        pairs = zip(trace.states, trace.moves, strict=False)
-        taken = [state.road[move.subject] for state, move in pairs if move.kind == "capture"]
-        letters = map(world.envelope, (*taken, *trace.states[-1].held))
-        return sum(each.receiver not in trace.states[-1].down for each in letters)
-
-    def late_letters(self):
-        """Those that are sent before the last timeout to a living process, and never read."""
-        trace = self.trace
-        timeout = max(each.at for each in self.steps.values() if each.move.kind == "timeout")
-        alive = [name for at, name in enumerate(self.names) if at not in trace.states[-1].down]
-        waiting = []
-        for at, (state, move) in enumerate(zip(trace.states, trace.moves, strict=False)):
-            if (process := trace.world.actor(state, move)) is not None:
-                step = Step(trace, at, process)
-                equal = [each for each in waiting if step.read and each[1:] == (step.who, *step.read)]
-                if equal:
-                    waiting.remove(equal[-1])
-                waiting += ((at, to, step.who, words) for to, words in step.sent)
-        shown = {each.at for each in self.steps.values() if each.at < timeout}
-        return sum(at in shown and to in alive for at, to, _, _ in waiting)
 
     def is_cut_off(self, who, first, last):
         for number in range(int(first), int(last or len(self.steps)) + 1):
@@ -455,6 +410,13 @@ class Run(Lies):
             e for e, log in zip(self.names, logs, strict=True) if self.entry[1] in items_in(log)
         ]
 
+    def was_made(self, name, old, number, who, same_name, new):
+        made, (log, entry) = self.steps[int(number)], self.entry
+        assert (self.last.who, same_name, readable(self.last.held[0][name])) == (who, name, new)
+        assert old != new
+        assert old in (readable(each[name]) for each in made.held)
+        assert made is next(each for each in self.steps.values() if entry in items_in(each.held[-1][log]))
+
     def loses_entry(self, who, how, new, number):
         step, (name, entry) = self.step(number, who), self.entry
         before, last, after = (items_in(each[name]) for each in (step.held[0], step.held[-1], step.after))
@@ -488,6 +450,7 @@ class Run(Lies):
         ),
         (r"When (\w+) replies in step (\d+), (.+) is in (\w+) at (.+)\.", holds_entry),
         (r"(\w+) (CRASHES and loses it|removes it|replaces it with (.+)) in step (\d+)\.", loses_entry),
+        (r"It was made with (\w+) = (\S+) in step (\d+), but (\w+) has (\w+) = (.+) by then\.", was_made),
         (r"(\w+) does not have it when it replies in step (\d+)\.", lacks_entry),
         (
             r"After step (\d+), (\w+) restarts with (.+) on disk, and line (\d+) fails to give a first value\.",
@@ -498,15 +461,12 @@ class Run(Lies):
             r"(?: writes (.+) to disk)?(?:, and forgets (.+))?\.",
             crash,
         ),
-        (r"In step (\d+), (\w+) (.+), and (\w+) goes back from (.+) to (.+)\.", goes_back),
+        (r"In step (\d+), (\w+) (.+), and (\w+(?:\[.+\])?) goes back from (.+) to (.+)\.", goes_back),
         (rf"In step (\d+), (\w+) ({VERB} .+?) with (\w+(?:\[.+\])? = .+)\.", counts),
         (rf"In step (\d+), (\w+) (.+?) and(?:, with (.+),)? ({VERB} .+)\.", acts),
         (rf"(\w+) records {REPLY} and {REPLY}, both in (\w+)\.", records),
         (r"(\w+)'s (.+) to (.+) \(step (\d+)\) (never arrives|is lost, and is not sent again)\.", is_lost),
-        (r"(\w+) keeps sending (\w+), and gets no answer from (.+)\.", no_answer),
-        (r"From step (\d+) on, (\w+)'s (\w+) gets no answer from (.+)\.", no_answer_since),
         (r"(\w+) keeps sending (\w+) to (\w+), who has stopped\.", to_the_dead),
-        (r"(\w+) keeps sending that letter\.", keeps_sending),
         (r"That is (\w+)'s last step\.", is_last),
         (r"That happens (\d+) times\.", happens),
         (r"The traitor (\w+) sends (?:nothing at all|only (.+))\.", lies),
@@ -538,6 +498,14 @@ def assert_steps_explain_every_change(narrator):
             assert narrator.servers.values(step.at + 1, process) == story.variables(process, expected[process])
 
 
+def assert_is_focused(narrator):
+    """A failure shows at most 40 steps, and each one that a sentence is about is among them."""
+    hidden = {number for fold in narrator.folds for number in fold}
+    named = re.findall(r"(?:(?<!cut off )[Ii]n |\(|of )step (\d+)", narrator.cause)
+    assert hidden.isdisjoint((narrator.decisive.number, *map(int, named)))
+    assert len(narrator.story.steps) - len(hidden) <= 40 or not narrator.story.trace.failure
+
+
 def assert_is_true(narrator, sentences=None):
     """Every sentence of the explanation, and every entry of its table, is true of the run."""
     run = Run(narrator)
@@ -547,6 +515,7 @@ def assert_is_true(narrator, sentences=None):
         except AssertionError as error:
             raise AssertionError(f"not true of the run: {sentence}") from error
     assert_steps_explain_every_change(narrator)
+    assert_is_focused(narrator)
     first = run.trace.world.variables(run.trace.states[0])
     for entry in narrator.holdings:
         if entry.step:

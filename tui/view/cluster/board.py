@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
+from sys import maxsize
 from typing import Final
 
 from engine.actions import Say
@@ -16,8 +17,8 @@ from tui.view.board import Board, Header, Panel
 from tui.view.boards.assemble import LazyBoard
 from tui.view.boards.rows import choice_row, option_row
 from tui.view.cluster import details_of, panels
-from tui.view.cluster.details import Details
-from tui.view.cluster.picture import Picture
+from tui.view.cluster.details import Details, Look
+from tui.view.cluster.picture import Node, Picture
 from tui.view.panels.body import Body, RenderContext, Row
 from tui.view.panels.drawing import Drawing, Line, Spot
 from tui.view.panels.glyphs import spell
@@ -40,6 +41,8 @@ IN_WORDS: Final = "cluster"
 
 BUTTONS: Final[tuple[PokeKind, ...]] = ("request", "crash", "timeout", "split", "drop", "heal", "hold")
 """The pokes below the picture. A click reports the index as the `node` of its spot."""
+
+_TYPED: Final = "typed-protocol"
 
 _POKE_NEWS: Final = 150
 """For how many simulated milliseconds the story names a poke."""
@@ -94,14 +97,37 @@ class ClusterScene(Scene):
         return self.letters or (self.buttons[cursor[0] if cursor else 0] if self.buttons else Prose(()))
 
 
+@dataclass(frozen=True)
+class _BoardScene(ClusterScene):
+    """The board of a typed protocol has panels of its own, so the drawer stays closed until it is opened."""
+
+    ROOMY_WIDTH = maxsize
+
+
+@dataclass(frozen=True)
+class _InWords(Body):
+    """A picture in words. Only plain mode reads them, so they are not computed for every frame."""
+
+    picture: Picture
+
+    def text(self) -> tuple[str, ...]:
+        return tuple(self.picture.sentences())
+
+    def draw(self, room: RenderContext) -> Drawing:
+        return Prose(tuple(map(Line, self.text()))).draw(room)
+
+
 def board(snapshot: Snapshot, model: Model, moment: Moment) -> Board:
     details, choices = details_of(model, moment), _choices(snapshot, model)
     waits = bool(snapshot.batch) and "clock" not in snapshot.moves and choices is not None
     waits = waits and not moment.caption  # At the end of a recorded run, the clock waits for nobody.
     story = "The clock waits for you. Choose what each message says." if waits else story_of(details)
-    pages = (panels.messages(details), panels.votes(details), panels.outcome(details, snapshot.promises))
+    is_typed = model.machine.id == _TYPED
+    votes = None if is_typed else panels.votes(details)
+    pages = (panels.messages(details), votes, panels.outcome(details, snapshot.promises))
     picture = picture_of(details)
-    words = Panel(IN_WORDS, "Cluster", Prose(tuple(map(Line, picture.sentences()))), "main", HELP)
+    text = _InWords(picture) if is_typed else Prose(tuple(map(Line, picture.sentences())))
+    words = Panel(IN_WORDS, "Cluster", text, "main", HELP)
     mine = Panel(LIES, "Your messages", choices, "more", "What you can send.") if choices else None
     broken = len(moment.violations)
     verdict = f"× {broken} broken" if broken else details.while_unbroken
@@ -122,7 +148,7 @@ def board(snapshot: Snapshot, model: Model, moment: Moment) -> Board:
         moves=snapshot.moves,
         status=story,
         turn=len(snapshot.batch) * waits,
-        build_scene=lambda: ClusterScene(
+        build_scene=lambda: (_BoardScene if is_typed else ClusterScene)(
             picture,
             tuple(_buttons(details, p) for p in range(len(moment.sides)) if "poke" in snapshot.moves),
             choices if waits else None,
@@ -133,6 +159,12 @@ def board(snapshot: Snapshot, model: Model, moment: Moment) -> Board:
 
 
 def picture_of(details: Details) -> Picture:
+    if details.model.machine.id == _TYPED:
+        # Imported lazily, because the built-in protocols need none of it.
+        from tui.view.page._board.live import BoardPicture
+
+        nodes = tuple(Node(name, Look(""), None, ()) for name in details.model.machine.names)
+        return BoardPicture(nodes, details.moment.groups, (), "", details=details)
     return replace(Picture.of(details), writes=panels.writes(details))
 
 

@@ -9,6 +9,7 @@ from textwrap import wrap
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.search.rounds.forgery import situations
 from engine.standing_orders.search.verdict_data import from_data
+from levels.classroom.grading._pictures import Illustrated
 from levels.classroom.grading.failed_tries import FailedTry
 from levels.classroom.grading.last_try import LastTry
 from levels.classroom.grading.misconceptions import Mistake, NightMistakes
@@ -24,15 +25,23 @@ from tui.view.hall._evidence import PROSE_WIDTH, evidence_pages
 from tui.view.hall.pages import Page
 from tui.view.hall.presentation import Presentation
 from tui.view.page import run as page_run
+from tui.view.page._board.recorded import turning_point_picture
 from tui.view.page.report import steps
 from tui.view.panels.body import RenderContext
 from tui.view.panels.drawing import Drawing
+from tui.view.panels.glyphs import UNICODE
 from tui.view.panels.lines import Place
 from tui.view.panels.scene import Scene
 from tui.view.scenes.film import Animation
 from tui.view.scenes.orders.run import Run
 from tui.view.scenes.orders.scene import OrdersScene
 from tui.view.tasks.orders import step_lines
+
+_REPORT_WIDTH = 100
+
+
+class _Example(ExampleText, Illustrated):
+    """A released named tuple can gain a picture only in a subclass."""
 
 
 @dataclass(frozen=True)
@@ -42,7 +51,7 @@ class _PageRun(Scene):
     narrator: Narrator = field(compare=False)
 
     def start(self) -> Place:
-        return len(self.narrator.story.steps) - 1, 0
+        return self.narrator.decisive.number - 1, 0
 
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
         return (cursor[0] + dy, 0) if 0 <= cursor[0] + dy < len(self.narrator.story.steps) else None
@@ -66,7 +75,9 @@ def _replayed(where: NightMistakes, mistake: Mistake) -> tuple[ExampleText, Anim
                 narrator = Narrator(page, Story(program, found.attack))
                 code = [f"{number:>3} {line}" for number, line in enumerate(orders.split("\n"), 1) if line]
                 scene = _PageRun(narrator)
-                return ExampleText(code, list(steps(narrator)), narrator.text), Animation(scene, scene)
+                example = _Example(code, list(steps(narrator, folded=True)), narrator.text)
+                example.picture = turning_point_picture(narrator, _REPORT_WIDTH, UNICODE)
+                return example, Animation(scene, scene)
         night = next((each for each in nights_of(level) if each.number == where.night), None)
         if night and not isinstance(orders, str):
             trace = (found := from_data(data, night.setups, orders)) and found.attack

@@ -2,10 +2,11 @@
 
 import re
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import accumulate, cycle, groupby
 from typing import Final, NamedTuple
 
+from engine.grammar import quantity
 from engine.standing_orders._readable import has_seals
 from engine.standing_orders.setup import RESTART
 from levels.page.explain.narrator import Narrator
@@ -107,29 +108,38 @@ class Chart:
 
     def rows(self, named: bool = False) -> Iterator[Row]:
         """If `named`, the letters show the names of their values."""
-        rule, away = self._glyphs.rule, self._story.trace.world.setup.away
-        folds = [each for each in self._narrator.folds if self._selected.number not in each]
-        gone = {process for process, name in enumerate(self._story.names) if name in away}
-        is_harassed = self._story.trace.ending == "harassed"
-        for scene in self._story.scenes:
-            if scene.process < 0:
-                text = {
-                    CALM: "on time from here on" if is_harassed else "calm from here on",
-                    PARTITION: f"{', '.join(self._story.cut_off(scene))} cut off",
-                    HEAL: "the partition heals",
-                }.get(scene.event, f"round {scene.round}")
-                yield Row(scene, ((f"{' ' * _MARGIN}{rule * (self._width - 1)} {text}", "muted"),))
-                continue
-            if fold := next((each for each in folds if scene.number in each), None):
-                if scene.number == fold[0]:
-                    text = f"{len(fold)} more steps like those above"
-                    yield Row(scene, ((f"{' ' * _MARGIN}{self._glyphs.dot * 3} {text}", "gold"),))
-                continue
-            for at, (marks, label) in enumerate(self._parts(scene, named)):
-                margin = self._number(scene) if at == 0 else (" " * _MARGIN, "plain")
-                yield Row(scene, (margin, *self._lanes_with(marks, gone), *label))
-            if scene.event == DEATH:
-                gone.add(scene.process)
+        return self._rows(named, self._narrator.folds, len(self._story.scenes))
+
+    def _rows(self, named: bool, folds: Sequence[range], reach: int) -> Iterator[Row]:
+        """Those of at most `reach` scenes or folds on each side of the selected step, whose fold is open."""
+        story, items, at = self._story, list[tuple[Scene, int]](), 0
+        closed = {each[0]: each for each in folds if self._selected.number not in each}
+        while at < len(story.scenes):
+            fold = closed.get(story.scenes[at].number, range(0))
+            items.append((story.scenes[at], len(fold)))
+            end = story.scenes.index(story.steps[fold[-1] - 1], at) if fold else at
+            items += ((each, 0) for each in story.scenes[at:end] if each.process < 0)
+            at = end + 1
+        middle = items.index((self._selected, 0))
+        for scene, hidden in items[max(0, middle - reach) : middle + reach + 1]:
+            if hidden:
+                text = f"{' ' * _MARGIN}{self._glyphs.dot * 3} {quantity(hidden, 'step')} left out"
+                yield Row(scene, ((text, "muted"),))
+            elif scene.process < 0:
+                yield Row(scene, ((f"{' ' * _MARGIN}{self._divider(scene)}", "muted"),))
+            else:
+                gone = set(story.trace.states[scene.at].down)
+                for at, (marks, label) in enumerate(self._parts(scene, named)):
+                    margin = self._number(scene) if at == 0 else (" " * _MARGIN, "plain")
+                    yield Row(scene, (margin, *self._lanes_with(marks, gone), *label))
+
+    def _divider(self, scene: Scene) -> str:
+        text = {
+            CALM: f"{'on time' if self._story.trace.ending == 'harassed' else 'calm'} from here on",
+            PARTITION: f"{', '.join(self._story.cut_off(scene))} cut off",
+            HEAL: "the partition heals",
+        }.get(scene.event, f"round {scene.round}")
+        return f"{self._glyphs.rule * min(self._width - 1, _MAX_LANE)} {text}"
 
     def _number(self, scene: Scene) -> Span:
         cursor = self._glyphs.cursor if scene is self._selected else " "

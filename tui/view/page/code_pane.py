@@ -12,6 +12,7 @@ from engine.standing_orders._readable import readable
 from engine.standing_orders.parse.outline import HEADING
 from engine.standing_orders.parse.spelling import straightened
 from engine.standing_orders.setup import ERROR, Block
+from levels.page.explain._highlights import highlights
 from levels.page.explain.facts.steps import short
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import DEATH, Scene
@@ -76,7 +77,9 @@ def code_beside(narrator: Narrator, scene: Scene, width: int, height: int, glyph
     acting = [number for number in reversed(notes) if notes[number]]
     parents = [each for number in notes for each in lines[number].parents]
     last = scene.lines[-1].line if scene.lines else heading
-    essential = *faults, last, *printing, *sending
+    concerned = highlights(narrator).variables[:1] if scene is narrator.decisive else ()
+    turning = [each.line for each in scene.lines if not each.assigned.keys().isdisjoint(concerned)][-1:]
+    essential = *faults, *turning, last, *printing, *sending
 
     @cache
     def rows(number: int, is_tight: bool) -> list[InkLine]:

@@ -1,19 +1,14 @@
 """One frame of a recorded run: the cluster's picture and its story. A win shows it, and a file can hold it."""
 
-from dataclasses import replace
-
 from engine.grammar import upper
-from engine.standing_orders.live_protocol.clock import moment_at
 from levels.format.page.page import Page
 from levels.page.live import Film, storm_film
 from levels.page.rulings import Ruling
-from tui.view.cluster import details_of
-from tui.view.cluster.board import picture_of, story_of
+from tui.view.page._board.animation import live_frame, show_frame
+from tui.view.page._board.live import clock_board
 from tui.view.page.results import amounts
-from tui.view.panels.body import RenderContext
-from tui.view.panels.glyphs import Glyphs, spell
-from tui.view.panels.lines import InkLine, fit, wrap
-from tui.view.scenes.sketch import Sketch
+from tui.view.panels.glyphs import Glyphs
+from tui.view.panels.lines import InkLine
 
 
 def win_film(ruling: Ruling) -> Film:
@@ -26,24 +21,10 @@ def win_film(ruling: Ruling) -> Film:
 
 
 def win_picture(page: Page, film: Film, time: int, width: int, height: int, glyphs: Glyphs) -> list[InkLine]:
-    """Only the processes and their letters, with one steady caption: it plays too fast to read more."""
-    moment = moment_at(film.clock.frames, time)
-    details = details_of(film.clock.model, moment)
-    sketch = Sketch(RenderContext(width, glyphs=glyphs), max(1, height - 1))
-    replace(picture_of(details), legend="", writes=(), roads=()).paint(sketch)
-    caption = f"A sample run of your protocol in {page.weathers[-1].title}."
-    if moment.violations:
-        caption = story_of(details)
-    return [*sketch.lines(), ((fit(spell(caption, glyphs), width, glyphs), "muted"),)]
+    return show_frame(page, film, clock_board(film.clock), time, width, height, glyphs)
 
 
 def frame(
     film: Film, time: int, width: int, height: int, glyphs: Glyphs, story_lines: int = 2
 ) -> list[InkLine]:
-    moment = moment_at(film.clock.frames, time)
-    details = details_of(film.clock.model, moment)
-    sketch = Sketch(RenderContext(width, glyphs=glyphs), max(1, height - story_lines))
-    picture_of(details).paint(sketch)
-    story = wrap(spell(story_of(details), glyphs), width)[:story_lines]
-    style = "lie bold" if moment.violations else "plain"
-    return [*sketch.lines(), *(((each, style),) for each in story), *[()] * (story_lines - len(story))]
+    return live_frame(film, clock_board(film.clock), time, width, height, glyphs, story_lines)

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 
-from engine.grammar import upper
 from engine.standing_orders._readable import readable
 from levels.page._warnings import warning_texts
 from levels.page.briefing import proof
@@ -10,9 +9,8 @@ from levels.page.caveats import caveats
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.rulings import Ruling
+from tui.view.page._board.recorded import turning_point_picture
 from tui.view.page._notes import enemy_note, never_ran, never_ran_note
-from tui.view.page.holdings import plain_table
-from tui.view.page.logs import Logs
 from tui.view.page.results import amounts, effort_note, headline, narrator_of, result_text, score_note, tried
 from tui.view.page.timeline import Timeline
 from tui.view.panels.glyphs import ASCII
@@ -24,12 +22,12 @@ def steps(narrator: Narrator, folded: bool = False) -> Iterator[str]:
 
 
 def paragraphs(ruling: Ruling) -> Iterator[str]:
-    """The `report` without its table."""
+    """The `report` without its pictures."""
     return (each for each in report(ruling) if isinstance(each, str))
 
 
 def report(ruling: Ruling, width: int = 79) -> Iterator[str | list[str]]:
-    """Paragraphs to wrap, and for a failing run, the lines of a table of this width.
+    """Paragraphs to wrap, and for a failing run, the lines of pictures of this width.
 
     The steps of a run begin with a space, or with a number of three digits.
     """
@@ -37,12 +35,7 @@ def report(ruling: Ruling, width: int = 79) -> Iterator[str | list[str]]:
     yield from (result_text(weather, result) for weather, result in ruling.results.items() if result != "fails")
     if ruling.verdict.attack and (narrator := narrator_of(ruling)):
         yield f"{ruling.weather.title}: fails. {ruling.weather.rule}"
-        if narrator.story.service:
-            yield from _service_run(narrator, width)
-        else:
-            yield from steps(narrator, folded=True)
-            yield plain_table(narrator, width)
-            yield narrator.text
+        yield from _failing_run(narrator, width)
         yield from filter(None, (*caveats(ruling), effort_note(ruling)))
         return
     yield headline(ruling)[0]
@@ -57,26 +50,19 @@ def report(ruling: Ruling, width: int = 79) -> Iterator[str | list[str]]:
             yield " ".join(ruling.name.says.split())
 
 
-def _service_run(narrator: Narrator, width: int) -> Iterator[str | list[str]]:
-    """The clients, the servers, and then the steps."""
-    assert narrator.clients is not None
-    assert narrator.servers is not None
-
-    def lines(title: str, view: Timeline | Logs) -> list[str]:
-        drawn = (*view.heading(), *(row.line for row in view.rows()))
-        return ["", title, *(plain(each).rstrip() for each in drawn), ""]
-
-    yield lines("The clients:", Timeline(narrator.story, narrator.clients, width, ASCII))
-    yield f"{upper(narrator.consequence)} {narrator.conflict}".strip()
-    if narrator.key_scenes:
-        yield lines(f"The {narrator.servers.title}:", Logs(narrator, narrator.servers, width, ASCII))
-    yield from filter(None, [narrator.details])
-    yield ["", "The steps:"]
+def _failing_run(narrator: Narrator, width: int) -> Iterator[str | list[str]]:
+    """The steps that concern the failure, any clients, the board at the turning point, and the explanation."""
     yield from steps(narrator, folded=True)
+    if narrator.clients:
+        timeline = Timeline(narrator.story, narrator.clients, width, ASCII)
+        drawn = (*timeline.heading(), *(row.line for row in timeline.rows()))
+        yield ["", "The clients:", *(plain(each).rstrip() for each in drawn)]
+    yield ["", *(plain(each).rstrip() for each in turning_point_picture(narrator, width, ASCII)), ""]
+    yield narrator.text
 
 
 def _service_fields(narrator: Narrator | None) -> dict[str, object]:
-    """What the timeline and the table of servers show."""
+    """The clients, and the servers at the steps that matter."""
     if not (narrator and narrator.clients and narrator.servers):
         return {"clients": [], "conflict": "", "servers": []}
     servers, names = narrator.servers, narrator.story.names
@@ -131,6 +117,8 @@ def as_object(level: str, ruling: Ruling) -> dict[str, object]:
         "consequence": narrator.consequence if narrator else "",
         "cause": narrator.cause if narrator else ruling.verdict.grew,
         "line": narrator.line_of(narrator.decisive) if narrator else None,
+        "turning_point": narrator.decisive.number if narrator else None,
+        "left_out": [[each[0], each[-1]] for each in narrator.folds] if narrator else [],
         "held": [each._asdict() for each in narrator.holdings] if narrator else [],
         "printed": _printed(narrator.story) if narrator else [],
         "trusted_lines": [],

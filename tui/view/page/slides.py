@@ -21,10 +21,9 @@ from tui.view.scenes.hills.valley import Camp
 class _Step(Scene):
     narrator: Narrator = field(compare=False)
     shown: int
-    view: int
 
     def draw(self, room: RenderContext) -> Drawing:
-        _, draw, caption = run.views(self.narrator)[self.view]
+        _, draw, caption = run.views(self.narrator)[0]
         return Drawing(draw(self.narrator, self.shown, caption, room.width, room.height, room.glyphs).lines)
 
 
@@ -37,9 +36,7 @@ def result_slides(name: str, ruling: Ruling, status: str = "") -> list[Slide]:
     panel = Panel("run", "The run", Prose(lines), "more", "The failing run, in words.")
     header = Header("", "", f"{name}: your protocol fails in {ruling.weather.title}", "")
 
-    def slide(shown: int, view: int) -> Slide:
-        return Slide(Board(header, (panel,), status=status, build_scene=lambda: _Step(narrator, shown, view)))
+    def slide(shown: int) -> Slide:
+        return Slide(Board(header, (panel,), status=status, build_scene=lambda: _Step(narrator, shown)))
 
-    chart = [each.draw for each in run.views(narrator)].index(run.draw)
-    first = (slide(narrator.decisive.number - 1, view) for view in range(chart + 1))
-    return [*first, *(slide(step, chart) for step in range(len(narrator.story.steps)))]
+    return list(map(slide, (narrator.decisive.number - 1, *range(len(narrator.story.steps)))))

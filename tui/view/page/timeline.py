@@ -1,12 +1,11 @@
 """The clients' timeline: a bar from each request to its reply, over the numbers of the steps."""
 
 from collections.abc import Iterator
-from typing import Final
+from typing import Final, NamedTuple
 
 from levels.page.explain.clients import Client, ClientView
 from levels.page.explain.facts.steps import short
 from levels.page.explain.story import DEATH, Story
-from tui.view.page.holdings import Row
 from tui.view.panels.canvas import Canvas
 from tui.view.panels.cells import cell_len
 from tui.view.panels.glyphs import Glyphs
@@ -14,6 +13,11 @@ from tui.view.panels.lines import InkLine, fit, wrap
 
 _MAX_STRIDE: Final = 6
 _TICKS: Final = (1, 2, 5, 10, 20, 50, 100, 200, 500, 1000)
+
+
+class _Row(NamedTuple):
+    step: int
+    line: InkLine
 
 
 class Timeline:
@@ -52,15 +56,15 @@ class Timeline:
             canvas.put(self._x(self._selected), 0, str(self._selected), "gold bold")
         return canvas.lines()
 
-    def rows(self) -> Iterator[Row]:
+    def rows(self) -> Iterator[_Row]:
         """Each belongs to the step in which its client first asks, or in which a server dies."""
         for client in self._clients:
-            yield from (Row(client.asked[0][0], line) for line in self._lines(client))
+            yield from (_Row(client.asked[0][0], line) for line in self._lines(client))
         for step in (each for each in self._story.steps if each.event == DEATH and self._selected):
             canvas, text = Canvas(self._width, 1), f"{self._story.names[step.process]} stops for good"
             canvas.put(2, 0, text, "lie")
             canvas.put(max(self._x(step.number), cell_len(text) + 3), 0, self._glyphs.dagger, "lie bold")
-            yield Row(step.number, canvas.lines()[0])
+            yield _Row(step.number, canvas.lines()[0])
 
     def _lines(self, client: Client) -> list[InkLine]:
         glyphs, notes = self._glyphs, list[tuple[int, str, str]]()

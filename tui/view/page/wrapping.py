@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from tui.view.panels.canvas import Canvas
 from tui.view.panels.cells import cell_len
+from tui.view.panels.glyphs import Glyphs
 from tui.view.panels.lines import InkLine, plain, width_of, wrap
 
 
@@ -38,3 +39,17 @@ def _without_broken_name(part: str, following: str) -> str:
 
 def _paragraph(parts: Sequence[tuple[str, str]], width: int) -> list[InkLine]:
     return list(_wrapped(tuple((f"{text} ", style) for text, style in parts if text), width))
+
+
+def _caption(parts: Sequence[tuple[str, str]], width: int, height: int, glyphs: Glyphs) -> list[InkLine]:
+    """If the texts do not fit, the longest loses its last sentences, so that a note after it is still seen."""
+    shown, lines = list(parts), _paragraph(parts, width)
+    while len(lines) > height:
+        at = max(range(len(shown)), key=lambda each: len(shown[each][0]))
+        text, style = shown[at]
+        start = text.removesuffix(f" {glyphs.more}").rpartition(". ")[0]
+        if not start:
+            break
+        shown[at] = f"{start}. {glyphs.more}", style
+        lines = _paragraph(shown, width)
+    return lines[:height]

@@ -11,25 +11,20 @@ from engine.grammar import upper
 from engine.standing_orders._readable import has_seals, readable
 from engine.standing_orders.live import BELL, Local
 from engine.standing_orders.live_protocol.machine import LiveProtocol
-from engine.standing_orders.run.booleans import unboxed
 from engine.standing_orders.setup import CLIENT, DONE, READ, Letter
 from levels.page.explain._long_values import changed_entry
 from levels.page.explain.story import as_call
-from tui.view.cluster.details import NEWS, SMALL_RING, STORY_LENGTH, WRITES, Look, Write
-from tui.view.panels.cells import cell_len
+from tui.view.cluster.details import NEWS, STORY_LENGTH, WRITES, Details, Write
 from tui.view.panels.lines import InkLine, Span
 from tui.view.protocols.base import Presenter
 from tui.view.protocols.standing_orders import OrdersDetails
 
 _CELL: Final = 44
 _LETTER: Final = 56
-_ROLE: Final = 14
-"""The most characters of a variable in the table, of a letter in the story, and of the text beside a name."""
-_PAIR_ROLE: Final = 32
-"""Two processes have more room beside their names."""
-_FRESH: Final = 40
+_BADGE: Final = 14
+"""The most characters of a variable and of a letter in the story, and of a letter's badge."""
 _FAULT_NEWS: Final = 300
-"""For how many milliseconds a changed variable is marked, and a fault is told."""
+"""For how many milliseconds a fault is told."""
 
 
 def _start_of(text: str, length: int) -> str:
@@ -76,66 +71,15 @@ class ProtocolDetails(OrdersDetails):
     def _variables(self, process: int, state: Local | None = None) -> dict[str, Any]:
         return self._machine.variables(process, state or self.states[process])
 
-    def look(self, process: int) -> Look:
-        """Beside the name are its deeds, or else a word or a true flag, such as a leader has."""
-        look = super().look(process)
-        if deeds := self._machine.deeds(process, self.states[process]):
-            kinds = dict.fromkeys(each.partition("(")[0] for each in deeds)
-            text, room = " ".join(deeds), _PAIR_ROLE if len(self.states) == 2 else _ROLE
-            if len(kinds) == 1 and len(self.states) > SMALL_RING:
-                text = f"{len(deeds)}× {next(iter(kinds))}"
-            elif len(deeds) > 1 and len(text) > room:
-                text = "+".join(kinds)
-            return Look(_start_of(text, room), look.note, "plain" if self.moment.violations else "loyal")
-        if self._machine.names[process] in self._machine.setup.away:
-            return Look("away", tone="muted")
-        if not self._machine.setup.service:
-            return look if len(self._machine.setup.roles) > 1 else look._replace(role="")
-        word, first = (self._word(process, each) for each in (None, self._machine.begin(process)))
-        return Look(_start_of(word, _ROLE), tone="gold" if word and word != first else "plain")
-
-    def _word(self, process: int, state: Local | None) -> str:
-        for name, value in self._variables(process, state).items():
-            if unboxed(value) is True:
-                return name
-            if isinstance(value, str) and value.isidentifier() and value not in self._machine.names:
-                return value
-        return ""
-
     def roads(self) -> tuple[tuple[int, int], ...]:
         number = self._machine.names.index
         links = self._machine.setup.links.items()
         pairs = {(number(name), number(other)) for name, others in links for other in others}
         return tuple(sorted({(min(each), max(each)) for each in pairs}))
 
-    def legend(self) -> str:
-        return "Variables (* just changed)" if super().legend() else ""
-
     def row(self, process: int) -> InkLine:
-        """The columns of one role line up."""
-        if process in self.moment.now.traitors:
-            return ()
-        roles, spans = list(self._machine.setup.cast.values()), list[Span]()
-        peers = [self._cells(each) for each, role in enumerate(roles) if role == roles[process]]
-        changed = self._changed(process)
-        for name, text in self._cells(process).items():
-            gap = " " * (max(cell_len(each[name]) for each in peers) - cell_len(text) + 1)
-            if name in changed:
-                spans += (f"{name}=", "gold"), (f"{text}*", "gold bold"), (gap, "plain")
-            else:
-                spans += (f"{name}=", "muted"), (f"{text} {gap}", "plain")
-        return tuple(spans)
-
-    def _cells(self, process: int) -> dict[str, str]:
-        values = self._variables(process).items()
-        return {
-            name: (_start_of if has_seals(value) else _end_of)(readable(value).replace(", ", ","), _CELL)
-            for name, value in values
-        }
-
-    def _changed(self, process: int) -> set[str]:
-        recent = (each for each in self.moment.changes if each.time > self.moment.time - _FRESH)
-        return {name for each in recent if each.process == process for name in self._assigned(each)}
+        """The board draws the variables. This is only for a ring that is built without it."""
+        return Details.row(self, process)
 
     def _assigned(self, change: Change) -> dict[str, Any]:
         before, after = (self._variables(change.process, each) for each in (change.before, change.after))
@@ -150,7 +94,7 @@ class ProtocolDetails(OrdersDetails):
         return dict(self._machine.facts(process, value)) | {name: text for name, text in extra.items() if text}
 
     def badge(self, payload: Letter) -> Span:
-        return _start_of(payload.kind, _ROLE), super().badge(payload)[1]
+        return _start_of(payload.kind, _BADGE), super().badge(payload)[1]
 
     def brief(self, message: Message) -> str:
         return _start_of(super().brief(message), 2 * _LETTER)

@@ -16,6 +16,7 @@ from engine.standing_orders.values import items_of
 from levels.page.explain._betrayal.checks import guard, is_unchecked, quoted, seal_check
 from levels.page.explain._long_values import label
 from levels.page.explain.facts import deeds
+from levels.page.explain.facts._evidence import evidence
 from levels.page.explain.facts.steps import Fact, short
 from levels.page.explain.facts.values import contains
 from levels.page.explain.story import CALM, Scene, Story
@@ -29,6 +30,9 @@ class Betrayal(NamedTuple):
 
     kind: str
     fact: Fact
+
+    def citing(self, *steps: Scene) -> "Betrayal":
+        return Betrayal(self.kind, evidence(self.fact, *steps))
 
 
 @dataclass(frozen=True)
@@ -194,7 +198,8 @@ class _Finder:
                     if step.at < lie.step.at and any(each not in known for each in said):
                         source = f"taken from {self._names[step.process]}'s {first.label} of step {step.number}"
                         text = f"{seal.signer}'s seal on {_on(seal)}, {source}"
-                        yield self._of_seals("A traitor reuses a seal for another claim", lie, text, [seal])
+                        kind = "A traitor reuses a seal for another claim"
+                        yield self._of_seals(kind, lie, text, [seal]).citing(step)
 
     def _contradictions(self) -> Iterator[Betrayal]:
         """A letter names the value of one deed, and has a loyal seal on that of another."""
@@ -222,7 +227,7 @@ class _Finder:
             if (one.step.process, one.sender, one.letter) == (other.step.process, other.sender, other.letter):
                 text = f"{self._sends(one)}, and again in step {other.step.number}. Both copies take effect"
                 line = guard(self._story, other.step, _effects(other.step)[0])
-                yield self._told("A traitor's letter counts twice", other, text, line)
+                yield self._told("A traitor's letter counts twice", other, text, line).citing(one.step)
 
     def _two_faces(self) -> Iterator[Betrayal]:
         """Letters of one kind that agree in their numbers, and differ in a word.
@@ -251,7 +256,7 @@ class _Finder:
                 f"{e.label} to {self._names[e.step.process]} in step {e.step.number}" for e in (one, other)
             )
             text = f"The traitor {self._names[one.sender]} shows two faces: it sends {', and '.join(faces)}"
-            yield self._told("A traitor shows two faces", other, text, self._guard(other))
+            yield self._told("A traitor shows two faces", other, text, self._guard(other)).citing(one.step)
 
     # If nothing is odd.
 
@@ -320,13 +325,13 @@ class _Finder:
         text = self._sends(lie) + "".join(f", and {self._names[lie.step.process]} {each}" for each in done)
         kind, fact = self._told("A traitor keeps putting off the work", lie, text, self._guard(lie))
         readers = (step for sent in lie.step.sent for step in sent.arrivals if _starts_timer(step))
-        more = [
-            f"In step {step.number}, that makes {self._names[step.process]} start its timer afresh."
+        more = {
+            step: f"In step {step.number}, that makes {self._names[step.process]} start its timer afresh."
             for step in islice(readers, not _starts_timer(lie.step))
-        ]
-        later = [e.step.number for e in lies[1:] if (e.sender, e.letter.kind) == (lie.sender, lie.letter.kind)]
-        more += (f"The traitor sends another {lie.letter.kind} in step {each}." for each in later[-1:])
-        yield Betrayal(kind, fact._replace(text=" ".join((fact.text, *more))))
+        }
+        later = [e.step for e in lies[1:] if (e.sender, e.letter.kind) == (lie.sender, lie.letter.kind)]
+        more |= {e: f"The traitor sends another {lie.letter.kind} in step {e.number}." for e in later[-1:]}
+        yield Betrayal(kind, fact._replace(text=" ".join((fact.text, *more.values())))).citing(*more)
 
     def _stored(self) -> Iterator[Betrayal]:
         """The lie that an error goes back to. It has a value that no loyal letter had, if any lie has."""

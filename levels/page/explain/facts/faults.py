@@ -5,9 +5,10 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
-from engine.grammar import join_names, quantity
+from engine.grammar import join_names
 from engine.standing_orders._readable import readable
-from engine.standing_orders.setup import RESTART, TIMER
+from engine.standing_orders.setup import RESTART
+from levels.page.explain.facts._evidence import evidence
 from levels.page.explain.facts.deeds import breaks_goal
 from levels.page.explain.facts.steps import Fact, opening, short, words
 from levels.page.explain.story import DEATH, HEAL, PARTITION, Scene, Sent, Story
@@ -53,34 +54,28 @@ def prevents_write(story: Story, step: Scene) -> bool:
 
 
 def others(story: Story, told: Sequence[Fact], crash: str) -> Iterator[Fact]:
-    """The faults that are not among the facts `told`, except delays. `crash` is the level's verb for one."""
+    """The faults that are not among the facts `told`, except delays and losses. `crash` is the level's verb."""
     if story.trace.world.setup.rounds or all(each.topic != "lie" for each in told):
         yield from lies(story)
     crashes = [each.step for each in told if each.topic == "crash"]
-    found = []
+    steps = dict[str, list[Scene]]()
     for process, name in enumerate(story.names):
-        own = [each for each in story.steps if each.process == process]
-        if crashed := [each for each in own if each.crashed and each not in crashes]:
-            found.append(f"{name} {crash} in {_steps(crashed)}")
-        if died := [each for each in own if each.event == DEATH and each not in crashes]:
-            found.append(f"{name} stops for good in {_steps(died)}")
-    found += _partitions(story)
-    if story.is_violation and (retries := list(filter(story.is_retry, story.steps))):
-        found.append(f"a client asks again in {_steps(retries)}")
-    # The enemy may copy a letter only to have a step to crash in.
-    if copies := [each for each in story.steps if each.is_repeat and (each.sent or not each.crashed)]:
-        found.append(f"a letter is repeated in {_steps(copies)}")
-    lost = [each for step in story.steps for each in step.sent if is_captured(story, each)]
-    if len(lost) > 1:
-        found.append(f"{len(lost)} letters are lost")
-    elif lost and all(each.topic != "loss" for each in told):
-        found.append("1 letter is lost")
-    if story.service and story.is_violation and story.trace.world.enemy.asynchronous:
-        found += _late_letters(story)
+        own = [each for each in story.steps if each.process == process and each not in crashes]
+        steps[f"{name} {crash}"] = [each for each in own if each.crashed]
+        steps[f"{name} stops for good"] = [each for each in own if each.event == DEATH]
+    # The enemy may repeat a request or a letter only to have a step to crash in.
+    active = [each for each in story.steps if each.sent or not each.crashed]
+    if story.is_violation and all(each.topic != "entry" for each in told):
+        steps["a client asks again"] = list(filter(story.is_retry, active))
+    steps["a letter is repeated"] = [each for each in active if each.is_repeat]
+    found = [f"{fault} in {_steps(own)}" for fault, own in steps.items() if own]
+    if story.is_violation or all(each.topic != "loss" for each in told):
+        found += _partitions(story)
     found += overtakings(story)
     if found:
-        title = "Other faults" if crashes else "Faults"
-        yield Fact(story.steps[-1], f"{title}: {'; '.join(found)}.", "faults")
+        named = [each for own in steps.values() if len(own) <= _MAX_STEPS for each in own]
+        text = f"{'Other faults' if crashes else 'Faults'}: {'; '.join(found)}."
+        yield evidence(Fact(named[-1] if named else story.steps[-1], text, "faults"), *named)
 
 
 def _partitions(story: Story) -> Iterator[str]:
@@ -97,15 +92,6 @@ def _partitions(story: Story) -> Iterator[str]:
             yield f"{who} is cut off from step {later[0]} on"
         elif later:
             yield f"{who} is cut off for a moment before step {later[0]}"
-
-
-def _late_letters(story: Story) -> Iterator[str]:
-    """Those that are sent before the last timeout, and never arrive. In calm weather they would have."""
-    timeout = max((each.at for each in story.steps if each.event == TIMER), default=0)
-    sent = [each for step in story.steps if step.at < timeout for each in step.sent]
-    late = [e for e in sent if not e.arrivals and e.envelope.receiver not in story.trace.states[-1].down]
-    if late:
-        yield f"{quantity(len(late), 'letter')} {'is' if len(late) == 1 else 'are'} lost or late"
 
 
 def _steps(steps: Sequence[Scene]) -> str:
@@ -128,7 +114,8 @@ def lies(story: Story) -> Iterator[Fact]:
         told = [f"{text} ({times} times)" if times > 1 else text for text, times in Counter(each_lie).items()]
         what = f"only {join_names(told)}" if told else "nothing at all"
         step = own[0][0] if own else story.steps[-1]
-        yield Fact(step, f"The traitor {story.names[traitor]} sends {what}.", "faults")
+        fact = Fact(step, f"The traitor {story.names[traitor]} sends {what}.", "faults")
+        yield evidence(fact, *(each for each, _ in own if not each.round))
 
 
 def _time_of(step: Scene) -> str:

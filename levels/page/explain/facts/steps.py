@@ -26,8 +26,14 @@ class Fact(NamedTuple):
 
 
 def short(text: str, limit: int = _MAX_VALUE) -> str:
-    """A long value without its middle. A log has its news at the end."""
-    return text if len(text) <= limit else f"{text[:25]}...{text[28 - limit :]}"
+    """A long value without its middle, if possible in whole items. A log has its news at the end."""
+    if len(text) <= limit:
+        return text
+    start, end = text[:25], text[28 - limit :]
+    for gap in ("), ", "], ", "}, "):
+        if gap in start and gap in end:
+            return f"{start.rpartition(gap)[0]}{gap}..., {end.partition(gap)[2]}"
+    return f"{''.join(start.rpartition(', ')[:2]) or start}...{''.join(end.partition(', ')[1:]) or end}"
 
 
 def words(story: Story, letter: Sent) -> str:
@@ -53,7 +59,8 @@ def opening(story: Story, step: Scene) -> str:
         return f"{start} gets {short(as_call(step.call))}"
     if step.letter is None:
         return f"{start} {_TRIGGERS[step.event]}"
-    again = " again" if has_read_before(story, step) else ""
+    may_repeat = story.trace.world.enemy.asynchronous or step.letter.scene is None
+    again = " again" if may_repeat and has_read_before(story, step) else ""
     return f"{start} reads {story.names[step.letter.envelope.sender]}'s {words(story, step.letter)}{again}"
 
 

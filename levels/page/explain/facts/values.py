@@ -1,37 +1,21 @@
 """Finds where a value went backwards, was left behind, passed over or overwritten, or was mixed with others."""
 
 from collections.abc import Iterator
+from itertools import islice
 from typing import Any
 
 from engine.standing_orders._readable import has_seals, readable
 from engine.standing_orders.values import items_of
 from levels.page.explain.facts import deeds
+from levels.page.explain.facts._evidence import evidence
+from levels.page.explain.facts._setbacks import setbacks_in
 from levels.page.explain.facts.steps import Fact, opening, request_of, short, tallies, words
 from levels.page.explain.story import Scene, Sent, Story
 
 
 def setbacks(story: Story) -> Iterator[Fact]:
-    """The first time that a number which had risen is replaced by a lower one from a letter.
-
-    Any other fall is a countdown or a new count. So is a return to the first value along with other numbers.
-    """
-    history = story.trace.states[-1].history
-    for step in story.steps:
-        changes = story.changes(step)
-        for name, (old, new) in changes.items():
-            first = story.first_values(step.process)[name]
-            was, now = _number(old), _number(new)
-            if was is None or now is None or was <= max(now, _number(first) or 0):
-                continue
-            if not contains(_given(step), now):
-                continue
-            if history and was in history.requests and (isinstance(old, tuple) or now in history.requests):
-                continue  # Tickets come in no order.
-            numbers = [each for each, _ in changes.values() if type(each) is int]
-            if new != first or len(numbers) == 1:
-                change = f"{name} goes back from {short(readable(old))} to {short(readable(new))}"
-                yield Fact(step, f"{opening(story, step)}, and {change}.", "value")
-                return
+    """The first time that a number which had risen is replaced by a lower one from a letter."""
+    yield from islice((each for step in story.steps for each in setbacks_in(story, step)), 1)
 
 
 def _given(step: Scene) -> tuple[Any, ...]:
@@ -64,13 +48,6 @@ def numbers_not_taken(story: Story, acts: list[Scene]) -> Iterator[Fact]:
 def _exchange(step: Scene) -> tuple[str, ...]:
     """The kind of letter that a step reads, and the kinds that it sends."""
     return step.event, *(each.envelope.letter.kind for each in step.sent)
-
-
-def _number(value: Any) -> int | None:
-    """A number, or the one that a tuple begins with, which is what orders tuples."""
-    if isinstance(value, tuple) and value:
-        return _number(value[0])
-    return value if type(value) is int else None
 
 
 def _deed_values(story: Story, acts: list[Scene]) -> list[Any]:
@@ -120,9 +97,8 @@ def mixed_replies(story: Story, acts: list[Scene]) -> Iterator[Fact]:
                 earlier, old = max(others, key=lambda each: _shared_values(each[1], request))
                 one = f"a reply to {words(story, old)} in step {earlier.number}"
                 two = f"a reply to {words(story, request)} in step {step.number}"
-                yield Fact(
-                    earlier, f"{story.names[step.process]} records {one} and {two}, both in {name}.", "value"
-                )
+                text = f"{story.names[step.process]} records {one} and {two}, both in {name}."
+                yield evidence(Fact(step, text, "value"), earlier, variables=[name])
                 return
 
 

@@ -2,12 +2,13 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby, zip_longest
-from typing import Final, NamedTuple
+from typing import Final
 
 from engine.grammar import join_names
 from levels.page.explain.holdings import Holding
 from levels.page.explain.narrator import Narrator
 from tui.view.page.chart import _counted, _is_crowded
+from tui.view.page.timeline import _Row
 from tui.view.page.wrapping import _wrapped
 from tui.view.panels.cells import cell_len
 from tui.view.panels.glyphs import ASCII, Glyphs
@@ -22,9 +23,7 @@ _Widths = dict[str, dict[str, int]]
 """Process -> variable -> the width of its values."""
 
 
-class Row(NamedTuple):
-    step: int
-    line: InkLine
+Row = _Row
 
 
 class Table:

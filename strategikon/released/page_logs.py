@@ -8,7 +8,7 @@ from engine.standing_orders.values import brief
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.servers import Servers, entries_of
 from levels.page.explain.story import DEATH, Scene
-from tui.view.page.holdings import Row
+from strategikon.released.page_holdings import Row
 from tui.view.panels.cells import cell_len
 from tui.view.panels.glyphs import Glyphs
 from tui.view.panels.lines import InkLine, Span, crop, fill, pad, width_of, wrap

@@ -1,0 +1,13 @@
+"""The clock of a film that the enemy has made. A `Film` is a released named tuple, and can gain no field."""
+
+from dataclasses import dataclass, field
+
+from engine.standing_orders.live_protocol.clock import ProtocolClock
+from levels.page.explain.narrator import Narrator
+
+
+@dataclass(frozen=True)
+class AttackClock(ProtocolClock):
+    """`narrator` knows the run's turning point, and the steps that concern it."""
+
+    narrator: Narrator = field(kw_only=True)

@@ -1,0 +1,203 @@
+"""Lays out the panels of the board for any size: Map, State and Votes, then Messages and Code, then Outcome."""
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, field, replace
+from functools import lru_cache
+from typing import Final, NamedTuple
+
+from levels.page.explain._highlights import Highlights
+from tui.view.page._board import network
+from tui.view.page._board.boxes import GAP, Box, Row, joined
+from tui.view.page._board.columns import Painter
+from tui.view.page._board.fitting import Fit, fitted
+from tui.view.page._board.frame import Frame, is_deed
+from tui.view.page._board.pins import Pins
+from tui.view.page._board.shapes import Shape
+from tui.view.page._board.survey import Survey, Variable
+from tui.view.page._board.tables import Table
+from tui.view.panels.drawing import Drawing
+from tui.view.panels.glyphs import ASCII, Glyphs
+from tui.view.panels.lines import InkLine
+
+WIDE: Final = 96
+"""From this width on, the Map is beside State."""
+_MIN_STATE: Final = 48
+_MIN_LOWER: Final = 2
+_MAX_FIRST: Final = 3
+"""How many of a failure's variables come before all others."""
+_ENDLESS: Final = 200
+
+
+class Parts(NamedTuple):
+    """What a board shows besides its frame.
+
+    Attributes:
+        lower: draws Messages, and any Code beside it, for a width and a height.
+        lower_height: the lines that those keep, unless the processes need them.
+        outcome: draws that panel for a width and at most a height.
+        label: says which moment this is.
+    """
+
+    lower: Callable[[int, int], list[Box]]
+    lower_height: int
+    outcome: Callable[[int, int], list[InkLine]]
+    label: str = ""
+    has_code: bool = False
+    is_framed: bool = False
+
+
+class _Room(NamedTuple):
+    """The size of the upper panels. `map_width` is 0 if the Map is not among them."""
+
+    width: int
+    height: int
+    map_width: int
+    glyphs: Glyphs
+
+
+@dataclass(frozen=True, eq=False)
+class ProtocolBoard:
+    survey: Survey
+    highlights: Highlights = field(default_factory=Highlights)
+    pins: Pins = field(default_factory=dict)
+
+    @property
+    def variable_names(self) -> list[str]:
+        return list(dict.fromkeys(each.name for each in self.survey.variables))
+
+    def draw(self, frame: Frame, parts: Parts, width: int, height: int, glyphs: Glyphs) -> Drawing:
+        width, height = width - 4 * parts.is_framed, height - parts.is_framed
+        least = _least_height(frame)
+        outcome = parts.outcome(width, max(2, height // 3))
+        left = height - 1 - len(outcome) - bool(outcome)
+        has_lower = left - least - 1 >= _MIN_LOWER
+        chart = network.Map(self.survey, frame, self.highlights.entry, glyphs)
+        is_map_above = self.survey.has_map or width >= WIDE or not (has_lower or parts.has_code)
+        map_width = max(chart.min_width, width // 4 * (width >= WIDE))
+        is_map_above &= width - map_width - GAP >= _MIN_STATE and len(frame.processes) > 1
+        budget = max(least, left - 1 - parts.lower_height) if has_lower else left
+        rows = self._upper(frame, _Room(width, budget, map_width * is_map_above, glyphs), parts.label)
+        rest = left - sum(each.height + 1 for each in rows)
+        if not has_lower:
+            rows[-1] = rows[-1]._replace(height=rows[-1].height + rest + 1)
+        elif is_map_above or parts.has_code or rest < network.MIN_HEIGHT or width < 2 * chart.min_width:
+            rows.append(Row(rest, parts.lower(width, rest)))
+        else:
+            size = max(chart.min_width, width // 3)
+            rows.append(
+                Row(rest, [Box("Map", size, chart.draw(size, rest)), *parts.lower(width - size - GAP, rest)])
+            )
+        rows += [Row(len(outcome), [Box("Outcome", width, Drawing(outcome))])] * bool(outcome)
+        return joined(rows, parts.is_framed, glyphs)
+
+    def still(self, frame: Frame, label: str, width: int, glyphs: Glyphs) -> list[InkLine]:
+        """State, Votes and any map, for a text or a report, which has room for every variable."""
+        fit = self._fit(frame, _Room(width, _ENDLESS, 0, glyphs), has_votes=True, is_spaced=False)
+        boxes = self._boxes(fit, label)
+        if self.survey.has_map:
+            chart = network.Map(self.survey, frame, self.highlights.entry, glyphs)
+            boxes.append(Box("Map", width, chart.draw(min(width, 2 * chart.min_width), 7)))
+        return list(joined([Row(len(each.drawing.lines), [each]) for each in boxes], False, glyphs).lines)
+
+    def in_words(self, frame: Frame) -> Iterator[str]:
+        """The cells of each process as one line, for a screen reader, which cannot follow columns."""
+        settled = replace(frame, processes=tuple(replace(each, before=each.values) for each in frame.processes))
+        variables = list(map(Painter(self.survey, settled, None, ASCII).drawn, self._ranked(frame)))
+        for process in frame.processes:
+            who = ", ".join(filter(None, (process.name, process.status)))
+            texts = (each.in_words(process.number) for each in variables)
+            yield ": ".join(filter(None, (who, "; ".join(filter(None, texts)))))
+
+    # The upper panels.
+
+    def _upper(self, frame: Frame, room: _Room, label: str) -> list[Row]:
+        """They are laid out as for the fullest frame, to stay in place, unless that hides something."""
+        usual = _usual_fit(self, room, tuple(self.pins.items()), len(frame.processes))
+        fit = self._fit(frame, room, usual.votes is not None, usual.state.is_spaced)
+        if usual.is_whole and not fit.is_whole:
+            fit = self._best_fit(frame, room)
+        state, *votes = self._boxes(fit, label)
+        boxes = [state._replace(drawing=_around_selected(state.drawing, frame, room.height))]
+        below = [Row(len(each.drawing.lines), [each]) for each in votes]
+        taken = sum(each.height + 1 for each in below)
+        wanted = max(max(fit.height, usual.height) - taken, (network.MIN_HEIGHT + 1) * bool(room.map_width))
+        height = min(wanted, room.height - taken)
+        if room.map_width:
+            chart = network.Map(self.survey, frame, self.highlights.entry, room.glyphs)
+            boxes.insert(0, Box("Map", room.map_width, chart.draw(room.map_width, height)))
+        return [Row(height, boxes), *below]
+
+    def _boxes(self, fit: Fit, label: str) -> list[Box]:
+        title = "State and Votes" if any(each.shape is Shape.VOTES for each in fit.in_state) else "State"
+        state = Box(title, fit.state.width, fit.state.draw(fit.in_state), self._note(fit, label))
+        if fit.votes and fit.in_votes:
+            return [state, Box("Votes", fit.votes.width, fit.votes.draw(fit.in_votes))]
+        return [state]
+
+    def _best_fit(self, frame: Frame, room: _Room) -> Fit:
+        """The roomiest layout that shows everything, or else the one with the more important variables."""
+        fits = [self._fit(frame, room, has_votes, is_spaced=False) for has_votes in (True, False)]
+        ranked = self._ranked(frame)
+        best = max(fits, key=lambda fit: ([each.name not in fit.left_out for each in ranked], fit.is_whole))
+        spaced = replace(best, state=replace(best.state, is_spaced=True))
+        is_one_band = best.state.height(best.in_state) <= len(frame.processes) + 1
+        return spaced if best.is_whole and is_one_band and spaced.height <= room.height else best
+
+    def _note(self, fit: Fit, label: str) -> str:
+        hidden = [each for each in self.variable_names if self.pins.get(each) == "hidden"]
+        lists = {"no room for": fit.left_out, "hidden:": hidden}
+        notes = (f"{text} {', '.join(names)}" for text, names in lists.items() if names)
+        return "; ".join(filter(None, (label, *notes)))
+
+    def _fit(self, frame: Frame, room: _Room, has_votes: bool, is_spaced: bool) -> Fit:
+        """`has_votes` says that they get a panel of their own."""
+        state = Table(
+            frame, room.width - room.map_width - GAP * bool(room.map_width), room.glyphs, True, is_spaced
+        )
+        votes = Table(frame, room.width, room.glyphs, is_main=False) if has_votes else None
+        painter = Painter(self.survey, frame, self.highlights.entry, room.glyphs)
+        variables = list(map(painter.drawn, self._ranked(frame)))
+        return fitted(Fit(state, votes), variables, max(_least_height(frame), room.height))
+
+    def _ranked(self, frame: Frame) -> list[Variable]:
+        """The variables that have something to show, the most important first."""
+        concerned = self.highlights.variables
+
+        def rank(each: Variable) -> tuple[int, ...]:
+            place = concerned.index(each.name) if each.name in concerned[:_MAX_FIRST] else _MAX_FIRST
+            return each.name not in self.pins, place, each.rank, each.name not in concerned
+
+        def values(variable: Variable) -> list[object]:
+            return [variable.value(each.values) for each in frame.processes if each.role == variable.role]
+
+        def has_news(each: Variable) -> bool:
+            if is_deed(each.name):
+                twins = (e for e in visible if e.role == each.role and e.shape is each.shape and e.changes)
+                own = values(each)
+                return not (any(own) and any(values(e) == own for e in twins if not is_deed(e.name))) and (
+                    each.changes or any(own)
+                )
+            return each.changes or each.name in concerned or any(values(each))
+
+        visible = [each for each in self.survey.variables if self.pins.get(each.name) != "hidden"]
+        return sorted((each for each in visible if each.name in self.pins or has_news(each)), key=rank)
+
+
+def _least_height(frame: Frame) -> int:
+    """A row for each process, and a heading for each role."""
+    return len(frame.processes) + len({each.role for each in frame.processes})
+
+
+@lru_cache(maxsize=8)
+def _usual_fit(board: ProtocolBoard, room: _Room, pins: object, processes: int) -> Fit:
+    """That of the fullest frame, with this many of its processes. `pins` is only part of the cache's key."""
+    fullest = board.survey.fullest
+    return board._best_fit(replace(fullest, processes=fullest.processes[:processes]), room)
+
+
+def _around_selected(table: Drawing, frame: Frame, height: int) -> Drawing:
+    """If the rows do not fit, the heading and those around the selected process."""
+    selected = next((each.y for each in table.spots if each.at[0] == frame.selected), 0)
+    skipped = max(0, min(selected - height // 2, len(table.lines) - height))
+    spots = [replace(each, y=each.y - skipped) for each in table.spots if each.y > skipped or not skipped]
+    return Drawing([*table.lines[:1], *table.lines[1 + skipped :]], spots)

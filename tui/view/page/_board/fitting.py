@@ -1,0 +1,104 @@
+"""Decides which variables the panels State and Votes have room for."""
+
+from bisect import bisect_left
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from itertools import zip_longest
+from typing import Final
+
+from tui.view.page._board.columns import Column, Drawn
+from tui.view.page._board.shapes import Shape
+from tui.view.page._board.tables import Table, narrowed
+from tui.view.page.wrapping import _wrapped
+from tui.view.panels.lines import crop
+
+_FIRST_SHARE: Final = 50
+"""How wide a variable may be until every other has had its turn."""
+_SHORT: Final = 14
+_CROPS: Final = (48, 32, 20)
+"""The widths to which the cells of a variable are cut, before it is left out."""
+
+
+@dataclass(frozen=True)
+class Fit:
+    """The variables that are shown, in the order of their importance. Without a table, votes are in State."""
+
+    state: Table
+    votes: Table | None
+    shown: tuple[Drawn, ...] = ()
+    left_out: tuple[str, ...] = ()
+    is_whole: bool = True
+
+    @property
+    def in_state(self) -> list[Drawn]:
+        """Short texts come first, since they keep their width."""
+
+        def order(each: Drawn) -> tuple[int, ...]:
+            is_short = each.shape is Shape.TEXT and each.columns[0].width <= _SHORT
+            return not is_short, each.shape is Shape.VOTES, each.shape is Shape.TEXT, each.variable.rank
+
+        return sorted(
+            (each for each in self.shown if not (self.votes and each.shape is Shape.VOTES)), key=order
+        )
+
+    @property
+    def in_votes(self) -> list[Drawn]:
+        return [each for each in self.shown if self.votes and each.shape is Shape.VOTES]
+
+    @property
+    def height(self) -> int:
+        votes = self.votes.height(self.in_votes) if self.votes else 0
+        return self.state.height(self.in_state) + votes + bool(votes)
+
+    def showing(self, drawn: Drawn) -> "Fit":
+        shown = {each.variable: each for each in (*self.shown, drawn)}
+        return replace(self, shown=tuple(shown.values()))
+
+
+def fitted(empty: Fit, variables: Sequence[Drawn], height: int) -> Fit:
+    """As much of these variables as fits. The first are the most important."""
+    variables = [_continued(each, empty.state) for each in variables]
+    if (fit := replace(empty, shown=tuple(variables))).height <= height:
+        return fit
+    fit, left_out = empty, list[Drawn]()
+    for drawn in variables:
+        tries = map(fit.showing, _smaller(drawn, empty))
+        found = next((each for each in tries if each.height <= height), None)
+        fit, left_out = (found, left_out) if found else (fit, [*left_out, drawn])
+    for drawn in (each for each in variables if each not in left_out):
+        fit = _widened(fit, drawn, height)
+    names = dict.fromkeys(each.variable.name for each in left_out)
+    return replace(fit, left_out=tuple(names), is_whole=False)
+
+
+def _widened(fit: Fit, drawn: Drawn, height: int) -> Fit:
+    """With as many of a variable's columns as there is room for now."""
+    has = next(len(each.columns) for each in fit.shown if each.variable == drawn.variable)
+    counts = range(has, len(drawn.columns) + 1)
+    fitting = bisect_left(counts, True, key=lambda each: fit.showing(narrowed(drawn, each)).height > height)
+    return fit.showing(narrowed(drawn, counts[fitting - 1])) if fitting else fit
+
+
+def _smaller(drawn: Drawn, fit: Fit) -> Iterator[Drawn]:
+    """Ever smaller versions of a variable, beginning with its first share."""
+    widest = max(each.width for each in drawn.columns)
+    for count in range(min(len(drawn.columns), max(2, _FIRST_SHARE // max(1, widest))), 0, -1):
+        yield (one := narrowed(drawn, count))
+    [column] = one.columns
+    for width in (each for each in _CROPS if each < column.width):
+        cells = {process: crop(cell, width, fit.state.glyphs) for process, cell in column.cells.items()}
+        yield replace(one, columns=[replace(column, cells=cells)])
+
+
+def _continued(drawn: Drawn, table: Table) -> Drawn:
+    """A column that is wider than the table goes on in further columns."""
+    room, columns = max(_SHORT, table.width - table.margin - 1), list[Column]()
+    for column in drawn.columns:
+        if column.width <= room:
+            columns.append(column)
+            continue
+        parts = zip_longest(*(_wrapped(each, room, 1) for each in column.cells.values()), fillvalue=())
+        for at, lines in enumerate(parts):
+            cells = {process: each for process, each in zip(column.cells, lines, strict=True) if each}
+            columns.append(Column(("continued", "muted") if at else column.key, cells, column.weight - at))
+    return replace(drawn, columns=columns)

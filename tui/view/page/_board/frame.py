@@ -1,0 +1,88 @@
+"""One moment of a run, as the board needs it."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, Final, Literal, NamedTuple
+
+from engine.standing_orders.parse.program import Program
+from engine.standing_orders.run.booleans import unboxed
+from engine.standing_orders.run.machine import Variables
+from engine.standing_orders.setup import Letter
+from engine.standing_orders.world.history import History
+
+Status = Literal["", "traitor", "dead", "crashed", "cut off"]
+Values = Mapping[str, Any]
+
+PLAIN_DEEDS: Final = "has done"
+"""The variable for all deeds without arguments. Each other deed has one of its own, such as "decide()"."""
+
+
+@dataclass(frozen=True)
+class Process:
+    """Attributes:
+    before: its values before the latest step.
+    side: its side of a partition.
+    timer: the part of its next timer that is left; None if that is not known.
+    """
+
+    number: int
+    name: str
+    role: str
+    values: Values
+    before: Values
+    status: Status = ""
+    side: int = 0
+    timer: float | None = None
+    is_victim: bool = False
+
+    @property
+    def is_down(self) -> bool:
+        return self.status in ("dead", "crashed")
+
+
+class Flight(NamedTuple):
+    """A message on its way. `progress` is from 0 to 1, and `serial` is its number in a cluster."""
+
+    sender: int
+    receiver: int
+    letter: Letter
+    progress: float
+    is_lost: bool = False
+    serial: int | None = None
+
+
+@dataclass(frozen=True)
+class Frame:
+    """`selected` is the number of a process. `answered` has the tickets with a reply."""
+
+    processes: tuple[Process, ...]
+    flights: tuple[Flight, ...] = ()
+    selected: int | None = None
+    answered: frozenset[Any] = frozenset()
+
+
+def is_deed(name: str) -> bool:
+    return not name.isidentifier()
+
+
+def shown_values(program: Program, role_id: str, state: Variables) -> dict[str, Any]:
+    """A process's inputs, its own variables and its deeds."""
+    role, own = program.roles[role_id], program.variables[role_id]
+    every = dict(zip(role.variables, state, strict=True))
+    values = {name: value for name, value in every.items() if name in own or name in role.inputs}
+    for name, deed in role.deeds.items():
+        if deed.fields:
+            values[f"{name}()"] = every.get(name, ())
+        else:
+            values[PLAIN_DEEDS] = (*values.get(PLAIN_DEEDS, ()), *(name for _ in every.get(name, ())))
+    return values
+
+
+def service_deeds(program: Program, role_id: str, process: int, history: History | None) -> dict[str, Any]:
+    """The latest of each deed of a server, which only the history records."""
+    deeds, found = program.roles[role_id].deeds, dict[str, Any]()
+    for who, (kind, values) in history.entries if history and deeds else ():
+        if who == process and kind in deeds:
+            latest = unboxed(values) if values[1:] else (*values, kind)[0]
+            found[f"{kind}()" if values else PLAIN_DEEDS] = (latest,)
+    return found

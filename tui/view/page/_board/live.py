@@ -1,0 +1,155 @@
+"""The frames of a running cluster, and its board."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from functools import partial
+from typing import Final
+
+from engine.cached import cache_by_identity
+from engine.cluster.moment import Moment
+from engine.model import Model
+from engine.owner import Owner
+from engine.standing_orders.live_protocol.clock import ProtocolClock
+from engine.standing_orders.live_protocol.machine import LiveProtocol
+from engine.standing_orders.live_protocol.storm import storm
+from levels.page._attack_clock import AttackClock
+from tui.view.cluster import panels
+from tui.view.cluster.details import Details
+from tui.view.cluster.picture import Picture
+from tui.view.page._board.board import Parts, ProtocolBoard
+from tui.view.page._board.boxes import Box
+from tui.view.page._board.frame import Flight, Frame, Process, Status, service_deeds, shown_values
+from tui.view.page._board.network import MIN_HEIGHT, message_list
+from tui.view.page._board.recorded import recording_of
+from tui.view.page._board.survey import MAX_FRAMES, Survey
+from tui.view.page.wrapping import _paragraph
+from tui.view.panels.glyphs import Glyphs, spell
+from tui.view.panels.lines import InkLine, Span
+from tui.view.scenes.sketch import Sketch, paste
+
+_FRESH: Final = 40
+"""For how many milliseconds a change is marked."""
+_TALL: Final = 22
+
+
+def _machine(model: Model) -> LiveProtocol:
+    assert isinstance(model.machine, LiveProtocol)
+    return model.machine
+
+
+def frame_of(model: Model, moment: Moment, selected: int | None = None) -> Frame:
+    machine = _machine(model)
+    present = (at for at, name in enumerate(machine.names) if name not in machine.setup.away)
+    flights = (
+        Flight(
+            e.sender,
+            e.receiver,
+            e.payload,
+            moment.flights[e.serial].progress(moment.time),
+            e.serial in moment.lost,
+            e.serial,
+        )
+        for e in moment.now.wire
+    )
+    answered = frozenset(ticket for history in moment.now.noted for ticket in history.replies)
+    return Frame(tuple(_process(machine, moment, each) for each in present), tuple(flights), selected, answered)
+
+
+def _process(machine: LiveProtocol, moment: Moment, number: int) -> Process:
+    name, now = machine.names[number], moment.now
+    role, recent = (
+        machine.setup.cast[name],
+        (each for each in moment.changes if each.time > moment.time - _FRESH),
+    )
+    earlier = next((each.before for each in recent if each.process == number), now.states[number])
+    deeds = service_deeds(machine.program, role, number, next(iter(now.noted), None))
+    values, before = (
+        shown_values(machine.program, role, e.variables) | deeds for e in (now.states[number], earlier)
+    )
+    statuses: dict[Status, bool] = {
+        "traitor": number in now.traitors,
+        "crashed": number in now.crashed,
+        "cut off": number not in max(moment.groups, key=len),
+    }
+    status: Status = next((each for each, applies in statuses.items() if applies), "")
+    spans = (span for (owner, _), span in moment.timers.items() if owner == number)
+    span = min(spans, key=lambda each: each.end, default=None)
+    timer = None if span is None else 1 - span.progress(moment.time)
+    return Process(number, name, role, values, before, status, moment.sides[number], timer)
+
+
+def _survey(model: Model, moments: Sequence[Moment]) -> Survey:
+    machine = _machine(model)
+    starts = tuple(map(machine.begin, range(machine.processes)))
+    first = replace(moments[0], now=replace(moments[0].now, states=starts))
+    sample = first, *moments[:: 1 + len(moments) // MAX_FRAMES], moments[-1]
+    frames = [frame_of(model, each) for each in sample]
+    return Survey(machine.program, machine.setup, [each.variables for each in starts], frames)
+
+
+@cache_by_identity(4)
+def live_board(model: Model) -> ProtocolBoard:
+    """A live run has yet to happen, so a sample run with faults is surveyed in its place."""
+    clock = ProtocolClock(model, player=[Owner.of("traitor", each) for each in model.faults.traitors])
+    return ProtocolBoard(_survey(model, storm(clock)))
+
+
+@cache_by_identity(4)
+def clock_board(clock: ProtocolClock) -> ProtocolBoard:
+    """The board for a clock's recorded run, or else for a live one."""
+    if isinstance(clock, AttackClock):
+        return recording_of(clock.narrator).board()
+    return ProtocolBoard(_survey(clock.model, clock.frames)) if clock.frames else live_board(clock.model)
+
+
+def outcome_of(details: Details) -> list[Span]:
+    """The goals that are broken, and what the latest clients have been told. Without either, the task."""
+    moment = details.moment
+    broken = [(f"× {each.why}", "lie bold") for each in moment.violations if not moment.just_broken]
+    clients = [(f"Client {each.text}. ", each.tone) for each in reversed(panels.writes(details))]
+    return [*broken, *clients] or [(f"Goal: {details.goal}", "muted")]
+
+
+def live_parts(
+    details: Details, board: ProtocolBoard, frame: Frame, texts: Sequence[Span], lines: int, glyphs: Glyphs
+) -> Parts:
+    """Outcome has these `texts`, and always takes as many `lines`, so that nothing moves."""
+
+    def lower(width: int, height: int) -> list[Box]:
+        listed = message_list(board.survey, frame, details.model.machine.message_text, width, height, glyphs)
+        return [Box("Messages", width, listed)]
+
+    return Parts(lower, MIN_HEIGHT, partial(steady_text, texts, lines, glyphs))
+
+
+def steady_text(texts: Sequence[Span], lines: int, glyphs: Glyphs, width: int, _: int) -> list[InkLine]:
+    """Whole texts, as many as fit."""
+    spelled = [(spell(text, glyphs), style) for text, style in texts]
+    while len(found := _paragraph(spelled, width)) > lines and spelled[1:]:
+        spelled.pop()
+    return [*found, *[()] * lines][:lines]
+
+
+@dataclass(frozen=True)
+class BoardPicture(Picture):
+    """The picture of a cluster that runs a typed protocol. Of `Picture`'s fields, it needs only the names."""
+
+    details: Details = field(kw_only=True)
+    board: ProtocolBoard | None = field(kw_only=True, default=None)
+
+    def _board(self) -> ProtocolBoard:
+        return self.board or live_board(self.details.model)
+
+    def paint(self, sketch: Sketch) -> None:
+        details, room, is_tall = self.details, sketch.room, sketch.height >= _TALL
+        frame = frame_of(details.model, details.moment, room.cursor[0] if room.cursor else None)
+        parts = live_parts(details, self._board(), frame, outcome_of(details), 1 + is_tall, room.glyphs)
+        parts = parts._replace(is_framed=is_tall)
+        paste(sketch, self._board().draw(frame, parts, sketch.width, sketch.height, room.glyphs), 0, 0)
+
+    def sentences(self) -> Iterator[str]:
+        details = self.details
+        if len(self.groups) > 1:
+            yield f"The network is cut: {' | '.join(' '.join(details.named(each)) for each in self.groups)}."
+        yield from self._board().in_words(frame_of(details.model, details.moment))
+        yield from (f"Client: {each.text}" for each in panels.writes(details))

@@ -1,0 +1,116 @@
+"""Recognises lists, tables and votes from the values that a variable takes."""
+
+from collections.abc import Collection, Iterable
+from enum import Enum, auto
+from typing import Any, NamedTuple
+
+from engine.standing_orders._readable import has_seals, readable
+from engine.standing_orders.seals import Seal, parts_of
+from engine.standing_orders.values import items_of
+
+
+class Shape(Enum):
+    TEXT = auto()
+    LIST = auto()
+    """Its entries line up by position."""
+    TABLE = auto()
+    """A dictionary or a set, whose entries line up by key."""
+    VOTES = auto()
+
+
+class Vote(NamedTuple):
+    """`says` has the simple values that come with it, without any seals."""
+
+    voter: str
+    says: tuple[Any, ...] = ()
+
+
+Tallies = dict[tuple[Any, ...], list[Vote]]
+"""The keys that lead to a collection of votes -> those votes."""
+
+
+def is_collection(value: Any) -> bool:
+    return isinstance(value, tuple | frozenset | dict)
+
+
+def tallies_of(value: Any, names: Collection[str]) -> Tallies | None:
+    """The votes in a collection with an item for each voter, or in a dictionary of such. None for any other."""
+    if not is_collection(value):
+        return {} if value is None else None
+    if isinstance(value, dict):
+        is_by_voter = all(
+            key in names and not isinstance(item, frozenset | dict) for key, item in value.items()
+        )
+        if is_by_voter:
+            return {(): [Vote(key, _plain(item)) for key, item in value.items()]} if value else {}
+        inner = {key: tallies_of(item, names) if is_collection(item) else None for key, item in value.items()}
+        if None in inner.values():
+            return None
+        return {(key, *path): votes for key, own in inner.items() for path, votes in (own or {}).items()}
+    votes = [_vote(each, names) for each in items_of(value)]
+    return None if None in votes else {(): list(filter(None, votes))}
+
+
+def _plain(value: Any) -> tuple[Any, ...]:
+    if isinstance(value, tuple) and not isinstance(value, Seal):
+        return tuple(part for each in value for part in _plain(each))
+    return () if has_seals(value) else (value,)
+
+
+def _vote(item: Any, names: Collection[str]) -> Vote | None:
+    """A name, a seal, or a tuple that is about exactly one process."""
+    top = item if isinstance(item, tuple) else (item,)
+    voters = {each.signer if isinstance(each, Seal) else each for each in top}.intersection(names)
+    return Vote(min(voters), tuple(e for e in _plain(top) if e not in voters)) if len(voters) == 1 else None
+
+
+def shape_of(values: Iterable[Any], names: Collection[str], is_counted: bool) -> Shape:
+    """`is_counted` says that the code compares the variable's size with a quorum."""
+    values = [each for each in values if each is not None]
+    if not values or not all(map(is_collection, values)):
+        return Shape.TEXT
+    are_tuples = [isinstance(each, tuple) for each in values]
+    if all(are_tuples) and len(set(map(len, values))) == 1 and values[0]:
+        return Shape.TEXT
+    tallies = [tallies_of(each, names) for each in values]
+    if None not in tallies and any(values):
+        is_nested = any(path for each in tallies for path in each or ())
+        is_bare = not any(vote.says for each in tallies for votes in (each or {}).values() for vote in votes)
+        if is_counted or is_nested or (is_bare and not any(are_tuples)):
+            return Shape.VOTES
+    if not any(are_tuples):
+        return Shape.TABLE
+    is_certificate = any(isinstance(item, Seal) for each in values for item in each)
+    return Shape.LIST if all(are_tuples) and not is_certificate else Shape.TEXT
+
+
+def fits(shape: Shape, value: Any, names: Collection[str]) -> bool:
+    if shape is Shape.VOTES:
+        return tallies_of(value, names) is not None
+    return (
+        shape is Shape.TEXT
+        or value is None
+        or isinstance(value, tuple if shape is Shape.LIST else dict | frozenset)
+    )
+
+
+def entries_by_key(value: Any) -> dict[Any, Any]:
+    """A list by position, and a set by its items."""
+    if isinstance(value, tuple):
+        return dict(enumerate(value))
+    return value if isinstance(value, dict) else {each: each for each in items_of(value or ())}
+
+
+def compact(value: Any) -> str:
+    """The fields of a record without punctuation, as in "1 47 owl"."""
+    if isinstance(value, dict) and value and all(type(key) is str and key.islower() for key in value):
+        value = tuple(value.values())
+    if isinstance(value, tuple) and value and not has_seals(value):
+        return " ".join(map(readable, value))
+    return readable(value)
+
+
+def word_in(value: Any, names: Collection[str]) -> str | None:
+    """The last word in a value that is not the name of a process, such as the plan that a vote is for."""
+    parts = parts_of(items_of(value))
+    return next((e for e in reversed(list(parts)) if isinstance(e, str) and e and e not in names), None)

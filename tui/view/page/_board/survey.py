@@ -1,0 +1,175 @@
+"""Looks at a whole run, so that each variable keeps its shape, colours and place from frame to frame."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from itertools import pairwise
+from typing import Any, Final
+from zlib import crc32
+
+from engine.standing_orders._readable import has_seals, readable
+from engine.standing_orders.parse.program import Program
+from engine.standing_orders.run.booleans import unboxed
+from engine.standing_orders.run.machine import Variables
+from engine.standing_orders.setup import Setup
+from engine.standing_orders.values import FrozenDict, size_of
+from levels.page._quorums import quorums
+from tui.view.page._board.frame import Frame, Values, is_deed
+from tui.view.page._board.shapes import Shape, entries_by_key, is_collection, shape_of, word_in
+from tui.view.panels.lines import tone_of
+
+MAX_FRAMES: Final = 120
+"""Of a longer run, a survey needs only a sample of about this many frames."""
+_PALETTE: Final = ("retreat", "attack", "loyal", "network", "gold", "plain")
+"""The traitor's colour is kept for conflicts."""
+_MAX_STEADY: Final = 12
+_MAX_VOTERS: Final = 7
+
+
+@dataclass(frozen=True)
+class Variable:
+    """A variable of one role, or the `part` of it with this index.
+
+    Attributes:
+        width: what is kept free for its text, so that the columns after it stay in place.
+        counts: whether its entries are counters or grow, so that it is normal for them to differ.
+        is_keyed: whether it is a list of pairs that reads best as a dictionary.
+        changes: whether it does, anywhere in the surveyed run.
+    """
+
+    role: str
+    name: str
+    part: int | None = None
+    shape: Shape = Shape.TEXT
+    quorums: frozenset[int] = frozenset()
+    first: Any = None
+    width: int = 0
+    rank: int = 0
+    counts: bool = False
+    is_keyed: bool = False
+    changes: bool = True
+
+    @property
+    def title(self) -> str:
+        return self.name if self.part is None else f"{self.name}[{self.part}]"
+
+    def value(self, values: Values) -> Any:
+        value = values.get(self.name)
+        if self.part is not None and isinstance(value, tuple):
+            return next(iter(value[self.part :]), None)
+        return FrozenDict(value or ()) if self.is_keyed and _are_pairs(value) else value
+
+
+def _are_pairs(value: Any) -> bool:
+    return all(isinstance(e, tuple) and len(e) == 2 for e in value) and len(dict(value)) == len(value)
+
+
+class Survey:
+    """`starts` has each process's first variables. `fullest` is the frame that needs the most room."""
+
+    def __init__(
+        self, program: Program, setup: Setup, starts: Sequence[Variables], frames: Sequence[Frame]
+    ) -> None:
+        self.names, self._frames = tuple(setup.cast), frames
+        self.traitors, self.kinds = setup.enemy.traitors, tuple(program.letters)
+        present = [each.name for each in frames[0].processes]
+        links = ((name, other) for name in present for other in setup.links.get(name, present))
+        pairs = (sorted(map(self.names.index, each)) for each in links if each[1] in present)
+        self.links = tuple(sorted({(one, other) for one, other in pairs if one != other}))
+        self.has_map = len(self.links) < len(present) * (len(present) - 1) // 2
+        self.fullest = max(
+            frames, key=lambda f: sum(size_of(v) for p in f.processes for v in p.values.values())
+        )
+        self._tones = dict[Any, str]()
+        self.variables = list[Variable]()
+        for role_id, process in {each.role: each for each in frames[0].processes}.items():
+            role = program.roles[role_id]
+            known = {
+                n: v for n, v in zip(role.variables, starts[process.number], strict=True) if n in role.knows
+            }
+            sizes = quorums(program, role_id, {**setup.constants, **known})
+            for name in process.values:
+                whole = Variable(role_id, name, quorums=sizes.get(name, frozenset()))
+                self.variables += map(self._described, self._parts(whole))
+
+    def tone(self, value: Any) -> str:
+        """Equal values have equal colours."""
+        return self._tones.get(value) or _PALETTE[crc32(readable(value).encode()) % len(_PALETTE)]
+
+    def word_tone(self, value: Any, otherwise: str) -> str:
+        word = word_in(value, self.names)
+        return otherwise if word is None else self.tone(word)
+
+    def _histories(self, variable: Variable) -> list[list[Any]]:
+        """For each loyal process of its role, the different values that it takes."""
+        own = (each for each in zip(*(frame.processes for frame in self._frames), strict=True))
+        loyal = (each for each in own if each[0].role == variable.role and each[0].status != "traitor")
+        return [list(dict.fromkeys(variable.value(each.values) for each in states)) for states in loyal]
+
+    def _parts(self, variable: Variable) -> Iterator[Variable]:
+        """A record with a list in it, such as (ballot, log), is drawn field by field."""
+        values = [each for own in self._histories(variable) for each in own if each is not None]
+        if is_deed(variable.name):
+            by_name = all(_are_pairs(each) and dict(each).keys() <= set(self.names) for each in values)
+            yield replace(variable, is_keyed=by_name and any(values))
+            return
+        is_record = all(isinstance(each, tuple) and not has_seals(each) for each in values)
+        fields = list(zip(*values, strict=True)) if is_record and len(set(map(len, values))) == 1 else []
+        if any(shape_of(each, self.names, is_counted=False) is not Shape.TEXT for each in fields):
+            yield from (replace(variable, part=at, quorums=frozenset()) for at in range(len(fields)))
+        else:
+            yield variable
+
+    def _described(self, variable: Variable) -> Variable:
+        histories = self._histories(variable)
+        values = list(dict.fromkeys(each for own in histories for each in own))
+        shape = shape_of(values, self.names, bool(variable.quorums) and len(self.names) <= _MAX_VOTERS)
+        shape = Shape.LIST if is_deed(variable.name) and not variable.is_keyed else shape
+        pairs = (pair for own in histories for pair in pairwise(own))
+        counts = shape is Shape.TABLE and any(_is_recount(*pair) for pair in pairs)
+        holders = sum(len(own) > 1 for own in histories)
+        self._colour(word_in(each, self.names) for value in values for each in self._entries(value, shape))
+        if shape in (Shape.LIST, Shape.TABLE) and not counts:
+            self._colour(entry for each in values for entry in entries_by_key(each).values())
+        sizes = (len(readable(each)) for each in values if shape is Shape.TEXT)
+        return replace(
+            variable,
+            shape=shape,
+            first=histories[0][0] if holders else None,
+            width=min(_MAX_STEADY, max(sizes, default=0)),
+            rank=self._rank(variable, shape, values, counts, holders),
+            counts=counts,
+            changes=bool(holders),
+        )
+
+    def _entries(self, value: Any, shape: Shape) -> Iterable[Any]:
+        return (value,) if shape is Shape.TEXT else entries_by_key(value).items()
+
+    def _colour(self, values: Iterable[Any]) -> None:
+        """Give the values of one variable different colours, as long as there are enough."""
+        own = [each for each in dict.fromkeys(values) if each is not None]
+        self._tones |= {e: tone_of(e) for e in own if isinstance(e, str) and tone_of(e, "")}
+        used = [self._tones[each] for each in own if each in self._tones]
+        for value in (each for each in own if each not in self._tones):
+            used.append(min(_PALETTE, key=used[-len(_PALETTE) :].count))
+            self._tones[value] = used[-1]
+
+    def _rank(self, variable: Variable, shape: Shape, values: list[Any], counts: bool, holders: int) -> int:
+        """The most telling have the lowest: deeds, a role, a number that spreads, shared entries, votes."""
+        is_role = all(type(unboxed(e)) is bool or (type(e) is str and e not in self.names) for e in values)
+        tests = (
+            is_deed(variable.name),
+            holders and is_role,
+            holders > 1 and shape in (Shape.LIST, Shape.TABLE) and not counts,
+            (holders > 1 and all(type(each) is int for each in values)) or variable.quorums,
+            shape is Shape.VOTES,
+            holders and not any(map(is_collection, values)),
+            holders,
+            True,
+        )
+        return next(at for at, holds in enumerate(tests) if holds)
+
+
+def _is_recount(old: Any, new: Any) -> bool:
+    """Whether an entry that is a number, a set or a dictionary gets another value."""
+    before, after = entries_by_key(old), entries_by_key(new)
+    return any(isinstance(e, int | frozenset | dict) and after.get(key, e) != e for key, e in before.items())

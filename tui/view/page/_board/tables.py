@@ -1,0 +1,146 @@
+"""Fits variables into a table with a row for each process. What is too wide goes on in another band below."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Final, NamedTuple
+
+from engine.cached import cached_property
+from tui.view.page._board.columns import Column, Drawn
+from tui.view.page._board.frame import Frame, Process, is_deed
+from tui.view.page._board.shapes import Shape
+from tui.view.panels.cells import cell_len
+from tui.view.panels.drawing import Drawing, Spot
+from tui.view.panels.glyphs import Glyphs
+from tui.view.panels.lines import InkLine, Span, crop, fill, plain, width_of
+
+_FACE: Final = len("›(o_o) ")
+_MIN_FOR_FACES: Final = 56
+
+
+class _Placed(NamedTuple):
+    """A column in a band. Its cells are indented so that they stand below its key."""
+
+    heading: InkLine
+    column: Column
+    indent: int
+    width: int
+
+
+class _Band(NamedTuple):
+    processes: list[Process]
+    columns: list[_Placed]
+    is_first: bool
+
+
+def narrowed(drawn: Drawn, count: int) -> Drawn:
+    """Only this many of a variable's columns."""
+    ranked = sorted(range(len(drawn.columns)), key=lambda at: (drawn.columns[at].weight, at), reverse=True)
+    kept = [drawn.columns[at] for at in sorted(ranked[:count])]
+    return replace(drawn, columns=kept, more=drawn.more + len(drawn.columns) - len(kept))
+
+
+def _face(process: Process) -> Span:
+    if process.status == "traitor":
+        return "(-_o)", "lie bold"
+    if process.is_down or process.is_victim:
+        return "(x_x)" if process.is_down else "(O_O)", "lie bold"
+    return "(o_o)", "muted"
+
+
+@dataclass(frozen=True)
+class Table:
+    """The main table lists every process, with its status. The other has only those with cells."""
+
+    frame: Frame
+    width: int
+    glyphs: Glyphs
+    is_main: bool = True
+    is_spaced: bool = False
+
+    @property
+    def _lead(self) -> int:
+        """The width of what comes before a name: the cursor, and a face if the table is not narrow."""
+        return self.is_main * (_FACE if self.width >= _MIN_FOR_FACES else 1)
+
+    @cached_property
+    def margin(self) -> int:
+        """The width of a row's label."""
+        processes = self.frame.processes
+        statuses = (len(each.status) + 1 for each in processes if each.status not in ("", "traitor"))
+        name = max(cell_len(each.name) for each in processes)
+        return self._lead + name + max(statuses, default=0) * self.is_main
+
+    def height(self, variables: Sequence[Drawn]) -> int:
+        gap = 1 + self.is_spaced
+        return sum(bool(each.columns) + 1 + gap * (len(each.processes) - 1) for each in self._bands(variables))
+
+    def _bands(self, variables: Sequence[Drawn]) -> Iterator[_Band]:
+        for role in dict.fromkeys(each.role for each in self.frame.processes):
+            processes = [each for each in self.frame.processes if each.role == role]
+            for at, columns in enumerate(
+                self._packed([each for each in variables if each.variable.role == role])
+            ):
+                is_first = self.is_main and not at
+                own = [p for p in processes if is_first or any(p.number in e.column.cells for e in columns)]
+                yield from [_Band(own, columns, is_first)] if own else ()
+
+    def _packed(self, variables: list[Drawn]) -> list[list[_Placed]]:
+        """A variable that would fit into a band of its own is not split."""
+        bands, room, used = [list[_Placed]()], self.width - self.margin, 0
+        for drawn in variables:
+            own = [self._placed(drawn, each, has_title=not at) for at, each in enumerate(drawn.columns)]
+            if room - used < sum(each.width for each in own) <= room:
+                bands, used = [*bands, []], 0
+            for placed in own:
+                if used and used + placed.width > room:
+                    bands, used = [*bands, []], 0
+                if not used:
+                    placed = self._placed(drawn, placed.column, has_title=True, margin=self.margin)
+                bands[-1].append(placed)
+                used += placed.width
+        return bands
+
+    def _placed(self, drawn: Drawn, column: Column, has_title: bool, margin: int = 0) -> _Placed:
+        """The heading of a band's first column also covers the `margin`, into which a long title can reach."""
+        key, indent = (f" {column.key[0]}".rstrip(), column.key[1]), 0
+        heading: InkLine = (" ", "plain"), key
+        if has_title:
+            title = drawn.variable.title + f" (+{drawn.more})" * bool(drawn.more)
+            is_narrow = (
+                key[0] and column.width < cell_len(title + key[0]) + 2 and drawn.shape is not Shape.VOTES
+            )
+            indent = max(0, cell_len(title) + (-1 - margin if margin else 1)) if is_narrow else 1
+            gap = margin + (indent + 1 - cell_len(title) if is_narrow else 2)
+            heading = (" " * gap + title, "gold" if is_deed(drawn.variable.name) else "muted"), key
+        return _Placed(heading, column, indent, max(width_of(heading) - margin, indent + column.width))
+
+    def draw(self, variables: Sequence[Drawn]) -> Drawing:
+        lines, spots, margin = list[InkLine](), list[Spot](), self.margin
+        for processes, columns, is_first in self._bands(variables):
+            if columns:
+                headings = (fill(e.heading, e.width + margin * (e is columns[0])) for e in columns)
+                lines.append(tuple(span for each in headings for span in each))
+            for at, process in enumerate(processes):
+                lines += [()] * (self.is_spaced and at > 0)
+                spots += [Spot((process.number, 0), len(lines), 0, margin)] * is_first
+                line = list(fill(self._label(process, is_first), margin))
+                for _, column, indent, width in columns * (process.status != "traitor"):
+                    line += fill(((" " * indent, "plain"), *column.cells.get(process.number, ())), width)
+                lines.append((*line, ("  traitor" * (process.status == "traitor"), "lie")))
+        return Drawing([crop(_trimmed(each), self.width, self.glyphs) for each in lines], spots)
+
+    def _label(self, process: Process, is_first: bool) -> InkLine:
+        is_selected = process.number == self.frame.selected
+        name = process.name, "gold bold" if is_selected else "plain bold" if is_first else "muted"
+        if not is_first:
+            return (" " * self._lead, "plain"), name
+        status = f" {process.status}".rstrip() * (process.status != "traitor")
+        cursor = self.glyphs.cursor if is_selected else " "
+        face = (_face(process), (" ", "plain")) if self._lead == _FACE else ()
+        return (cursor, "gold bold"), *face, name, (status, "lie")
+
+
+def _trimmed(line: InkLine) -> InkLine:
+    while line and not plain(line[-1:]).strip():
+        line = line[:-1]
+    return line
