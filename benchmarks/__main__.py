@@ -6,6 +6,7 @@ from pathlib import Path
 
 from benchmarks import (
     blank_pages,
+    board,
     challenges,
     check,
     chronicle,
@@ -60,6 +61,7 @@ PARTS = {
     "rafts": (rafts,),
     "screens": (large_army, screens),
     "cluster": (cluster,),
+    "board": (board,),
     "long-games": (long_games,),
     "phones": (phones,),
     "page": (page,),

@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any, Final
 
-from engine.standing_orders.parse._sharing.nodes import CellCall, Let
+from engine.standing_orders.parse._sharing.nodes import CellCall, CellTarget, Let
 from engine.standing_orders.parse.program import Program
 from engine.standing_orders.parse.syntax import Code, CodeError, Invoke
 from engine.standing_orders.run.interpreter import evaluate
@@ -51,7 +51,9 @@ def _aliases(handler: Code) -> Iterator[tuple[str, str]]:
     """Each local name, which has a dot, with the variable that it stands for."""
     for node in handler.nodes:
         match node:
-            case ast.Assign([ast.Name(name)], value) if "." in name and _root(value):
+            case ast.Assign([ast.Name(name) | CellTarget(then=ast.Name(name))], value) if "." in name and _root(
+                value
+            ):
                 yield name, _root(value)
             case ast.For(target, values) | ast.comprehension(target, values) if _root(values):
                 names = [each.id for each in ast.walk(target) if isinstance(each, ast.Name)]

@@ -7,6 +7,7 @@ from engine.events import CancelTimer
 from engine.grammar import join_names
 from engine.standing_orders.run.interpreter import Record
 from engine.standing_orders.setup import RESTART, TIMER
+from engine.standing_orders.world.goals import JAM as JAM
 from levels.page.explain._selection import Wording, selected_facts
 from levels.page.explain._stall.missing import lacking_in
 from levels.page.explain.facts.deeds import deed, sending

@@ -70,7 +70,12 @@ def test_a_typed_raft_runs_live_and_an_attack_is_downloaded(browser: BrowserCont
     tab.press("Enter", "Student ID: ada")
     tab.press("Enter", "Clients bring words")
     tab.press("Enter", "F2 run")
-    tab.press("F2", "Crowd: your protocol fails")
+    tab.press("F2", "protocol fails")
+    tab.sees("turning point")
+    tab.press("P", "automatic")
+    tab.press("Enter", "pinned")
+    tab.press("Escape", "Outcome")
+    tab.photograph("page-board")
     tab.press("g", "take over")
     with tab.page.expect_download() as download:
         tab.press("V", "chronicle.svg is in your downloads")

@@ -402,7 +402,8 @@ def _record_figure_8() -> str:
     if not (ruling.program and ruling.verdict.attack):
         raise RuntimeError("the edit no longer makes chronicle's Raft wrong")
     title = "Raft, typed with one condition missing. The enemy finds Figure 8."
-    return animation_of(attack_film(page, Story(ruling.program, ruling.verdict.attack), title))
+    film = attack_film(page, Story(ruling.program, ruling.verdict.attack), title)
+    return animation_of(film, pins=dict.fromkeys(("final", "choice", "sent"), "hidden"))
 
 
 async def _draw_documentation(folder: Path) -> None:

@@ -259,7 +259,6 @@ class Victory(Reading[Next]):
         if ruling.name:
             yield ((ruling.name.title, "loyal bold"),)
             yield from text(ruling.name.says)
-        yield from (*text(match.level.text.won), ())
         earned, count = sum(each.earned for each in match.stars), len(match.stars)
         stars = f"{glyphs.star * earned}{glyphs.star_open * (count - earned)} {earned} of {count} stars."
         if earned < count:
@@ -270,6 +269,7 @@ class Victory(Reading[Next]):
         unusual = (name for name in ruling.best if name not in ("letters", "hours"))
         yield from text(" ".join(f"{upper(name)}: {meanings[name]}." for name in unusual), "muted")
         yield from text(score_note(ruling), "gold")
+        yield from ((), *text(match.level.text.won))
         verdicts = [
             f"{mark(result, glyphs)[0]} {each.title}: {result}." for each, result in ruling.results.items()
         ]

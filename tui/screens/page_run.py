@@ -45,6 +45,7 @@ from tui.widgets.drawn import Drawn
 from tui.widgets.status import StatusLine
 
 PAGE_STEPS = 10
+_MIN_STATUS = 40
 
 
 class RunScreen(GameScreen, ClosesOnce[None]):
@@ -94,7 +95,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
 
     def _header(self, width: int, height: int) -> list[InkLine]:
         page, glyphs, title = self._ruling.page, self.game.glyphs, self._title
-        if self.narrator.story.service and len(title) + width_of(weathers(page, self._ruling, glyphs)) > width:
+        if len(title) + width_of(weathers(page, self._ruling, glyphs)) > width:
             title = upper(title.rpartition(": ")[2])  # The marks of the weathers say which it is.
         return [title_line(title, "", page, self._ruling, width, glyphs)]
 
@@ -107,7 +108,9 @@ class RunScreen(GameScreen, ClosesOnce[None]):
     def _move(self, by: int) -> None:
         self._step = max(0, min(self._step + by, len(self.narrator.story.steps) - 1))
         self.query_one("#page-run").refresh()
-        self.say(f"{self.scene.number}. {self.narrator.heading(self.scene)}", "muted")
+        # In one line, so that the board keeps its size. The code has the message's values in full.
+        heading = f"{self.scene.number}. {self.narrator.heading(self.scene)}"
+        self.say(short(heading, max(_MIN_STATUS, self.app.size.width - 2)), "muted")
         self.show_keys()
 
     def inactive_commands(self) -> set[str]:

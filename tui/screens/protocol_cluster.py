@@ -22,6 +22,7 @@ from tui.view.cluster.board import ClusterScene, story_of
 from tui.view.page._board.board import ProtocolBoard
 from tui.view.page._board.columns import legend
 from tui.view.page._board.live import BoardPicture, clock_board
+from tui.widgets._board_space import OWN_PANELS
 
 
 class ProtocolClusterScreen(ClusterScreen):
@@ -40,6 +41,7 @@ class ProtocolClusterScreen(ClusterScreen):
     ) -> None:
         super().__init__(match)
         self._level_page, self._film, self._on_step, self._on_next = page, film, on_step, on_next
+        self.view.add_class(OWN_PANELS)
         self.clock.running = film is not None and not self.clock.moment.time
 
     @property
@@ -61,10 +63,17 @@ class ProtocolClusterScreen(ClusterScreen):
         if not self.clock.running:
             details = replace(details_of(self.match.turns.protocol, moment), since=moment.time)
             scene = replace(scene, story=story_of(details))
-        return replace(board, build_scene=lambda: scene)
+        return replace(board, describe=(), build_scene=lambda: scene)
 
     def signs(self) -> list[tuple[str, str]]:
         return legend(self.game.glyphs)
+
+    def _arrow(self, dx: int, dy: int) -> None:
+        """On the board, the arrows follow the rows of State, although each process is on the Map too."""
+        if self.view.focused_panel is self.view.stage:
+            self.view.stage.select(((self._selected + dx + dy) % len(self.view.stage.choices), 0))
+        else:
+            super()._arrow(dx, dy)
 
     def do_variables(self) -> None:
         choose_pins(self, self._protocol_board, self.view.redraw)
@@ -97,7 +106,7 @@ class ProtocolClusterScreen(ClusterScreen):
             "read-request": "read",
             "next-situation": "other inputs",
             "save-animation": "save",
-            "variables": "variables",
+            "variables": "pin",
         }
         idle = self.inactive_commands() | (set() if self.clock.moment.violations else {"save-animation"})
         return [*keys[:1], *((key(id), text) for id, text in own.items() if id not in idle), *keys[1:]]

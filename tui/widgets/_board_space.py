@@ -30,6 +30,9 @@ if TYPE_CHECKING:
 _MEASURED_CHOICES = 24
 """The number of choices whose details are measured in advance. Longer lists repeat themselves."""
 
+OWN_PANELS = "-own-panels"
+"""The class of a board whose scene already has the panels that the drawer would pin."""
+
 
 class BoardSpace:
     """Works out `needs`, the space that a `BoardView` asks of the layout."""
@@ -66,6 +69,8 @@ class BoardSpace:
     def stays_open(self) -> bool:
         """Whether the pinned pages are shown even if the player has not opened the drawer."""
         size, scene = self.size, self._view.stage.scene
+        if self._view.has_class(OWN_PANELS):
+            return False
         return is_large(size) and size.width - drawer_width(size) >= (scene.ROOMY_WIDTH if scene else 0)
 
     @property

@@ -45,6 +45,12 @@ def ranked_texts(narrator: Narrator) -> list[tuple[str, int]]:
     return [*facts, (narrator.ending, 2)]
 
 
+def summary_without_code(narrator: Narrator) -> list[str]:
+    """The facts about the turning point, for people who should not see the protocol."""
+    own = (each for each in narrator._facts if each.step is narrator.decisive and each.topic != "faults")
+    return [each.text.replace(each.quote, "") for each in own]
+
+
 def _victims(narrator: Narrator) -> frozenset[int]:
     """Those who do the wrong deeds, or else all for whom a goal is unmet in the end."""
     story, world = narrator.story, narrator.story.trace.world

@@ -62,7 +62,11 @@ class Narrator:
         if self.clients and self.servers and self.clients.culprits:
             room = _MAX_BESIDE_CONFLICT
             first = list(self.servers.lost_entry(self.clients.culprits, self.words.crashes))
-            first = first or [deed(story, self.clients.culprits[-1])]
+            told = {reply.step for each in self.clients.rows for reply in each.replies if reply.conflicts}
+            *earlier, last = self.clients.culprits
+            first = first or [
+                deed(story, each) for each in (last, *earlier[::-1]) if each is last or each.number not in told
+            ]
         elif lie := betrayal(story):
             first = [turning_point(lie.fact)]
         replies = self.clients.culprits if self.clients else []

@@ -70,7 +70,7 @@ def test_an_error_in_the_code_comes_with_the_run_that_causes_it(play, capsys):
     assert run(["challenge", "treaty", "zero.txt"]) == 2
     out, err = capsys.readouterr()
     assert "with votes = [True], stops at line 13" in " ".join(out.split())
-    assert "Who held what:" in out
+    assert "- State . after step" in out
     assert run(["challenge", "treaty", "zero.txt", "--json"]) == 2
     result = json.loads(capsys.readouterr().out)
     assert (result["file"], result["line"], result["error"]) == ("zero.txt", 13, err.strip())
@@ -81,7 +81,7 @@ def test_an_error_in_the_code_comes_with_the_run_that_causes_it(play, capsys):
     watcher.close()
     assert (first.board.status, len(steps)) == (err.strip(), 5)
     said = play("treaty", "run zero.txt")
-    assert "Who held what:" in said
+    assert "- State . after step" in said
     assert "with votes = [True], stops at line 13" in " ".join(said.split())
 
 
@@ -96,7 +96,7 @@ def test_watch_shows_the_decisive_step_first():
     first, *steps = watcher.job.result()
     watcher.close()
     assert "fails in Fever" in first.board.header.title
-    assert first.board.scene == steps[-1].board.scene
+    assert first.board.scene == steps[-2].board.scene, "the crash comes before the last step"
 
 
 def test_plain_mode_says_that_hints_were_skipped(play):

@@ -17,9 +17,9 @@ from tests.levels.page.samples import page_for, text_of
 from tests.levels.page.sentences import assert_is_true, sentences_of
 from tests.soak import soak_except
 from tui.view.page import run
-from tui.view.page.holdings import plain_table
 from tui.view.page.report import steps
 from tui.view.page.results import narrator_of, victory
+from tui.view.page.wrapping import _wrapped
 from tui.view.panels.glyphs import ASCII, UNICODE
 from tui.view.panels.lines import plain, width_of
 
@@ -54,38 +54,10 @@ def test_a_sentence_with_another_step_name_or_value_is_found_to_be_false(name):
                 assert_is_true(told, [f"{sentence[: word.start()]}{other}{sentence[word.end() :]}"])
 
 
-def test_the_selected_step_and_line_are_those_of_the_deed_that_breaks_the_promise():
+def test_a_failure_opens_at_the_crash_and_not_at_the_deed_that_follows_it():
     told = narrator("NO_DISK")
-    assert told.decisive is told.story.steps[-1]
-    assert "refuse()" in told.story.program.text.split("\n")[told.line_of(told.decisive) - 1]
-
-
-def test_the_table_shows_what_a_crash_erases():
-    assert [each.split() for each in plain_table(narrator("NO_DISK"))[2:-1]] == [
-        each.split()
-        for each in (
-            "step |Anna          |Bruno                 |Carla",
-            "     |willing yes   |willing yes           |willing yes",
-            "start|True    set() |True    set()         |True    set()",
-            "   5 |              |True    {Anna}        |",
-            "   7 |              |True    {Anna, Carla} |",
-            "     |              |sign()                |",
-            "   7 |              |x faints              |",
-            "     |              |False   set()         |",
-            "   8 |              |False   set()         |",
-            "     |              |refuse()              |",
-        )
-    ]
-
-
-@pytest.mark.soak
-def test_a_table_that_is_too_wide_names_its_variables_in_a_legend_and_says_what_it_leaves_out():
-    told = sample_narrator("road-wrong-counts-copies")
-    narrow, wide = plain_table(told, 79), plain_table(told, 200)
-    assert max(map(len, narrow)) <= 79
-    assert "No room for reports" in " ".join(narrow)
-    assert "No room" not in " ".join(wide)
-    assert "{(0, '', S2), (0, '', S3)}" in " ".join(wide)
+    assert told.decisive.crashed
+    assert told.story.deeds(told.story.steps[told.decisive.number]) == ["refuse()"]
 
 
 @pytest.mark.soak
@@ -98,12 +70,11 @@ def test_same_page_breaks_causal_order_before_total_order(name, words):
 
 
 @pytest.mark.soak
-def test_an_input_that_is_none_takes_no_room():
+def test_the_board_shows_the_inputs():
     page = page_for("same-page")
     told = narrator_of(rule(page, tidied(page.file.page.starter)))
     text = "\n".join(map(plain, run.draw(told, 0, run.explanation(told), 118, 33, UNICODE).lines))
-    assert "question='Halt!'" in text
-    assert "=None" not in text
+    assert re.search(r"question.*'Halt!'", text, re.S)
     assert "gallops into the sea" in text
 
 
@@ -138,16 +109,13 @@ def test_the_steps_that_are_shown_make_a_complete_run(name):
 def test_every_step_fits_and_shows_its_row_and_its_last_line(name, width, height, glyphs):
     told = narrator(name)
     for at, step in enumerate(told.story.steps):
-        lines = run.draw(told, at, run.explanation(told), width, height, glyphs).lines
+        _, draw, caption = run.views(told)[1]
+        lines = draw(told, at, caption, width, height, glyphs).lines
         assert len(lines) == height
         assert max(map(width_of, lines)) <= width
         text = "\n".join(map(plain, lines))
         assert f"{glyphs.cursor}{step.number:>3} " in text
         assert not step.lines or f"{step.lines[-1].line}{glyphs.cursor}" in text
-        table = run.draw_table(told, at, run.explanation(told), width, height, glyphs).lines
-        assert len(table) == height
-        assert max(map(width_of, table)) <= width
-        assert f"{glyphs.cursor}{step.number:>3} " in "\n".join(map(plain, table))
 
 
 def test_two_phase_commit_blocks_unless_the_victim_has_already_voted():
@@ -169,17 +137,17 @@ def test_the_finale_asks_for_a_worse_moment_until_the_victim_has_signed():
 
 
 CAUSES = {
-    "first-page-wrong-by-shop": r"reads Anna's PAY baker 5 and, with paid = {baker}, changes no",
-    "first-page-wrong-by-contents": r"In step 3, Bank reads Anna's PAY baker 3 again and, .* changes no",
-    "first-page-wrong-one-receipt": r"no answer from Bank\. .* PAY 1 smith 5 again .* does nothing",
+    "first-page-wrong-by-shop": r"reads Anna's PAY baker 5 and, with paid = {baker}, does not call pay",
+    "first-page-wrong-by-contents": r"In step 3, Bank reads Anna's PAY baker 3 and, .* does not call pay",
+    "first-page-wrong-one-receipt": r"RECEIPT smith .* is lost.* PAY 1 smith 5 again .* sends no RECEIPT",
     "first-page-wrong-counts-round": r"again and, with n = 3, calls pay",
-    "first-page-wrong-cancels-early": r"is not sent again\. In step 3, .* calls cancel_timer\(\)",
+    "first-page-wrong-cancels-early": r"would make Bank call pay.* In step 3, .* calls cancel_timer\(\)",
     "first-page-wrong-receipt-first": r"off the (\w+).* step 2, Bank .* paid = set\(\), sends RECEIPT \1",
     "council-wrong-late-call": r"{Anna: {Dora}, .* retreat\(\).* {Anna: {Carla, Dora}, .* attack\(\)",
-    "same-page-wrong-same-words": r"Carla reads Bruno's POSTS .* does no deed\. Bruno keeps sending that",
+    "same-page-wrong-same-words": r"Carla reads Bruno's POSTS \['Not me!'\] .* does not call show",
     "same-page-wrong-friend-chooses": r"Bruno keeps sending POSTS to Anna, who has stopped",
     "treaty-wrong-aborts-in-doubt": r"restarts and, with state = prepared and willing = False, calls refuse",
-    "treaty-wrong-cancels-on-deciding": r"Anna keeps sending VOTE, and gets no answer from Bruno or Carla",
+    "treaty-wrong-cancels-on-deciding": r"Carla's VOTE True to Anna .* is lost.* Carla .* calls cancel_timer",
     "treaty-wrong-tests-the-keys": r"with votes = {Anna: True, Bruno: False}, calls sign",
     "archive-wrong-reads-one": r"sends WRITE green \(0, None\) with replies = {S\d: \(0, None\)}",
     "road-wrong-late-report": r"Anna sends WRITE 5 north .* Anna calls march\(south\)",
@@ -191,9 +159,9 @@ CAUSES = {
     "road-wrong-proposes-again": r"Anna sends ACC 3 north .* PROM 3 .* overwrites val = north with south",
     "road-wrong-old-report-after-refusal": r"a reply to ASK 1 .* a reply to ASK 3 .* both in reports",
     "road-wrong-ballots-have-a-ceiling": r"NO 8 and, with b = 7 and done = False, sends 3 letters \(ASK\)",
-    "road-wrong-ballots-wrap": r"no answer from S1, S2 or S3\. .* PREPARE \d+ and, with promised = \d+, does",
-    "road-wrong-deaf-to-high-ranks": r"From step .* ASK 100 and, with noted = 3, does nothing",
-    "road-wrong-no-new-ballot": r"Anna keeps sending PREPARE, .* with promised = 2, does nothing",
+    "road-wrong-ballots-wrap": r"PREPARE \d+ (again )?and, with promised = \d+, sends no PROMISE",
+    "road-wrong-deaf-to-high-ranks": r"ASK 100 and, with noted = 3, sends no REPORT.* r < 100",
+    "road-wrong-no-new-ballot": r"No PROMISE reaches Anna .* PREPARE 1 and, with promised = 2, sends no",
 }
 
 
@@ -273,13 +241,13 @@ bank, on PAY(items):
     assert "overtakes" not in told.cause
 
 
-def test_a_long_run_folds_only_what_it_has_shown_before():
+def test_a_long_run_says_how_many_steps_it_leaves_out():
     text = "on start():\n    send(OTHERS, ECHO)\non ECHO():\n    send(OTHERS, ECHO)\n"
     told = narrator_of(rule(treaty.PAGE, text))
     fold = told.folds[-1]
     assert told.decisive.number not in fold
-    assert f"Steps {fold[0]} to {fold[-1]} run the same lines" in "".join(steps(told, folded=True))
-    assert f"{len(fold)} more steps like those above" in drawn(told, fold[-1])
+    assert f"({len(fold)} steps left out)" in "".join(steps(told, folded=True))
+    assert f"{len(fold)} steps left out" in drawn(told, fold[0] - 2)
     assert f"{UNICODE.cursor}{fold[0]:>3} " in drawn(told, fold[0] - 1)
 
 
@@ -349,7 +317,7 @@ def test_a_jam_is_not_blamed_on_letters_that_it_cuts_off():
 @pytest.mark.soak
 def test_a_long_line_of_code_is_broken_between_names():
     code = (("  promises.append((ballot,accepted_value))", "plain"),)
-    assert [plain(each) for each in run._wrapped(code, 22, 4)] == [
+    assert [plain(each) for each in _wrapped(code, 22, 4)] == [
         "  promises.append((",
         "    ballot,",
         "    accepted_value))",

@@ -28,7 +28,6 @@ from tests.levels.page.service_runs import (
     scripted,
 )
 from tui.view.page import run
-from tui.view.page.logs import Logs
 from tui.view.page.report import as_object, report
 from tui.view.page.results import narrator_of
 from tui.view.panels.glyphs import ASCII, UNICODE
@@ -132,7 +131,7 @@ def test_a_sentence_with_another_server_step_or_value_is_found_to_be_false():
     )
     sentences = sentences_of(told)
     for at, sentence in enumerate(sentences):
-        for word in re.finditer(r"S\d|owl|fox|(?<=step )\d+|\d+(?= letters)", sentence):
+        for word in re.finditer(r"S\d|owl|fox|(?<=step )\d+", sentence):
             other = swaps.get(word[0]) or int(word[0]) - 1
             with pytest.raises(AssertionError, match="not true"):
                 assert_is_true(
@@ -176,7 +175,7 @@ def test_the_variables_are_found_whatever_they_are_called():
 
 def test_a_nested_entry_takes_little_room():
     text = USURPERS.replace("(term, ticket, word))", "((term, 'a'), ticket, word))")
-    assert re.search(r"leader +1 .*\[1,a,47,owl\]", drawn(scripted(text, OVERWRITE), 1, 118, 33))
+    assert re.search(r"leader +1 .*\[\(1, a\) 47 owl ✓\]", drawn(scripted(text, OVERWRITE), 0, 118, 33))
 
 
 def test_the_whole_history_is_kept_but_no_step_that_it_does_not_need():
@@ -197,8 +196,8 @@ def test_a_partition_and_the_letters_that_it_stops_are_shown():
     assert "A partition cuts off S3.\n  4. S1's timer coup runs out." in steps
     assert "TERM(theirs=1) to S3 is stopped by the partition." in steps
     assert "The partition heals." in steps
-    assert "cut off: TERM(theirs=1)" in drawn(told, 2, step=3)
-    assert "† dead" in drawn(told, 1)
+    assert "cut off: TERM(theirs=1)" in drawn(told, 1, step=3)
+    assert "(x_x) S1 dead" in drawn(told, 0, step=len(told.story.steps) - 1)
 
 
 def test_a_partition_is_shown_only_if_it_stops_a_letter_and_is_merged_with_the_next():
@@ -211,12 +210,12 @@ def test_a_partition_is_shown_only_if_it_stops_a_letter_and_is_merged_with_the_n
     assert_is_true(told)
 
 
-def test_a_restart_has_a_row_in_the_table():
+def test_a_restart_is_a_key_scene():
     told = scripted(*RUNS["restart"][0])
     assert "S3 restarts." in map(told.heading, told.key_scenes)
 
 
-def test_the_step_that_sets_a_flag_has_a_row_in_the_table():
+def test_the_step_that_sets_a_flag_is_a_key_scene():
     text = USURPERS.replace('"leader"', "True").replace('"follower"', "False")
     told = scripted(text, OVERWRITE)
     assert "S3's timer coup runs out." in map(told.heading, told.key_scenes)
@@ -228,7 +227,7 @@ def test_a_letter_that_a_timeout_or_a_newer_letter_has_passed_is_marked_as_late(
         found = [
             told.heading(each).split(" late ")[0] for each in told.story.steps if " late " in told.heading(each)
         ]
-        assert drawn(told, 2, 118, 33).count(" late") == len(found)
+        assert drawn(told, 1, 118, 33).count(" late") == len(found)
         return found
 
     assert late(OVERWRITE) == []
@@ -242,22 +241,21 @@ def test_a_letter_that_a_timeout_or_a_newer_letter_has_passed_is_marked_as_late(
 
 def test_a_long_letter_keeps_the_end_of_its_list():
     told = scripted(USURPERS, "timeout S1; write S1; write S1; write S1; retry S1; COPY S2; COPIED S1")
-    assert re.search(r"COPY 1 \[….*\(1, 83, elk\)\] +│", drawn(told, 2))
+    assert re.search(r"COPY 1 \[….*\(1, 83, elk\)\] +│", drawn(told, 1, 98))
 
 
 def test_an_entry_that_is_a_dictionary_shows_its_values():
     text = USURPERS.replace("(term, ticket, word))", "{'term': term, 'ticket': ticket, 'word': word})")
     text = text[: text.index("    reply(")] + "    reply(entries[-1]['ticket'], [e['word'] for e in entries])\n"
     told = scripted(text, OVERWRITE)
-    assert "[1,47,owl]" in drawn(told, 1)
-    assert re.search(r"S1  term=1 .*…$", drawn(told, 2), re.MULTILINE)
+    assert "[1 47 owl ✓]" in drawn(told, 0)
 
 
 def test_a_crash_before_a_handler_does_anything_is_explained_by_what_it_erases():
     script = f"{FIRST_WRITE}; timeout S2 crash 0; timeout S2; read S2; COPY S3; COPIED S2"
     told = scripted(FORGETFUL, script, "Fever")
     assert "In step 8, S2 faints, and forgets log = [(1, 47, owl)] and copies = 1." in told.text
-    assert "faints, forgets log" in drawn(told, 1, 118, 33)
+    assert re.search(r"S2 crashed .*×\[1 47 owl ✓\]", drawn(told, 0, 118, 33))
     assert_is_true(told)
 
 
@@ -292,10 +290,10 @@ def test_a_hint_is_about_the_failure_on_screen():
     assert "in Crowd and Plague" in hint("concurrent", 1, 2)
 
 
-def test_the_report_has_the_clients_then_the_servers_and_then_the_steps():
+def test_the_report_has_the_steps_the_clients_the_board_and_then_the_cause():
     parts = report(ruling_of(scripted(USURPERS, OVERWRITE)))
     text = "\n".join(each if isinstance(each, str) else "\n".join(each) for each in parts)
-    order = r"The clients:.*\nx 47 .*\nx 12 .*One machine.*The scribes:.*replaces it.*The steps:\n  1\. "
+    order = r"\n  1\. .*The clients:.*\nx 47 .*\nx 12 .*State.*x\[1 47 owl \+\].*One machine.*replaces it"
     assert re.search(order, text, re.DOTALL)
 
 
@@ -330,16 +328,3 @@ def test_a_new_count_or_a_countdown_is_not_offered_as_a_cause(fall):
     told = scripted(text.replace("    send(OTHERS, TERM", f"    {fall}\n    send(OTHERS, TERM"), OVERWRITE)
     assert any(told.story.changes(each).get("copies") == (2, 1) for each in told.story.steps)
     assert not any(setbacks(told.story))
-
-
-@pytest.mark.parametrize("width", [78, 118])
-def test_each_value_of_a_server_is_below_its_name(width):
-    told = scripted(USURPERS, OVERWRITE)
-    logs = Logs(told, told.servers, width, UNICODE)
-    names = plain(logs.heading()[1]).split("│")[1]
-    row = next(plain(each.line) for each in logs.rows() if each.step == told.key_scenes[-1].number)
-    values = told.servers.values(told.key_scenes[-1].at + 1, 0)
-    shown = [name for name in told.servers.labels if name in names]
-    assert len(shown) >= 2
-    for name in shown:
-        assert row.split("│")[1][names.index(name) :].split()[0] == str(values[name])

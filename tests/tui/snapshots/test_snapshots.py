@@ -142,11 +142,12 @@ SHOTS = {
     "page-mistake": Shot(blank_page("treaty", treaty.STARTER.replace("send(", "sned(")), "f2"),
     "page-run": Shot(blank_page("treaty", treaty.STARTER), "f2"),
     "page-run-large": Shot(blank_page("treaty", treaty.NO_DISK), "f2", size=LARGE),
-    "page-run-table": Shot(blank_page("treaty", treaty.NO_DISK), "f2", "t"),
+    "page-run-code": Shot(blank_page("treaty", treaty.NO_DISK), "f2", "t"),
     "page-run-smallest": Shot(blank_page("treaty", treaty.COUNTS_COPIES), "f2", size=SMALLEST, ascii=True),
     "page-run-large-cast": Shot(blank_page("nine-towns"), "enter", "f2"),
-    "page-run-clients": Shot(blank_page("chronicle", ""), states.overwritten_entry),
-    "page-run-servers": Shot(blank_page("chronicle", ""), states.overwritten_entry, "t"),
+    "page-run-clients": Shot(blank_page("chronicle", ""), states.overwritten_entry, "t", "t"),
+    "page-run-servers": Shot(blank_page("chronicle", ""), states.overwritten_entry),
+    "page-run-pins": Shot(blank_page("chronicle", ""), states.overwritten_entry, "P", "enter"),
     "page-live": Shot(blank_page("chronicle", text_of_service("raft-right")), *states.CUT_OFF_LEADER),
     "page-live-large": Shot(
         blank_page("chronicle", text_of_service("raft-right")), *states.CUT_OFF_LEADER, size=LARGE

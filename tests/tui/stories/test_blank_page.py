@@ -1,5 +1,7 @@
 """A blank page, played with keys."""
 
+import re
+
 import pytest
 from textual import events
 
@@ -75,39 +77,27 @@ async def test_treaty_is_won_by_keys_and_ends_with_the_players_own_protocol_bloc
         assert you.home.progress().stars("treaty") == 1
 
         await you.press("enter x")
-        assert "never signs or refuses. Anna stops for good" in screen_text(you)
+        assert re.search(r"never signs or refuses\..* Anna stops for good", screen_text(you))
         await you.press("enter")
         assert "cannot tell a dead city from a slow one" in screen_text(you)
         await you.press("enter n")
         assert not isinstance(you.screen, PageScreen)
 
 
-async def test_one_key_switches_between_the_chart_and_the_table_of_who_held_what(tmp_path):
-    async with treaty(tmp_path) as you:
-        await you.press("enter")
-        await run(you, NO_DISK)
-        await you.press("t up")
-        assert "who held what, at step 7 of 8" in screen_text(you)
-        assert "True {Anna, Carla}" in screen_text(you)
-        assert "t chart" in screen_text(you)
-        await you.press("t")
-        assert "after step 7 of 8" in screen_text(you)
-
-
-async def test_a_service_shows_its_clients_then_its_servers_and_then_the_chart(tmp_path):
+async def test_a_service_shows_its_board_then_the_code_and_then_its_clients(tmp_path):
     async with player(tmp_path, start="chronicle") as you:
         await you.press("enter")
         await run(you, ONE_SCRIBE)
-        for label, following in (
-            ("the clients, at", "scribes"),
-            ("the scribes, at", "code"),
-            ("after", "clients"),
+        await you.press("home")
+        for faces, label, following in (
+            (3, "State", "code"),
+            (1, "State", "clients"),
+            (0, "the clients", "board"),
         ):
-            assert f"{label} step 2 of 2" in screen_text(you)
-            assert f"t {following}" in screen_text(you)
+            assert len(re.findall(r"\(._.\)", screen_text(you))) == faces
+            assert re.search(f"{label}.* step 1 of 2", screen_text(you))
+            assert you.footer["t"] == following
             await you.press("t")
-        await you.press("t up")
-        assert "the scribes, at step 1 of 2" in screen_text(you)
 
 
 @pytest.mark.soak

@@ -16,6 +16,7 @@ from tests.tui.stories.test_blank_page import paste, run, screen_text
 from tests.tui.stories.test_plain import typed
 from tui.screens.animator import Animator
 from tui.screens.page_run import FailureScreen
+from tui.view.page._board.animation import pacing
 
 
 async def test_a_typed_raft_loses_its_leader_and_a_new_one_confirms_a_write(tmp_path):
@@ -24,7 +25,7 @@ async def test_a_typed_raft_loses_its_leader_and_a_new_one_confirms_a_write(tmp_
         await paste(you, RAFT)
         await you.press("f6 space")
         await you.watch("leading = True")
-        assert "‹S1 leading›" in screen_text(you)
+        assert "›(o_o) S1 *True" in screen_text(you)
         await you.press("p w")
         await you.watch("reply(47, [owl])")
         assert you.sentence.startswith(("S2 reads STORED(theirs=", "S3 reads STORED(theirs="))
@@ -63,7 +64,7 @@ async def test_figure_8_plays_step_by_step_and_is_saved(tmp_path):
         await you.press("escape V")
         assert "chronicle.svg" in screen_text(you)
     text = "".join(ET.parse(tmp_path / "animations" / "chronicle.svg").getroot().itertext())
-    assert all(each in text for each in ("@keyframes", "CANDIDATE", "Step 12:", "No single chronicle"))
+    assert all(each in text for each in ("@keyframes", "CANDIDATE", "turning point", "No single chronicle"))
     assert "term_at" not in text
 
 
@@ -120,22 +121,23 @@ async def test_the_player_chooses_another_traitor(tmp_path):
 
 @pytest.mark.usefixtures("short_attacks")
 @pytest.mark.soak
-async def test_a_win_shows_a_storm_while_its_name_and_scores_appear(tmp_path, monkeypatch):
+async def test_a_win_shows_a_looping_storm_above_its_name_and_scores(tmp_path, monkeypatch):
     monkeypatch.setattr("tui.screens.page_dialogs.Animator", ManualAnimator)
     async with player(tmp_path, start="treaty") as you:
         await you.press("enter")
         await run(you, treaty.TWO_PHASE)
-        storm = "A sample run of your protocol in Fever."
-        assert storm in screen_text(you)
-        assert "This protocol" not in screen_text(you)
-        for _ in range(30):
-            you.screen.animator.advance()
-        await you.settled()
+        storm, pictures = "A sample run of your protocol in Fever", []
+        for _ in range(len(pacing(you.screen._show[0])) + 1):
+            pictures.append(you.shown())
+            you.screen._next_frame()
+            await you.settled()
+        assert len(set(pictures)) > 5
+        assert pictures[-1] == pictures[0], "it loops"
         assert all(each in screen_text(you) for each in (storm, "Two-phase commit", "This protocol"))
         await you.press("V")
         assert "Two-phase commit" in (tmp_path / "animations" / "treaty.svg").read_text(encoding="utf-8")
-        await you.press("enter")
-        assert storm not in screen_text(you), "at 80x24, the whole text needs its rows"
+        await you.press("enter end")
+        assert storm in screen_text(you)
         assert "Now be the enemy." in screen_text(you)
         await you.press("g")
         assert you.says("This is your protocol, live.")

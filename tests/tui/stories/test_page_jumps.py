@@ -33,7 +33,7 @@ async def test_jumps_follow_a_letter_and_a_variable_and_return(tmp_path, view):
             await you.press(keys)
             return screen.scene.number
 
-        last = await after(f"{view} b")
+        last = await after(f"{view} end b")
         assert "There is no jump to return from." in screen_text(you)
         assert await after("j j") == last - 2
         assert you.footer["b"] == "return"

@@ -120,7 +120,7 @@ def stages(id):
 
 @pytest.mark.soak
 @pytest.mark.parametrize("id", NIGHTS)
-async def test_every_night_keeps_its_story_and_shows_two_views_at_most(tmp_path, parts, id):
+async def test_every_night_keeps_its_story_and_has_two_views(tmp_path, parts, id):
     async with player(tmp_path) as you:
         for session in stages(id):
             await you.app.push_screen(PlayScreen(session))
@@ -176,7 +176,7 @@ async def test_the_first_cards_are_edited_with_the_keys_that_the_screen_shows(tm
 
 
 def page_parts(you):
-    patterns = {"chart": "── after step", "table": ", at step", "code": r"│.* on \w+\("}
+    patterns = {"state": "─ State", "chart": "─ Messages", "code": "─ Code", "clients": "the clients, at"}
     return {part for part, pattern in patterns.items() if re.search(pattern, you.shown())}
 
 
@@ -185,9 +185,9 @@ async def test_a_blank_page_keeps_its_task_and_shows_two_views_at_most(tmp_path,
     level = shipped().level(id)
     async with player(tmp_path, level=level) as you:
         await you.press("enter f2")
-        assert (page_parts(you), you.footer["t"]) == ({"chart", "code"}, "table")
+        assert (page_parts(you), you.footer["t"]) == ({"state", "chart", "code"}, "code")
         await you.press("t")
-        assert (page_parts(you), you.footer["t"]) == ({"table"}, "chart")
+        assert (page_parts(you), you.footer["t"]) == ({"state", "chart", "code"}, "board")
         await read_story(you, level.text.before, page_of(level).file.page.task, label="task")
         await you.press("escape")
         assert you.footer["F1"] == "task and language"
@@ -202,4 +202,4 @@ async def test_the_run_of_a_service_shows_its_views_in_turn(tmp_path):
             await you.press("t")
             seen.append(page_parts(you))
             assert you.footer["y"] == "task"
-        assert sorted(map(sorted, seen)) == [["chart", "code"], ["table"], ["table"]]
+        assert sorted(map(sorted, seen)) == [["chart", "code", "state"]] * 2 + [["clients"]]

@@ -50,8 +50,8 @@ def calm(text, level="first-page"):
     return Narrator(page, Story(program, play(World(program.within(page.scored), program.orders))))
 
 
-def screen(told, number, view=run.draw):
-    caption = [("A caption of the greatest height. " * 20, "plain")]
+def screen(told, number):
+    _, view, caption = run.views(told)[1]
     lines = view(told, number - 1, caption, 78, 21, UNICODE).lines
     assert len(lines) <= 21
     assert max(map(width_of, lines)) <= 78
@@ -162,14 +162,15 @@ def test_a_letter_that_is_sent_is_named_even_if_most_code_is_left_out():
     assert re.findall(r"sendsCOPY\(theirs=1,entries=\[\(1,47,owl\)\]\)to(S\d)", pane) == ["S2", "S3"]
 
 
-@pytest.mark.parametrize("view", [run.draw, run.draw_table])
-def test_a_changed_variable_has_a_star_and_is_never_cut_off(view):
+def test_the_code_view_always_has_room_for_what_a_step_changes():
     ballast = "".join(f"    ballast_{n} = 'weight'\n" for n in range(20))
     text = USURPERS.replace("disk:\n", f"disk:\n{ballast}").replace("copies = 0", "copies = 0\n    wide = []")
     told = scripted(text.replace("copies += 1", "copies += 1; wide = list(range(99))"), OVERWRITE)
     for number, step in Run(told).steps.items():
         changed = {name for name, value in step.held[0].items() if step.after[name] != value}
-        assert set(re.findall(r"\*(\w+)=", screen(told, number, view))) == changed
+        state = screen(told, number).partition("Messages")[0].partition("\n")[2]
+        assert changed <= set(state.split())
+        assert state.count("*") >= len(changed)
 
 
 def test_the_last_change_of_each_variable_is_found_and_described():

@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from sys import maxsize
 from typing import Final
 
 from engine.actions import Say
@@ -26,7 +25,6 @@ from tui.view.panels.lines import Place, Span
 from tui.view.panels.prose import Prose
 from tui.view.panels.rows import Rows
 from tui.view.panels.scene import Scene
-from tui.view.scenes.sketch import Sketch
 
 HELP: Final = KeyText(
     "The cluster runs by itself. {pointing}Select a process, and poke it with the keys below the picture. "
@@ -83,9 +81,7 @@ class ClusterScene(Scene):
     letters: Rows | None = None
 
     def draw(self, room: RenderContext) -> Drawing:
-        sketch = Sketch(room, max(len(self.picture.nodes) + 2, room.height))
-        self.picture.paint(sketch)
-        return sketch.drawing()
+        return self.picture._drawing(replace(room, height=max(len(self.picture.nodes) + 2, room.height)))
 
     def choices(self) -> Mapping[Place, Row]:
         return {(process, 0): Row((node.name,)) for process, node in enumerate(self.picture.nodes)}
@@ -95,13 +91,6 @@ class ClusterScene(Scene):
 
     def detail_pane(self, cursor: Place | None) -> Body:
         return self.letters or (self.buttons[cursor[0] if cursor else 0] if self.buttons else Prose(()))
-
-
-@dataclass(frozen=True)
-class _BoardScene(ClusterScene):
-    """The board of a typed protocol has panels of its own, so the drawer stays closed until it is opened."""
-
-    ROOMY_WIDTH = maxsize
 
 
 @dataclass(frozen=True)
@@ -148,7 +137,7 @@ def board(snapshot: Snapshot, model: Model, moment: Moment) -> Board:
         moves=snapshot.moves,
         status=story,
         turn=len(snapshot.batch) * waits,
-        build_scene=lambda: (_BoardScene if is_typed else ClusterScene)(
+        build_scene=lambda: ClusterScene(
             picture,
             tuple(_buttons(details, p) for p in range(len(moment.sides)) if "poke" in snapshot.moves),
             choices if waits else None,

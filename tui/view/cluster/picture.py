@@ -9,8 +9,9 @@ from typing import Final, NamedTuple
 from engine.events import Message
 from tui.look.block_letters import block_letters
 from tui.view.cluster.details import SMALL_RING, Details, Look
+from tui.view.panels.body import RenderContext
 from tui.view.panels.cells import cell_len
-from tui.view.panels.drawing import Line, Spot
+from tui.view.panels.drawing import Drawing, Line, Spot
 from tui.view.panels.lines import InkLine, crop, plain
 from tui.view.scenes.sketch import COMPUTER, LARGE_COMPUTER, Point, Sketch, between
 
@@ -75,6 +76,11 @@ class Picture:
             who = ", ".join(filter(None, (name, role, note)))
             yield ": ".join(filter(None, (who, " ".join(plain(row).strip("■∙").split()))))
         yield from (f"Client: {each.text}" for each in self.writes)
+
+    def _drawing(self, room: RenderContext) -> Drawing:
+        sketch = Sketch(room, room.height)
+        self.paint(sketch)
+        return sketch.drawing()
 
     def paint(self, sketch: Sketch) -> None:
         edges = self._edges(sketch.width)

@@ -137,7 +137,7 @@ class _Finder:
         check = f" The letter gets past line {line}, {code}." if line else ""
         if code.startswith("“return "):  # That may be False, and its caller may go on all the same.
             check = f" It is checked in line {line}, {code}, and still takes effect."
-        return Betrayal(kind, Fact(lie.step, f"{text}.{check}", "lie"))
+        return Betrayal(kind, evidence(Fact(lie.step, f"{text}.{check}", "lie"), quote=check))
 
     def _guard(self, lie: _Letter) -> int | None:
         """The check before the first letter, timer or deed of its step, or else before the first change."""
@@ -331,7 +331,8 @@ class _Finder:
         }
         later = [e.step for e in lies[1:] if (e.sender, e.letter.kind) == (lie.sender, lie.letter.kind)]
         more |= {e: f"The traitor sends another {lie.letter.kind} in step {e.number}." for e in later[-1:]}
-        yield Betrayal(kind, fact._replace(text=" ".join((fact.text, *more.values())))).citing(*more)
+        longer = fact._replace(text=" ".join((fact.text, *more.values())))
+        yield Betrayal(kind, evidence(longer, *more, quote=evidence(fact).quote))
 
     def _stored(self) -> Iterator[Betrayal]:
         """The lie that an error goes back to. It has a value that no loyal letter had, if any lie has."""

@@ -121,16 +121,16 @@ def is_blocked(story: Story, step: Scene, need: Need) -> Fact:
 
 def _with_obstacle(story: Story, step: Scene, action: str, found: Obstacle | None, ending: str = "") -> Fact:
     """What a step does, with the condition that decides it, and the values in that condition."""
-    seen = looked_at(story, step) if step.letter else {}
+    seen, quote = looked_at(story, step) if step.letter else {}, ""
     if found:
         until = max(at for at, each in enumerate(step.lines, 1) if each.line == found.line)
         seen = {name: value for _, name, value in uses(story, step, until) if name in found.variables}
-        ending = f" Line {found.line} decides that: {quoted(story, found.line)}.{ending}"
+        quote = f" Line {found.line} decides that: {quoted(story, found.line)}."
     before = story.variables(step.process, step.before)
     places = (changed_entry(name, before[name], seen[name]) for name in list(seen)[-_MAX_VARIABLES:])
     held = join_names([f"{place} = {short(text, _MAX_VALUE)}" for place, text in places])
-    text = f"{opening(story, step)} and{f', with {held},' if held else ''} {action}.{ending}"
-    return evidence(Fact(step, text), variables=seen)
+    text = f"{opening(story, step)} and{f', with {held},' if held else ''} {action}.{quote}{ending}"
+    return evidence(Fact(step, text), variables=seen, quote=quote)
 
 
 def _omission(story: Story, step: Scene, need: Need) -> str:

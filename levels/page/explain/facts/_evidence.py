@@ -14,22 +14,27 @@ class Evidence(Fact):
         others: the other steps that its text mentions.
         variables: those that it is about.
         entry: the item of a collection that it is about; None if there is none.
+        quote: the part of its text that quotes the code, which a shared animation leaves out.
         is_turning_point: whether the run goes wrong in its step, as opposed to showing a symptom.
     """
 
     others: tuple[Scene, ...] = ()
     variables: tuple[str, ...] = ()
     entry: Any = None
+    quote = ""
     is_turning_point = False
 
 
-def evidence(fact: Fact, *others: Scene, variables: Iterable[str] = (), entry: Any = None) -> Evidence:
+def evidence(
+    fact: Fact, *others: Scene, variables: Iterable[str] = (), entry: Any = None, quote: str = ""
+) -> Evidence:
     """A copy of a fact, with these details added to any that it has."""
     found = Evidence(*fact)
     if isinstance(fact, Evidence):
         vars(found).update(vars(fact))
     found.others += others
     found.variables += tuple(variables)
+    found.quote += quote
     found.entry = found.entry if entry is None else entry
     return found
 

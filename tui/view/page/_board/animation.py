@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 from engine.standing_orders.live_protocol.clock import moment_at
 from levels.format.page.page import Page
 from levels.page._attack_clock import AttackClock
-from levels.page.explain._highlights import ranked_texts
+from levels.page.explain._highlights import summary_without_code
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Scene
 from levels.page.live import Film
@@ -116,7 +116,7 @@ def _of_steps(debugger: Debugger, max_frames: int) -> Iterator[Shot]:
         if step.letter:
             yield Shot(partial(_step_frame, debugger, step, heading, True), unit * weight / 2)
         if step is turn:
-            summary = [(text, "gold bold") for text, rank in ranked_texts(narrator) if not rank] or heading
+            summary = [(text, "gold bold") for text in summary_without_code(narrator)] or heading
             yield Shot(partial(_step_frame, debugger, step, summary, False), _TURN_SECONDS, is_key=True)
         else:
             yield Shot(

@@ -116,6 +116,10 @@ class ProtocolBoard:
         fit = self._fit(frame, room, usual.votes is not None, usual.state.is_spaced)
         if usual.is_whole and not fit.is_whole:
             fit = self._best_fit(frame, room)
+        if (steady := replace(fit, state=fit.state.reserving(usual.in_state))).height <= max(
+            fit.height, usual.height
+        ):
+            fit = steady
         state, *votes = self._boxes(fit, label)
         boxes = [state._replace(drawing=_around_selected(state.drawing, frame, room.height))]
         below = [Row(len(each.drawing.lines), [each]) for each in votes]
@@ -160,27 +164,38 @@ class ProtocolBoard:
         return fitted(Fit(state, votes), variables, max(_least_height(frame), room.height))
 
     def _ranked(self, frame: Frame) -> list[Variable]:
-        """The variables that have something to show, the most important first."""
-        concerned = self.highlights.variables
+        """The variables that have something to show, the most important first.
+
+        In a frame with a single process, those are the ones that have just changed.
+        """
+        concerned, (only, *others) = self.highlights.variables, frame.processes
+        changed = [name for name, value in only.values.items() if not others and value != only.before[name]]
+        first = [*changed, *concerned[:_MAX_FIRST]]
 
         def rank(each: Variable) -> tuple[int, ...]:
-            place = concerned.index(each.name) if each.name in concerned[:_MAX_FIRST] else _MAX_FIRST
+            place = [*first, each.name].index(each.name)
             return each.name not in self.pins, place, each.rank, each.name not in concerned
 
-        def values(variable: Variable) -> list[object]:
-            return [variable.value(each.values) for each in frame.processes if each.role == variable.role]
+        roles = {each.role for each in frame.processes}
+        visible = [e for e in self.survey.variables if e.role in roles and self.pins.get(e.name) != "hidden"]
+        wanted = (
+            e for e in visible if e.name in (*self.pins, *concerned) or _says_something(e, visible, frame)
+        )
+        return sorted(wanted, key=rank)
 
-        def has_news(each: Variable) -> bool:
-            if is_deed(each.name):
-                twins = (e for e in visible if e.role == each.role and e.shape is each.shape and e.changes)
-                own = values(each)
-                return not (any(own) and any(values(e) == own for e in twins if not is_deed(e.name))) and (
-                    each.changes or any(own)
-                )
-            return each.changes or each.name in concerned or any(values(each))
 
-        visible = [each for each in self.survey.variables if self.pins.get(each.name) != "hidden"]
-        return sorted((each for each in visible if each.name in self.pins or has_news(each)), key=rank)
+def _says_something(variable: Variable, visible: list[Variable], frame: Frame) -> bool:
+    """False if it stays empty, or is a deed that only repeats another variable."""
+
+    def values(of: Variable) -> list[object]:
+        return [of.value(each.values) or None for each in frame.processes if each.role == of.role]
+
+    own = values(variable)
+    if is_deed(variable.name) and any(own):
+        return all(
+            values(each) != own for each in visible if each.role == variable.role and not is_deed(each.name)
+        )
+    return variable.changes or any(own)
 
 
 def _least_height(frame: Frame) -> int:

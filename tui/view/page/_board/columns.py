@@ -46,6 +46,7 @@ class Drawn:
     shape: Shape
     columns: Sequence[Column]
     more: int = 0
+    is_empty: bool = False
 
     def in_words(self, process: int) -> str:
         """As in "votes = [S1][S2]|+"; "" if the process has no such variable."""
@@ -107,7 +108,7 @@ class Painter:
             else self._entries(variable, holders, shape)
         )
         empty = Column(("", "muted"), {each.number: self._nothing for each in holders})
-        return Drawn(variable, shape, columns or [empty], more)
+        return Drawn(variable, shape, columns or [empty], more, is_empty=not columns)
 
     def _text(self, variable: Variable, holders: list[Process]) -> Column:
         cells = {}
@@ -147,7 +148,7 @@ class Painter:
         has_key: bool,
     ) -> Column:
         """What each process has at one position or key."""
-        texts = {own[key]: self._label(own[key]) for _, own, _ in rows if key in own}
+        texts = {each: self._label(each) for each in {own[key] for _, own, _ in rows if key in own}}
         is_conflict = len(texts) > 1 and not variable.counts
         may_be_wanted = self._entry is not None and variable.changes
         is_wanted = may_be_wanted and any(self._entry in (each, (key, each)) for each in texts)

@@ -13,7 +13,7 @@ from levels.page.explain.story import Scene
 from tui.view.page._board.board import WIDE, Parts, ProtocolBoard
 from tui.view.page._board.boxes import GAP, Box
 from tui.view.page._board.recorded import recording_of
-from tui.view.page.chart import Chart
+from tui.view.page.chart import Chart, _is_crowded
 from tui.view.page.code_pane import code_beside
 from tui.view.page.wrapping import _caption, _from, _paragraph
 from tui.view.panels.drawing import Drawing, Spot
@@ -21,6 +21,8 @@ from tui.view.panels.glyphs import Glyphs
 from tui.view.panels.lines import InkLine, Span, fill, restyle, width_of
 
 _GUTTER: Final = 5
+_FULL_NAMES: Final = 72
+"""From this width on, the chart of a large cast has whole names."""
 _TALL: Final = 28
 _MAX_REPLY: Final = 30
 _MIN_CHART: Final = 5
@@ -50,7 +52,7 @@ class Debugger:
             frame = replace(frame, processes=own, flights=())
         parts = Parts(
             partial(self._lower, step, glyphs),
-            height // 2 if self.favours_code else height // 3,
+            2 * height // 3 if self.favours_code else height // 3,
             partial(_outcome, caption, glyphs),
             self.label(step),
             has_code=True,
@@ -74,7 +76,7 @@ class Debugger:
     def messages(self, step: Scene, width: int, height: int, glyphs: Glyphs) -> Box:
         """The rows of the chart around a step."""
         story, room = self.narrator.story, max(1, height - 1)
-        chart = Chart(self.narrator, glyphs, step, is_roomy=False)
+        chart = Chart(self.narrator, glyphs, step, is_roomy=_is_crowded(story) and width >= _FULL_NAMES)
         folds = [] if self.shows_all else self.narrator.folds
         rows = [
             long if width_of(long.brief) <= width else bare

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from itertools import zip_longest
 from typing import Final
 
+from engine.cached import cached_property
 from tui.view.page._board.columns import Column, Drawn
 from tui.view.page._board.shapes import Shape
 from tui.view.page._board.tables import Table, narrowed
@@ -45,28 +46,30 @@ class Fit:
     def in_votes(self) -> list[Drawn]:
         return [each for each in self.shown if self.votes and each.shape is Shape.VOTES]
 
-    @property
+    @cached_property
     def height(self) -> int:
         votes = self.votes.height(self.in_votes) if self.votes else 0
         return self.state.height(self.in_state) + votes + bool(votes)
 
     def showing(self, drawn: Drawn) -> "Fit":
-        shown = {each.variable: each for each in (*self.shown, drawn)}
+        shown = {id(each.variable): each for each in (*self.shown, drawn)}
         return replace(self, shown=tuple(shown.values()))
 
 
 def fitted(empty: Fit, variables: Sequence[Drawn], height: int) -> Fit:
-    """As much of these variables as fits. The first are the most important."""
+    """As much of these variables as fits. The first are the most important, unless they are empty."""
     variables = [_continued(each, empty.state) for each in variables]
     if (fit := replace(empty, shown=tuple(variables))).height <= height:
         return fit
     fit, left_out = empty, list[Drawn]()
-    for drawn in variables:
+    for drawn in (filled := [each for each in variables if not each.is_empty]):
         tries = map(fit.showing, _smaller(drawn, empty))
         found = next((each for each in tries if each.height <= height), None)
         fit, left_out = (found, left_out) if found else (fit, [*left_out, drawn])
-    for drawn in (each for each in variables if each not in left_out):
+    for drawn in (each for each in filled if each not in left_out):
         fit = _widened(fit, drawn, height)
+    for drawn in (each for each in variables if each.is_empty):
+        fit = fit.showing(drawn) if fit.showing(drawn).height <= height else fit
     names = dict.fromkeys(each.variable.name for each in left_out)
     return replace(fit, left_out=tuple(names), is_whole=False)
 

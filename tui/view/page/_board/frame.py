@@ -53,12 +53,17 @@ class Flight(NamedTuple):
 
 @dataclass(frozen=True)
 class Frame:
-    """`selected` is the number of a process. `answered` has the tickets with a reply."""
+    """Attributes:
+    selected: the number of a process.
+    answered: the tickets that have had a reply.
+    arrived: the latest messages that are no longer on their way, newest first.
+    """
 
     processes: tuple[Process, ...]
     flights: tuple[Flight, ...] = ()
     selected: int | None = None
     answered: frozenset[Any] = frozenset()
+    arrived: tuple[Flight, ...] = ()
 
 
 def is_deed(name: str) -> bool:

@@ -9,9 +9,11 @@ from engine.cached import cache_by_identity
 from engine.cluster.moment import Moment
 from engine.model import Model
 from engine.owner import Owner
+from engine.standing_orders.live import SO_FAR
 from engine.standing_orders.live_protocol.clock import ProtocolClock
 from engine.standing_orders.live_protocol.machine import LiveProtocol
 from engine.standing_orders.live_protocol.storm import storm
+from engine.standing_orders.setup import CLIENT
 from levels.page._attack_clock import AttackClock
 from tui.view.cluster import panels
 from tui.view.cluster.details import Details
@@ -23,6 +25,8 @@ from tui.view.page._board.network import MIN_HEIGHT, message_list
 from tui.view.page._board.recorded import recording_of
 from tui.view.page._board.survey import MAX_FRAMES, Survey
 from tui.view.page.wrapping import _paragraph
+from tui.view.panels.body import RenderContext
+from tui.view.panels.drawing import Drawing
 from tui.view.panels.glyphs import Glyphs, spell
 from tui.view.panels.lines import InkLine, Span
 from tui.view.scenes.sketch import Sketch, paste
@@ -52,7 +56,12 @@ def frame_of(model: Model, moment: Moment, selected: int | None = None) -> Frame
         for e in moment.now.wire
     )
     answered = frozenset(ticket for history in moment.now.noted for ticket in history.replies)
-    return Frame(tuple(_process(machine, moment, each) for each in present), tuple(flights), selected, answered)
+    ended = (each for _, each in reversed(moment.events) if each.kind in ("delivered", "captured"))
+    arrived = (
+        Flight(e.process, e.peer, e.payload, 1, e.kind == "captured") for e in ended if e.process != CLIENT
+    )
+    processes = tuple(_process(machine, moment, each) for each in present)
+    return Frame(processes, tuple(flights), selected, answered, tuple(arrived))
 
 
 def _process(machine: LiveProtocol, moment: Moment, number: int) -> Process:
@@ -103,11 +112,15 @@ def clock_board(clock: ProtocolClock) -> ProtocolBoard:
 
 
 def outcome_of(details: Details) -> list[Span]:
-    """The goals that are broken, and what the latest clients have been told. Without either, the task."""
+    """The broken goals, and what the latest clients have been told. Otherwise, what is left to do."""
     moment = details.moment
     broken = [(f"× {each.why}", "lie bold") for each in moment.violations if not moment.just_broken]
     clients = [(f"Client {each.text}. ", each.tone) for each in reversed(panels.writes(details))]
-    return [*broken, *clients] or [(f"Goal: {details.goal}", "muted")]
+    if broken or clients:
+        return [*broken, *clients]
+    verdicts = () if moment.violations else _machine(details.model).final_verdicts(details.model, moment.now)
+    unmet = [(f"{SO_FAR}{each.why}", "muted") for each in verdicts if not each.holds]
+    return unmet[:1] or [(f"Goal: {details.goal}", "muted")]
 
 
 def live_parts(
@@ -141,11 +154,14 @@ class BoardPicture(Picture):
         return self.board or live_board(self.details.model)
 
     def paint(self, sketch: Sketch) -> None:
-        details, room, is_tall = self.details, sketch.room, sketch.height >= _TALL
+        paste(sketch, self._drawing(replace(sketch.room, height=sketch.height)), 0, 0)
+
+    def _drawing(self, room: RenderContext) -> Drawing:
+        details, is_tall = self.details, room.height >= _TALL
         frame = frame_of(details.model, details.moment, room.cursor[0] if room.cursor else None)
         parts = live_parts(details, self._board(), frame, outcome_of(details), 1 + is_tall, room.glyphs)
         parts = parts._replace(is_framed=is_tall)
-        paste(sketch, self._board().draw(frame, parts, sketch.width, sketch.height, room.glyphs), 0, 0)
+        return self._board().draw(frame, parts, room.width, room.height, room.glyphs)
 
     def sentences(self) -> Iterator[str]:
         details = self.details

@@ -102,6 +102,7 @@ class Map:
             line = block(process.name, "loyal") if has_it else ((f"({process.name})", "plain"),)
         size = width_of(line)
         sketch.spans(x - size // 2, y, line)
+        sketch.spots.append(Spot((process.number, 0), y, x - size // 2, size))
         if has_timer and process.timer is not None:
             full, glyphs = round(process.timer * size), self._glyphs
             sketch.spans(
@@ -148,4 +149,9 @@ def message_list(
         lines += whole if 0 < len(whole) <= spare else [crop(row, width, glyphs)]
     if more := len(frame.flights) - len(flights):
         lines.append(((f"and {more} more", "muted"),))
-    return Drawing(lines or [(("No message is on its way.", "muted"),)], spots)
+    lines = lines or [(("No message is on its way.", "muted"),)]
+    for flight in frame.arrived[: max(0, height - len(lines))]:
+        sender, receiver = (survey.names[each].ljust(size) for each in flight[:2])
+        fate = "lost" if flight.is_lost else "reached"
+        lines.append(((f"{sender} {fate:^{_TRACK}} {receiver} {text_of(flight.letter)}", "muted"),))
+    return Drawing(lines, spots)

@@ -63,6 +63,13 @@ def _are_pairs(value: Any) -> bool:
     return all(isinstance(e, tuple) and len(e) == 2 for e in value) and len(dict(value)) == len(value)
 
 
+def _size(frame: Frame) -> int:
+    """What has just been replaced takes room too."""
+    return sum(
+        size_of(v) for p in frame.processes for name in p.values for v in {p.values[name], p.before[name]}
+    )
+
+
 class Survey:
     """`starts` has each process's first variables. `fullest` is the frame that needs the most room."""
 
@@ -76,9 +83,7 @@ class Survey:
         pairs = (sorted(map(self.names.index, each)) for each in links if each[1] in present)
         self.links = tuple(sorted({(one, other) for one, other in pairs if one != other}))
         self.has_map = len(self.links) < len(present) * (len(present) - 1) // 2
-        self.fullest = max(
-            frames, key=lambda f: sum(size_of(v) for p in f.processes for v in p.values.values())
-        )
+        self.fullest = max(frames, key=_size)
         self._tones = dict[Any, str]()
         self.variables = list[Variable]()
         for role_id, process in {each.role: each for each in frames[0].processes}.items():
@@ -150,7 +155,7 @@ class Survey:
         self._tones |= {e: tone_of(e) for e in own if isinstance(e, str) and tone_of(e, "")}
         used = [self._tones[each] for each in own if each in self._tones]
         for value in (each for each in own if each not in self._tones):
-            used.append(min(_PALETTE, key=used[-len(_PALETTE) :].count))
+            used.append(min(_PALETTE, key=used[1 - len(_PALETTE) :].count))
             self._tones[value] = used[-1]
 
     def _rank(self, variable: Variable, shape: Shape, values: list[Any], counts: bool, holders: int) -> int:

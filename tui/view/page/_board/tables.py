@@ -1,7 +1,8 @@
 """Fits variables into a table with a row for each process. What is too wide goes on in another band below."""
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import lru_cache
 from typing import Final, NamedTuple
 
 from engine.cached import cached_property
@@ -32,6 +33,28 @@ class _Band(NamedTuple):
     is_first: bool
 
 
+def _placed(drawn: Drawn, column: Column, has_title: bool, margin: int = 0) -> _Placed:
+    """The heading of a band's first column also covers the `margin`, into which a long title can reach."""
+    key, indent = (f" {column.key[0]}".rstrip(), column.key[1]), 0
+    heading: InkLine = (" ", "plain"), key
+    if has_title:
+        title = drawn.variable.title + f" (+{drawn.more})" * bool(drawn.more)
+        is_narrow = key[0] and column.width < cell_len(title + key[0]) + 2 and drawn.shape is not Shape.VOTES
+        indent = max(0, cell_len(title) + (-1 - margin if margin else 1)) if is_narrow else 1
+        gap = margin + (indent + 1 - cell_len(title) if is_narrow else 2)
+        heading = (" " * gap + title, "gold" if is_deed(drawn.variable.name) else "muted"), key
+    return _Placed(heading, column, indent, max(width_of(heading) - margin, indent + column.width))
+
+
+@lru_cache(maxsize=64)
+def _side_by_side(drawn: Drawn) -> list[_Placed]:
+    return [_placed(drawn, each, has_title=not at) for at, each in enumerate(drawn.columns)]
+
+
+def _width(columns: list[_Placed]) -> int:
+    return sum(each.width for each in columns)
+
+
 def narrowed(drawn: Drawn, count: int) -> Drawn:
     """Only this many of a variable's columns."""
     ranked = sorted(range(len(drawn.columns)), key=lambda at: (drawn.columns[at].weight, at), reverse=True)
@@ -49,13 +72,17 @@ def _face(process: Process) -> Span:
 
 @dataclass(frozen=True)
 class Table:
-    """The main table lists every process, with its status. The other has only those with cells."""
+    """The main table lists every process, with its status. The other has only those with cells.
+
+    `reserved` has the width to keep free for each variable, by role and title, so that it can grow in place.
+    """
 
     frame: Frame
     width: int
     glyphs: Glyphs
     is_main: bool = True
     is_spaced: bool = False
+    reserved: Mapping[tuple[str, str], int] = field(default_factory=dict)
 
     @property
     def _lead(self) -> int:
@@ -85,34 +112,25 @@ class Table:
                 yield from [_Band(own, columns, is_first)] if own else ()
 
     def _packed(self, variables: list[Drawn]) -> list[list[_Placed]]:
-        """A variable that would fit into a band of its own is not split."""
-        bands, room, used = [list[_Placed]()], self.width - self.margin, 0
+        """Each variable goes into the first band with room. Only one that is wider than a band is split."""
+        bands, room = [list[_Placed]()], self.width - self.margin
         for drawn in variables:
-            own = [self._placed(drawn, each, has_title=not at) for at, each in enumerate(drawn.columns)]
-            if room - used < sum(each.width for each in own) <= room:
-                bands, used = [*bands, []], 0
+            own = _side_by_side(drawn)
+            spare = min(room, self.reserved.get((drawn.variable.role, drawn.variable.title), 0)) - _width(own)
+            own = own + [_Placed((), Column(("", "plain"), {}), 0, spare)] * (spare > 0)
+            band = next((each for each in bands if not each or _width(each) + _width(own) <= room), None)
+            if band is None:
+                bands += [[]] if _width(own) <= room else []
+                band = bands[-1]
             for placed in own:
-                if used and used + placed.width > room:
-                    bands, used = [*bands, []], 0
-                if not used:
-                    placed = self._placed(drawn, placed.column, has_title=True, margin=self.margin)
-                bands[-1].append(placed)
-                used += placed.width
+                if band and _width(band) + placed.width > room:
+                    bands.append(band := [])
+                band.append(placed if band else _placed(drawn, placed.column, True, self.margin))
         return bands
 
-    def _placed(self, drawn: Drawn, column: Column, has_title: bool, margin: int = 0) -> _Placed:
-        """The heading of a band's first column also covers the `margin`, into which a long title can reach."""
-        key, indent = (f" {column.key[0]}".rstrip(), column.key[1]), 0
-        heading: InkLine = (" ", "plain"), key
-        if has_title:
-            title = drawn.variable.title + f" (+{drawn.more})" * bool(drawn.more)
-            is_narrow = (
-                key[0] and column.width < cell_len(title + key[0]) + 2 and drawn.shape is not Shape.VOTES
-            )
-            indent = max(0, cell_len(title) + (-1 - margin if margin else 1)) if is_narrow else 1
-            gap = margin + (indent + 1 - cell_len(title) if is_narrow else 2)
-            heading = (" " * gap + title, "gold" if is_deed(drawn.variable.name) else "muted"), key
-        return _Placed(heading, column, indent, max(width_of(heading) - margin, indent + column.width))
+    def reserving(self, variables: Sequence[Drawn]) -> "Table":
+        widths = {(e.variable.role, e.variable.title): _width(_side_by_side(e)) for e in variables}
+        return replace(self, reserved=widths)
 
     def draw(self, variables: Sequence[Drawn]) -> Drawing:
         lines, spots, margin = list[InkLine](), list[Spot](), self.margin

@@ -1,0 +1,45 @@
+"""How fast the board of a typed protocol answers a key, with nine towns and with five scribes."""
+
+from collections.abc import Iterator, Sequence
+
+from benchmarks.report import Figure
+from benchmarks.terminal import Terminal
+
+_WRONG = {"nine-towns": "# One acknowledgement", "five-scribes": "# Raft that commits an entry of an earlier"}
+"""How one of the level's own wrong protocols begins."""
+_PLAY = """
+from levels.format.campaign import shipped
+from levels.format.page.page import page_of
+from levels.player_data.home import Home
+from tui.cli.entry import run
+texts = (each.text for each in page_of(shipped().level({level!r})).file.protocol)
+Home.default().draft({level!r}).save(next(each for each in texts if each.startswith({start!r})))
+run(["play", {level!r}])
+"""
+_F2, _F6, _LEFT, _RIGHT = b"\x1bOQ", b"\x1b[17~", b"\x1b[D", b"\x1b[C"
+
+
+def figures() -> Iterator[Figure]:
+    for level, start in _WRONG.items():
+        for size in ((80, 24), (120, 36)):
+            where = f"{level}, {size[0]}x{size[1]}"
+            with Terminal(["-c", _PLAY.format(level=level, start=start)], size=size) as terminal:
+                terminal.shows("Language")
+                terminal.rest()
+                terminal.press(b"\r", quiet=1)
+                terminal.send(_F2)
+                terminal.shows("turning point")
+                terminal.rest()
+                yield _keys(terminal, f"a failing run, {where}", [*[_LEFT] * 25, b"S", b"t", *[_RIGHT] * 25])
+                terminal.press(b"q", quiet=1)
+                terminal.send(_F6)
+                terminal.shows("your protocol, live")
+                for key in b"w......." * 10 if level == "five-scribes" else b"." * 20:
+                    terminal.press(bytes([key]))
+                yield _keys(terminal, f"live, {where}", [bytes([key]) for key in b"..p..h..x..x..[]" * 3])
+
+
+def _keys(terminal: Terminal, where: str, keys: Sequence[bytes]) -> Figure:
+    times = sorted(terminal.press(key).took for key in keys)
+    note = f"the median is {times[len(times) // 2]:.0f} ms, and the slowest {times[-1]:.0f}"
+    return Figure(f"nine in ten keys, {where}", times[len(times) * 9 // 10], 50, "ms", note)

@@ -1,0 +1,37 @@
+"""The keys of the board: hidden steps, and pinned or hidden variables."""
+
+from tests.levels.page.test_turning_points import GOSSIP
+from tests.tui.stories.player import player
+from tests.tui.stories.test_blank_page import run, screen_text
+from tests.tui.stories.test_plain import typed
+
+
+async def test_one_key_shows_the_other_steps_and_a_hidden_variable_stays_hidden_in_the_cluster(tmp_path):
+    async with player(tmp_path, (120, 36), start="nine-towns") as you:
+        await you.press("enter")
+        await run(you, GOSSIP)
+        turn = you.screen.scene
+        assert f"turning point, step {turn.number} of" in screen_text(you)
+        await you.press("down")
+        assert you.screen.scene is turn, "nothing after it concerns the failure"
+        assert "steps left out" in screen_text(you)
+        await you.press("S down")
+        assert you.screen.scene.number == turn.number + 1
+        assert "steps left out" not in screen_text(you)
+        await you.press("P end up enter enter escape")
+        assert "hidden: rounds" in screen_text(you)
+        await you.press("escape f6")
+        assert "hidden: rounds" in screen_text(you)
+        await you.press("P end up enter escape down")
+        assert "hidden" not in screen_text(you)
+        assert "›(o_o) Bay" in screen_text(you)
+
+
+def test_plain_mode_has_the_board_and_every_step(tmp_path):
+    (tmp_path / "drafts").mkdir()
+    (tmp_path / "drafts" / "nine-towns.txt").write_text(GOSSIP, encoding="utf-8")
+    shown = typed(tmp_path, "nine-towns", "--plain", lines="steps\nrun\nsteps\nlive\nquit\nquit\n")
+    before, _, after = shown.partition("- Map -")
+    assert "and there is none" in before
+    assert before.count("timer runs out") < 10 < after.count("timer runs out")
+    assert "Ash: known = Ash [31]" in after
