@@ -1,4 +1,4 @@
-"""The clock of a film that the enemy has made. A `Film` is a released named tuple, and can gain no field."""
+"""The clock of a film that the enemy has made. A `Film` is a released named tuple, so its fields are fixed."""
 
 from dataclasses import dataclass, field
 
@@ -11,3 +11,9 @@ class AttackClock(ProtocolClock):
     """`narrator` knows the run's turning point, and the steps that concern it."""
 
     narrator: Narrator = field(kw_only=True)
+    length: int = field(kw_only=True)
+
+    @property
+    def is_whole(self) -> bool:
+        """False if a program has cut its frames."""
+        return len(self.frames) == self.length

@@ -5,14 +5,8 @@ from collections.abc import Iterator
 from engine.grammar import join_names
 from engine.standing_orders._origins import level_variables
 from engine.standing_orders.run.counters import crash_limit, repeat_limit
-from engine.standing_orders.search.asynchronous.progress import (
-    MAX_LETTERS,
-    MAX_TIMEOUTS,
-    PATIENCE,
-    PATIENT_STEPS,
-)
-from engine.standing_orders.search.simulation.recovery import SERVICE_HURRY
 from engine.standing_orders.setup import CRASHES, Setup
+from levels.page._run_caveats import run_caveats
 from levels.page.rulings import Ruling
 
 
@@ -20,10 +14,9 @@ def caveats(ruling: Ruling) -> Iterator[str]:
     """One or two sentences for each such limit."""
     if ruling.mistake or ruling.verdict.error:
         return
-    yield from _searches_given_up(ruling)
+    yield from _unproved(ruling)
     yield from _counts(ruling)
-    if (attack := ruling.verdict.attack) and attack.world.enemy.twins and attack.states[-1].lies:
-        yield "Steps that only the traitor's copies needed are left out."
+    yield from run_caveats(ruling.verdict.attack) if ruling.verdict.attack else ()
     survived = [each.setups[0] for each in ruling.page.weathers[: ruling.passed]]
     if ruling.verdict.holds and any(each.bounds for each in survived):
         yield "Only some of the runs were checked for getting stuck."
@@ -39,17 +32,11 @@ def _watches_deaths(setup: Setup) -> bool:
     return bool(setup.enemy.deaths) and any("alive" in code.attributes for code in codes)
 
 
-def _searches_given_up(ruling: Ruling) -> Iterator[str]:
+def _unproved(ruling: Ruling) -> Iterator[str]:
     unearned = [each for each in ruling.page.weathers[ruling.earned :] if each in ruling.tested]
     if ruling.verdict.attack and unearned:
         titles = join_names([each.title for each in unearned])
         yield f"The protocol was only tested in {titles}. In this homework, only a proof earns points."
-    if (attack := ruling.verdict.attack) and attack.ending == "cut":
-        hurry = SERVICE_HURRY if attack.world.enemy.clients else 1
-        yield (
-            f"The search waits for {PATIENCE * MAX_TIMEOUTS // hurry:,} timeouts or {PATIENCE * MAX_LETTERS:,} "
-            f"letters in a row (more after a long fault), and at most {PATIENT_STEPS:,} steps in all."
-        )
 
 
 def _counts(ruling: Ruling) -> Iterator[str]:

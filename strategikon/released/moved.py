@@ -438,6 +438,7 @@ MOVED = {
 """Old module or package -> its new name, which may itself be listed. Losing an underscore needs no entry."""
 
 SPLIT = {
+    "tui.view.page.film": "strategikon.released.page_film",
     "tui.view.page.run": "strategikon.released.page_tables",
     "levels.page.explain.facts": "strategikon.released.page_stalls",
     "levels.page.explain.facts.stalls": "strategikon.released.page_stalls",
@@ -1635,6 +1636,7 @@ REMOVED: dict[str, dict[str, tuple[str, str]]] = {
     "tui.view.panels.timeline": {"Timeline": ("panels", "ELASTIC")},
     "tui.view.scenes.knobs": {"Draft": ("tasks", "evidence")},
     "tui.widgets.board": {"BoardView": ("interface", "on_tab_line_chosen")},
+    "tui.view.protocols.typed_protocol": {"ProtocolDetails": ("protocol_ring", "look legend row")},
 }
 """Module -> class -> (module of this package with a class of the same name, the members that are there)."""
 

@@ -10,7 +10,7 @@ from strategikon.released.enemy.simulator import Simulator
 from tests.levels.page.samples import page_for
 from tests.levels.page.sentences import assert_is_true
 from tui.view.page import run
-from tui.view.page.film import frame
+from tui.view.page._board.animation import shots
 from tui.view.page.results import narrator_of
 from tui.view.panels.glyphs import UNICODE
 from tui.view.panels.lines import plain, width_of
@@ -88,7 +88,7 @@ def test_a_long_silence_is_no_answer():
 
 def test_a_low_picture_names_every_town():
     film = storm_film(PAGE, read(PAGE, protocol("Four hubs")), "")
-    text = "\n".join(map(plain, frame(film, 0, 76, 14, UNICODE)))
+    text = "\n".join(map(plain, shots(film, 1)[0].draw(76, 15, UNICODE)))
     assert all(f"[{each}]" in text for each in LINKS)
 
 

@@ -4,10 +4,15 @@ from importlib import import_module
 
 import pytest
 
+from levels.page.live import storm_film
+from levels.page.rulings import read
 from strategikon.released.page_holdings import plain_table
 from strategikon.released.page_logs import Logs
+from tests.levels.page.samples import page_for
 from tests.levels.page.service_runs import OVERWRITE, USURPERS, scripted
 from tests.levels.page.test_explanations import narrator, sample_narrator
+from tui.view.cluster import details_of
+from tui.view.cluster.board import picture_of
 from tui.view.panels.glyphs import UNICODE
 from tui.view.panels.lines import plain
 
@@ -66,3 +71,17 @@ def test_each_value_of_a_server_is_below_its_name(width):
     assert len(shown) >= 2
     for name in shown:
         assert row.split("│")[1][names.index(name) :].split()[0] == str(values[name])
+
+
+def test_a_typed_protocol_is_drawn_as_a_ring_and_as_single_frames():
+    page = page_for("chronicle")
+    film = storm_film(page, read(page, page.solutions[0]), "")
+    nodes = picture_of(details_of(film.clock.model, film.clock.frames[-1])).nodes
+    assert "leading" in [each.look.role for each in nodes]
+    assert "term=" in plain(nodes[0].row)
+    views = import_module("tui.view.page.film")
+    assert (
+        len(views.frame(film, 0, 78, 19, UNICODE))
+        == len(views.win_picture(page, film, 0, 78, 19, UNICODE))
+        == 19
+    )

@@ -481,7 +481,7 @@ COMMANDS: tuple[Command, ...] = (
             idle="This run has no hidden steps."),
     Command("variables", ("P",), "pin", "Pin or hide variables",
             "Chooses the variables that the board shows first, or not at all.", "Looking",
-            ("cluster", "page-run"), rank=3, idle="Only the variables of a typed protocol can be pinned."),
+            ("cluster", "page-run"), rank=6, idle="Only the variables of a typed protocol can be pinned."),
     Command("play-run", ("g",), "live", "Play the run in the live cluster",
             "Plays the run as moving letters. You can take over at any step.", "Looking", ("page-run",),
             rank=4),

@@ -9,6 +9,7 @@ from textual.app import ComposeResult
 from engine.grammar import upper
 from engine.standing_orders.world.trace import Trace
 from levels.format.level import Level
+from levels.page._run_caveats import run_caveats
 from levels.page._warnings import warning_texts
 from levels.page.caveats import caveats
 from levels.page.explain.facts.steps import short
@@ -272,7 +273,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         lines = [
             *steps(self.narrator, folded=not self._debugger.shows_all),
             "",
-            f"{self.narrator.text} {self._note}".strip(),
+            " ".join((self.narrator.text, *run_caveats(self.narrator.story.trace), self._note)).strip(),
         ]
         self.app.push_screen(Notice("The run in words", lines).add_class("-wide"))
 
@@ -319,12 +320,9 @@ class FailureScreen(RunScreen):
 
     def __init__(self, level: Level, ruling: Ruling, trace: Trace) -> None:
         title = f"{ruling.weather.title}: your protocol fails"
-        super().__init__(
-            ruling,
-            trace,
-            title,
-            " ".join(filter(None, (*warning_texts(ruling), effort_note(ruling), *caveats(ruling)))),
-        )
+        limits = (each for each in caveats(ruling) if each not in run_caveats(trace))  # The board has those.
+        note = " ".join(filter(None, (*warning_texts(ruling), effort_note(ruling), *limits)))
+        super().__init__(ruling, trace, title, note)
         self._level, self._may_dare = level, may_dare_with(level, ruling)
 
     def inactive_commands(self) -> set[str]:

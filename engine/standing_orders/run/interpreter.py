@@ -94,5 +94,5 @@ def _printed(code: Code, names: Mapping[str, Any], meter: Meter) -> str:
     value = evaluate(code, names, meter)
     with Frame(code, names, meter) as frame:
         frame.charge(size_of(value))
-    is_typed = code.limits != CARD_LIMITS  # Whoever types code knows None by that name.
+    is_typed = code.limits != CARD_LIMITS  # A blank page prints None as Python does.
     return "None" if value is None and is_typed else text_of(value)

@@ -12,7 +12,7 @@ from engine.standing_orders.world.transitions import World
 
 
 def judged_from(world: World, start: State, effort: int = 1) -> CalmRun:
-    """A run that is cut gets more time. If it fails either way, the shorter one is returned.
+    """A run that is cut gets more time. If it then fails without ending, the shorter one is returned.
 
     `effort` multiplies the steps for which finished work is watched.
     """
@@ -22,4 +22,5 @@ def judged_from(world: World, start: State, effort: int = 1) -> CalmRun:
         return run
     patient = limits._replace(timeouts=PATIENCE * MAX_TIMEOUTS, letters=PATIENCE * MAX_LETTERS)
     longer = follow(world, start, patient)
-    return run if run.trace.failure and longer.trace.failure else longer
+    fails_either_way = run.trace.failure and longer.trace.failure
+    return run if fails_either_way and longer.trace.ending != "quiet" else longer

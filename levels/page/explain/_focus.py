@@ -59,7 +59,7 @@ def _context(story: Story, facts: Sequence[Evidence], named: Sequence[Scene]) ->
 
 
 def _history(story: Story, turning_point: Scene) -> Iterator[Scene]:
-    """The steps with an effect, beginning with those that act on the outside or take a new role."""
+    """The steps with an effect, beginning with those that have an output, read a lie, or take a new role."""
 
     def rank(step: Scene) -> tuple[bool, ...]:
         changed = [new for _, new in story.changes(step).values()]

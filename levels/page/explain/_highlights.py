@@ -17,11 +17,13 @@ class Highlights(NamedTuple):
     variables: those that the explanation rests on, the most telling first.
     entry: the item of a collection that is lost or missing; None if there is none.
     victims: the processes for which the goal fails.
+    line: the one that is quoted about the turning point, or 0.
     """
 
     variables: tuple[str, ...] = ()
     entry: Any = None
     victims: frozenset[int] = frozenset()
+    line: int = 0
 
 
 @cache_by_identity(4)
@@ -34,14 +36,13 @@ def highlights(narrator: Narrator) -> Highlights:
     names += (*story.erased(step), *looked_at(story, step), *story.changes(step))
     names += (name for each in facts if each.topic == "action" for name in looked_at(story, each.step))
     entry = next((each.entry for each in facts if each.entry is not None), None)
-    return Highlights(tuple(dict.fromkeys(names)), entry, _victims(narrator))
+    line = next((each.line for each in facts if each.step is step and each.line), 0)
+    return Highlights(tuple(dict.fromkeys(names)), entry, _victims(narrator), line)
 
 
 def ranked_texts(narrator: Narrator) -> list[tuple[str, int]]:
     """The parts of the `details`: 0 is about the turning point, 1 is another fact, and 2 is background."""
-    facts = (
-        (e.text, 2 if e.topic == "faults" else int(e.step is not narrator.decisive)) for e in narrator._facts
-    )
+    facts = ((e.text, int(e.step is not narrator.decisive or e.topic == "faults")) for e in narrator._facts)
     return [*facts, (narrator.ending, 2)]
 
 

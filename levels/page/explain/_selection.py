@@ -93,6 +93,9 @@ def _of_violation(story: Story, wording: Wording, has_first: bool) -> Iterator[F
     else:
         if story.mistake:
             yield turning_point(deeds.deed(story, acts[-1]))
+            if changes := list(_counts.before_error(story)):
+                yield from (*changes, *faults.costly_crashes(story, wording.crash))
+                return
         elif not (story.service and has_first) or acts[-1].call:
             yield deeds.deed(story, acts[-1])
         yield from map(turning_point, _causes(story, wording, acts))

@@ -293,8 +293,6 @@ class Narrator:
             return f"{relapse} Steps {first.number} {link} {last.number} repeat forever.".lstrip()
         if relapse:
             return relapse
-        if trace.states[-1].road:
-            return "The letters keep coming, and the work is not done."
         return "The run goes on, and the work is still not done."
 
     @property

@@ -136,6 +136,8 @@ class Servers:
     def _age(self, reply: Scene, entry: Any) -> Iterator[Evidence]:
         """The step that made an entry, if a number in it is out of date at the reply."""
         story, now = self._story, self._story.variables(reply.process, reply.before)
+        if any(each.crashed for each in story.steps):  # Then it has taken a crash to lose the entry.
+            return
         own = (each for each in story.steps if each.process in self.processes)
         made = next(each for each in own if entry in entries_of(self._log_in(each)))
         for _, name, value in uses(story, made):
@@ -162,6 +164,11 @@ class Servers:
             return f"{crashes} and loses it"
         if entry not in entries_of(before):
             return ""
-        new = [each for each in entries_of(middle) if each not in entries_of(before)]
+        place = entries_of(before).index(entry)
+        new = [
+            each
+            for each in (*entries_of(middle)[place:], *entries_of(middle))
+            if each not in entries_of(before)
+        ]
         new = [each for each in new if isinstance(each, type(entry))]
         return f"replaces it with {short(readable(new[0]))}" if new else "removes it"

@@ -474,7 +474,7 @@ class Run(Lies, Stalls):
         (r"(?:Other f|F)aults: (.+)\.", faults),
         (r"Steps? (\d+)(?: (?:and|to) (\d+))? repeats? forever\.", repeats),
         (r"No letter is on the road and no \w+ is running, so nothing more will happen\.", is_quiet),
-        (r"(?:The letters keep coming|The run goes on).+\.", is_cut),
+        (r"The run goes on.+\.", is_cut),
         (r"All goals are met before step (\d+), but they do not stay met\.", is_undone),
     )  # fmt: skip
 

@@ -78,6 +78,9 @@ class Stalls:
 
         later = [retries(self.trace.states[each.at + 1]) for each in self.of(who) if each.at >= self.last.at]
         assert any(same(words, each) for each in retries(self.trace.states[self.last.at]).difference(*later))
+        after = self.trace.states[self.last.at + 1]
+        if not world.setup.service and self.names.index(who) in after.timers:  # A quoted line is in this step.
+            self.last = self.imagined(after, Move("timeout", self.names.index(who)), who)
 
     def no_retry_after(self, number, who, words, receiver):
         self.step(number, who)
@@ -99,6 +102,13 @@ class Stalls:
         ran = world.machine.effects(self.names.index(step.who), before, step.event, given)[0]
         assert int(number) in [each.line for each in ran]
 
+    def stays_stopped(self):
+        timers = (each for state in self.trace.states[self.last.at + 1 :] for each in state.timers)
+        assert self.names.index(self.last.who) not in map(self.trace.world.owner_of, timers)
+
+    def no_handler(self, calls):
+        assert not any(each[:-1] in line.partition("#")[0] for each in names_in(calls) for line in self.code)
+
     def omits(self, step, text):
         if found := re.fullmatch(r"does not call (.+)", text):
             assert not any(deed.startswith(each[:-1]) for each in names_in(found[1]) for deed in step.deeds)
@@ -114,12 +124,14 @@ class Stalls:
             assert set(names_in(absent)).isdisjoint(map(readable, words_in(letter.values)))
 
     STALLS = (
-        (r"(.+?) calls? (\w+\(.*\)), but (.+) never do(?:es)?\.", has_it),
+        (r"(.+?) calls? (\w+\(.*\)), but (.+) (?:never do(?:es)?|do(?:es)? not)\.", has_it),
         (r"No (.+?)(?: from (.+))? reaches (.+?)(?: after step (\d+))?\.", none_comes),
         (r"(\w+)'s (.+) to (\w+) \(step (\d+)\) is stopped by the partition\.", is_stopped),
         (r"It would make (\w+) call (.+)\.", would_make),
         (r"Its timer no longer sends (.+) to (\w+)\.", no_retry),
         (r"After step (\d+), (\w+)'s timer no longer sends (.+) to (\w+)\.", no_retry_after),
         (r"In step (\d+), (\w+) (.+?), and (\S+ goes from .+)\.", values_go),
-        (r"Line (\d+) decides that: “(.+)”\.", decides),
+        (r"That depends on line (\d+), “(.+)”\.", decides),
+        (r"No later step starts that timer\.", stays_stopped),
+        (r"No handler calls (.+)\.", no_handler),
     )

@@ -54,14 +54,59 @@ town, on NEWS(changes):
         outbox = {}
         post(sum(seen.values()))
 """
+STOPS_WHEN_IDLE = """\
+customer, memory:
+    todo = []
+customer, on start():
+    start_timer()
+customer, on OPEN():
+    if not todo:
+        todo = bills
+        send(Bank, PAY, todo)
+customer, on timer():
+    if todo:
+        send(Bank, PAY, todo)
+        start_timer()
+customer, on DONE():
+    for shop, _ in bills:
+        tick_off(shop)
+bank, memory:
+    paid = False
+bank, on start():
+    send(Anna, OPEN)
+    start_timer()
+bank, on timer():
+    send(Anna, DONE if paid else OPEN)
+    start_timer()
+bank, on PAY(items):
+    for shop, amount in [] if paid else items:
+        pay(shop, amount)
+    paid = True
+"""
+WAITS = """\
+city, memory:
+    box = {}
+city, on start():
+    send(OTHERS, GO, True)
+city, on GO(yes):
+    box[sender] = yes
+"""
 CASES = {
+    "idle timer": ("first-page", STOPS_WHEN_IDLE, r"does not call start_timer.* No later step starts"),
+    "two deeds": ("treaty", f"{WAITS}    if len(box) == 3: sign()\n    if not yes: refuse()", "line 7"),
+    "stop": ("treaty", f"{WAITS}    if len(box) < 3:\n        stop()\n    sign()", "line 7"),
+    "loop": (
+        "treaty",
+        f"{WAITS}    for x in 1, 2:\n     if x == 1:\n      pass\n     elif x > 2:\n      sign()",
+        "line 10",
+    ),
     "gives up": ("nine-towns", GOSSIP, r"times out and, with rounds = 6, does not call start_timer"),
     "stops when full": ("nine-towns", "A town stops repeating", r"known goes from .* timer no longer sends"),
     "bare ack": ("nine-towns", "One acknowledgement", r"reads \w+'s ACK.*, and unconfirmed goes from"),
     "hop limit": ("nine-towns", "A hop limit", r"sends NEWS .*, without \d+ or \w+"),
     "cleared": ("head-count", CLEARS_ITS_OUTBOX, r"outbox goes from {.+} to {}\. Its timer no longer sends"),
     "no max": ("one-gate", "Suzuki and Kasami without max", r"asked\[\w+\] goes back from 2 to 1"),
-    "deadlock": ("one-gate", "Whoever is waiting", r"sends no OK\. Line \d+ decides that: “if mine is not"),
+    "deadlock": ("one-gate", "Whoever is waiting", r"sends no OK\. That depends on line \d+, “if mine is not"),
     "timeout": ("one-gate", "The coordinator takes the lock back", r"times out .* sends GO"),
     "silent": ("one-gate", "guard, on request(ticket):\n    pass\n", r"request\(47\) and does not call reply"),
     "all but one": ("five-scribes", "Paxos that waits", r"sends no WRITE.* len\(SCRIBES\) - 1"),
@@ -80,7 +125,7 @@ def shown(told):
     return len(told.story.steps) - sum(map(len, told.folds))
 
 
-@pytest.mark.parametrize("case", soak_except(CASES, "gives up", "cleared", "silent"))
+@pytest.mark.parametrize("case", soak_except(CASES, "gives up", "cleared", "silent", "stop", "loop"))
 def test_the_turning_point_is_where_the_fact_stops_moving(case):
     told = narrator_of(ruling_of(case))
     assert re.search(rf"In step {told.decisive.number}, (?:(?!In step).)*{CASES[case][2]}", told.cause)

@@ -58,7 +58,7 @@ def voting(first="set()", add="box.add(sender)", test="len(box) >= 3"):
 
 def test_a_list_is_a_row_of_cells_in_which_a_conflict_and_a_loss_stand_out():
     assert text(turning_point_picture(scripted(USURPERS, OVERWRITE), 79, ASCII)).split("\n")[1:] == [
-        "           role      term  copies  log 0          removed       seen",
+        "           role      term  copies  log [0]        removed       seen",
         " (O_O) S1  leader    1     0       [1 47 owl +]#                 .   [47]",
         ">(o_o) S2  follower  1    *2      *[1 12 fox  ]# x[1 47 owl +]   .    .",
         " (O_O) S3  leader    1     0       [1 12 fox  ]#                [12]  .",
@@ -88,6 +88,8 @@ def test_names_decide_nothing():
     [
         (voting(), r"\[Bruno\]\[Carla\] +○ +│$"),
         (voting(test="len(box) + 1 > len(OTHERS)"), r"\[Bruno\]\[Carla\]│✓"),
+        (voting(test="len(box) == 0"), r"\[Bruno\]\[Carla\]$"),
+        (voting("{}", "box.setdefault(word, set()).add(sender)", "len(box) >= 2"), r"\[Bruno\]\[Carla\]$"),
         (voting(test="False"), r"\[Bruno\]\[Carla\]$"),
         (voting("[]", "box += [sender, sender]"), r"\[Bruno\]\[Bruno\]\[Carla\]│✓\[Carla\]"),
         (voting("{}", "box[sender] = word"), r"\[Bruno yes\]\[Carla yes\] +○ +│"),
@@ -100,10 +102,16 @@ def test_processes_are_a_row_of_votes_with_the_quorum_of_the_code(code, row):
 
 @pytest.mark.parametrize(
     ("test", "sizes"),
-    [("2 * len(box) > 5", {3}), ("len(box) < 2 or 4 == len(box)", {2, 4}), ("len(box) > len(word)", set())],
+    [
+        ("2 * len(box) > 5", {3}),
+        ("len(box) < 2 or 4 == len(box)", {2, 4}),
+        ("len(box) > len(word)", set()),
+        ("len(set(box)) > 2", set()),
+    ],
 )
 def test_a_quorum_is_where_a_comparison_with_constants_changes(test, sizes):
-    assert quorums(read(treaty.PAGE, tidied(voting(test=test))), "city", {}).get("box", set()) == sizes
+    found = quorums(read(treaty.PAGE, tidied(voting(test=test))), "city", {})
+    assert {each.size for each in found.get("box", ())} == sizes
 
 
 def test_a_map_has_each_road_between_neighbours_and_marks_who_has_the_news():
@@ -130,7 +138,7 @@ def test_nothing_is_cut_while_there_is_room():
     assert (picture.count("words"), picture.count("end'")) == (36, 3)
 
 
-def test_what_has_no_room_is_named_and_can_be_pinned():
+def test_what_has_no_room_is_counted_and_can_be_pinned():
     ballast = "".join(f"    ballast_{n} = 'weight'\n" for n in range(9))
     told = scripted(USURPERS.replace("disk:\n", f"disk:\n{ballast}"), OVERWRITE)
 
@@ -139,7 +147,7 @@ def test_what_has_no_room_is_named_and_can_be_pinned():
         return map(plain, drawing.lines[:2])
 
     title, names = heading()
-    assert "no room for" in title
+    assert re.search(r"\d+ more variables", title)
     assert ("log" in names, "ballast_8" in names) == (True, False)
     _, names = heading(ballast_8="pinned", log="hidden")
     assert ("log" in names, "ballast_8" in names) == (False, True)

@@ -114,7 +114,7 @@ def board(snapshot: Snapshot, model: Model, moment: Moment) -> Board:
     is_typed = model.machine.id == _TYPED
     votes = None if is_typed else panels.votes(details)
     pages = (panels.messages(details), votes, panels.outcome(details, snapshot.promises))
-    picture = picture_of(details)
+    picture = _board_picture(details) if is_typed else picture_of(details)
     text = _InWords(picture) if is_typed else Prose(tuple(map(Line, picture.sentences())))
     words = Panel(IN_WORDS, "Cluster", text, "main", HELP)
     mine = Panel(LIES, "Your messages", choices, "more", "What you can send.") if choices else None
@@ -148,13 +148,15 @@ def board(snapshot: Snapshot, model: Model, moment: Moment) -> Board:
 
 
 def picture_of(details: Details) -> Picture:
-    if details.model.machine.id == _TYPED:
-        # Imported lazily, because the built-in protocols need none of it.
-        from tui.view.page._board.live import BoardPicture
-
-        nodes = tuple(Node(name, Look(""), None, ()) for name in details.model.machine.names)
-        return BoardPicture(nodes, details.moment.groups, (), "", details=details)
     return replace(Picture.of(details), writes=panels.writes(details))
+
+
+def _board_picture(details: Details) -> Picture:
+    # Imported lazily, because the built-in protocols need none of it.
+    from tui.view.page._board.live import BoardPicture
+
+    nodes = tuple(Node(name, Look(""), None, ()) for name in details.model.machine.names)
+    return BoardPicture(nodes, details.moment.groups, (), "", details=details)
 
 
 def story_of(details: Details) -> str:

@@ -24,6 +24,8 @@ from tui.view.panels.lines import InkLine, Span, crop, fill, restyle
 _GUTTER: Final = 5
 _MIN_CODE: Final = 10
 """The columns that indentation always leaves for the code."""
+_MIN_FOR_GAPS: Final = 4
+"""In fewer rows, only the line numbers show that code is left out."""
 _MAX_FIELD: Final = 400
 
 
@@ -79,7 +81,8 @@ def code_beside(narrator: Narrator, scene: Scene, width: int, height: int, glyph
     last = scene.lines[-1].line if scene.lines else heading
     concerned = highlights(narrator).variables[:1] if scene is narrator.decisive else ()
     turning = [each.line for each in scene.lines if not each.assigned.keys().isdisjoint(concerned)][-1:]
-    essential = *faults, *turning, last, *printing, *sending
+    turning += [each for each in notes if scene is narrator.decisive and each == highlights(narrator).line]
+    essential = *faults, *turning[::-1], last, *printing, *sending
 
     @cache
     def rows(number: int, is_tight: bool) -> list[InkLine]:
@@ -89,6 +92,8 @@ def code_beside(narrator: Narrator, scene: Scene, width: int, height: int, glyph
         return own
 
     def drawn(numbers: Collection[int], is_tight: bool) -> list[InkLine]:
+        if height < _MIN_FOR_GAPS:
+            return [row for each in sorted(set(numbers)) for row in rows(each, is_tight)]
         return _with_gaps({each: rows(each, is_tight) for each in numbers}, lines, notes, glyphs)
 
     shown, is_tight = set[int](), len(drawn(essential, False)) > height

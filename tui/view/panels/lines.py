@@ -39,7 +39,7 @@ class Line:
 
 
 def width_of(line: Iterable[Span]) -> int:
-    return sum(cell_len(text) for text, _ in line)
+    return sum([len(text) if text.isascii() else cell_len(text) for text, _ in line])
 
 
 def plain(line: Iterable[Span]) -> str:

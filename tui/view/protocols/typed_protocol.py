@@ -14,8 +14,8 @@ from engine.standing_orders.live_protocol.machine import LiveProtocol
 from engine.standing_orders.setup import CLIENT, DONE, READ, Letter
 from levels.page.explain._long_values import changed_entry
 from levels.page.explain.story import as_call
-from tui.view.cluster.details import NEWS, STORY_LENGTH, WRITES, Details, Write
-from tui.view.panels.lines import InkLine, Span
+from tui.view.cluster.details import NEWS, STORY_LENGTH, WRITES, Write
+from tui.view.panels.lines import Span
 from tui.view.protocols.base import Presenter
 from tui.view.protocols.standing_orders import OrdersDetails
 
@@ -76,10 +76,6 @@ class ProtocolDetails(OrdersDetails):
         links = self._machine.setup.links.items()
         pairs = {(number(name), number(other)) for name, others in links for other in others}
         return tuple(sorted({(min(each), max(each)) for each in pairs}))
-
-    def row(self, process: int) -> InkLine:
-        """The board draws the variables. This is only for a ring that is built without it."""
-        return Details.row(self, process)
 
     def _assigned(self, change: Change) -> dict[str, Any]:
         before, after = (self._variables(change.process, each) for each in (change.before, change.after))

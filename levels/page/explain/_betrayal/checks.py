@@ -32,6 +32,7 @@ def quoted(story: Story, line: int) -> str:
     """A line's code, without its indentation, its comment and its colon."""
     code = _COMMENT.sub(lambda found: found[1] or "", story.program.text.split("\n")[line - 1])
     code = code.strip().removesuffix(":")
+    code += "..." * (code.count("(") > code.count(")"))  # It goes on in the next line.
     return f"“{code}”" if len(code) <= _MAX_QUOTE else f"“{code[: _MAX_QUOTE - 3]}...”"
 
 

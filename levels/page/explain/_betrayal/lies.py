@@ -137,7 +137,7 @@ class _Finder:
         check = f" The letter gets past line {line}, {code}." if line else ""
         if code.startswith("“return "):  # That may be False, and its caller may go on all the same.
             check = f" It is checked in line {line}, {code}, and still takes effect."
-        return Betrayal(kind, evidence(Fact(lie.step, f"{text}.{check}", "lie"), quote=check))
+        return Betrayal(kind, evidence(Fact(lie.step, f"{text}.{check}", "lie"), quote=check, line=line or 0))
 
     def _guard(self, lie: _Letter) -> int | None:
         """The check before the first letter, timer or deed of its step, or else before the first change."""

@@ -12,6 +12,7 @@ from levels.page.explain.facts.steps import uses
 from levels.page.explain.story import Scene, Story
 
 START_TIMER: Final = "start_timer"
+_COUNTING: Final = ("len", "all", "sum")
 
 
 class Obstacle(NamedTuple):
@@ -63,7 +64,7 @@ def only_answers(story: Story, process: int, event: str, need: Need) -> bool:
 
 
 def could_meet(story: Story, need: Need, process: int, event: str, sender: int | None) -> bool:
-    """Whether a handler has a statement for a need. An answer to somebody else is none."""
+    """Whether a handler has a statement for a need. An answer to somebody else does not count."""
     if process not in need.processes or not possible_outputs(story, process, event, need):
         return False
     return sender in need.receivers or not only_answers(story, process, event, need)
@@ -75,21 +76,20 @@ def variables_read(story: Story, process: int, event: str) -> frozenset[str]:
 
 
 def obstacle(story: Story, step: Scene, need: Need) -> Obstacle | None:
-    """The last branch that a step takes away from a statement that could meet the need."""
+    """The last branch that a step takes away from a statement for the need. A count comes first."""
     handler = _handler(story, step.process, step.event)
     if handler is None:
         return None
-    ran = [each.line for each in step.lines]
-    found = {node.lineno: node for node in _branches_away(handler.body, need, ran, leads_there=False)}
-    line = next((each for each in reversed(ran) if each in found), None)
-    if line is None:
-        return None
-    node = found[line]
-    test = node.iter if isinstance(node, ast.For) else node.test
-    names = _sources(test, handler)
-    is_count = "len" in names or isinstance(test, ast.Name | ast.UnaryOp)
-    used = dict.fromkeys(name for _, name, _ in uses(story, step))
-    return Obstacle(line, tuple(name for name in used if name in names), is_count)
+    ran, used = [each.line for each in step.lines], dict.fromkeys(name for _, name, _ in uses(story, step))
+    nodes = {node.lineno: node for node in _branches_away(handler.body, need, ran, leads_there=False)}
+    found = []
+    for node in (nodes[each] for each in dict.fromkeys(reversed(ran)) if each in nodes):
+        test = node.iter if isinstance(node, ast.For) else node.test
+        names = _sources(test, handler)
+        variables = tuple(name for name in used if name in names)
+        is_count = not names.isdisjoint(_COUNTING) or isinstance(test, ast.Name | ast.UnaryOp)
+        found.append(Obstacle(node.lineno, variables, is_count and bool(variables)))
+    return max(found, key=lambda each: each.is_count, default=None)
 
 
 def _branches_away(
@@ -108,12 +108,21 @@ def _branches_away(
                 yield from _branches_away(call.body, need, ran, leads_there=False)
             continue
         first = getattr(node.body[0], "lineno", 0)
-        is_entered = ran.count(first) > (first == node.lineno)
-        taken, other = (node.body, node.orelse) if is_entered else (node.orelse, node.body)
-        exits = any(isinstance(each, ast.Return | ast.Continue | ast.Break) for each in taken)
-        if has_output(other) or (exits and is_followed):
-            yield node
-        yield from _branches_away(taken, need, ran, is_followed)
+        entries = ran.count(first) - (first == node.lineno)
+        is_always = entries >= ran.count(node.lineno) or first == node.lineno  # In a loop, both may be taken.
+        branches = (node.body, entries > 0), (node.orelse, entries <= 0 or not is_always)
+        for branch, is_taken in branches:
+            if (is_followed and any(map(_is_exit, branch))) if is_taken else has_output(branch):
+                yield node
+            if is_taken:
+                yield from _branches_away(branch, need, ran, is_followed)
+
+
+def _is_exit(node: ast.stmt) -> bool:
+    match node:
+        case ast.Return() | ast.Continue() | ast.Break() | ast.Expr(ast.Call(ast.Name("stop"))):
+            return True
+    return isinstance(node, Action) and node.name == "stop"
 
 
 def _sources(expression: ast.AST, handler: Code) -> set[str]:

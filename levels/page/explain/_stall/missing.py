@@ -63,7 +63,8 @@ def lacking_in(story: Story, says: Template = ()) -> Missing | None:
         or story.trace.world.setup.rounds
     ):
         return None
-    item, mentioned = _simple_values(story.trace.failure.item), list(_mentioned(story, says))
+    failure = story.trace.failure
+    item, mentioned = _simple_values(failure.item), list(_mentioned(story, says))
     named = (story.names.index(each) for each in (*item, *reversed(mentioned)) if each in story.names)
     waiting = frozenset([each for each in named if each in living(story)][:1]) or living(story)
     history = story.trace.states[-1].history
@@ -77,6 +78,8 @@ def lacking_in(story: Story, says: Template = ()) -> Missing | None:
     if len(waiting) == 1 and (found := _done_by_others(story, min(waiting), clues)):
         return found
     kinds = frozenset(name for each in waiting for name in story.role(each).deeds)
+    goals = (each for each in story.trace.world.setup.goals if each.id == failure.goal)
+    kinds = kinds.intersection(name for each in goals for name in each.fails.attributes) or kinds
     values = quoted if len(quoted) == 1 else frozenset()
     return Missing(Need(waiting, kinds, values=values, clues=clues.difference(story.names)))
 

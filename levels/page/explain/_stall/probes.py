@@ -37,7 +37,7 @@ class Probes:
         return self._need.values.issubset(words_in(letter.values))
 
     def result(self, envelope: Envelope) -> Letter | None:
-        """The needed output that a message would cause. A deed that only repeats an old state is none."""
+        """The needed output that a message would cause. A deed that only repeats itself does not count."""
         lines = self._effects(envelope)
         is_news = self._need.receivers or self._need.values or any(each.assigned for each in lines)
         return next(iter(self.outputs(envelope.receiver, lines)), None) if is_news else None

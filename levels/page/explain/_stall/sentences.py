@@ -54,8 +54,16 @@ def _group(story: Story, processes: Collection[int]) -> str:
 def who_has_it(story: Story, lacking: Missing) -> Fact:
     have, need = [each.process for each in lacking.done_in], lacking.need.processes
     text = f"{_group(story, have)} {'call' if have[1:] else 'calls'} {short(lacking.call)}, but "
-    text += f"{_group(story, need)} never {'do' if len(need) > 1 else 'does'}."
-    return evidence(Fact(lacking.done_in[0], text, "entry"), *lacking.done_in, entry=lacking.arguments)
+    verb = "do" if len(need) > 1 else "does"
+    is_cut = story.trace.ending == "cut"  # What follows the last step is not known of every process.
+    text += f"{_group(story, need)} {f'{verb} not' if is_cut else f'never {verb}'}."
+    entry = None if lacking.arguments == () else lacking.arguments
+    return evidence(Fact(lacking.done_in[0], text, "entry"), *lacking.done_in, entry=entry)
+
+
+def no_handler(story: Story, need: Need) -> Fact:
+    calls = _either(f"{each}()" for each in sorted(need.kinds))
+    return Fact(story.steps[need.since], f"No handler calls {calls}.", "value")
 
 
 def none_comes(
@@ -64,7 +72,7 @@ def none_comes(
     """No such message arrives after a step. The step is left out if none has arrived before it either."""
     reads = (e.letter.envelope for e in story.steps[:since] if e.letter and e.event in kinds)
     has_read = any(each.receiver in receivers and (each.sender in senders or not senders) for each in reads)
-    source = f" from {_either(_names(story, senders))}" if senders else ""
+    source = f" from {_either(_names(story, senders))}" if senders and len(senders) < len(story.names) else ""
     text = f"No {_either(sorted(kinds))}{source} reaches {_either(_names(story, receivers))}"
     step = story.steps[max(0, since - 1)]
     return Fact(step, f"{text} after step {since}." if has_read else f"{text}.", "loss")
@@ -104,7 +112,21 @@ def gives_up(story: Story, step: Scene, retry: Envelope, has_timer: bool, lost: 
     parts = (changed_part(name, *pair) for name, pair in islice(changes.items(), 2))
     how = (f"{place} goes from {_value(old)} to {_value(new)}" for place, old, new in parts)
     text = f"{opening(story, step)}, and {', and '.join(how)}.{ending}"
-    return evidence(Fact(step, text, "value"), variables=changes)
+    quote = _quote(story, _retry_obstacle(story, step, retry))
+    return evidence(Fact(step, text + quote, "value"), variables=changes, quote=quote)
+
+
+def _retry_obstacle(story: Story, step: Scene, retry: Envelope) -> Obstacle | None:
+    """What keeps the timer from sending any such message after a step. A service may have several timers."""
+    if story.service:
+        return None
+    lines = tuple(story.machine.effects(step.process, step.after, TIMER, {})[0])
+    need = Need(frozenset([step.process]), frozenset([retry.letter.kind]))
+    return obstacle(story, Scene(step.at, step.process, TIMER, step.after, lines=lines), need)
+
+
+def _quote(story: Story, found: Obstacle | None) -> str:
+    return f" That depends on line {found.line}, {quoted(story, found.line)}." if found else ""
 
 
 def timer_stops(story: Story, step: Scene, ending: str = "") -> Fact:
@@ -121,16 +143,15 @@ def is_blocked(story: Story, step: Scene, need: Need) -> Fact:
 
 def _with_obstacle(story: Story, step: Scene, action: str, found: Obstacle | None, ending: str = "") -> Fact:
     """What a step does, with the condition that decides it, and the values in that condition."""
-    seen, quote = looked_at(story, step) if step.letter else {}, ""
+    seen, quote = looked_at(story, step) if step.letter else {}, _quote(story, found)
     if found:
         until = max(at for at, each in enumerate(step.lines, 1) if each.line == found.line)
         seen = {name: value for _, name, value in uses(story, step, until) if name in found.variables}
-        quote = f" Line {found.line} decides that: {quoted(story, found.line)}."
     before = story.variables(step.process, step.before)
     places = (changed_entry(name, before[name], seen[name]) for name in list(seen)[-_MAX_VARIABLES:])
     held = join_names([f"{place} = {short(text, _MAX_VALUE)}" for place, text in places])
     text = f"{opening(story, step)} and{f', with {held},' if held else ''} {action}.{quote}{ending}"
-    return evidence(Fact(step, text), variables=seen, quote=quote)
+    return evidence(Fact(step, text), variables=seen, quote=quote, line=found.line if found else 0)
 
 
 def _omission(story: Story, step: Scene, need: Need) -> str:

@@ -28,15 +28,23 @@ _MAX_PROBED: Final = 400
 
 def trail(story: Story, lacking: Missing) -> list[Fact]:
     """From the missing output to its cause. Of several turning points, the last is the deepest."""
-    found = _Link(story, lacking.need, ()).facts()
-    if not found and (request := story.steps[lacking.need.since]).call and lacking.need.values:
-        found = [turning_point(sentences.is_blocked(story, request, lacking.need))]
+    need, events = lacking.need, {each.event for each in story.program.headings}
+    found, request = _Link(story, need, ()).facts(), story.steps[need.since]
+    if not found and request.call and need.values:
+        found = [turning_point(sentences.is_blocked(story, request, need))]
+    if need.kinds and not any(possible_outputs(story, p, each, need) for p in loyal(story) for each in events):
+        found.append(sentences.no_handler(story, need))
     return [sentences.who_has_it(story, lacking), *found] if lacking.done_in else found
 
 
 def _situation(step: Scene) -> object:
     """All that decides what a step does. A run without end meets the same situation again and again."""
     return step.process, step.event, step.before, step.given, step.crashed
+
+
+def _about(name: str, value: object) -> object:
+    """What a collection says about a process: how often it names it, and its entry, if it has one."""
+    return list(words_in(value)).count(name), value.get(name) if isinstance(value, dict) else None
 
 
 def _endless_part(story: Story) -> list[Scene]:
@@ -114,10 +122,23 @@ class _Link:
         loss = turning_point(self._loss(lost))
         if sender not in living(self._story):
             return [loss, *self._never_sent()]
+        if stop := self._stopped_too_soon(sender, is_useful):
+            return [loss, turning_point(stop)]
         again = self._ask(
             frozenset([sender]), frozenset([letter.kind]), frozenset([receiver]), lost.scene.number
         )
         return [loss, *(again._given_up(again._probes.meets)[-1:] or again._last_chance())]
+
+    def _stopped_too_soon(self, process: int, is_useful: Callable[[Envelope], bool]) -> Fact | None:
+        """Where the timer of a process stops for good, if it would send a useful message in the end."""
+        story, probes, states = self._story, self._probes, self._story.trace.states
+        own = (each for each in reversed(story.steps) if each.process == process)
+        step = next((each for each in own if probes.timers(states[each.at], process)), None)
+        if step is None or step.crashed or probes.timers(states[-1], process):
+            return None
+        if any(map(is_useful, probes.on_timeout(states[-1]._replace(timers=states[step.at].timers), process))):
+            return sentences.timer_stops(story, step, " No later step starts that timer.")
+        return None
 
     def _given_up(self, is_useful: Callable[[Envelope], bool]) -> list[Fact]:
         """The last living process to stop repeating a useful message, after the last copy that it has sent."""
@@ -251,8 +272,7 @@ class _Link:
                 since = max(since, each.number)
             elif each.letter:
                 name = story.names[each.letter.envelope.sender]
-                tallies = ([list(words_in(value)).count(name) for value in pair] for pair in changes.values())
-                counted |= any(old != new for old, new in tallies)
+                counted |= any(_about(name, old) != _about(name, new) for old, new in changes.values())
         own = (each for each in story.steps[since:] if (each.process, each.event) == (step.process, step.event))
         return frozenset(each.letter.envelope.sender for each in own if each.letter and counted), since
 

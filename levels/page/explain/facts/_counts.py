@@ -1,16 +1,18 @@
-"""Finds what is counted or stored twice, and the votes and permissions behind a service's wrong reply."""
+"""Finds what is counted twice, stored twice or removed, and the votes and permissions behind a wrong reply."""
 
 from collections.abc import Iterator, Sequence
 from itertools import islice
+from operator import gt
 from typing import Any
 
 from engine.grammar import join_names
 from engine.standing_orders._readable import readable
 from engine.standing_orders.run.booleans import unboxed
 from engine.standing_orders.seals import words_in
+from engine.standing_orders.values import size_of
 from levels.page.explain.facts._evidence import Evidence, evidence
 from levels.page.explain.facts.deeds import sending
-from levels.page.explain.facts.steps import Fact, described, opening, short, tallies
+from levels.page.explain.facts.steps import Fact, described, looked_at, opening, short, tallies
 from levels.page.explain.facts.values import contains
 from levels.page.explain.story import Scene, Story
 
@@ -80,3 +82,13 @@ def permission(story: Story, replies: Sequence[Scene]) -> Iterator[Fact]:
     between = [(each.scene, each) for each in reads if each.scene and set(each.envelope[:2]) == pair]
     if between and len(pair) == 2:
         yield sending(story, *max(between, key=lambda each: each[0].at))
+
+
+def before_error(story: Story) -> Iterator[Fact]:
+    """The last earlier step that takes something out of a variable which the failing step uses."""
+    last = story.steps[-1]
+    for name in looked_at(story, last):
+        step = story.last_change(last.process, name, last)
+        if step and name in story.changes(step) and gt(*map(size_of, story.changes(step)[name])):
+            yield _sets(story, step, [name])
+            return

@@ -15,6 +15,7 @@ class Evidence(Fact):
         variables: those that it is about.
         entry: the item of a collection that it is about; None if there is none.
         quote: the part of its text that quotes the code, which a shared animation leaves out.
+        line: the line that it quotes, or 0.
         is_turning_point: whether the run goes wrong in its step, as opposed to showing a symptom.
     """
 
@@ -22,11 +23,12 @@ class Evidence(Fact):
     variables: tuple[str, ...] = ()
     entry: Any = None
     quote = ""
+    line = 0
     is_turning_point = False
 
 
 def evidence(
-    fact: Fact, *others: Scene, variables: Iterable[str] = (), entry: Any = None, quote: str = ""
+    fact: Fact, *others: Scene, variables: Iterable[str] = (), entry: Any = None, quote: str = "", line: int = 0
 ) -> Evidence:
     """A copy of a fact, with these details added to any that it has."""
     found = Evidence(*fact)
@@ -34,6 +36,7 @@ def evidence(
         vars(found).update(vars(fact))
     found.others += others
     found.variables += tuple(variables)
+    found.line = line or found.line
     found.quote += quote
     found.entry = found.entry if entry is None else entry
     return found

@@ -6,6 +6,7 @@ from functools import partial
 from sys import maxsize
 from typing import Final, NamedTuple
 
+from engine.cluster.moment import Moment
 from engine.standing_orders.live_protocol.clock import moment_at
 from levels.format.page.page import Page
 from levels.page._attack_clock import AttackClock
@@ -33,6 +34,8 @@ _APPROACH: Final = (3.0, 2.0)
 _FRAME_SECONDS: Final = 0.125
 _MIN_TICK: Final = 4
 """A frame of a live run is at least this many simulated milliseconds."""
+_HURRY: Final = 4
+"""Time passes this many times as fast while no message can arrive."""
 _SLOW_FRAMES, _SLOWDOWN = 6, 3
 _TEXT_LINES: Final = 4
 
@@ -48,7 +51,7 @@ class Shot(NamedTuple):
 def shots(film: Film, max_frames: int, pins: Pins | None = None) -> list[Shot]:
     """Together they last at most `MAX_SECONDS`."""
     board = replace(clock_board(film.clock), pins=pins or {})
-    if isinstance(film.clock, AttackClock):
+    if isinstance(film.clock, AttackClock) and film.clock.is_whole:
         return list(_of_steps(Debugger(film.clock.narrator, board), max_frames))
     timed = pacing(film, max_frames)
     return [
@@ -61,7 +64,9 @@ def pacing(film: Film, max_frames: int = maxsize) -> list[tuple[int, float]]:
     frames = film.clock.frames
     start, end = frames[0].time, frames[-1].time
     room = int((MAX_SECONDS - _LAST_SECONDS) / _FRAME_SECONDS) - _SLOW_FRAMES * _SLOWDOWN
-    times = range(start, end, max(_MIN_TICK, 1 + (end - start) // min(room, max_frames)))
+    ticks = enumerate(range(start, end, _MIN_TICK))
+    times = [time for at, time in ticks if not at % _HURRY or _is_busy(moment_at(frames, time))]
+    times = times[:: 1 + len(times) // min(room, max_frames)]
     faults = (time for time, poke in reversed(frames[-1].pokes) if poke.kind in ("crash", "split"))
     turn = next((each.time for each in frames[-1].violations), next(faults, end))
     slow = sorted(times, key=lambda each: abs(each - turn))[:_SLOW_FRAMES]
@@ -71,23 +76,31 @@ def pacing(film: Film, max_frames: int = maxsize) -> list[tuple[int, float]]:
     ]
 
 
+def _is_busy(moment: Moment) -> bool:
+    return any(each.serial not in moment.lost for each in moment.now.wire)
+
+
 def live_frame(
     film: Film, board: ProtocolBoard, time: int, width: int, height: int, glyphs: Glyphs, lines: int = 3
 ) -> list[InkLine]:
-    """With `lines` for its Outcome. Without any, it also has no frame around it."""
+    """`lines` is the height of Outcome."""
     moment = moment_at(film.clock.frames, time)
     details, frame = details_of(film.clock.model, moment), frame_of(film.clock.model, moment)
     texts = [(story_of(details), "lie bold" if moment.violations else "plain")] if lines else []
     parts = live_parts(
         details, board, frame, [*texts, *outcome_of(details) * bool(moment.now.noted)], lines, glyphs
     )
-    return list(board.draw(frame, parts._replace(is_framed=bool(lines)), width, height, glyphs).lines)
+    return list(
+        board.draw(
+            frame, parts._replace(is_framed=bool(lines) and not board.survey.has_map), width, height, glyphs
+        ).lines
+    )
 
 
 def show_frame(
     page: Page, film: Film, board: ProtocolBoard, time: int, width: int, height: int, glyphs: Glyphs
 ) -> list[InkLine]:
-    """A frame of a win's show. It has one steady caption, since it plays too fast to read more."""
+    """A frame of the animation above a win. It has a fixed caption, since it plays too fast to read more."""
     moment, caption = (
         moment_at(film.clock.frames, time),
         f"A sample run of your protocol in {page.weathers[-1].title}",
@@ -156,6 +169,6 @@ def _step_frame(
         MIN_HEIGHT,
         partial(steady_text, texts, _TEXT_LINES, glyphs),
         label,
-        is_framed=True,
+        is_framed=not debugger.board.survey.has_map,  # A map needs those columns.
     )
     return debugger.board.draw(frame, parts, width, height, glyphs).lines

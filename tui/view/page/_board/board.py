@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from typing import Final, NamedTuple
 
+from engine.grammar import quantity
 from levels.page.explain._highlights import Highlights
 from tui.view.page._board import network
 from tui.view.page._board.boxes import GAP, Box, Row, joined
@@ -23,6 +24,8 @@ WIDE: Final = 96
 """From this width on, the Map is beside State."""
 _MIN_STATE: Final = 48
 _MIN_LOWER: Final = 2
+_SPARE: Final = 4
+"""Rows are spaced out only if that leaves so many more lines for the lower panels."""
 _MAX_FIRST: Final = 3
 """How many of a failure's variables come before all others."""
 _ENDLESS: Final = 200
@@ -133,7 +136,8 @@ class ProtocolBoard:
 
     def _boxes(self, fit: Fit, label: str) -> list[Box]:
         title = "State and Votes" if any(each.shape is Shape.VOTES for each in fit.in_state) else "State"
-        state = Box(title, fit.state.width, fit.state.draw(fit.in_state), self._note(fit, label))
+        note = self._note(fit, label, fit.state.width - len(f"─ {title} ·  "))
+        state = Box(title, fit.state.width, fit.state.draw(fit.in_state), note)
         if fit.votes and fit.in_votes:
             return [state, Box("Votes", fit.votes.width, fit.votes.draw(fit.in_votes))]
         return [state]
@@ -145,13 +149,18 @@ class ProtocolBoard:
         best = max(fits, key=lambda fit: ([each.name not in fit.left_out for each in ranked], fit.is_whole))
         spaced = replace(best, state=replace(best.state, is_spaced=True))
         is_one_band = best.state.height(best.in_state) <= len(frame.processes) + 1
-        return spaced if best.is_whole and is_one_band and spaced.height <= room.height else best
+        has_room = spaced.height + _SPARE <= room.height
+        return spaced if best.is_whole and is_one_band and has_room else best
 
-    def _note(self, fit: Fit, label: str) -> str:
+    def _note(self, fit: Fit, label: str, width: int) -> str:
+        """The label, and the variables that are not shown: by name if that fits, or else their number."""
         hidden = [each for each in self.variable_names if self.pins.get(each) == "hidden"]
         lists = {"no room for": fit.left_out, "hidden:": hidden}
-        notes = (f"{text} {', '.join(names)}" for text, names in lists.items() if names)
-        return "; ".join(filter(None, (label, *notes)))
+        notes = [f"{text} {', '.join(names)}" for text, names in lists.items() if names]
+        count = len(fit.left_out) + len(hidden)
+        versions = notes, [quantity(count, "more variable")] * bool(count), [f"+{count}"] * bool(count)
+        texts = ["; ".join(filter(None, (label, *each))) for each in versions]
+        return next((each for each in texts if len(each) <= width), texts[-1])
 
     def _fit(self, frame: Frame, room: _Room, has_votes: bool, is_spaced: bool) -> Fit:
         """`has_votes` says that they get a panel of their own."""
@@ -205,7 +214,7 @@ def _least_height(frame: Frame) -> int:
 
 @lru_cache(maxsize=8)
 def _usual_fit(board: ProtocolBoard, room: _Room, pins: object, processes: int) -> Fit:
-    """That of the fullest frame, with this many of its processes. `pins` is only part of the cache's key."""
+    """The layout of the fullest frame, with so many processes. `pins` is only part of the cache's key."""
     fullest = board.survey.fullest
     return board._best_fit(replace(fullest, processes=fullest.processes[:processes]), room)
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import islice, zip_longest
 from typing import Any, Final
 
 from engine.cached import cached_property
@@ -19,6 +20,9 @@ from tui.view.panels.lines import InkLine, Span, plain, width_of
 _MAX_ENTRIES: Final = 80
 _MAX_TEXT: Final = 600
 """No screen has room for more of one variable."""
+
+_Rows = list[tuple[Process, dict[Any, Any], dict[Any, Any]]]
+"""Each holder of a variable, with its entries now and before the latest step."""
 
 
 @dataclass(frozen=True)
@@ -71,6 +75,7 @@ def legend(glyphs: Glyphs) -> list[tuple[str, str]]:
         (f"[owl {glyphs.check}]", "an entry with the ticket of a client who has had a reply"),
         (glyphs.differs, "processes have different entries in this place"),
         ("?", "the entry that the failure is about is missing here"),
+        (f"S1{glyphs.wire_draft}", "a process that is cut off"),
         ("*", "a value that has just changed"),
         ("(+3)", "there is no room for three more columns of this variable"),
         (
@@ -127,23 +132,21 @@ class Painter:
             return entries_by_key(value) if fits(shape, value, ()) else {}
 
         rows = [(e, entries(variable.value(e.values)), entries(variable.value(e.before))) for e in holders]
+        if shape is Shape.LIST:  # A live run has entries that the survey has not seen.
+            self._survey.colour(entry for _, own, _ in rows for entry in own.values())
         keys = items_of(frozenset(key for _, own, _ in rows for key in own))
         is_set = any(isinstance(variable.value(each.values), frozenset) for each in holders)
+        if is_set and len(keys) > 2 * (longest := max(len(own) for _, own, _ in rows)):
+            return list(self._unaligned(rows)), max(0, longest - _MAX_ENTRIES)
         has_keys = not (is_set or (is_deed(variable.name) and shape is Shape.LIST))
         columns = [self._place(variable, rows, key, has_keys) for key in keys[-_MAX_ENTRIES:]]
-        lost = {
-            each.number: tuple(span for entry in gone[:_MAX_ENTRIES] for span in self._lost(entry))
-            for each, now, before in rows
-            if now != before and not (variable.counts or is_deed(variable.name))
-            if (gone := [entry for entry in before.values() if entry not in now.values()])
-        }
-        columns += [Column(("removed", "lie bold"), lost, weight=3)] if lost else []
+        columns += () if variable.counts or is_deed(variable.name) else self._removed(rows)
         return columns, len(keys[:-_MAX_ENTRIES])
 
     def _place(
         self,
         variable: Variable,
-        rows: list[tuple[Process, dict[Any, Any], dict[Any, Any]]],
+        rows: _Rows,
         key: Any,
         has_key: bool,
     ) -> Column:
@@ -155,22 +158,51 @@ class Painter:
         size, cells, has_news = max(map(cell_len, texts.values())), dict[int, InkLine](), False
         for process, own, before in rows:
             if key not in own:
-                cells[process.number] = (("  ?", "lie bold"),) if is_wanted else self._nothing
+                cells[process.number] = (
+                    (("  ?", "lie bold"),) if is_wanted and not process.is_down else self._nothing
+                )
                 continue
             text = texts[own[key]] + " " * (size - cell_len(texts[own[key]]))
             has_news |= (is_new := key not in before or before[key] != own[key])
-            cell = ((f" {text}", "plain"),) if variable.counts else block(text, self._survey.tone(own[key]))
-            cells[process.number] = _mark(is_new), *cell, *[(self._glyphs.differs, "lie bold")] * is_conflict
+            if variable.counts:
+                cells[process.number] = (" ", "plain"), _mark(is_new), (text, "plain")
+            else:
+                conflict = self._glyphs.differs * is_conflict, "lie bold"
+                cells[process.number] = _mark(is_new), *block(text, self._survey.tone(own[key])), conflict
+        heading = f"[{key}]" if type(key) is int else compact(key)
         style = "lie bold" if is_conflict or is_wanted else "muted"
-        return Column((compact(key) * has_key, style), cells, 4 * is_wanted + 2 * has_news + is_conflict)
+        has_news &= variable.counts or key not in self._survey.names  # Or else the columns would keep moving.
+        return Column((heading * has_key, style), cells, 4 * is_wanted + 2 * has_news + is_conflict)
+
+    def _unaligned(self, rows: _Rows) -> Iterator[Column]:
+        """Sets with little in common would be mostly gaps, so their items just follow each other."""
+        for at, items in enumerate(islice(zip_longest(*(own.items() for _, own, _ in rows)), _MAX_ENTRIES)):
+            cells = {
+                process.number: (_mark(item[0] not in before), *self._cell(item[0])) if item else self._nothing
+                for (process, _, before), item in zip(rows, items, strict=True)
+            }
+            yield Column(("", "muted"), cells, -at)
 
     def _label(self, entry: Any) -> str:
         """An entry with the ticket of a client who has had a reply gets a check mark."""
         is_answered = isinstance(entry, tuple | dict) and not self._frame.answered.isdisjoint(parts_of(entry))
         return compact(entry)[:_MAX_TEXT] + f" {self._glyphs.check}" * is_answered
 
-    def _lost(self, entry: Any) -> InkLine:
-        return (f" {self._glyphs.cross}", "lie bold"), *block(self._label(entry), self._survey.tone(entry))
+    def _cell(self, entry: Any) -> InkLine:
+        return block(self._label(entry), self._survey.tone(entry))
+
+    def _removed(self, rows: _Rows) -> Iterator[Column]:
+        """The entries that the latest step has taken out or overwritten."""
+        gone = {
+            p.number: [e for e in before.values() if e not in now.values()]
+            for p, now, before in rows
+            if now != before
+        }
+        mark = f" {self._glyphs.cross}", "lie bold"
+        for at in range(min(_MAX_ENTRIES, max(map(len, gone.values()), default=0))):
+            entries = {process: own[at] for process, own in gone.items() if own[at:]}
+            cells = {process: (mark, *self._cell(each)) for process, each in entries.items()}
+            yield Column(("removed", "lie bold"), cells, 3 if not at or self._entry in entries.values() else 0)
 
     # Votes.
 
@@ -180,11 +212,12 @@ class Painter:
         before = {each.number: tallies_of(variable.value(each.before), names) or {} for each in holders}
         for path in items_of(frozenset(each for own in now.values() for each in own))[-_MAX_ENTRIES:]:
             tone, cells, weight = self._survey.word_tone(path, "loyal"), dict[int, InkLine](), 0
+            quorums = frozenset(size for size, depth in variable.quorums if depth == len(path))
             for process, own in now.items():
                 votes = own.get(path, [])
                 is_new = votes != before[process].get(path, [])
-                cells[process] = (_mark(is_new), *self._tally(votes, variable.quorums, tone))
-                weight = max(weight, 2 * is_new + any(len(votes) >= each for each in variable.quorums))
+                cells[process] = (_mark(is_new), *self._tally(votes, quorums, tone))
+                weight = max(weight, 2 * is_new + any(len(votes) >= each for each in quorums))
             yield Column((" ".join(map(compact, path)), tone), cells, weight)
 
     def _tally(self, votes: list[Vote], quorums: frozenset[int], tone: str) -> Iterator[Span]:

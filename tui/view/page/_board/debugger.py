@@ -6,7 +6,8 @@ from functools import partial
 from typing import Final
 
 from engine.grammar import upper
-from levels.page.explain._highlights import ranked_texts
+from levels.page._run_caveats import run_caveats
+from levels.page.explain._highlights import highlights, ranked_texts
 from levels.page.explain.facts.steps import short
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Scene
@@ -27,6 +28,8 @@ _TALL: Final = 28
 _MAX_REPLY: Final = 30
 _MIN_CHART: Final = 5
 """With fewer lines, the code gets the chart's room too. The status line still names the step's message."""
+_FOR_CODE: Final = 2
+"""So many of the Outcome's lines are better spent on code than on background."""
 _STYLES: Final = ("plain bold", "plain", "muted")
 """By the rank of a text."""
 
@@ -106,20 +109,26 @@ def wrong_replies(narrator: Narrator) -> str:
         f"{e.ticket} ({e.request}) gets {short(r.value, _MAX_REPLY)}"
         for r, e in sorted(marked, key=lambda e: e[0].step)
     )
-    return f"Ticket {', then '.join(texts)}." * bool(marked)
+    # Without a lost entry, nothing else would say what is wrong with them.
+    reasons = list(narrator.clients.sentences())[len(marked) :] if highlights(narrator).entry is None else []
+    return " ".join((f"Ticket {', then '.join(texts)}.", *reasons)) * bool(marked)
 
 
 def failure_caption(narrator: Narrator) -> list[Span]:
     """Empty texts for a run that does not fail."""
+    limits = ((each, _STYLES[-1]) for each in run_caveats(narrator.story.trace))
     details = ((text, _STYLES[rank]) for text, rank in ranked_texts(narrator))
-    return [(upper(narrator.consequence), "lie bold"), (wrong_replies(narrator), "lie"), *details]
+    return [(upper(narrator.consequence), "lie bold"), (wrong_replies(narrator), "lie"), *details, *limits]
 
 
 def _outcome(caption: Sequence[Span], glyphs: Glyphs, width: int, height: int) -> list[InkLine]:
-    """If the texts do not fit, the background goes first, and then the facts about other steps."""
+    """If room is short, the background goes first, and then the facts about other steps, from the last on."""
     shown, more = [each for each in caption if each[0]], list[Span]()
-    for each in [each for style in _STYLES[:0:-1] for each in reversed(shown) if each[1] == style]:
-        if len(_paragraph([*shown, *more], width)) > height and any(style == _STYLES[0] for _, style in shown):
-            shown.remove(each)
-            more = [(glyphs.more, "muted")]
+    turning, other, background = _STYLES
+    for style, room in (background, height - _FOR_CODE), (other, height):
+        for each in [each for each in reversed(shown) if each[1] == style]:
+            is_spare = style == background or any(kept[1] == turning for kept in shown)
+            if is_spare and len(_paragraph([*shown, *more], width)) > room:
+                shown.remove(each)
+                more = [(glyphs.more, "muted")]
     return _caption([*shown, *more], width, height, glyphs)

@@ -115,7 +115,7 @@ def outcome_of(details: Details) -> list[Span]:
     """The broken goals, and what the latest clients have been told. Otherwise, what is left to do."""
     moment = details.moment
     broken = [(f"× {each.why}", "lie bold") for each in moment.violations if not moment.just_broken]
-    clients = [(f"Client {each.text}. ", each.tone) for each in reversed(panels.writes(details))]
+    clients = [(f"Ticket {each.text}. ", each.tone) for each in reversed(panels.writes(details))]
     if broken or clients:
         return [*broken, *clients]
     verdicts = () if moment.violations else _machine(details.model).final_verdicts(details.model, moment.now)

@@ -112,8 +112,8 @@ class Map:
     def _path(self, sketch: Sketch, start: Point, end: Point) -> Iterator[tuple[int, int, str]]:
         """The free cells of a link, each with its symbol."""
         glyphs, dx, dy = self._glyphs, end[0] - start[0], end[1] - start[1]
-        symbol, steps = glyphs.dot, max(abs(dx) // 2, abs(dy), 1)
-        if self._grid or not (dx and dy):
+        symbol, steps = glyphs.road, max(abs(dx) // 2, abs(dy), 1)
+        if self._grid:
             slope = glyphs.falling if dx * dy > 0 else glyphs.rising
             symbol, steps = slope if dx and dy else glyphs.wall if dy else glyphs.rule, abs(dy or dx) or 1
         for x, y in (between(start, end, at / steps) for at in range(1, steps)):
@@ -152,6 +152,6 @@ def message_list(
     lines = lines or [(("No message is on its way.", "muted"),)]
     for flight in frame.arrived[: max(0, height - len(lines))]:
         sender, receiver = (survey.names[each].ljust(size) for each in flight[:2])
-        fate = "lost" if flight.is_lost else "reached"
-        lines.append(((f"{sender} {fate:^{_TRACK}} {receiver} {text_of(flight.letter)}", "muted"),))
+        fate = glyphs.rule * (_TRACK - 1) + (glyphs.cross if flight.is_lost else glyphs.right)
+        lines.append(((f"{sender} {fate} {receiver} {text_of(flight.letter)}", "muted"),))
     return Drawing(lines, spots)

@@ -5,7 +5,7 @@ from enum import Enum, auto
 from typing import Any, NamedTuple
 
 from engine.standing_orders._readable import has_seals, readable
-from engine.standing_orders.seals import Seal, parts_of
+from engine.standing_orders.seals import Seal
 from engine.standing_orders.values import items_of
 
 
@@ -33,6 +33,11 @@ def is_collection(value: Any) -> bool:
     return isinstance(value, tuple | frozenset | dict)
 
 
+def _is_record(value: Any) -> bool:
+    """Whether it is a dictionary whose keys look like the names of fields."""
+    return isinstance(value, dict) and bool(value) and all(type(key) is str and key.islower() for key in value)
+
+
 def tallies_of(value: Any, names: Collection[str]) -> Tallies | None:
     """The votes in a collection with an item for each voter, or in a dictionary of such. None for any other."""
     if not is_collection(value):
@@ -52,7 +57,7 @@ def tallies_of(value: Any, names: Collection[str]) -> Tallies | None:
 
 
 def _plain(value: Any) -> tuple[Any, ...]:
-    if isinstance(value, tuple) and not isinstance(value, Seal):
+    if isinstance(value, tuple):
         return tuple(part for each in value for part in _plain(each))
     return () if has_seals(value) else (value,)
 
@@ -71,6 +76,12 @@ def shape_of(values: Iterable[Any], names: Collection[str], is_counted: bool) ->
         return Shape.TEXT
     are_tuples = [isinstance(each, tuple) for each in values]
     if all(are_tuples) and len(set(map(len, values))) == 1 and values[0]:
+        return Shape.TEXT
+    if (
+        all(map(_is_record, values))
+        and len(set(map(tuple, values))) == 1
+        and not any(map(is_collection, values[0].values()))
+    ):
         return Shape.TEXT
     tallies = [tallies_of(each, names) for each in values]
     if None not in tallies and any(values):
@@ -103,7 +114,7 @@ def entries_by_key(value: Any) -> dict[Any, Any]:
 
 def compact(value: Any) -> str:
     """The fields of a record without punctuation, as in "1 47 owl"."""
-    if isinstance(value, dict) and value and all(type(key) is str and key.islower() for key in value):
+    if _is_record(value):
         value = tuple(value.values())
     if isinstance(value, tuple) and value and not has_seals(value):
         return " ".join(map(readable, value))
@@ -112,5 +123,7 @@ def compact(value: Any) -> str:
 
 def word_in(value: Any, names: Collection[str]) -> str | None:
     """The last word in a value that is not the name of a process, such as the plan that a vote is for."""
-    parts = parts_of(items_of(value))
-    return next((e for e in reversed(list(parts)) if isinstance(e, str) and e and e not in names), None)
+    if is_collection(value):
+        items = list(value.items() if isinstance(value, dict) else items_of(value))
+        return next(filter(None, (word_in(each, names) for each in reversed(items))), None)
+    return value if isinstance(value, str) and value and value not in names else None

@@ -12,7 +12,7 @@ from engine.standing_orders.run.booleans import unboxed
 from engine.standing_orders.run.machine import Variables
 from engine.standing_orders.setup import Setup
 from engine.standing_orders.values import FrozenDict, size_of
-from levels.page._quorums import quorums
+from levels.page._quorums import Quorum, quorums
 from tui.view.page._board.frame import Frame, Values, is_deed
 from tui.view.page._board.shapes import Shape, entries_by_key, is_collection, shape_of, word_in
 from tui.view.panels.lines import tone_of
@@ -30,17 +30,19 @@ class Variable:
     """A variable of one role, or the `part` of it with this index.
 
     Attributes:
+        is_last_part: whether it also shows any further fields, which a live run may add.
         width: what is kept free for its text, so that the columns after it stay in place.
         counts: whether its entries are counters or grow, so that it is normal for them to differ.
         is_keyed: whether it is a list of pairs that reads best as a dictionary.
-        changes: whether it does, anywhere in the surveyed run.
+        changes: whether its value ever changes in the surveyed run.
     """
 
     role: str
     name: str
     part: int | None = None
+    is_last_part: bool = False
     shape: Shape = Shape.TEXT
-    quorums: frozenset[int] = frozenset()
+    quorums: frozenset[Quorum] = frozenset()
     first: Any = None
     width: int = 0
     rank: int = 0
@@ -55,7 +57,8 @@ class Variable:
     def value(self, values: Values) -> Any:
         value = values.get(self.name)
         if self.part is not None and isinstance(value, tuple):
-            return next(iter(value[self.part :]), None)
+            rest = value[self.part :]
+            return rest if self.is_last_part and rest[1:] else next(iter(rest), None)
         return FrozenDict(value or ()) if self.is_keyed and _are_pairs(value) else value
 
 
@@ -120,7 +123,10 @@ class Survey:
         is_record = all(isinstance(each, tuple) and not has_seals(each) for each in values)
         fields = list(zip(*values, strict=True)) if is_record and len(set(map(len, values))) == 1 else []
         if any(shape_of(each, self.names, is_counted=False) is not Shape.TEXT for each in fields):
-            yield from (replace(variable, part=at, quorums=frozenset()) for at in range(len(fields)))
+            yield from (
+                replace(variable, part=at, is_last_part=at + 1 == len(fields), quorums=frozenset())
+                for at in range(len(fields))
+            )
         else:
             yield variable
 
@@ -132,9 +138,9 @@ class Survey:
         pairs = (pair for own in histories for pair in pairwise(own))
         counts = shape is Shape.TABLE and any(_is_recount(*pair) for pair in pairs)
         holders = sum(len(own) > 1 for own in histories)
-        self._colour(word_in(each, self.names) for value in values for each in self._entries(value, shape))
+        self.colour(word_in(each, self.names) for value in values for each in self._entries(value, shape))
         if shape in (Shape.LIST, Shape.TABLE) and not counts:
-            self._colour(entry for each in values for entry in entries_by_key(each).values())
+            self.colour(entry for each in values for entry in entries_by_key(each).values())
         sizes = (len(readable(each)) for each in values if shape is Shape.TEXT)
         return replace(
             variable,
@@ -149,17 +155,18 @@ class Survey:
     def _entries(self, value: Any, shape: Shape) -> Iterable[Any]:
         return (value,) if shape is Shape.TEXT else entries_by_key(value).items()
 
-    def _colour(self, values: Iterable[Any]) -> None:
-        """Give the values of one variable different colours, as long as there are enough."""
+    def colour(self, values: Iterable[Any]) -> None:
+        """Give the values of one variable different colours, if there are enough. A colour never changes."""
         own = [each for each in dict.fromkeys(values) if each is not None]
         self._tones |= {e: tone_of(e) for e in own if isinstance(e, str) and tone_of(e, "")}
         used = [self._tones[each] for each in own if each in self._tones]
         for value in (each for each in own if each not in self._tones):
-            used.append(min(_PALETTE, key=used[1 - len(_PALETTE) :].count))
+            preferred = self._tones.get(word_in(value, self.names), _PALETTE[0])
+            used.append(min((preferred, *_PALETTE), key=used[1 - len(_PALETTE) :].count))
             self._tones[value] = used[-1]
 
     def _rank(self, variable: Variable, shape: Shape, values: list[Any], counts: bool, holders: int) -> int:
-        """The most telling have the lowest: deeds, a role, a number that spreads, shared entries, votes."""
+        """A sort key, most informative first: deeds, a role, a number that spreads, shared entries, votes."""
         is_role = all(type(unboxed(e)) is bool or (type(e) is str and e not in self.names) for e in values)
         tests = (
             is_deed(variable.name),

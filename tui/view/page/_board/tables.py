@@ -12,14 +12,14 @@ from tui.view.page._board.shapes import Shape
 from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Drawing, Spot
 from tui.view.panels.glyphs import Glyphs
-from tui.view.panels.lines import InkLine, Span, crop, fill, plain, width_of
+from tui.view.panels.lines import InkLine, Span, crop, fill, width_of
 
 _FACE: Final = len("›(o_o) ")
 _MIN_FOR_FACES: Final = 56
 
 
 class _Placed(NamedTuple):
-    """A column in a band. Its cells are indented so that they stand below its key."""
+    """A column in a band. Its cells are indented to line up under its key."""
 
     heading: InkLine
     column: Column
@@ -93,7 +93,7 @@ class Table:
     def margin(self) -> int:
         """The width of a row's label."""
         processes = self.frame.processes
-        statuses = (len(each.status) + 1 for each in processes if each.status not in ("", "traitor"))
+        statuses = (len(self._status(each)) for each in processes)
         name = max(cell_len(each.name) for each in processes)
         return self._lead + name + max(statuses, default=0) * self.is_main
 
@@ -147,18 +147,26 @@ class Table:
                 lines.append((*line, ("  traitor" * (process.status == "traitor"), "lie")))
         return Drawing([crop(_trimmed(each), self.width, self.glyphs) for each in lines], spots)
 
+    def _status(self, process: Process) -> str:
+        """A narrow table has only a symbol. A traitor's status takes the place of its cells."""
+        if process.status in ("", "traitor"):
+            return ""
+        symbol = self.glyphs.dagger if process.is_down else self.glyphs.wire_draft
+        return f" {process.status}" if self._lead == _FACE else symbol
+
     def _label(self, process: Process, is_first: bool) -> InkLine:
         is_selected = process.number == self.frame.selected
         name = process.name, "gold bold" if is_selected else "plain bold" if is_first else "muted"
         if not is_first:
             return (" " * self._lead, "plain"), name
-        status = f" {process.status}".rstrip() * (process.status != "traitor")
         cursor = self.glyphs.cursor if is_selected else " "
         face = (_face(process), (" ", "plain")) if self._lead == _FACE else ()
-        return (cursor, "gold bold"), *face, name, (status, "lie")
+        return (cursor, "gold bold"), *face, name, (self._status(process), "lie")
 
 
 def _trimmed(line: InkLine) -> InkLine:
-    while line and not plain(line[-1:]).strip():
-        line = line[:-1]
-    return line
+    """Without empty spans, which take time to paint, or spaces at its end."""
+    spans = [each for each in line if each[0]]
+    while spans and spans[-1][0].isspace():
+        spans.pop()
+    return tuple(spans)
