@@ -94,6 +94,9 @@ class RunScreen(GameScreen, ClosesOnce[None]):
     def on_mount(self) -> None:
         self._move(0)
 
+    def on_resize(self) -> None:
+        self._move(0)
+
     def _header(self, width: int, height: int) -> list[InkLine]:
         page, glyphs, title = self._ruling.page, self.game.glyphs, self._title
         if len(title) + width_of(weathers(page, self._ruling, glyphs)) > width:

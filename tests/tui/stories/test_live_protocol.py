@@ -111,6 +111,7 @@ async def test_only_the_first_unmet_goal_is_shown(tmp_path):
 async def test_the_player_chooses_another_traitor(tmp_path):
     async with player(tmp_path, start="council") as you:
         await you.press("enter f6")
+        assert "· round 1" in screen_text(you)
         first = you.screen.match.part.words
         await you.press("l enter escape")
         assert you.says(f"The traitor {first} sends")

@@ -53,6 +53,8 @@ def report(ruling: Ruling, width: int = 79) -> Iterator[str | list[str]]:
 def _failing_run(narrator: Narrator, width: int) -> Iterator[str | list[str]]:
     """The steps that concern the failure, any clients, the board at the turning point, and the explanation."""
     yield from steps(narrator, folded=True)
+    if narrator.folds:
+        yield f"For all {len(narrator.story.steps)} steps, use challenge --json, or type steps in plain mode."
     if narrator.clients:
         timeline = Timeline(narrator.story, narrator.clients, width, ASCII)
         drawn = (*timeline.heading(), *(row.line for row in timeline.rows()))

@@ -31,6 +31,10 @@ class Need:
     clues: frozenset[Any] = frozenset()
     since: int = 0
 
+    def likeness(self, value: object) -> int:
+        """How many clues a value contains."""
+        return sum(each in self.clues for each in words_in(value))
+
 
 @dataclass(frozen=True)
 class Missing:

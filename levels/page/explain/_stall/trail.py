@@ -4,7 +4,7 @@ A process lacks an output for one of three reasons: the message that would cause
 a message arrives, and a condition stops it; or no such message comes. The last is the need of another process.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from dataclasses import replace
 from typing import Final
 
@@ -16,14 +16,13 @@ from levels.page.explain._stall import sentences
 from levels.page.explain._stall.conditions import could_meet, obstacle, only_answers, possible_outputs
 from levels.page.explain._stall.missing import Missing, Need, living, loyal
 from levels.page.explain._stall.probes import Probes
+from levels.page.explain._stall.retries import Retries
 from levels.page.explain.facts._evidence import turning_point
 from levels.page.explain.facts._setbacks import setbacks_in
 from levels.page.explain.facts.steps import Fact, uses
 from levels.page.explain.story import CALM, Scene, Sent, Story
 
 _MAX_LINKS: Final = 6
-_MAX_PROBED: Final = 400
-"""How many of the last steps of each process are probed for the end of its retries."""
 
 
 def trail(story: Story, lacking: Missing) -> list[Fact]:
@@ -109,90 +108,25 @@ class _Link:
         need = replace(self._need, processes=senders, kinds=kinds, receivers=to, values=values, since=since)
         return _Link(self._story, need, earlier)
 
-    def _likeness(self, values: object) -> int:
-        return sum(each in self._need.clues for each in words_in(values))
-
     # The message is lost, or no longer sent.
 
+    def _retries(self, is_useful: Callable[[Envelope], bool]) -> Retries:
+        return Retries(self._story, self._need, self._steps, self._probes, is_useful)
+
     def _undelivered(self, is_useful: Callable[[Envelope], bool]) -> list[Fact]:
-        lost = max(self._losses(is_useful), key=lambda e: self._likeness(e.envelope.letter), default=None)
-        if (given_up := self._given_up(is_useful)) or not (lost and lost.scene):
+        retries = self._retries(is_useful)
+        lost = retries.last_lost()
+        if (given_up := retries.given_up()) or not (lost and lost.scene):
             return given_up
-        sender, receiver, letter = lost.envelope
-        loss = turning_point(self._loss(lost))
+        (sender, receiver, letter), since = lost.envelope, lost.scene.number
+        loss = turning_point(retries.loss(lost))
         if sender not in living(self._story):
             return [loss, *self._never_sent()]
-        if stop := self._stopped_too_soon(sender, is_useful):
+        if stop := retries.stopped_too_soon(sender):
             return [loss, turning_point(stop)]
-        again = self._ask(
-            frozenset([sender]), frozenset([letter.kind]), frozenset([receiver]), lost.scene.number
-        )
-        return [loss, *(again._given_up(again._probes.meets)[-1:] or again._last_chance())]
-
-    def _stopped_too_soon(self, process: int, is_useful: Callable[[Envelope], bool]) -> Fact | None:
-        """Where the timer of a process stops for good, if it would send a useful message in the end."""
-        story, probes, states = self._story, self._probes, self._story.trace.states
-        own = (each for each in reversed(story.steps) if each.process == process)
-        step = next((each for each in own if probes.timers(states[each.at], process)), None)
-        if step is None or step.crashed or probes.timers(states[-1], process):
-            return None
-        if any(map(is_useful, probes.on_timeout(states[-1]._replace(timers=states[step.at].timers), process))):
-            return sentences.timer_stops(story, step, " No later step starts that timer.")
-        return None
-
-    def _given_up(self, is_useful: Callable[[Envelope], bool]) -> list[Fact]:
-        """The last living process to stop repeating a useful message, after the last copy that it has sent."""
-        story = self._story
-        ends = [end for each in sorted(living(story)) for end in self._end_of_retries(each, is_useful)]
-        if not ends:
-            return []
-        step, envelope = max(ends, key=lambda each: (self._likeness(each[1].letter), each[0].at))
-        own = (each for each in self._losses(is_useful) if each.envelope[:2] == envelope[:2])
-        lost = max(own, key=lambda each: each.envelope == envelope, default=None)
-        has_timer = bool(self._probes.timers(story.trace.states[step.at + 1], step.process))
-        end = turning_point(sentences.gives_up(story, step, envelope, has_timer, lost))
-        return [self._loss(lost), end] if lost else [end]
-
-    def _loss(self, letter: Sent) -> Fact:
-        is_told = self._need.receivers or self._need.values
-        return sentences.is_lost(self._story, letter, None if is_told else self._probes.result(letter.envelope))
-
-    def _losses(self, is_useful: Callable[[Envelope], bool]) -> Iterator[Sent]:
-        """The last copy of each useful message that never arrives, newest first."""
-        seen = set[Envelope]()
-        for step in reversed(self._story.steps[self._need.since :]):
-            for letter in (each for each in step.sent if each.envelope not in seen):
-                seen.add(letter.envelope)
-                if letter.lost and not letter.arrivals and is_useful(letter.envelope):
-                    yield from () if self._is_superseded(step, letter.envelope) else [letter]
-
-    def _is_superseded(self, step: Scene, envelope: Envelope) -> bool:
-        """Whether any such request would do, and a later one arrives."""
-        if self._need.values or not self._need.receivers:
-            return False
-        reads = (e.letter for e in self._steps if e.letter and e.event == envelope.letter.kind)
-        return any(e.envelope[:2] == envelope[:2] and e.scene and e.scene.at > step.at for e in reads)
-
-    def _end_of_retries(
-        self, process: int, is_useful: Callable[[Envelope], bool]
-    ) -> Iterator[tuple[Scene, Envelope]]:
-        """The step after which no timeout of a process sends a useful message any more, and that message."""
-        states = self._story.trace.states
-
-        def retry(at: int) -> Envelope | None:
-            useful = filter(is_useful, self._probes.on_timeout(states[at], process))
-            return max(useful, key=lambda each: self._likeness(each.letter), default=None)
-
-        if retry(-1):
-            return
-        own = [each for each in self._story.steps if each.process == process]
-        for step in reversed(own[-_MAX_PROBED:]):
-            if envelope := retry(step.at):
-                later = (each for other in own if other.at >= step.at for each in other.sent)
-                is_last = all(each.lost for each in later if each.envelope == envelope)
-                if is_last and not self._is_superseded(step, envelope):
-                    yield step, envelope
-                return
+        # Its sender may repeat it on request. Why does that not happen?
+        again = self._ask(frozenset([sender]), frozenset([letter.kind]), frozenset([receiver]), since)
+        return [loss, *(again._retries(again._probes.meets).given_up()[-1:] or again._last_chance())]
 
     # The message arrives, and a condition stops it.
 
@@ -213,7 +147,7 @@ class _Link:
         if not (voters and silent):
             return found
         cause = self._ask(silent, kind, receiver, since).facts()
-        return [*found[:1], sentences.none_comes(self._story, receiver, kind, silent, since), *cause]
+        return [*found, sentences.none_comes(self._story, receiver, kind, silent, since), *cause]
 
     def _recurring(self) -> list[Fact]:
         """To be stopped once is normal. If a run goes on without such steps, what stops its later attempts?"""
@@ -231,6 +165,7 @@ class _Link:
 
     def _closest(self, steps: list[Scene]) -> Scene | None:
         """Of the steps that do not meet the need, one that is most about it, and gets furthest."""
+        steps = [each for each in steps if not each.skipped]  # A crash has stopped those, and no condition.
         failing = [each for each in steps if not self._probes.outputs(each.process, each.lines)]
         if self._story.service and not (self._need.receivers or self._need.values):
             failing = [each for each in steps if each.before == each.after]  # Its output only repeats itself.
@@ -239,7 +174,7 @@ class _Link:
 
         def rank(step: Scene) -> tuple[int, ...]:
             is_new = not (step.letter and step.letter.envelope in heeded)
-            likeness = self._likeness(tuple(self._story.fields(step).values()))
+            likeness = self._need.likeness(tuple(self._story.fields(step).values()))
             has_it = self._need.values.issubset(words_in(step.after))
             return likeness, has_it, is_new, len({each.line for each in step.lines}), step.at
 

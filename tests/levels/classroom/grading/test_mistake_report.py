@@ -51,7 +51,7 @@ def test_the_report_shows_mistakes_as_text_and_present_opens_them_without_names(
     assert "&lt;/pre&gt;&lt;script&gt;" in page
     assert not re.search("<script|x{500}|Rao", page)
     assert page.count("Typical orders, and their run") == page.count("A typical protocol, and its run") == 1
-    assert re.search(r'<pre class="board">.*State.*ink-solid">sign<', page, re.DOTALL)
+    assert re.search(r'<pre class="board">.*State.*ink-solid">sign *<', page, re.DOTALL)
     slides = b64decode(re.search('mistakes" content="(.*?)"', page)[1])
     assert not re.search(rb"(?i)nila|omar|\[\[protocol", slides)
 

@@ -119,9 +119,10 @@ class ProtocolBoard:
         fit = self._fit(frame, room, usual.votes is not None, usual.state.is_spaced)
         if usual.is_whole and not fit.is_whole:
             fit = self._best_fit(frame, room)
-        if (steady := replace(fit, state=fit.state.reserving(usual.in_state))).height <= max(
-            fit.height, usual.height
-        ):
+        elif fit.in_votes and not fit.is_whole:
+            fit = max(fit, self._fit(frame, room, has_votes=False, is_spaced=False), key=lambda e: e.is_whole)
+        steady = replace(fit, state=fit.state.reserving(usual.in_state))
+        if steady.height <= max(fit.height, usual.height):
             fit = steady
         state, *votes = self._boxes(fit, label)
         boxes = [state._replace(drawing=_around_selected(state.drawing, frame, room.height))]
@@ -158,7 +159,7 @@ class ProtocolBoard:
         lists = {"no room for": fit.left_out, "hidden:": hidden}
         notes = [f"{text} {', '.join(names)}" for text, names in lists.items() if names]
         count = len(fit.left_out) + len(hidden)
-        versions = notes, [quantity(count, "more variable")] * bool(count), [f"+{count}"] * bool(count)
+        versions = notes, [quantity(count, "more variable")] * bool(count), [f"{count} more"] * bool(count)
         texts = ["; ".join(filter(None, (label, *each))) for each in versions]
         return next((each for each in texts if len(each) <= width), texts[-1])
 

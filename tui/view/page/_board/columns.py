@@ -10,6 +10,7 @@ from engine.standing_orders._readable import readable
 from engine.standing_orders.run.booleans import unboxed
 from engine.standing_orders.seals import parts_of
 from engine.standing_orders.values import items_of
+from levels.page.explain.facts.steps import short
 from tui.view.page._board.frame import Frame, Process, is_deed
 from tui.view.page._board.shapes import Shape, Vote, compact, entries_by_key, fits, shape_of, tallies_of
 from tui.view.page._board.survey import Survey, Variable
@@ -69,13 +70,15 @@ def block(text: str, tone: str) -> InkLine:
 
 
 def legend(glyphs: Glyphs) -> list[tuple[str, str]]:
-    """The symbols of State and Votes, for the help screen."""
+    """The symbols of the board, for the help screen."""
     return [
         ("[1 owl]", "an entry of a list, a set or a dictionary; equal entries have equal colours"),
         (f"[owl {glyphs.check}]", "an entry with the ticket of a client who has had a reply"),
         (glyphs.differs, "processes have different entries in this place"),
         ("?", "the entry that the failure is about is missing here"),
+        ("(S1)", "on the Map, a process without that entry"),
         (f"S1{glyphs.wire_draft}", "a process that is cut off"),
+        ("(O_O)", "a process for which the goal fails"),
         ("*", "a value that has just changed"),
         ("(+3)", "there is no room for three more columns of this variable"),
         (
@@ -101,9 +104,8 @@ class Painter:
         holders = [e for e in self._frame.processes if e.role == variable.role and e.status != "traitor"]
         values, names = [variable.value(each.values) for each in holders], self._survey.names
         shape = variable.shape
-        if not all(fits(shape, each, names) for each in values) or not (
-            variable.changes or is_deed(variable.name)
-        ):
+        is_known = variable.changes or is_deed(variable.name)
+        if not (is_known and all(fits(shape, each, names) for each in values)):
             shape = shape_of(values, names, bool(variable.quorums))
         if shape is Shape.TEXT:
             return Drawn(variable, shape, [self._text(variable, holders)])
@@ -121,7 +123,7 @@ class Painter:
             value = variable.value(each.values)
             tone = "gold" if unboxed(value) is True else self._survey.word_tone(value, "plain")
             style = "muted" if value == variable.first or each.is_down else f"{tone} bold"
-            text = readable(value)[:_MAX_TEXT].ljust(variable.width)
+            text = short(readable(value), _MAX_TEXT).ljust(variable.width)
             cells[each.number] = _mark(value != variable.value(each.before)), (text, style)
         return Column(("", "muted"), cells)
 
@@ -143,13 +145,7 @@ class Painter:
         columns += () if variable.counts or is_deed(variable.name) else self._removed(rows)
         return columns, len(keys[:-_MAX_ENTRIES])
 
-    def _place(
-        self,
-        variable: Variable,
-        rows: _Rows,
-        key: Any,
-        has_key: bool,
-    ) -> Column:
+    def _place(self, variable: Variable, rows: _Rows, key: Any, has_key: bool) -> Column:
         """What each process has at one position or key."""
         texts = {each: self._label(each) for each in {own[key] for _, own, _ in rows if key in own}}
         is_conflict = len(texts) > 1 and not variable.counts
@@ -186,7 +182,7 @@ class Painter:
     def _label(self, entry: Any) -> str:
         """An entry with the ticket of a client who has had a reply gets a check mark."""
         is_answered = isinstance(entry, tuple | dict) and not self._frame.answered.isdisjoint(parts_of(entry))
-        return compact(entry)[:_MAX_TEXT] + f" {self._glyphs.check}" * is_answered
+        return short(compact(entry), _MAX_TEXT) + f" {self._glyphs.check}" * is_answered
 
     def _cell(self, entry: Any) -> InkLine:
         return block(self._label(entry), self._survey.tone(entry))
@@ -228,7 +224,7 @@ class Painter:
             if at < len(votes):
                 voter, says = votes[at]
                 own = "lie" if voter in survey.traitors else survey.word_tone(says, tone)
-                yield from block(" ".join((voter, *map(readable, says)))[:_MAX_TEXT], own)
+                yield from block(short(" ".join((voter, *map(readable, says))), _MAX_TEXT), own)
             else:
                 yield (glyphs.hollow if quorums else glyphs.dot).center(size), "line"
             if at + 1 in quorums:

@@ -132,7 +132,9 @@ def live_parts(
         listed = message_list(board.survey, frame, details.model.machine.message_text, width, height, glyphs)
         return [Box("Messages", width, listed)]
 
-    return Parts(lower, MIN_HEIGHT, partial(steady_text, texts, lines, glyphs))
+    round_ = max(each.round for each in details.states)
+    label = "dawn" if round_ > _machine(details.model).setup.rounds else f"round {round_}"
+    return Parts(lower, MIN_HEIGHT, partial(steady_text, texts, lines, glyphs), label if round_ else "")
 
 
 def steady_text(texts: Sequence[Span], lines: int, glyphs: Glyphs, width: int, _: int) -> list[InkLine]:
