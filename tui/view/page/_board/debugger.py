@@ -72,7 +72,7 @@ class Debugger:
         who = self.narrator.story.names[step.process]
         if height < _MIN_CHART:
             return [Box("Code", width, Drawing(code_beside(self.narrator, step, width, height, glyphs)), who)]
-        left = width // 2 - (width < WIDE)
+        left = width * 11 // 20 if _is_crowded(self.narrator.story) else width // 2 - (width < WIDE)
         code = code_beside(self.narrator, step, width - left - GAP, height, glyphs)
         return [self.messages(step, left, height, glyphs), Box("Code", width - left - GAP, Drawing(code), who)]
 
