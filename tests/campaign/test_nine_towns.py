@@ -99,7 +99,7 @@ def test_a_town_dies_in_the_storm_after_a_win():
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize(("width", "heading"), [(80, "A B C D E F G H I"), (150, "Ash Bay Cam Dee Elm")])
+@pytest.mark.parametrize(("width", "heading"), [(80, "A B C D E F G H I"), (120, "Ash Bay Cam Dee Elm")])
 def test_the_chart_has_room_for_its_labels(width, heading):
     narrator = starter_run()
     assert_is_true(narrator)

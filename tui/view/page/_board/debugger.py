@@ -22,7 +22,7 @@ from tui.view.panels.glyphs import Glyphs
 from tui.view.panels.lines import InkLine, Span, fill, restyle, width_of
 
 _GUTTER: Final = 5
-_FULL_NAMES: Final = 72
+_FULL_NAMES: Final = 62
 """From this width on, the chart of a large cast has whole names."""
 _TALL: Final = 28
 _MAX_REPLY: Final = 30
