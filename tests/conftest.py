@@ -13,6 +13,7 @@ import pytest
 from hypothesis import settings
 from hypothesis.internal.conjecture import providers
 
+from tests import shared_replies
 from tests.soak import apply_sample, attacked_level, scaled
 
 # The same examples in every run, and none failed because the machine was busy.
@@ -71,6 +72,16 @@ def _collect_garbage(request: pytest.FixtureRequest) -> Iterator[None]:
     if not request.module.__name__.startswith(("tests.engine.", "tests.campaign.")):
         gc.collect(1)  # A large board's screen unfreezes everything into generation 2.
     gc.freeze()
+
+
+@pytest.fixture(autouse=True, scope="session")
+def _share_replies(tmp_path_factory: pytest.TempPathFactory) -> None:
+    """Only in `make soak`, where the workers' temporary folders have a common parent that is new in each run."""
+    if os.environ.get("SOAK") and os.environ.get("PYTEST_XDIST_WORKER"):
+        folder = tmp_path_factory.getbasetemp().parent / "replies"
+        folder.mkdir(exist_ok=True)
+        os.environ[shared_replies.FOLDER] = str(folder)
+        shared_replies.share_replies()
 
 
 @pytest.fixture

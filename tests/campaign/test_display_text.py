@@ -11,6 +11,9 @@ from tests.levels.player_data.test_released_plays import EXPECTED
 from tests.released.test_saved_games import GAMES
 from tests.soak import but_slow_levels, soak
 
+PARTS = 6
+"""In one test, the whole campaign would time out."""
+
 
 def play(*ids: str, patch: str = "") -> subprocess.CompletedProcess[str]:
     code = f"from tests.levels.nonsense import main\n{patch}\nmain({list(ids)})"
@@ -19,11 +22,19 @@ def play(*ids: str, patch: str = "") -> subprocess.CompletedProcess[str]:
 
 
 @pytest.mark.soak
-def test_references_win_and_saved_games_replay_with_nonsense_for_text() -> None:
+@pytest.mark.parametrize("part", range(PARTS))
+def test_references_win_with_nonsense_for_text(part: int) -> None:
+    ids = but_slow_levels(shipped().ids)[part::PARTS]
+    result = play(*ids)
+    assert result.returncode == 0, result.stderr
+    assert result.stdout.split() == ids
+
+
+@pytest.mark.soak
+def test_saved_games_replay_with_nonsense_for_text() -> None:
     result = play()
     assert result.returncode == 0, result.stderr
-    names = [*but_slow_levels(shipped().ids), *EXPECTED, *(file.name for file in GAMES)]
-    assert result.stdout.split() == names
+    assert result.stdout.split() == [*EXPECTED, *(file.name for file in GAMES)]
 
 
 @pytest.mark.soak

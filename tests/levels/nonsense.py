@@ -22,7 +22,7 @@ from levels.session.level_session import LevelSession
 from levels.stage import measures
 from tests.levels.player_data import test_released_plays as released
 from tests.released import test_saved_games as saved
-from tests.soak import but_slow_levels
+from tests.shared_replies import share_replies
 from tui.view.game_board import board_of
 
 NONSENSE = "blorp"
@@ -86,9 +86,10 @@ def scramble() -> None:
 
 
 def main(ids: list[str]) -> None:
-    """Play these levels; without any, the stored games, and all levels but the slowest."""
+    """Play these levels; without any, the stored games."""
     gc.set_threshold(500_000)  # As in conftest.py.
-    levels = [shipped().level(id) for id in ids or but_slow_levels(shipped().ids)]
+    share_replies()
+    levels = [shipped().level(id) for id in ids]
     scramble()
     for level in levels:
         match = LevelSession(level)

@@ -14,6 +14,7 @@ from levels.format.load import load
 from levels.format.page.page import page_of
 from levels.page._enemies import slower_enemy
 from levels.page.rulings import rule, tidied
+from tests import shared_replies
 from tests.engine.enemy.mutants import mutants
 from tests.levels.page.doorbell import COUNTS_RINGS, doorbell
 from tests.levels.page.samples import page_for, text_of
@@ -73,7 +74,8 @@ def test_a_tested_win_names_the_lines_that_never_ran():
 @pytest.mark.parametrize(
     "name", ["treaty-wrong-no-disk", soak("road-wrong-one-letter-name"), soak("road-right-learners")]
 )
-def test_a_verdict_is_the_same_with_any_number_of_cores(name):
+def test_a_verdict_is_the_same_with_any_number_of_cores(name, monkeypatch):
+    monkeypatch.delenv(shared_replies.FOLDER, raising=False)
     weathers, orders = weathers_of(page_for(name), tidied(text_of(name)))
 
     def verdict(count):
