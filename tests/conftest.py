@@ -76,7 +76,7 @@ def _collect_garbage(request: pytest.FixtureRequest) -> Iterator[None]:
 
 @pytest.fixture(autouse=True, scope="session")
 def _share_replies(tmp_path_factory: pytest.TempPathFactory) -> None:
-    """Only in `make soak`, where the workers' temporary folders have a common parent that is new in each run."""
+    """Only in `make soak`. The workers' temporary folders have a common parent, which is new in each run."""
     if os.environ.get("SOAK") and os.environ.get("PYTEST_XDIST_WORKER"):
         folder = tmp_path_factory.getbasetemp().parent / "replies"
         folder.mkdir(exist_ok=True)
