@@ -85,6 +85,6 @@ def typed_puzzle_file(level: Level, text: str, origin: str, title: str) -> dict[
         "night": [table],
     }
     [night] = nights_of(loads(toml_text(file)))
-    if (par := attack_par(night, night.solution)).tricks > MAX_PAR:
-        raise NoPuzzleError(f"the known attack takes {par.tricks} tricks, and a puzzle may take {MAX_PAR}")
+    if (par := attack_par(night, night.solution, MAX_PAR)).tricks > MAX_PAR:
+        raise NoPuzzleError(f"the known attack takes more than the {MAX_PAR} tricks that a puzzle may take")
     return {**file, "night": [{**table, "par": par.tricks, "proven": par.proven}]}

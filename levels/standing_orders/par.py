@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from functools import partial
+from math import inf
 from typing import Final
 
 from engine.oracle.question import SearchLimits
@@ -19,9 +20,12 @@ _PROOF: Final = SearchLimits(states=8_000)
 """A proof is not worth a long wait."""
 
 
-def par_of(attack: Trace) -> Par | None:
-    """The par in the situation of the enemy's attack; None if that cannot be made on the board."""
-    if (known := _by_hand(attack)) is None:
+def par_of(attack: Trace, limit: float = inf) -> Par | None:
+    """The par in the situation of the enemy's attack; None if that cannot be made on the board.
+
+    Counting stops once it exceeds `limit`, since each trick replays the whole run.
+    """
+    if (known := _by_hand(attack, limit)) is None:
         return None
     setup = attack.world.setup
     if not known or setup.enemy.asynchronous or ANY in (setup.enemy.delays, setup.enemy.holds):
@@ -32,7 +36,7 @@ def par_of(attack: Trace) -> Par | None:
     simplest = run_search(partial(_simplest, world), _PROOF)
     if simplest is None:
         return Par(known, proven=False)
-    shorter = _by_hand(simplest)
+    shorter = _by_hand(simplest, limit)
     best = known if shorter is None else min(known, shorter)
     return Par(best, proven=best == simplest.tricks)
 
@@ -44,7 +48,7 @@ def _simplest(world: World, limits: SearchLimits) -> Trace | None:
         return None
 
 
-def _by_hand(attack: Trace) -> int | None:
+def _by_hand(attack: Trace, limit: float) -> int | None:
     """The tricks that a player has used when the orders fail, if they imitate an attack; None if they cannot.
 
     On the board, a run goes on calmly after the last trick, while the enemy can keep choosing for ever.
@@ -54,4 +58,6 @@ def _by_hand(attack: Trace) -> int | None:
         if trace.failure or (trick := trick_towards(attack, trace)) is None or trick not in tricks(trace):
             break
         trace = trick.applied_to(trace)
+        if trace.tricks > limit:
+            return trace.tricks
     return trace.tricks if trace.failure else None

@@ -2,6 +2,7 @@
 
 import hashlib
 from functools import lru_cache
+from math import inf
 from typing import Any, Final
 
 from engine.standing_orders.parse.syntax import CodeError
@@ -43,14 +44,14 @@ def puzzle_par(night: Night, orders: Orders) -> Par:
     return attack_par(night, orders)
 
 
-def attack_par(night: Night, orders: Orders) -> Par:
-    """The same for orders that are known to work in calm weather."""
+def attack_par(night: Night, orders: Orders, limit: float = inf) -> Par:
+    """The same for orders that are known to work in calm weather. For `limit`, see `par_of`."""
     verdict = verdicts_of(night)(orders)
     if verdict.holds:
         raise NoPuzzleError("these orders hold, so there is no attack to find")
     if verdict.attack is None:
         raise NoPuzzleError("the search cannot tell whether these orders can be broken")
-    if (par := par_of(verdict.attack)) is None:
+    if (par := par_of(verdict.attack, limit)) is None:
         raise NoPuzzleError("the known attack on these orders cannot be made by hand")
     return par
 
