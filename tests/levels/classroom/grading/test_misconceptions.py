@@ -156,7 +156,7 @@ class Slow(Grader):
         analyzed = tries.analyzed
 
         def slowly(errors):
-            until = monotonic() + 4
+            until = monotonic() + 13
             while monotonic() < until:
                 pass
             return analyzed(errors)
@@ -167,5 +167,5 @@ class Slow(Grader):
 
 @pytest.mark.soak
 def test_a_slow_analysis_changes_neither_the_mark_nor_the_mistakes():
-    ((_, found),) = grade_all(Slow(HOMEWORK, courses=True), iter([typed("omar", RENAMED)]), seconds=3)
+    ((_, found),) = grade_all(Slow(HOMEWORK, courses=True), iter([typed("omar", RENAMED)]), seconds=12)
     assert found == treaty_class()[1]

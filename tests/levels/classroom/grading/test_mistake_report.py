@@ -99,9 +99,9 @@ def test_endless_and_tested_submissions_are_reported_and_cost_only_their_own_lim
     monkeypatch.setattr(rulings, "check", check)
     endless, tested = (ALL_TO_ALL.replace("VOTE", each) for each in ("FOREVER", "MAYBE"))
     files = typed("ada", endless), typed("bob", tested), typed("cy", COUNTS_COPIES, ALL_TO_ALL)
-    code, page = grade(*files, options=["--seconds", "6"])
+    code, page = grade(*files, options=["--seconds", "12"])
     assert code == 1
-    assert "not graded yet, because checking it took more than 6 s of CPU time" in page
+    assert "not graded yet, because checking it took more than 12 s of CPU time" in page
     assert "2 solved it" in page
     assert "1 won with a protocol that is tested, not proved." in page
     for text in (page, capsys.readouterr().err):

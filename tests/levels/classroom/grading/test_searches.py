@@ -36,6 +36,8 @@ from tui.cli.entry import run
 forks = pytest.mark.skipif(get_start_method() != "fork", reason="the workers must inherit the fake search")
 
 SLOW = STARTER + "\n# never ends"
+SECONDS = "12"
+"""An honest win needs a quarter of this on a slow machine."""
 HOMEWORK = (
     'format = 1\nid = "w"\ntitle = "W"\norder = ["treaty", "paymaster"]\n[points]\nsolved = 4\nper_star = 2\n'
 )
@@ -183,13 +185,13 @@ def test_a_search_that_never_ends_holds_up_only_what_it_could_change(grade, sear
     ada = file([tried(SLOW)], [tried(SLOW), tried(ALL_TO_ALL, 2)])
     bob = file([tried(ALL_TO_ALL, 2), tried(SLOW, 3)], student="bob")
     bob = Submission(bob.name, bob.raw + cards("bob", night.solution).raw)
-    options = ["--seconds", "3", "--json", "--html", "r.html", "--feedback", "out"]
+    options = ["--seconds", SECONDS, "--json", "--html", "r.html", "--feedback", "out"]
     code, said = grade(ada, bob, options=options)
     rows = {(row["student"], row["level"]): row for row in map(json.loads, said.splitlines()[:4])}
     assert code == 1
     assert [rows["ada", "treaty"][key] for key in ("verdict", "total")] == ["ok", 8]
     assert [rows["bob", "treaty"][key] for key in ("verdict", "points", "total")] == ["pending", 8, None]
-    assert rows["bob", "treaty"]["reason"].endswith("3 s of CPU time: run again with --seconds 12")
+    assert rows["bob", "treaty"]["reason"].endswith("12 s of CPU time: run again with --seconds 48")
     assert rows["bob", "paymaster"]["verdict"] == "unfinished"
     assert "1 mark not graded yet: bob" in said
     assert "Total: not graded yet" in Path("out/bob.txt").read_text()
@@ -214,7 +216,7 @@ def test_the_same_holds_for_cards(grade, monkeypatch, failure):
     monkeypatch.setattr(Night, "verdict", search)
     verdicts_of.cache_clear()
     files[1] = Submission("bob.jsonl", files[1].raw + file([tried(ALL_TO_ALL, 2)], student="bob").raw)
-    ada, bob = grade(*files, options=["--seconds", "3"])[1].split("\nbob\n")
+    ada, bob = grade(*files, options=["--seconds", SECONDS])[1].split("\nbob\n")
     assert "pending" not in ada
     assert all(each in bob for each in ("8  ok", "0  pending: not graded yet", "Total: not graded yet"))
 
