@@ -16,7 +16,7 @@ from levels.format.page.page import page_of
 from levels.page.certify import problems_of, summary
 from levels.page.odd_deeds import goal_errors
 from levels.page.puzzle import why_no_puzzle
-from levels.page.rulings import read
+from levels.page.rulings import read, rule
 from levels.session.moves import Dispatch, Write
 from levels.session.opening import open_match
 from tests.levels.page.doorbell import OPENS, RINGS, STORM, doorbell, doorbell_text, judged
@@ -294,3 +294,12 @@ def test_a_page_needs_no_records():
     game.play(Dispatch())
     assert [each.earned for each in game.stars] == [True] * 3
     assert "Best known" not in " ".join(paragraphs(game.run.now.last))
+
+
+@pytest.mark.parametrize(
+    ("posted", "shown"), [("-7", "-7"), ("[total]", "no number"), ("str(total)", "no number")]
+)
+def test_the_text_of_a_goal_can_depend_on_the_type_of_a_value(posted, shown):
+    page = page_of(shipped().level("head-count"))
+    ruling = rule(page, page.file.page.starter.replace("post(total)", f"post({posted})"))
+    assert f"board shows {shown}, but" in " ".join(paragraphs(ruling))
