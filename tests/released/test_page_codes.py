@@ -4,6 +4,7 @@ import hashlib
 import zlib
 from dataclasses import replace
 from functools import cache
+from unittest.mock import Mock
 
 import pytest
 
@@ -15,8 +16,10 @@ from levels.format.load import loads
 from levels.format.orders.stages import nights_of
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
+from levels.page import puzzle
 from levels.page.protocol_code import puzzle_text
 from levels.session.fooled import open_sent
+from levels.standing_orders import par
 from levels.standing_orders.certify import problems_of
 from levels.standing_orders.explain.diagnosis import explain
 from levels.standing_orders.puzzle import NoPuzzleError
@@ -64,6 +67,17 @@ def test_a_run_in_which_the_code_stops_wins():
         )
     )
     assert any("Bank's code stops at line" in explain(night, run).consequence for run in runs)
+
+
+def test_a_long_attack_is_refused_without_replaying_all_of_it(monkeypatch):
+    countdown = "on timer():\n    left -= 1\n    if left < 0:\n        return"
+    text = page_of(LEVEL).solutions[0].replace("on timer():", countdown) + "customer, memory:\n    left = 9\n"
+    next_trick = Mock(wraps=par.trick_towards)
+    monkeypatch.setattr(par, "trick_towards", next_trick)
+    monkeypatch.setattr(puzzle, "MAX_PAR", 3)
+    with pytest.raises(NoPuzzleError, match="more than the 3 tricks"):
+        code_of_text(LEVEL, text)
+    assert next_trick.call_count == 4
 
 
 def test_a_code_has_a_size_limit():
