@@ -10,6 +10,7 @@ import pickle
 import sys
 import warnings
 from collections.abc import Callable, Iterator
+from dataclasses import is_dataclass
 from functools import cache
 from importlib import import_module, reload
 from pathlib import Path
@@ -104,7 +105,10 @@ def check_patching(where: str, name: str, module: Any, real: Any) -> None:
 
 def check_autospec(where: str, name: str, module: Any, real: Any) -> None:
     # Classes are slow to copy in full, and take the same path.
-    with mock.patch.object(module, name, **{"autospec" if inspect.isfunction(real) else "spec": True}) as fake:
+    options = {"autospec": True} if inspect.isfunction(real) else {"spec": True}
+    if sys.version_info < (3, 11, 3) and is_dataclass(type(real)):
+        options = {"spec": type(real)}  # Reading `__weakref__` raises if the dataclass has slots.
+    with mock.patch.object(module, name, **options) as fake:
         assert getattr(module, name) is fake
         if inspect.isfunction(real):
             assert inspect.signature(fake).parameters.keys() == inspect.signature(real).parameters.keys()

@@ -8,10 +8,10 @@ import os
 import random
 import subprocess
 import sys
-import tarfile
 from io import BytesIO
 from itertools import combinations_with_replacement
 from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
 
@@ -51,13 +51,13 @@ def python(tmp_path_factory):
 
     def run_with(release, *arguments, home="lecturer"):
         if release not in trees:
-            command = ["git", "archive", release, "engine", "levels", "tui", "strategikon"]
+            command = ["git", "archive", "--format=zip", release, "engine", "levels", "tui", "strategikon"]
             archive = subprocess.run(command, cwd=ROOT, capture_output=True, check=False)
             if archive.returncode:
                 pytest.skip(f"this checkout has no commit {release}")
             trees[release] = tmp_path_factory.mktemp(release)
-            with tarfile.open(fileobj=BytesIO(archive.stdout)) as files:
-                files.extractall(trees[release], filter="data")
+            with ZipFile(BytesIO(archive.stdout)) as files:
+                files.extractall(trees[release])
         env = {**os.environ, "PYTHONPATH": str(trees[release]), "STRATEGIKON_HOME": str(Path(home).resolve())}
         done = subprocess.run(
             [sys.executable, "-P", *arguments],
