@@ -6,14 +6,13 @@ it. A new kind needs no change here.
 
 import json
 from collections.abc import Iterator, Mapping
-from functools import cache
 from importlib import import_module
-from pkgutil import iter_modules
 from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Protocol
 
 from pydantic import GetJsonSchemaHandler, PlainValidator, ValidationError
 from pydantic_core import CoreSchema
 
+from levels.format._plugins import plugins
 from levels.format.field_types import Table
 from levels.format.parameter_values import not_one_of
 from levels.format.validation_messages import problems_of
@@ -50,20 +49,12 @@ class TaskForm(Protocol):
 
 
 def kinds() -> tuple[str, ...]:
-    return _modules_in(*import_module(PACKAGE).__path__)
-
-
-@cache
-def _modules_in(*folders: str) -> tuple[str, ...]:
-    names = {module.name for module in iter_modules(folders) if not module.ispkg}
-    return tuple(sorted(name for name in names if not name.startswith("_")))
+    return tuple(plugins(PACKAGE))
 
 
 def task_form(kind: str) -> type[TaskForm]:
     """The task class of a kind. Raises `KeyError` if it is unknown."""
-    if kind not in kinds():
-        raise KeyError(kind)
-    found: type[TaskForm] = import_module(f"{PACKAGE}.{kind}").TASK
+    found: type[TaskForm] = import_module(plugins(PACKAGE)[kind]).TASK
     return found
 
 

@@ -1,4 +1,7 @@
-"""The rules of the task "rows", in which the player is a loyal lieutenant in the last round of OM(2)."""
+"""The task "rows": exchange rows of notes in round 3, find the column that exposes a liar, and decide.
+
+Needs `oral-messages` of depth 2, with up to 10 generals. A traitor's row repeats his note throughout.
+"""
 
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass
@@ -60,10 +63,8 @@ class RowExchange(Task[RowsState]):
     @classmethod
     def table_problems(cls, stage: StageTables) -> Iterator[Problem]:
         scenario = stage.scenario
-        if (scenario.protocol, scenario.depth) != (
-            "oral-messages",
-            2,
-        ) or not 4 <= scenario.processes <= MAX_GENERALS:
+        has_rows = (scenario.protocol, scenario.depth) == ("oral-messages", 2)
+        if not (has_rows and 4 <= scenario.processes <= MAX_GENERALS):
             yield Problem(
                 ("task", "kind"), f"rows need oral-messages with depth = 2, and 4 to {MAX_GENERALS} generals"
             )
@@ -201,3 +202,6 @@ class RowExchange(Task[RowsState]):
 
     def hint_ladder(self, now: RowsState, authored: object) -> tuple[Tier, ...]:
         return 2, 3
+
+
+TASK = RowExchange

@@ -10,6 +10,7 @@ import grimp
 import pytest
 
 from engine.oracle.solvers import solver_modules
+from levels.format._plugins import plugins
 from levels.format.campaign import shipped
 from tools.core import LAYERS, ROOT, CoreContract, entries, is_optional, modules
 from tui.view.campaign.cards import main_path
@@ -58,7 +59,7 @@ def found_by_name(level):
     """The modules that the core looks up for a level. Their own imports are covered by the contract."""
     for stage in level.stages:
         if stage.task is not None:
-            task = import_module(f"levels.tasks.{stage.task.kind}")
+            task = import_module(plugins("levels.tasks")[stage.task.kind])
             yield from (task.__name__, task.TASK.__module__.replace("levels", "tui.view", 1))
         if stage.claim is not None and stage.claim.play is not None:
             yield "levels.tasks.cases"

@@ -11,6 +11,7 @@ from engine.grammar import upper
 from engine.protocol_spec import Parameter, Protocol
 from engine.protocols import PROTOCOLS
 from levels.classroom.pack import PackTables
+from levels.format._plugins import plugins
 from levels.format.clock_table import ClockTable
 from levels.format.field_types import Table
 from levels.format.json_schema import parameter_schema
@@ -22,8 +23,6 @@ from levels.format.parameter_values import MAX_ROWS
 from levels.format.scenario_file import read_scenario
 from levels.format.task_tables import task_forms
 from levels.session.moves import Move
-from levels.tasks import arguments as argument_package
-from levels.tasks import judges as judge_package
 from levels.war_room.bugs import BUGS
 from tools.reference.markdown import grid, names, paragraphs
 from tools.reference.source import ROOT, summary
@@ -88,7 +87,7 @@ def _type(field: Schema) -> str:
 def tasks() -> str:
     parts = []
     for kind, task in task_forms().items():
-        job = summary(ROOT / f"levels/tasks/{kind}.py").partition(": ")[2]
+        job = _summary(plugins("levels.tasks")[kind]).partition(": ")[2]
         results = f" Results to `make`: {names(task.results)}." if task.results else ""
         keys = grid(HEADS, (row for _, row in _rows(task.tables.model_json_schema())))
         parts += [f"### {kind}", f"{upper(' '.join(job.split()))} Roles: {names(task.roles)}.{results}", keys]
@@ -96,15 +95,19 @@ def tasks() -> str:
 
 
 def judges() -> str:
-    return _modules("judge", "judges", judge_package.judges())
+    return _modules("judge", "levels.tasks.judges")
 
 
 def arguments() -> str:
-    return _modules("play", "arguments", argument_package.arguments())
+    return _modules("play", "levels.tasks.arguments")
 
 
-def _modules(key: str, folder: str, modules: Iterable[str]) -> str:
-    rows = ((f"`{name}`", summary(ROOT / f"levels/tasks/{folder}/{name}.py")) for name in modules)
+def _summary(module: str) -> str:
+    return summary(ROOT / f"{module.replace('.', '/')}.py")
+
+
+def _modules(key: str, package: str) -> str:
+    rows = ((f"`{name}`", _summary(module)) for name, module in plugins(package).items())
     return grid((f"`{key}`", "meaning"), rows)
 
 

@@ -6,11 +6,10 @@ picture is the module of the same name in `tui/view/tasks/arguments`. The task `
 
 from abc import ABC, abstractmethod
 from dataclasses import dataclass
-from functools import cache
 from importlib import import_module
-from pkgutil import iter_modules
 from typing import ClassVar
 
+from levels.format._plugins import plugins
 from levels.format.level import Stage, StageTables
 
 Marks = frozenset[int]
@@ -81,17 +80,10 @@ class Argument(ABC):
 
 
 def arguments() -> tuple[str, ...]:
-    return _modules_in(*__path__)
-
-
-@cache
-def _modules_in(*folders: str) -> tuple[str, ...]:
-    return tuple(sorted(module.name for module in iter_modules(folders) if not module.name.startswith("_")))
+    return tuple(plugins(__name__))
 
 
 def argument_class(name: str) -> type[Argument]:
     """The argument with this name. Raises `KeyError` if there is none."""
-    if name not in arguments():
-        raise KeyError(name)
-    found: type[Argument] = import_module(f"{__name__}.{name}").ARGUMENT
+    found: type[Argument] = import_module(plugins(__name__)[name]).ARGUMENT
     return found

@@ -3,13 +3,12 @@
 from abc import ABC, abstractmethod
 from collections.abc import Mapping
 from dataclasses import KW_ONLY, dataclass, field
-from functools import cache
 from importlib import import_module
-from pkgutil import iter_modules
 from typing import Any, ClassVar
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.run import Run
+from levels.format._plugins import plugins
 from levels.format.level import Stage
 from levels.format.plan_tables import Knob, PlanTask
 from levels.phrases import upper
@@ -124,17 +123,10 @@ class Judge(ABC):
 
 
 def judges() -> tuple[str, ...]:
-    return _modules_in(*__path__)
-
-
-@cache
-def _modules_in(*folders: str) -> tuple[str, ...]:
-    return tuple(sorted(module.name for module in iter_modules(folders)))
+    return tuple(plugins(__name__))
 
 
 def judge_class(name: str) -> type[Judge]:
     """The judge class with this name. Raises `KeyError` if there is none."""
-    if name not in judges():
-        raise KeyError(name)
-    found: type[Judge] = import_module(f"{__name__}.{name}").JUDGE
+    found: type[Judge] = import_module(plugins(__name__)[name]).JUDGE
     return found

@@ -3,17 +3,39 @@
 Needs `acknowledgements`.
 """
 
+from dataclasses import dataclass
 from typing import Final
 
 from levels.format.level import StageTables
-from levels.tasks.arguments import Argument
-from levels.tasks.arguments._long_chain import LongChain
+from levels.tasks.arguments import Argument, Case, Marks
 
 _LENGTH: Final = 1_000
 _SHOWN: Final = 6
 
 
-class _Chains(Argument):
+@dataclass(frozen=True)
+class LongChain(Case):
+    """The targets are the last `letters` of a chain. Each general marches if he gets his `awaited` letter."""
+
+    names: tuple[str, ...]
+    letters: range
+    awaited: tuple[int, ...]
+
+    def marches(self, target: int) -> tuple[bool, ...]:
+        """Who marches if this letter is captured, so that no later one is sent."""
+        return tuple(letter < self.letters[target] for letter in self.awaited)
+
+    def objection(self, marks: Marks) -> str:
+        (target,) = marks
+        needs = f"They need letters {min(self.awaited)} and {max(self.awaited)}"
+        if all(self.marches(target)):
+            return f"{needs}, and have them already, so both march."
+        if not any(self.marches(target)):
+            return f"{needs}, and now neither arrives, so both stay."
+        return ""
+
+
+class Chains(Argument):
     role = "the city"
     goal = "Make one army march alone"
     rule = "Each letter is sent only if the one before it arrives. You may capture one."
@@ -47,4 +69,4 @@ class _Chains(Argument):
         )
 
 
-ARGUMENT = _Chains
+ARGUMENT = Chains

@@ -1,4 +1,7 @@
-"""The rules of the judge "stories"."""
+"""Judges what traitors tell each lieutenant: it must break the army, with the fewest loyal generals sent home.
+
+Needs `oral-messages` with traitors, and up to 12 pairs of a traitor and a loyal lieutenant.
+"""
 
 from typing import Any, Final
 
@@ -86,3 +89,6 @@ class StoryJudge(Judge):
             )
             verdicts.append(assess(plan, Enemy(seats=army.traitors, orders=(army.value("order"),))).verdict)
         return [verdict != "holds" for verdict in verdicts]
+
+
+JUDGE = StoryJudge

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from levels.tasks.arguments._long_chain import LongChain
+from levels.tasks.arguments._chains import LongChain
 from tui.view.scenes.hills import valley
 from tui.view.scenes.hills.valley import Camp
 from tui.view.scenes.sketch import Sketch
@@ -10,7 +10,7 @@ from tui.view.tasks.arguments import SketchedView
 
 
 @dataclass(frozen=True)
-class _ChainView(SketchedView[LongChain]):
+class ChainView(SketchedView[LongChain]):
     ANIMATED = True
 
     def paint(self, sketch: Sketch) -> None:
@@ -31,4 +31,4 @@ class _ChainView(SketchedView[LongChain]):
         return [f"{name} marches if he gets letter {letter}." for name, letter in needs]
 
 
-VIEW = _ChainView
+VIEW = ChainView
