@@ -111,5 +111,7 @@ async def test_every_question_is_answered_by_keys_on_a_small_screen(seed, tmp_pa
             assert you.footer["space"] == "change"
             if len(question.asks) > 1:
                 assert shown.index("Options:") < shown.index(you.sentence)
-            await you.press(" right ".join(["space"] * len(question.asks)) + " enter")
+            await you.press(" right ".join(["space"] * len(question.asks)))
+            assert "enter" in you.footer
+            await you.press("enter")
         assert len(you.match.answers) == QUESTIONS

@@ -111,7 +111,9 @@ def complaints(screen: PlayScreen, moment: str) -> Iterator[str]:
         if not screen.board.scene.cause:
             yield "the scene gives no cause for the failure"
         return
-    if not screen.match.level.data.get("board", {}).get("preview"):
+    level = screen.match.level
+    is_loyal = level.stages[screen.match.step.position.stage].player.role == "general"
+    if is_loyal or not level.data.get("board", {}).get("preview"):
         yield from (
             f"{id} forecasts: {found[0]}" for id, text in texts.items() if (found := FORECASTS.search(text))
         )

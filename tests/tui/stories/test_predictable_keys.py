@@ -60,7 +60,11 @@ async def test_arrows_undo_each_other_and_every_key_and_page_has_a_label_of_its_
         start, ways = you.panel.cursor, list(routes(you.panel))
         assert {at for at, _ in ways} == set(you.panel.choices)
         if [(choice.subject.kind, len(choice.options)) for choice in you.match.batch] == [("seat", 3)]:
-            return  # Among three tents, left always leads to the left one: see `test_overview.py`.
+            # Among three tents, an arrow leads to the tent on its side, wherever the cursor was.
+            for move, tent in 2 * (((1, 0), 1), ((-1, 0), 2), ((0, -1), 0), ((-1, 0), 2)):
+                you.panel.move(*move)
+                assert you.panel.cursor == (tent, 0)
+            return
         for at, keys in ways[:4] + ways[-1:]:
             for key in keys:
                 you.panel.move(*{"left": (-1, 0), "right": (1, 0), "up": (0, -1), "down": (0, 1)}[key])
