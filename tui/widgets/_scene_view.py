@@ -30,7 +30,7 @@ class SceneView(PanelView):
     def __init__(self, moved: Callable[[], None] = lambda: None) -> None:
         super().__init__()
         self._after_move = moved
-        self.hides_table = False
+        self.hides_table = self._is_beside_votes = False
         self._cover_body: Body | None = None
         self._pending: str | None = None
         self._trail: tuple[tuple[Place, int, int], ...] = ()
@@ -52,8 +52,14 @@ class SceneView(PanelView):
         self.hides_table = not self.hides_table
         self._redraw()
 
+    def set_beside_votes(self, is_beside: bool) -> None:
+        """While the Votes panel is visible, the scene does not repeat its table."""
+        if is_beside != self._is_beside_votes:
+            self._is_beside_votes = is_beside
+            self._redraw()
+
     def _draw(self, body: Body, room: RenderContext) -> Drawing:
-        room = replace(room, hides_table=self.hides_table)
+        room = replace(room, hides_table=self.hides_table or self._is_beside_votes)
         if self._cover_body is not None:
             cover = drawn(self._cover_body, replace(room, cursor=None))
             return Drawing(cover.lines, [spot for spot in cover.spots if spot.node is not None])

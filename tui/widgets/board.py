@@ -198,6 +198,7 @@ class BoardView(Widget):
             "#hand", self._below or untitled("hand", scene.detail_pane(self.stage.cursor) if scene else BLANK)
         )
         visible = self._space.visible_pages
+        self.stage.set_beside_votes("votes" in visible)
         pages = {id: self._fill_part(id, drawer.pages[id]) for id in visible}
         self._fill_part("#index", untitled("index", drawer.index(self._focused, visible) if visible else BLANK))
         # A free try needs no warning.

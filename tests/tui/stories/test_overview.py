@@ -88,3 +88,11 @@ def test_the_rows_arrive_one_by_one():
     ]
     assert list(dict.fromkeys(frame.count("his row") for frame in frames)) == list(range(7))
     assert any("[RAAA-RR]" in frame for frame in frames)
+
+
+async def test_the_ring_has_a_vote_table_only_while_the_votes_panel_is_hidden(tmp_path):
+    async with player(tmp_path, start="three-all") as you:
+        await you.begin()
+        for size, has_panel in (((80, 24), False), ((120, 36), True), ((80, 24), False)):
+            await you.resize(*size)
+            assert ("─ Votes" in you.shown(), "votes to" in you.shown()) == (has_panel, not has_panel)

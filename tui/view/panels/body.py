@@ -60,7 +60,8 @@ class RenderContext:
         height: the number of visible lines; further lines scroll. 0 means as few as possible.
         lit: whether this panel has the focus.
         search: the search text, in a panel with `LOG`.
-        hides_table: whether the player has asked for a scene's code in place of its table.
+        hides_table: whether a scene leaves out its table, because the player has asked for its code or the
+            Votes panel is open.
     """
 
     width: int

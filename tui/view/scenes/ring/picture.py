@@ -205,7 +205,7 @@ class Picture:
         card: list[InkLine] = []
         if tent := next((tent for tent in self.tents if tent.cross_check), None):
             card = [self._caption(sheet, tent, (line,), CAMP_WIDTH) for line in tent.cross_check.splitlines()]
-        elif self.votes:
+        elif self.votes and not sheet.room.hides_table:
             card = self.votes.lines(self._links(sheet.room.cursor), most)
         return card if len(card) <= most and all(width_of(line) <= CAMP_WIDTH for line in card) else []
 

@@ -65,7 +65,7 @@ class Votes(Account):
         obeyed = ballot.result == self.sight.decided[0] and len(set(ballot.votes)) > 1
         if touched or differ or (obeyed and not self.idle):
             return self._outvoted(process, ballot)
-        start = f"{self.idle}, so" if self.idle else "They still agree:"
+        start = f"{self.idle}, and" if self.idle else "They still agree:"
         count = "tied" if ballot.tie else f"{score(ballot.votes, ballot.result)} for {shown(ballot.result)}"
         tie = f", and a tie means {shown(ballot.result)}" * ballot.tie
         return Cause(process, f"{start} in every loyal tent the vote is {count}{tie}.")
