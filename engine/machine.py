@@ -35,7 +35,7 @@ LEVEL_RULES: Final = 4
 """The version under which most games are saved, so that older releases read them."""
 
 CARD_RULES: Final = 6
-"""The version of a game of cards with a star for short orders, or of a blank page in a pack of format 4 or 5.
+"""The version of a game of cards with a star for short orders, or of a blank page in a pack of format 4 to 6.
 
 Older releases would score these wrongly.
 """

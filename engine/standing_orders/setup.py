@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Final, Literal, NamedTuple
 
 from engine.cached import cached_property
+from engine.standing_orders._releases import CURRENT, Release
 from engine.standing_orders.parse.syntax import Code
 
 START: Final = "start"
@@ -287,6 +288,7 @@ class Setup:
         provable: whether the exact search is tried. If not, `World.effects` skips the caches that serve it.
         links: each process of a typed protocol that cannot write to everybody -> those that it can write to.
         drops_bad_lies: whether a traitor's letter has no effect at all if its handler raises an error.
+        release: the release whose rules read, run and attack a typed protocol.
     """
 
     cast: Mapping[str, str]
@@ -320,6 +322,7 @@ class Setup:
     provable: bool = True
     links: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     drops_bad_lies: bool = False
+    release: Release = CURRENT
 
     def __post_init__(self) -> None:
         """After `replace(setup, enemy=...)`, the parts of the old enemy must not decide the verdict."""

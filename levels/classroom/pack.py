@@ -16,6 +16,7 @@ from zoneinfo import ZoneInfo
 from pydantic import Field, PlainValidator, ValidationInfo, model_validator
 
 from engine.machine import LEVEL_RULES
+from engine.standing_orders._releases import Release
 from levels.classroom._attack_marks import has_attack, has_fix, part_marks, weight_problems
 from levels.classroom.archive import is_archive, text_files
 from levels.classroom.clock import END_OF_DAY, ISO_TIME, deadline_text, local_deadline, zone_named
@@ -97,8 +98,8 @@ class Points(Table):
 class PackTables(Table):
     """`pack.toml`."""
 
-    format: Literal[1, 2, 3, 4, 5] = Field(
-        description="5 for new homework. A pack that says less stays in that format, and grades as it did."
+    format: Literal[1, 2, 3, 4, 5, 6] = Field(
+        description="6 for new homework. A pack that says less stays in that format, and grades as it did."
     )
     id: Id = Field(description="Lower-case words joined by hyphens.")
     title: Title = Field(description="The name that students see.")
@@ -213,11 +214,20 @@ class Pack(campaign.Pack):
         if self.single:
             return with_proof_rule(level, "optional")
         if self.format < 4:
-            return with_proof_rule(with_current_playbook(level), "to win", "python")
+            return with_proof_rule(with_current_playbook(level), "to win", "python", self._releases)
         rule: ProofRule = "required" if self.needs_proof else "optional"
-        return with_proof_rule(level, rule, "python" if self.format < 5 or self.upgraded else "compiled")
+        return with_proof_rule(
+            level, rule, "python" if self.format < 5 or self.upgraded else "compiled", self._releases
+        )
 
-    def in_format(self, format: Literal[1, 2, 3, 4, 5], *, move_hints: bool = True) -> "Pack":
+    @property
+    def _releases(self) -> tuple[Release, ...]:
+        """The releases whose rules count on its pages, newest first. Only format 6 has those of 0.7.0."""
+        if self.format < 4 or self.upgraded:
+            return Release.V0_6, Release.V0_5, Release.V0_4
+        return {4: (Release.V0_6, Release.V0_5), 5: (Release.V0_6,), 6: (Release.V0_7,)}[self.format]
+
+    def in_format(self, format: Literal[1, 2, 3, 4, 5, 6], *, move_hints: bool = True) -> "Pack":
         """The same levels in this format. `move_hints` can only switch those hints off."""
         other = copy(self)
         other.upgraded = format > 1 and (self.upgraded or self.format < format)
@@ -333,10 +343,10 @@ def open_pack(path: str | os.PathLike[str]) -> Pack:
         path = file = os.path.dirname(file) or "."
     if not os.path.exists(path):
         raise file_error(file, "there is no such file or folder")
-    lines = 'format = 5, id = "week-1" and title = "Week 1"'
+    lines = 'format = 6, id = "week-1" and title = "Week 1"'
     files = text_files(path, PACK_FILE, f"write one with the lines {lines}")
     source = source_of(files[PACK_FILE], f"{file}/{PACK_FILE}", dates=True)
-    tables = tables_of(PackTables, source, newest=5, no_format="begin the file with format = 5")
+    tables = tables_of(PackTables, source, newest=6, no_format="begin the file with format = 6")
     assignment = None
     if ASSIGNMENT_FILE in files:
         assignment = tables_of(Assignment, source_of(files[ASSIGNMENT_FILE], f"{file}/{ASSIGNMENT_FILE}"))
@@ -361,7 +371,7 @@ def open_pack(path: str | os.PathLike[str]) -> Pack:
         if id not in ids
     ]
     unknown += _wrong_rules(tables, levels.values())
-    fix = "write format = 5, unless this homework is already handed out"
+    fix = "write format = 6, unless this homework is already handed out"
     if "needs_proof" in tables.model_fields_set and tables.format < 4:
         unknown.append(Problem(("needs_proof",), f"format {tables.format} does not have this key: {fix}", True))
     unknown += _unwinnable_pages(tables, levels.values())
@@ -385,7 +395,7 @@ def _unwinnable_pages(tables: PackTables, levels: Iterable[Level]) -> Iterator[P
         if has_attack(level) and (tables.format < 5 or tables.upgraded):
             # Such packs use the slower enemy, which `check` has not tried on the flaw.
             key, fix = (
-                ("upgraded", "set it in a new pack") if tables.upgraded else ("format", "write format = 5")
+                ("upgraded", "set it in a new pack") if tables.upgraded else ("format", "write format = 6")
             )
             yield Problem(
                 (key,), f"“{level.id}” opens with an attack, which earlier formats cannot mark: {fix}"
@@ -395,7 +405,7 @@ def _unwinnable_pages(tables: PackTables, levels: Iterable[Level]) -> Iterator[P
             continue
         why = f"nobody could win “{level.id}”, because it is only tested"
         if tables.format < 4:
-            yield Problem(("format",), f"{why}, and format {tables.format} needs proofs: write format = 5")
+            yield Problem(("format",), f"{why}, and format {tables.format} needs proofs: write format = 6")
         elif tables.needs_proof:
             yield Problem(("needs_proof",), f"{why}: remove this line, or set that level in another pack")
 

@@ -55,12 +55,14 @@ def handout_notes(pack: Pack, *, earlier_releases: bool = True) -> Iterator[str]
     if pack.format < 4 and (ids := [level.id for level in pack.levels if has_fix(level)]):
         yield (
             f"in format {pack.format}, a protocol that is only tested does not win {join_words(ids)}. "
-            f"For new homework, write format = 5 in {PACK_FILE}"
+            f"For new homework, write format = 6 in {PACK_FILE}"
         )
-    elif pack.format == 4 and (ids := [level.id for level in pack.levels if has_fix(level)]):
+    elif pack.format < 6 and (ids := [level.id for level in pack.levels if has_fix(level)]):
+        is_slower = pack.format == 4 or pack.upgraded
+        enemy = "slower enemy of version 0.5.0" if is_slower else "weaker enemy of version 0.6.0"
         yield (
-            f"in format 4, the slower enemy of version 0.5.0 judges {join_words(ids)}. "
-            f"For new homework, write format = 5 in {PACK_FILE}"
+            f"in format {pack.format}, the {enemy} judges {join_words(ids)}. "
+            f"For new homework, write format = 6 in {PACK_FILE}"
         )
     if earlier_releases and (ids := [level.id for level in pack.levels if is_newer(level.data)]):
         yield f"earlier releases cannot open this homework, because of the newer format of {join_words(ids)}"

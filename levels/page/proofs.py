@@ -13,6 +13,7 @@ from dataclasses import replace
 from itertools import takewhile
 from typing import Final
 
+from engine.standing_orders._releases import Release
 from engine.standing_orders.search._enemy.attacker import EnemyKind
 from engine.standing_orders.search.verdicts import Result, Verdict
 from levels.format.campaign import shipped
@@ -25,10 +26,18 @@ RULE_TEXTS: Final[dict[ProofRule, str]] = {
 }
 
 
-def with_proof_rule(level: Level, rule: ProofRule, enemy: EnemyKind | None = None) -> Level:
-    if not level.is_page or (page_of(level).proofs, page_of(level).enemy) == (rule, enemy):
+def with_proof_rule(
+    level: Level,
+    rule: ProofRule,
+    enemy: EnemyKind | None = None,
+    releases: tuple[Release, ...] = Page.releases,
+) -> Level:
+    if not level.is_page:
         return level
-    return _with_page(level, replace(page_of(level), proofs=rule, enemy=enemy))
+    page = page_of(level)
+    if (page.proofs, page.enemy, page.releases) == (rule, enemy, releases):
+        return level
+    return _with_page(level, replace(page, proofs=rule, enemy=enemy, releases=releases))
 
 
 def with_current_playbook(level: Level) -> Level:

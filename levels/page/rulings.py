@@ -207,7 +207,7 @@ def without_comments(text: str) -> str:
 @lru_cache(maxsize=16)
 def read(page: Page, text: str) -> Program:
     """Raises `CodeError`."""
-    return program_of(text, page.scored, page.public)
+    return program_of(text, replace(page.scored, release=page.release), page.public)
 
 
 def fingerprint(program: Program) -> str:
@@ -257,6 +257,7 @@ def rule(
             enemy=enemy,
             full_proof=full_proof or needs_proof or enemy == "python",
             on_progress=ON_PROGRESS.get(),
+            release=page.release,
         )
         passed, found = under_rule(page.proofs, *_judged(page, program, weathers, limits, store, options))
         if found.error:
@@ -327,7 +328,7 @@ def _judged(
     """A store is asked even if the result is known here, since it expects a `put` for each miss."""
     setups = [each for own in weathers for each in own]
     asked = f"{limits.states} {options.effort} {options.needs_proof} {options.shortens}"
-    asked += f" {options.enemy} {options.full_proof}"
+    asked += f" {options.enemy} {options.full_proof} {options.release}"
     simulation = setups[0].simulation  # It is not part of the digest.
     attacks = hashlib.sha256(repr((simulation.playbook, brief(simulation.inputs))).encode()).hexdigest()[:16]
     key = f"{page.digest} {attacks} {asked} {fingerprint(program)}"

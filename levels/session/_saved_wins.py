@@ -25,7 +25,9 @@ def saved_wins(
         return None
     from engine.standing_orders.search._enemy.host import EnemyUnavailableError
     from levels.format.page.page import page_of
+    from levels.page._earlier_rules import earlier_win
     from levels.page._enemies import slower_enemy
+    from levels.page.rulings import rule
     from levels.page.saved_tries import saved_tries
     from levels.tasks.page import BlankPage
 
@@ -46,6 +48,8 @@ def saved_wins(
             usual = None
         if usual and (usual.verdict.holds or not saved.claims_win):
             return KnownResult(saved.text, usual)
+        if usual and (win := earlier_win(page, lambda page: rule(page, saved.text, full_proof=False))):
+            return KnownResult(saved.text, win)
         with slower_enemy():
             slower = task.ruling(saved.text)
         return KnownResult(saved.text, slower if slower.verdict.holds or usual is None else usual)

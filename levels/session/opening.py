@@ -239,7 +239,7 @@ def level_for_transcript(header: Header, level: Level) -> Level:
         from levels.format.page.page import page_of
         from levels.page.proofs import with_proof_rule
 
-        form = with_proof_rule(form, _proof_rule(level), page_of(level).enemy)
+        form = with_proof_rule(form, _proof_rule(level), page_of(level).enemy, page_of(level).releases)
     return form.as_homework() if level.homework or header.pack else form
 
 

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Final, cast
 
 from engine.standing_orders._readable import readable
+from engine.standing_orders._releases import CURRENT, Release
 from engine.standing_orders.library import FUNCTIONS
 from engine.standing_orders.parse._sharing.lowering import with_cells
 from engine.standing_orders.parse._sharing.nodes import SHARING
@@ -62,13 +63,14 @@ class Program:
     letters: Mapping[str, tuple[str, ...]]
     is_guarded: bool = True
     _warnings: frozenset[tuple[int, str]] = frozenset()
+    _release: Release = CURRENT
 
     @property
     def orders(self) -> Orders:
         return Orders() | {block: (Line(str(block)),) for block in self.headings}
 
     def within(self, setup: Setup) -> Setup:
-        return replace(setup, roles=self.roles, cards=self.cards, letters=self.letters)
+        return replace(setup, roles=self.roles, cards=self.cards, letters=self.letters, release=self._release)
 
 
 def calls_in(role: Role, values: Mapping[str, Any], only_last: bool = False) -> list[str]:
@@ -130,7 +132,9 @@ def program_of(text: str, setup: Setup, public: Collection[str]) -> Program:
     for block in [each for each in headings if each.event == START]:
         if (restart := Block(block.role, RESTART)) not in headings:
             headings[restart], cards[str(restart)] = headings[block], cards[str(block)]
-    program = Program(text, roles, variables, headings, cards, letters, _warnings=frozenset(warnings))
+    program = Program(
+        text, roles, variables, headings, cards, letters, _warnings=frozenset(warnings), _release=setup.release
+    )
     machine = TypedMachine(program.within(setup), program.orders)
     for process in range(machine.processes):
         machine.begin(process)

@@ -17,6 +17,7 @@ from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, replace
 
 from engine.oracle.question import SearchLimits
+from engine.standing_orders._releases import CURRENT, Release
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.search._enemy import schedule
 from engine.standing_orders.search._enemy.attacker import Attacker, EnemyKind
@@ -50,6 +51,7 @@ class Options:
         enemy: the simulator. "python" is the slower one of version 0.5.0, which needs no JavaScript.
         full_proof: whether the full exact search follows the small one. `needs_proof` implies it.
         on_progress: called with the part of the simulator's steps that is done, from 0 to 1, if that is known.
+        release: the release whose search is used.
     """
 
     effort: int = 1
@@ -59,6 +61,7 @@ class Options:
     enemy: EnemyKind = "compiled"
     full_proof: bool = True
     on_progress: Callable[[float], None] | None = None
+    release: Release = CURRENT
 
 
 @gc_paused()

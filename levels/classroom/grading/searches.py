@@ -18,8 +18,9 @@ from engine.standing_orders.setup import Orders
 from levels.classroom.grading.guard import Guard, Interrupted
 from levels.classroom.grading.last_try import LastTry, last_orders, last_protocol
 from levels.format.level import Level
-from levels.format.page.page import page_of
-from levels.page._enemies import slower_enemy
+from levels.format.page.page import Page, page_of
+from levels.page._earlier_rules import earlier_win
+from levels.page._enemies import is_stand_in, slower_enemy
 from levels.page.rulings import Ruling, mistake_in, read, rule, scores_if_won
 from levels.page.saved_tries import SavedTry, saved_ruling, saved_tries
 from levels.player_data.transcript import Move
@@ -153,6 +154,7 @@ class PageSearches(Searches):
         self._texts = {each.at: each.text for each in self._tries}
         self._search = cache(partial(rule, page, store=store, rough=True, full_proof=False))
         self._search_slower = slower_enemy()(partial(rule, page, store=store, rough=True))
+        self._search_under = partial(rule, store=store, rough=True, full_proof=False)
         self._has_slower_win = False
         self._saved = cache(partial(saved_ruling, page))
         self._mistake = cache(partial(mistake_in, page))
@@ -229,6 +231,9 @@ class PageSearches(Searches):
     def _verify(self, each: SavedTry) -> None:
         try:
             ruling = self._guarded(each.text, partial(self._search, each.text))
+            if each.claims_win and not ruling.verdict.holds:
+                ruling = earlier_win(self._page, partial(self._earlier, each.text)) or ruling
+                self._has_slower_win |= is_stand_in(ruling.enemy, self._page)
             if each.claims_win and ruling.verdict.attack and ruling.enemy == "compiled":
                 slower = self._guarded(("slower", each.text), partial(self._search_slower, each.text))
                 slower = self._as_played(each, slower)
@@ -237,6 +242,9 @@ class PageSearches(Searches):
             self._add(each, self._as_played(each, ruling))
         except Interrupted as error:
             self._interrupted[each] = str(error)
+
+    def _earlier(self, text: str, page: Page) -> Ruling:
+        return self._guarded((str(page.release), text), partial(self._search_under, page, text))
 
     def _add(self, each: SavedTry, ruling: Ruling) -> None:
         self._rulings[each.at], self._passed = ruling, max(self._passed, ruling.earned)

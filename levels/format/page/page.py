@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Literal, get_args
 
 from pydantic import PrivateAttr
 
+from engine.standing_orders._releases import Release
 from engine.standing_orders.parse.syntax import Code, Template
 from engine.standing_orders.search._enemy.attacker import EnemyKind
 from engine.standing_orders.setup import Setup
@@ -45,6 +46,7 @@ class Page:
         measures: the scores that the level defines.
         enemy: set by a pack. Elsewhere the compiled one attacks, but a saved win against either stands.
         target: what the player attacks, if the page opens with that.
+        releases: those whose rules count for saved work, newest first. A pack allows only some.
     """
 
     file: PageFile
@@ -59,6 +61,12 @@ class Page:
     measures: Mapping[str, Code] = field(default_factory=dict)
     enemy: EnemyKind | None = None
     target: Target | None = None
+    releases: tuple[Release, ...] = tuple(reversed(Release))
+
+    @property
+    def release(self) -> Release:
+        """The release whose rules judge a new try."""
+        return self.releases[0]
 
     @property
     def is_service(self) -> bool:

@@ -112,6 +112,11 @@ def _format_warnings(pack: Pack, file: Path) -> Iterator[str]:
             f"{name} now has format {pack.format}, whose stronger enemy may break protocols that have won. "
             f"If students have the old file, add upgraded = true to {PACK_FILE} and pack again"
         )
+    elif (old.format, pack.format) == (5, 6) and not old.upgraded and any(e.is_page for e in pack.levels):
+        yield (
+            f"{name} now has format 6, whose enemy may break protocols that have won. "
+            f"If students have the old file, write format = 5 in {PACK_FILE} and pack again"
+        )
     elif old.format < pack.format:
         yield f"{name} had format {old.format}, and now has format {pack.format}, as {PACK_FILE} says"
     elif old.format > pack.format:
