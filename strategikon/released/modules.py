@@ -10,6 +10,7 @@ from types import ModuleType
 from typing import Any
 from weakref import WeakKeyDictionary
 
+from strategikon.released._spellings import OLD_SPELLINGS
 from strategikon.released._warn import warn
 from strategikon.released.members import restore_members
 from strategikon.released.moved import MOVED, RENAMED, RESPELLED, SPLIT
@@ -196,11 +197,19 @@ def _locate(module: ModuleType, name: str) -> tuple[ModuleType, str] | None:
         if name in RENAMED.get(old, ()):
             home, _, new = RENAMED[old][name].rpartition(":")
             return _import(home or module.__name__), new
-    spellings = (name, name.replace("MOST_", "MAX_"), *RESPELLED.get(name, "").split())
+    spellings = (name, *_new_spellings(name)) if name in _old_spellings(module) else (name,)
     for part in _parts(module):
         if new := next((each for each in spellings if each in vars(part)), ""):
             return part, new
     return None
+
+
+def _old_spellings(module: ModuleType) -> list[str]:
+    return [old for name in _names_of(module) for old in OLD_SPELLINGS.get(name, "").split()]
+
+
+def _new_spellings(old: str) -> tuple[str, ...]:
+    return old.replace("MOST_", "MAX_"), *RESPELLED.get(old, "").split()
 
 
 def _public_names(module: ModuleType) -> list[str]:
@@ -209,8 +218,7 @@ def _public_names(module: ModuleType) -> list[str]:
 
 def _with_old_names(module: ModuleType, current: Sequence[str]) -> list[str]:
     """These names of a module, followed by their old spellings and the names that it has lost."""
-    names = {*current, *(name.replace("MAX_", "MOST_") for name in current)}
-    names |= {old for old, new in RESPELLED.items() if names.intersection(new.split())}
+    names = {old for old in _old_spellings(module) if not set(current).isdisjoint(_new_spellings(old))}
     names.update(*(RENAMED.get(old, ()) for old in _names_of(module)))
     deleted = _changes_of(module).deleted.keys() - vars(module).keys()
     return [name for name in (*current, *sorted(names.difference(current))) if name not in deleted]

@@ -1120,7 +1120,7 @@ RESPELLED = {
     "write_hand_in": "write_submission",
     "written": "format_value",
 }
-"""Old name -> its new names, in whichever module it was. `MOST_X` is `MAX_X` without an entry."""
+"""Old name -> its new names, in the modules of `_spellings.py`. `MOST_X` is `MAX_X` without an entry."""
 
 RENAMED = {
     "engine": {"OldNames": "strategikon.released.modules:Finder"},

@@ -33,6 +33,17 @@ def test_a_star_import_has_the_old_names():
     assert (names["PATIENT"], names["MOST_STATES"]) == (question.DEFAULT_LIMITS, question.MAX_STATES)
 
 
+@pytest.mark.filterwarnings("error")
+def test_a_module_has_no_old_spelling_that_it_never_had():
+    from engine.standing_orders.world import goals
+
+    names = {}
+    exec("from engine.standing_orders.world.goals import *", names)
+    assert "MAX_TIMERS" in names
+    assert "MOST_TIMERS" not in {*names, *dir(goals)}
+    assert not hasattr(goals, "MOST_TIMERS")
+
+
 def test_a_module_of_a_moved_package_is_the_same_module():
     from levels._scenes import _sketch
     from levels.panels.prose import Prose as OldProse

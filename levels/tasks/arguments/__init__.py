@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from importlib import import_module
 from typing import ClassVar
 
-from levels.format._plugins import plugins
+from levels.format import _plugins
 from levels.format.level import Stage, StageTables
 
 Marks = frozenset[int]
@@ -80,10 +80,10 @@ class Argument(ABC):
 
 
 def arguments() -> tuple[str, ...]:
-    return tuple(plugins(__name__))
+    return tuple(_plugins.plugins(__name__))
 
 
 def argument_class(name: str) -> type[Argument]:
     """The argument with this name. Raises `KeyError` if there is none."""
-    found: type[Argument] = import_module(plugins(__name__)[name]).ARGUMENT
+    found: type[Argument] = import_module(_plugins.plugins(__name__)[name]).ARGUMENT
     return found

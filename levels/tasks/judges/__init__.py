@@ -8,7 +8,7 @@ from typing import Any, ClassVar
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.run import Run
-from levels.format._plugins import plugins
+from levels.format import _plugins
 from levels.format.level import Stage
 from levels.format.plan_tables import Knob, PlanTask
 from levels.phrases import upper
@@ -123,10 +123,10 @@ class Judge(ABC):
 
 
 def judges() -> tuple[str, ...]:
-    return tuple(plugins(__name__))
+    return tuple(_plugins.plugins(__name__))
 
 
 def judge_class(name: str) -> type[Judge]:
     """The judge class with this name. Raises `KeyError` if there is none."""
-    found: type[Judge] = import_module(plugins(__name__)[name]).JUDGE
+    found: type[Judge] = import_module(_plugins.plugins(__name__)[name]).JUDGE
     return found
