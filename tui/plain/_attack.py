@@ -20,6 +20,7 @@ from levels.session import moves
 from levels.session.move_rules import Refused
 from levels.session.position import Step
 from levels.session.session import Session
+from tui.plain._earlier_dares import switch_if_earlier
 from tui.plain.console import Console, Ended
 from tui.view.page._board.attack import board_for, frame_of
 
@@ -54,13 +55,15 @@ class PlainAttack:
         }
         while not self._now.is_broken:
             back = ["fix"] * self._may_edit
-            count = f"{len(self._now.decisions)} of {table.limit} moves made"
+            count = f"{len(self._now.decisions)} of {table.limit} decisions made"
             say(f"{count}. Type a decision, or: {', '.join((*commands, *back, 'quit'))}.")
             typed = self._console.ask().expandtabs(1)
             if typed.lower() in ("quit", "q", "leave"):
                 raise Ended
             if typed.lower() in back:
                 return
+            if self._console.scripted and not self._now.previous:
+                switch_if_earlier(self._level, typed)
             try:
                 if command := commands.get(typed.lower() or "list"):
                     command()

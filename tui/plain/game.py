@@ -90,11 +90,7 @@ class PlainGame(Narrator):
             self.begun = True
             PlainCluster(self, match).play()
         if match.level and match.level.is_page:
-            from tui.plain.page import PlainPage
-
-            PlainPage(self, match, self._home, partial(self._play_move, match)).play()
-            self.begun = False
-            return "won"
+            return self._play_page(match)
         self.reset()
         self.warn()
         self.print_briefing(match)
@@ -104,6 +100,21 @@ class PlainGame(Narrator):
             ended = self._advance(match)
         self.begun = False
         return ended
+
+    def _play_page(self, match: Session) -> str:
+        from levels.session.opening import open_match
+        from tui.plain._earlier_dares import NOTICE, EarlierDare
+        from tui.plain.page import PlainPage
+
+        first = len(self.script)
+        try:
+            PlainPage(self, match, self._home, partial(self._play_move, match)).play()
+        except EarlierDare as earlier:
+            self.say(NOTICE)
+            self.rewind(first)
+            return self.play(open_match(earlier.puzzle, home=self._home))
+        self.begun = False
+        return "won"
 
     def _advance(self, match: Session) -> str | None:
         """Run one step of the game. Returns its final status once it has ended."""

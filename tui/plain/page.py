@@ -93,7 +93,7 @@ class PlainPage:
                     return
                 elif word in commands:
                     commands[word]()
-                elif word:
+                elif word not in ("", "help", "?"):  # The prompt lists the commands.
                     raise Refused(self._why_not(word))
             except (Refused, LevelErrors) as refused:
                 console.say(str(refused))

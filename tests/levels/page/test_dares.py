@@ -2,6 +2,7 @@
 
 import zlib
 from dataclasses import replace
+from io import StringIO
 from random import Random
 
 import pytest
@@ -22,6 +23,7 @@ from levels.standing_orders.puzzle import NoPuzzleError
 from tests.levels.page.dares import checked_target, wrong_protocols
 from tests.released.test_page_codes import LEVEL, STARTER, with_noise
 from tests.soak import soak, times_scale
+from tui.cli.entry import run
 
 PAGES = [each.id for each in shipped().levels if each.is_page]
 QUICK = ("first-page", "sealed-orders", "one-gate", "town-crier")
@@ -111,3 +113,26 @@ def test_an_attack_by_twins_is_played_with_any_lies():
     level = shipped().level("senate")
     text = next(each.text for each in page_of(level).file.protocol if each.fails == "Two faces")
     assert checked_target(dare_with(level, text).line).table.weather == "Treason"
+
+
+@pytest.mark.parametrize(
+    ("script", "victory"),
+    [
+        ("attack\ncapture 2", "attack works"),
+        ("help\nGo\ncapture 2", "attack works"),
+        ("{solution}", "You broke it"),
+    ],
+)
+def test_a_script_wins_a_dare_with_the_commands_of_either_release(monkeypatch, capsys, script, victory):
+    line = dare_with(LEVEL, STARTER).line
+    solution = "\n".join(map(str, page_of(open_sent(line, None)).target.solution))
+    for _ in range(2):  # The first game must leave nothing to resume.
+        monkeypatch.setattr("sys.stdin", StringIO(f"{script.format(solution=solution)}\nquit\n"))
+        assert run(["play", line, "--plain"]) == 0
+        assert victory in " ".join(capsys.readouterr().out.split())
+
+
+def test_help_lists_the_commands_of_a_page(monkeypatch, capsys):
+    monkeypatch.setattr("sys.stdin", StringIO("help\nquit\n"))
+    run(["play", LEVEL.id, "--plain"])
+    assert "> Type: run, " in capsys.readouterr().out
