@@ -112,7 +112,7 @@ clean:
 	rm -rf .venv build *.egg-info .mypy_cache .ruff_cache .pytest_cache .hypothesis .import_linter_cache
 
 .venv/play.stamp: pyproject.toml constraints.txt
-	$(PIP) install --quiet -c constraints.txt -e .
+	$(BIN)/python tools/install.py
 	@$(COMPILE)
 	@touch $@
 

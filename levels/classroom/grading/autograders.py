@@ -5,7 +5,7 @@ It never contains the lecturer's key, because Classroom 50 publishes the files.
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from importlib.metadata import PackageNotFoundError, requires
 from pathlib import Path
 from typing import Final, Literal
@@ -17,6 +17,8 @@ from levels.classroom.grading.platform_runs import PACK, TABLE
 from levels.classroom.grading.publishing import github_accounts
 from levels.classroom.publishing import game_files, public_pack, zipped
 from levels.classroom.roster import Roster
+from levels.format.level import Level
+from levels.format.page.page import page_of
 from levels.io.file_errors import file_error, write_file
 
 Platform = Literal["gradescope", "classroom50"]
@@ -24,7 +26,7 @@ Platform = Literal["gradescope", "classroom50"]
 GAME: Final = "game.zip"
 NEEDED: Final = "requirements.txt"
 
-_GRADING_LIBRARIES: Final = ("pydantic", "tomli", "cryptography", "tzdata", "deno")
+_GRADING_LIBRARIES: Final = ("pydantic", "tomli", "cryptography", "tzdata")
 """The libraries that grading needs. The others are only for the user interface."""
 
 _SETUP: Final = """\
@@ -70,7 +72,7 @@ def write_autograder(
     files: dict[str, bytes] = {
         PACK: public_pack(homework.pack, for_play=False),
         GAME: _game(),
-        NEEDED: "".join(f"{line}\n" for line in _requirements()).encode(),
+        NEEDED: "".join(f"{line}\n" for line in _requirements(homework.pack.levels)).encode(),
     }
     if roster is not None:
         accounts = github_accounts(roster) if platform == "classroom50" else None
@@ -98,12 +100,13 @@ def _game() -> bytes:
     return zipped(game_files("engine", "levels", "strategikon"))
 
 
-def _requirements() -> Iterator[str]:
+def _requirements(levels: Iterable[Level]) -> Iterator[str]:
     """The libraries that grading needs, with the game's version constraints."""
     try:
         declared = requires("strategikon") or []
     except PackageNotFoundError:
         declared = []
-    for name in _GRADING_LIBRARIES:
+    needs_deno = any(level.is_page and page_of(level).enemy != "python" for level in levels)
+    for name in (*_GRADING_LIBRARIES, *["deno"] * needs_deno):
         found = [line for line in declared if re.match(rf"{name}\b", line) and "extra" not in line]
         yield from found or [name]

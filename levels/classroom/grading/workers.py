@@ -23,8 +23,9 @@ from threading import Thread
 from time import monotonic, sleep
 from typing import Any, Final
 
+from engine._resources import processes_that_fit
 from engine.standing_orders.search._enemy.deno_host import cpu_seconds
-from engine.standing_orders.search._enemy.host import EnemyUnavailableError
+from engine.standing_orders.search._enemy.host import JUDGE_BYTES, EnemyUnavailableError
 from engine.standing_orders.search._enemy.workers import cores as enemy_cores
 from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.grader import NOT_GRADED, Grader, _as_clause
@@ -250,10 +251,11 @@ def grade_all(
 ) -> Iterator[tuple[int, Graded]]:
     """Grade submissions, and yield each with its number as soon as it is done.
 
-    `hand_ins` is read lazily. `processes=0` means one per core. `seconds` is the CPU time for each attempt, and
-    for each search. See also `SEARCH_FACTOR`.
+    `hand_ins` is read lazily. `processes=0` means one per core, as far as memory allows. `seconds` is the CPU
+    time for each attempt, and for each search. See also `SEARCH_FACTOR`.
     """
-    cores = processes or os.cpu_count() or 1
+    cores = processes or processes_that_fit(JUDGE_BYTES)
+    max_workers = processes * _WORKERS_PER_CORE or processes_that_fit(JUDGE_BYTES, _WORKERS_PER_CORE)
     workers: list[_Worker] = []
     verdicts: dict[str, Any] = {}
     jobs = (_Job(number, submission, seconds) for number, submission in enumerate(hand_ins))
@@ -263,7 +265,7 @@ def grade_all(
             _reply_to_waiting(workers, verdicts, cores)
             while sum(worker.running for worker in workers) < cores:
                 idle = next((worker for worker in workers if worker.job is None), None)
-                if idle is None and len(workers) == cores * _WORKERS_PER_CORE:
+                if idle is None and len(workers) >= max_workers:
                     break
                 following = retries.pop() if retries else next(jobs, None)
                 if following is None:

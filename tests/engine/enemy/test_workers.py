@@ -4,6 +4,7 @@ import os
 import subprocess
 import sys
 from itertools import count, islice
+from pathlib import Path
 from time import process_time
 
 import pytest
@@ -92,8 +93,49 @@ def test_a_killed_child_is_reported_and_then_replaced(children):
 
 def test_a_missing_deno_is_reported_with_the_fix(monkeypatch):
     monkeypatch.setitem(sys.modules, "deno", None)
+    monkeypatch.setenv("PATH", "")
     with pytest.raises(EnemyUnavailableError, match=r"not installed.*pip install"):
         evaluate("")
+
+
+def test_without_the_package_deno_is_taken_from_the_path(monkeypatch):
+    expected = evaluate("6 * 7")
+    monkeypatch.setenv("PATH", str(Path(deno_host.find_deno()).parent))
+    monkeypatch.setitem(sys.modules, "deno", None)
+    assert evaluate("6 * 7") == expected
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="needs a shell script")
+@pytest.mark.parametrize(
+    ("script", "problem"),
+    [
+        ("echo deno 1.46.3", "is version 1.46.3"),
+        ("echo deno 3.0.0", "is version 3"),
+        ("exit 1", "does not start"),
+    ],
+)
+def test_an_unsuitable_deno_on_the_path_is_named(monkeypatch, tmp_path, script, problem):
+    (tmp_path / "deno").write_text(f"#!/bin/sh\n{script}\n", "utf-8")
+    (tmp_path / "deno").chmod(0o700)
+    monkeypatch.setenv("PATH", str(tmp_path))
+    monkeypatch.setitem(sys.modules, "deno", None)
+    with pytest.raises(EnemyUnavailableError, match=problem):
+        evaluate("")
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux enforces the limit")
+def test_a_limit_on_the_address_space_is_named(scripts):
+    code = f"""{GAME}
+import resource
+resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+resource.setrlimit(resource.RLIMIT_AS, (2**31, 2**31))
+try:
+    list(pool.results([{{"code": ""}}]))
+except workers.EnemyUnavailableError as error:
+    print(error)"""
+    message = subprocess.check_output([sys.executable, "-c", code, scripts], encoding="utf-8")
+    assert "`ulimit -v` limits its address space to 2 GiB" in message
+    assert "reinstall" not in message
 
 
 def test_a_broken_deno_is_reported_with_the_fix(monkeypatch, scripts):

@@ -2,15 +2,15 @@
 
 import os
 import subprocess
-import sys
 from collections import deque
 from contextlib import suppress
-from pathlib import Path
 from queue import Empty, SimpleQueue
 from threading import Lock, Thread
 from time import process_time
 from typing import Final
 
+from engine._resources import address_space_limit, usable_cores, usable_memory
+from engine.standing_orders.search._enemy.deno_program import find_deno
 from engine.standing_orders.search._enemy.host import (
     SCRIPTS,
     EnemyUnavailableError,
@@ -29,6 +29,8 @@ IGNORED_VARIABLES: Final = ("DENO_", "NODE_", "NPM_", "JSR_", "OTEL_", "RUST_", 
 REPLY_MARK: Final = "\x1e"
 EXIT_CODE_OF_EXCEPTION: Final = 70
 """These two are also in js/deno_host.js."""
+ADDRESS_SPACE: Final = 128 * 2**30
+"""A limit on virtual memory that is enough for Deno."""
 REINSTALL: Final = "reinstall Strategikon, or run `pip install --force-reinstall deno` in its environment."
 
 _children_seconds = 0.0
@@ -48,8 +50,7 @@ class DenoHost:
         self._replies = SimpleQueue[Reply]()
 
     def capacity(self) -> int:
-        cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
-        return workers_for(cores or 1, _memory())
+        return workers_for(usable_cores(), usable_memory())
 
     def start(self) -> int:
         number = len(self._children)
@@ -149,22 +150,15 @@ def _start_deno() -> subprocess.Popen[str]:
         ) from error
 
 
-def find_deno() -> str:
-    """The path of the program in the PyPI package `deno`. One on the PATH could be of any version."""
-    try:
-        from deno import find_deno_bin
-
-        return str(find_deno_bin())
-    except (ImportError, FileNotFoundError) as error:
-        raise EnemyUnavailableError(
-            f"The enemy runs in Deno, which is not installed. To fix it, {REINSTALL}\n"
-            "Deno is available for macOS, Windows on x86-64, and Linux with glibc on x86-64 or ARM64."
-        ) from error
-
-
 def _why_it_ended(exit_code: int, printed: list[str]) -> EnemyUnavailableError:
     if exit_code == EXIT_CODE_OF_EXCEPTION:
         return simulator_bug("\n".join(printed[-12:]))
+    if (limit := address_space_limit()) and limit < ADDRESS_SPACE:
+        return EnemyUnavailableError(
+            f"The enemy runs in Deno, which stopped: `ulimit -v` limits its address space to "
+            f"{limit / 2**30:.3g} GiB. Deno uses little memory, but reserves far more. "
+            f"Ask for a limit of {ADDRESS_SPACE // 2**30} GiB, or none."
+        )
     how = f"signal {-exit_code}" if exit_code < 0 else f"exit code {exit_code}"
     text = (
         f"The enemy runs in Deno, which stopped unexpectedly ({how}). Try again. "
@@ -172,13 +166,3 @@ def _why_it_ended(exit_code: int, printed: list[str]) -> EnemyUnavailableError:
     )
     v8_errors = [line[2:] for line in printed if line.startswith("# ")]
     return EnemyUnavailableError("\n".join([text, *(v8_errors or printed)[:4]]))
-
-
-def _memory() -> int:
-    """The bytes of memory in this machine or container. Windows is assumed to have 8 GiB."""
-    memory = 8 * 2**30
-    if sys.platform != "win32":
-        with suppress(ValueError, OSError):
-            memory = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE")
-            memory = min(memory, int(Path("/sys/fs/cgroup/memory.max").read_bytes()))
-    return memory

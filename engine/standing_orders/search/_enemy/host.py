@@ -6,6 +6,8 @@ from typing import Final, Protocol
 SCRIPTS: Final = Path(__file__).with_name("js")
 WORKER_BYTES: Final = 400 * 2**20
 """The most memory that a worker needs."""
+JUDGE_BYTES: Final = WORKER_BYTES + 300 * 2**20
+"""The memory to allow for a Python process that judges protocols, together with its one worker."""
 MAX_WORKERS: Final = 16
 
 

@@ -121,8 +121,8 @@ def test_the_folder_holds_neither_the_key_nor_names_nor_solutions(tmp_path, home
     for name in ("homework.pack", "students.json", "autograder.py"):
         assert not [secret for secret in secrets if secret in files[name]]
     assert files["requirements.txt"].startswith(b"pydantic")
-    assert all(name in files["requirements.txt"] for name in (b"tzdata", b"deno"))
-    assert not [name for name in (b"websockets", b"segno") if name in files["requirements.txt"]]
+    assert b"tzdata" in files["requirements.txt"]
+    assert not [name for name in (b"websockets", b"segno", b"deno") if name in files["requirements.txt"]]
 
 
 @pytest.mark.soak

@@ -10,6 +10,7 @@ from engine.standing_orders.search._enemy import deno_host
 from engine.standing_orders.search._enemy.host import SCRIPTS
 from engine.standing_orders.search._enemy.workers import EnemyUnavailableError, Workers
 from engine.standing_orders.search.driver import check
+from levels.classroom.grading.autograders import write_autograder
 from levels.classroom.grading.homework import homework_of
 from levels.classroom.grading.platform_runs import PACK, grade_submission
 from levels.classroom.publishing import public_pack
@@ -21,7 +22,7 @@ from tests.levels.classroom.grading.test_searches import grade as grade
 from tests.levels.page.treaty import ALL_TO_ALL, LEVEL
 from tui.cli.entry import run
 
-NOT_INSTALLED = "The enemy runs in Deno, which is not installed. To fix it, reinstall Strategikon"
+NOT_INSTALLED = "The enemy runs in Deno, which is not installed. To fix it, run `pip install deno`"
 
 
 @pytest.fixture
@@ -44,6 +45,7 @@ def jobs(scripts, monkeypatch):
 @pytest.fixture
 def no_deno(jobs, monkeypatch):
     monkeypatch.setitem(sys.modules, "deno", None)
+    monkeypatch.setenv("PATH", "")
 
 
 def rows_of(output):
@@ -95,6 +97,15 @@ def test_without_deno_an_autograder_says_that_the_mark_is_not_final(grade, no_de
     scores, notes = grade_submission(tmp_path, tmp_path / "submission", [])
     assert "this is not your final mark" in notes[0]
     assert scores[0][-1].startswith("pending: not graded yet, because the enemy runs in Deno")
+
+
+@pytest.mark.parametrize("pack_format", [4, 5])
+def test_an_autograder_installs_deno_only_for_a_pack_that_needs_it(tmp_path, pack_format):
+    (tmp_path / "week").mkdir()
+    manifest = f'format = {pack_format}\nid = "week"\ntitle = "Week"\nlevels = ["first-page"]'
+    (tmp_path / "week/pack.toml").write_text(manifest, "utf-8")
+    write_autograder("classroom50", str(tmp_path / "out"), homework_of(str(tmp_path / "week")))
+    assert ("deno" in (tmp_path / "out/requirements.txt").read_text("utf-8")) == (pack_format == 5)
 
 
 def test_without_deno_a_grader_in_this_process_raises(no_deno):
