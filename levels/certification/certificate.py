@@ -154,7 +154,15 @@ def _page_findings(level: Level, limits: Limits) -> Iterator[Finding]:
 
 
 def warnings_of(level: Level) -> list[Finding]:
-    """The parts of standing orders that never apply. In format 1, unknown names are only warnings too."""
+    """An easy attack on a page, or the parts of standing orders that never apply.
+
+    In format 1, unknown names are only warnings too.
+    """
+    if level.is_page:
+        from levels.format.page.page import page_of
+        from levels.page._attack.certify import attack_warnings
+
+        return [Finding(each.path, each.message) for each in attack_warnings(page_of(level))]
     if not level.has_nights:
         return []
     from levels.format.orders.stages import nights_of

@@ -93,7 +93,7 @@ def without_solution(level: Level, move_hints: bool = True) -> dict[str, Any]:
     data = {key: value for key, value in level.data.items() if key != "reference"}
     if "page" in data:
         attack = {"attack": without(data["attack"], "solution")} if "attack" in data else {}
-        return without(data, "protocol") | attack
+        return without(data, "protocol", "solutions_from") | attack
     if "night" in data:
         return {**data, "night": [_night_for_students(each, move_hints) for each in data["night"]]}
     if "stage" in data:

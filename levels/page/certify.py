@@ -87,8 +87,7 @@ def problems_of(page: Page, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[P
     solutions = [each.program for each in rulings if each.verdict.holds and each.program]
     yield from _cheat_problems(page, solutions, limits)
     if not page.solutions:
-        missing = "nothing shows that this page can be won: add a [[protocol]] that wins"
-        yield Problem(("page",), f"{missing}. `new --like` copies the original's only with --with-solutions")
+        yield Problem(("page",), "nothing shows that this page can be won: add a [[protocol]] that wins")
     if winners := [each for each in rulings if each.verdict.holds]:
         yield from _record_problems(page, winners)
         yield from _finale_problems(page, winners, limits)

@@ -282,6 +282,9 @@ class PageFile(Head):
     name: Annotated[tuple[NameTable, ...], Field(max_length=12)] = ()
     finale: FinaleTable | None = None
     protocol: Annotated[tuple[ProtocolTable, ...], Field(max_length=32)] = ()
+    solutions_from: str = Field(
+        "", description="A level or file whose solutions `check` uses while this page has none of its own."
+    )
     night: Annotated[tuple[PuzzleTable, ...], Field(max_length=1)] = ()
 
     @model_validator(mode="after")

@@ -1,4 +1,4 @@
-"""Checks a page's attack: its solution wins in par, and players who do not read lose."""
+"""Checks a page's attack: its solution wins in par, and warns if players who do not read often win."""
 
 from collections.abc import Iterator
 from random import Random
@@ -26,10 +26,16 @@ def attack_problems(page: Page, target: Target) -> Iterator[Problem]:
         yield Problem(("attack", "solution"), "this breaks no goal: write an attack that does")
     elif len(target.solution) != target.table.par:
         yield Problem(("attack", "par"), f"this is not the solution's length: write {len(target.solution)}")
-    elif target.table.fix and len(wins := lucky_wins(page, target)) > MAX_LUCKY:
+
+
+def attack_warnings(page: Page) -> Iterator[Problem]:
+    """Warn if random players often win the attack. A page for beginners may be meant that way."""
+    if (target := page.target) and target.table.fix and len(wins := lucky_wins(page, target)) > MAX_LUCKY:
         example = "; ".join(map(str, sorted(wins, key=len)[0]))
         lucky = f"{len(wins)} of {RANDOM_PLAYERS} random players win, one with “{example}”"
-        yield Problem(("attack", "limit"), f"{lucky}: lower the limit, or hide the flaw better")
+        yield Problem(
+            ("attack", "limit"), f"{lucky}: to make it harder, lower the limit, or hide the flaw better"
+        )
 
 
 def lucky_wins(page: Page, target: Target) -> list[tuple[Decision, ...]]:

@@ -8,6 +8,7 @@ import pytest
 
 from engine.standing_orders._manual.decisions import parse_script
 from engine.standing_orders.search.verdicts import Verdict
+from levels.certification.certificate import warnings_of
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.page.page import page_of
@@ -119,13 +120,24 @@ def test_an_attack_beyond_the_limit_is_refused():
         ({"solution": "ask East buy"}, "breaks no goal"),
         ({"solution": "ask East sell"}, "decision 1 (ask) is impossible"),
         ({"solution": "ask East buy; ask West buy"}, "write 2"),
-        ({"solution": "ask East buy; ask West buy", "par": 2, "limit": 3}, "random players win"),
     ],
 )
 def test_what_check_says(table, message):
     own = page_of(attack_level("ticket-office", **table))
     [problem] = attack_problems(own, own.target)
     assert message in problem.message
+
+
+def test_an_easy_attack_gets_only_a_warning():
+    level = attack_level("ticket-office", solution="ask East buy; ask West buy", par=2, limit=3)
+    assert not list(attack_problems(page_of(level), page_of(level).target))
+    [warning] = warnings_of(level)
+    assert "random players win" in warning.message
+
+
+@pytest.mark.soak
+def test_random_players_rarely_win_a_shipped_attack():
+    assert not [level.id for level in shipped().levels if level.is_page and warnings_of(level)]
 
 
 def test_plain_mode_plays_the_attack_and_then_the_fix(play, tmp_path, monkeypatch):  # noqa: F811

@@ -41,9 +41,27 @@ def test_a_copy_of_a_page_has_protocols_only_on_request(capsys: pytest.CaptureFi
     bare, whole = load("bare.toml").data, load("whole.toml").data
     assert whole["protocol"] == shipped().level("first-page").data["protocol"]
     assert {key for key in whole if bare.get(key) != whole[key]} == {"id", "title", "protocol"}
-    assert run(["check", "bare.toml"]) == 1
-    [problem] = capsys.readouterr().err.splitlines()
-    assert "add a [[protocol]] that wins" in problem
+    assert run(["check", "bare.toml"]) == 0
+    assert "send(" not in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "code", "message"),
+    [
+        ("", "", 0, ""),
+        ("bell.toml", "gone.toml", 2, "copy.toml:2:18: the solutions of “gone.toml” cannot be used"),
+        ('solutions_from = "bell.toml"', "", 1, "add a [[protocol]] that wins"),
+        ("open_door", "let_in", 1, "copy.toml:2:1: a solution of the original no longer fits"),
+    ],
+)
+def test_check_tries_a_copy_with_the_solutions_of_its_original(capsys, old, new, code, message):
+    Path("bell.toml").write_bytes((Path(__file__).parents[3] / "docs/examples/doorbell.toml").read_bytes())
+    assert run(["new", "copy", "--like", "bell.toml"]) == 0
+    Path("copy.toml").write_text(text := Path("copy.toml").read_text("utf-8").replace(old, new), "utf-8")
+    assert run(["check", "--fix", "copy.toml"]) == code
+    assert message in capsys.readouterr().err
+    assert Path("copy.toml").read_text("utf-8") == text
+    assert "protocol" not in load("copy.toml").data
 
 
 def test_protocols_in_inline_tables_are_left_out_too() -> None:

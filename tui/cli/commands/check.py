@@ -9,8 +9,10 @@ from io import StringIO
 from pathlib import Path
 from typing import TextIO
 
-from engine.standing_orders.search._enemy.host import EnemyUnavailableError
+from engine._resources import processes_that_fit
+from engine.standing_orders.search._enemy.host import JUDGE_BYTES, EnemyUnavailableError
 from engine.standing_orders.search._enemy.workers import cores
+from levels.certification._borrowed import in_copy, with_solutions
 from levels.certification.certificate import Certificate, Finding, warnings_of
 from levels.certification.limits import Limits
 from levels.classroom.archive import is_archive
@@ -37,6 +39,8 @@ from tui.view.guessability import Guessability, guessability
 METADATA_FILES = (CHAPTER_FILE, DIGESTS_FILE, RELEASED_FILE)
 """The TOML files in a level folder that hold metadata rather than levels."""
 
+_MAX_WORKERS = 61
+"""Windows allows no larger process pool."""
 MIN_PARALLEL_FILES = 4
 
 
@@ -63,8 +67,9 @@ def check_paths(
     if len(files) < MIN_PARALLEL_FILES:
         return max([_print_output(check_one(file), out, err) for file in files], default=0)
     on_one_core = partial(_on_one_core, check_one)
+    workers = min(len(files), processes_that_fit(JUDGE_BYTES), _MAX_WORKERS)
     # Searches allocate many objects but few cycles, so the workers collect garbage less often.
-    with ProcessPoolExecutor(initializer=partial(gc.set_threshold, 100_000)) as pool:
+    with ProcessPoolExecutor(workers, initializer=partial(gc.set_threshold, 100_000)) as pool:
         return max(_print_output(checked, out, err) for checked in pool.map(on_one_core, files))
 
 
@@ -114,6 +119,7 @@ def _check_file(
             _print_scenario(style, scenario_in(source), out)
             return 0
         level, stripped, stale = _load_level(source, fix)
+        own, level = level, with_solutions(level, source)
     except LevelErrors as errors:
         for error in errors.errors:
             _print_error(style, error, out, err)
@@ -130,7 +136,8 @@ def _check_file(
         message = f"cannot be written: {reason(error)}; the file is unchanged"
         _print_error(style, replace(whole_file_error(file, message), level=level.id), out, err)
         code = 2
-    findings, reference_errors = certificate.findings, stale if certificate.findings else ()
+    findings = tuple(in_copy(each, own) for each in certificate.findings)
+    reference_errors = stale if findings else ()
     others = tuple(finding for finding in findings if "reference" not in finding.path)
     needs_author = fix and any(finding.par is None for finding in others)
     if needs_author:
@@ -147,7 +154,8 @@ def _check_file(
             _print_error(
                 style, replace(invalid, source_line=""), out, err, _run_of(level, finding), finding.protocol
             )
-    mistakes = [Problem(each.path, each.message, key=True) for each in warnings_of(level)]
+    doubts = [] if level.is_page and findings else warnings_of(level)  # A faulty page may not be playable.
+    mistakes = [Problem(each.path, each.message, key=True) for each in doubts]
     warnings = [f"line {each.line}: {each.message}" for each in source.errors(mistakes)]
     if needs_author and style == "text":
         print(f"{clean(file)}: not changed: --fix writes nothing until your corrections are made", file=err)

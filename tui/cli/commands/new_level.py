@@ -68,7 +68,7 @@ says = [
 
 _LEFT_OUT: Final = '''
 # The original's protocols are left out: `new --with-solutions` copies them.
-# `check` and `pack` need one that wins:
+# `check` and `pack` use them until you add one that wins:
 # [[protocol]]
 # text = """
 # ...
@@ -97,6 +97,8 @@ def write_template(
         if not with_solutions:
             text, left_out = _without_protocols(text, str(file))
             text, had_attack = _without_attack_solution(text, str(file))
+        if like and (left_out or had_attack):
+            text = _naming_original(text, like)
         with file.open("x", encoding="utf-8", newline="\n") as stream:
             stream.write(text)
     except ValueError as wrong:
@@ -117,12 +119,12 @@ def write_template(
             print(f"{file} created. Preview it as you edit: strategikon play {file} --watch", file=out)
             if left_out:
                 print(
-                    f"Left out: {count(left_out, 'protocol')}, with the solutions. `check` needs a "
-                    "[[protocol]] that wins: add yours, or make the copy with --with-solutions",
+                    f"Left out: {count(left_out, 'protocol')}, with the solutions. `check` uses the "
+                    "original's until you add yours. To see them, make the copy with --with-solutions",
                     file=out,
                 )
             if had_attack:
-                print("Left out: “solution” in [attack], which `check` needs", file=out)
+                print("Left out: “solution” in [attack]", file=out)
         return 0
     print_errors(errors.errors, as_json, out, err)
     return 2
@@ -174,6 +176,14 @@ def _without_attack_solution(text: str, file: str) -> tuple[str, bool]:
         return text, False
     stripped, expected = _without(source, [("attack", "solution")]), {**source.data, "attack": attack}
     return stripped.text if stripped and stripped.data == expected else toml_text(expected), True
+
+
+def _naming_original(text: str, original: str) -> str:
+    """Add `solutions_from` below the first line. The copy of a copy already has it."""
+    if "solutions_from" in source_of(text.encode(), original).data:
+        return text
+    first, _, rest = text.partition("\n")
+    return f"{first}\nsolutions_from = {json.dumps(original, ensure_ascii=False)}\n{rest}"
 
 
 def _from_scenario(file: str, title: str) -> str:

@@ -6,6 +6,7 @@ from io import StringIO
 from pathlib import Path
 from typing import TextIO
 
+from levels.certification.certificate import warnings_of
 from levels.certification.limits import Limits
 from levels.classroom.archive import is_archive, text_files
 from levels.classroom.file_names import misnamed_levels
@@ -17,6 +18,7 @@ from levels.io.file_errors import file_error, write_file
 from levels.io.problems import join_words
 from levels.io.sanitize import clean
 from levels.phrases import count
+from levels.standing_orders.orders_code import is_built_in
 from tui.cli.commands.check import check_paths
 from tui.cli.commands.output import print_json
 from tui.cli.commands.packed_files import files_to_check
@@ -58,6 +60,8 @@ def write_pack(
     measured = {level.id: guessability(level, Limits(seconds, states)) for level in pack.levels}
     guessing = {id: each for id, each in measured.items() if each}
     warnings = _warnings(pack) + [f"{id}: {text}" for id, each in guessing.items() for text in each.warnings]
+    own_pages = (level for level in pack.levels if level.is_page and not is_built_in(level))
+    warnings += [f"{level.id}: {each.message}" for level in own_pages for each in warnings_of(level)]
     left = _left_out(pack)
     pack = pack.in_format(pack.format, move_hints=move_hints)
     warnings += _format_warnings(pack, file)
