@@ -102,7 +102,7 @@ def test_without_deno_an_autograder_says_that_the_mark_is_not_final(grade, no_de
 @pytest.mark.parametrize("pack_format", [4, 5])
 def test_an_autograder_installs_deno_only_for_a_pack_that_needs_it(tmp_path, pack_format):
     (tmp_path / "week").mkdir()
-    manifest = f'format = {pack_format}\nid = "week"\ntitle = "Week"\nlevels = ["first-page"]'
+    manifest = f'format = {pack_format}\nid = "week"\ntitle = "Week"\norder = ["first-page"]'
     (tmp_path / "week/pack.toml").write_text(manifest, "utf-8")
     write_autograder("classroom50", str(tmp_path / "out"), homework_of(str(tmp_path / "week")))
     assert ("deno" in (tmp_path / "out/requirements.txt").read_text("utf-8")) == (pack_format == 5)
