@@ -104,7 +104,7 @@ def test_an_autograder_installs_deno_only_for_a_pack_that_needs_it(tmp_path, pac
     (tmp_path / "week").mkdir()
     manifest = f'format = {pack_format}\nid = "week"\ntitle = "Week"\norder = ["first-page"]'
     (tmp_path / "week/pack.toml").write_text(manifest, "utf-8")
-    write_autograder("classroom50", str(tmp_path / "out"), homework_of(str(tmp_path / "week")))
+    write_autograder("classroom50", str(tmp_path / "out"), homework_of(str(tmp_path / "week")), None, None)
     assert ("deno" in (tmp_path / "out/requirements.txt").read_text("utf-8")) == (pack_format == 5)
 
 
