@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from typing import Final, NamedTuple
 
 from engine.grammar import join_names, quantity, upper, with_article
+from engine.standing_orders._releases import Release
 from engine.standing_orders.search.asynchronous.progress import MAX_TIMEOUTS, PATIENCE
 from engine.standing_orders.search.costs import TIMEOUT_HOURS
 from engine.standing_orders.search.rounds.forgery import FORGERY_DETAILS
@@ -232,9 +233,11 @@ def _crash_rule(page: Page) -> Iterator[str]:
 
 def _service_rules(page: Page, service: Service) -> Iterator[str]:
     words, role = page.file.words, service.role
+    is_asynchronous = any(each.setups[0].enemy.asynchronous for each in page.weathers)
+    has_bursts = page.release >= Release.V0_7 and is_asynchronous and not service.model
     yield (
         f"{upper(words.enemy)} attacks with random runs, with up to {len(service.requests)} clients in each, "
-        f"of whom at most {MAX_WAITING} wait at once. "
+        f"of whom {'usually ' * has_bursts}at most {MAX_WAITING} wait at once. "
         "Where clients ask freely, there are too many runs to try them all. So a calm weather can be proved, "
         "but a win is only tested."
     )

@@ -77,6 +77,8 @@ class CompiledAttacker:
         self._machine, self._workers, self._on_steps = machine, workers, on_steps
         self._unreached = dict(enumerate(translation.lines))
         self._setup_data, self._seeds = cache(setup_data), count(1)
+        self._targeted_seeds = count(-1, -1)
+        """These are separate, so that all other jobs are the same as under the rules of 0.6.0."""
         self._has_tried_outages = False
         self.steps, self.saturated = 0, set[str]()
 
@@ -96,7 +98,8 @@ class CompiledAttacker:
         return self._first_failure(schedule.for_inputs(generated, effort))
 
     def test_longer(self, weather: Weather, effort: int, has_failed: bool) -> Counterexample | None:
-        return self._first_failure(schedule.longer(weather, effort, has_failed))
+        found = self._first_failure(schedule.longer(weather, effort, has_failed), is_longer=True)
+        return found or self._first_failure(schedule.targeted(weather, effort, has_failed), is_longer=True)
 
     def continuations(self, setup: Setup, steps: Plan, in_flight: Sequence[Envelope]) -> Iterator[Plan]:
         """Short plans that fail if they follow these steps. The caller must let the `World` confirm them."""
@@ -105,8 +108,8 @@ class CompiledAttacker:
         for _, found in self._failures(schedule.continuations(setup), opening=opening):
             yield (self._shrunk(found, setup, opening=opening) or found).plan
 
-    def _first_failure(self, jobs: Sequence[Job]) -> Counterexample | None:
-        job, found = next(self._failures(jobs), (None, None))
+    def _first_failure(self, jobs: Sequence[Job], is_longer: bool = False) -> Counterexample | None:
+        job, found = next(self._failures(jobs, is_longer), (None, None))
         if job is None or found is None:
             return None
         others = [each for _, each in self._failures(schedule.retries(jobs, job, len(found.plan)))]
@@ -115,10 +118,22 @@ class CompiledAttacker:
         best = sorted(others, key=_length)[: schedule.RETRIES_SHORTENED]
         return min((self._shrunk(each, each.setup) or each for each in best), key=_length)
 
-    def _failures(self, jobs: Sequence[Job], **more: object) -> Iterator[tuple[Job, Counterexample]]:
-        seeds = [next(self._seeds) for _ in jobs]
+    def _failures(
+        self, jobs: Sequence[Job], is_longer: bool = False, **more: object
+    ) -> Iterator[tuple[Job, Counterexample]]:
+        seeds = [
+            next(self._targeted_seeds if job.strategy in schedule.TARGETED_SHARES else self._seeds)
+            for job in jobs
+        ]
         messages = (
-            {**job._asdict(), "task": "attack", "setup": self._setup_data(job.setup), "seed": seed, **more}
+            {
+                **job._asdict(),
+                "task": "attack",
+                "setup": self._setup_data(job.setup),
+                "seed": seed,
+                "strings": schedule.max_strings(job, is_longer),
+                **more,
+            }
             for job, seed in zip(jobs, seeds, strict=True)
         )
         for job, reply in zip(jobs, self._workers.results(messages), strict=False):

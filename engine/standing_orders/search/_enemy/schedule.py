@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import zip_longest
 from typing import Final, NamedTuple
 
+from engine.standing_orders._releases import Release
 from engine.standing_orders.search._enemy.attacker import Weather
 from engine.standing_orders.search._enemy.candidates import is_divided
 from engine.standing_orders.search.fault_models import includes, is_calm, is_timely
@@ -40,6 +41,12 @@ MILD_CONSENSUS_SHARES: Final = {"ballots": 0.04, "schedules": 0.02}
 BROADCAST_SHARES: Final = {"ballots": 0.1, "schedules": 1}
 """The parts of the longer attack on such a page. Consensus has several heavy weathers, and is hardly broken by
 random schedules. So most of its steps go to ballots, in the weather whose traitors can tell any lie."""
+TARGETED_SHARES: Final = {"races": 0.2, "stalling": 0.15, "underLoad": 0.15, "lookalikes": 0.15}
+"""The steps of the strategies that follow the longer attack, each as a part of that attack's."""
+STRINGS_PER_STEP: Final = 200
+LONGER_STRINGS_PER_STEP: Final = 2
+"""A job ends once it has made so many extra strings for each step that it was given. Only the longer attack has
+the lower limit, so padding does not hide a bug that the first attacks find."""
 RETRY_STEPS: Final = 100_000
 RETRIED_LENGTH: Final = 60
 RETRIES_SHORTENED: Final = 3
@@ -90,7 +97,7 @@ def for_inputs(generated: Weather, effort: int) -> list[Job]:
 
 def longer(weather: Weather, effort: int, has_failed: bool = False) -> list[Job]:
     first, enemy = weather[0], weather[0].enemy
-    steps = int(effort * LONGER_STEPS * (AFTER_FAILURE_SHARE if has_failed else 1))
+    steps = _longer_steps(effort, has_failed)
     if enemy.asynchronous:
         late, parts = int(steps * AFTER_OUTAGES_SHARE), range(0 if has_failed else OUTAGE_JOBS)
         outages = [Job(first, "outages", JOB_STEPS, part, OUTAGE_JOBS) for part in parts]
@@ -101,6 +108,40 @@ def longer(weather: Weather, effort: int, has_failed: bool = False) -> list[Job]
     has_stragglers = enemy.reliable and not (first.service or enemy.traitors)
     stragglers = [Job(each, "stragglers", FIXED_JOB_STEPS) for each in weather if has_stragglers]
     return stragglers + _in_shares(weather, steps, BROADCAST_SHARES)
+
+
+def targeted(weather: Weather, effort: int, has_failed: bool = False) -> list[Job]:
+    """The jobs that follow the longer attack. They aim at situations that its runs rarely reach."""
+    steps, strategies = _longer_steps(effort, has_failed), _targeted_strategies(weather)
+    return _in_turn(
+        _jobs(setup, strategy, _share(setup, weather, int(steps * TARGETED_SHARES[strategy])))
+        for setup in weather
+        for strategy in strategies
+    )
+
+
+def _targeted_strategies(weather: Weather) -> tuple[str, ...]:
+    first, enemy = weather[0], weather[0].enemy
+    if first.release < Release.V0_7:
+        return ()
+    if first.service:
+        return ("underLoad",) if enemy.asynchronous else ()
+    if any(map(is_divided, weather)):
+        return ()  # Ballots already set rivals against each other.
+    if enemy.traitors:
+        return ("lookalikes",) if first.has_open_lies and first.forged and not enemy.twins else ()
+    return ("races", "stalling") if enemy.reliable else ()
+
+
+def _longer_steps(effort: int, has_failed: bool) -> int:
+    return int(effort * LONGER_STEPS * (AFTER_FAILURE_SHARE if has_failed else 1))
+
+
+def max_strings(job: Job, is_longer: bool) -> int:
+    """The number of strings after which a job ends, or 0 for no limit."""
+    if job.setup.release < Release.V0_7:
+        return 0
+    return job.steps * (LONGER_STRINGS_PER_STEP if is_longer else STRINGS_PER_STEP)
 
 
 def continuations(setup: Setup) -> list[Job]:
@@ -124,6 +165,7 @@ def steps_of_a_tested_win(weathers: Sequence[Weather], effort: int) -> int:
         if not any(includes(harder[0], weather[0]) for harder in attacked[at + 1 :]):
             generated = weather[0].with_generated_inputs
             jobs += longer(weather, 2 * effort) + (for_inputs(generated, effort) if generated else [])
+            jobs += targeted(weather, 2 * effort)
     return max(1, sum(job.steps for job in jobs if job.steps != FIXED_JOB_STEPS))
 
 

@@ -30,7 +30,7 @@ import { shortened } from "./shrinking/shrinker.js";
 
 /**
  * @typedef {{ task: "attack", setup: SetupData, strategy: Strategy, steps: number, seed: number, part: number,
- *   parts: number, shorter_than: number, opening?: Opening }} Attack
+ *   parts: number, shorter_than: number, strings: number, opening?: Opening }} Attack
  */
 /** @typedef {{ task: "shorten", setup: SetupData, plan: PlanData, opening?: Opening }} Shortening */
 
@@ -55,8 +55,9 @@ export async function handle(message) {
  * @param {World} world
  * @param {Attack} job
  */
-function attack(world, { strategy, steps, seed, part, parts, shorter_than: shorterThan }) {
+function attack(world, { strategy, steps, seed, part, parts, shorter_than: shorterThan, strings }) {
   const budget = new Budget(world.machine, steps);
+  if (strings) budget.maxStrings = strings;
   const strategies = new Strategies(world, budget, new Random(seed), (index) => index % parts === part);
   let plan = null;
   do {

@@ -19,8 +19,11 @@ const OVERHEAD = 18;
 /** @type {Map<string, Value>} */
 let texts = new Map();
 let serial = 0;
-/** The words of memory that all values so far have needed. Most of them are garbage by now. */
-export const allocated = { words: 0 };
+/**
+ * The words of memory that all values so far have needed, and the total size of all strings that were made,
+ * even if they were interned already. Most of them are garbage by now.
+ */
+export const allocated = { words: 0, strings: 0 };
 
 export class Value {
   /**
@@ -48,7 +51,7 @@ export class Value {
 /** Begins a new job, whose hashes must not depend on earlier ones. No earlier value may be used after this. */
 export function forgetValues() {
   texts = new Map();
-  serial = allocated.words = 0;
+  serial = allocated.words = allocated.strings = 0;
 }
 
 /**
@@ -200,6 +203,7 @@ export function text(characters) {
     value.size = 1 + ([...characters].length >> 4);
     allocated.words += OVERHEAD + (characters.length >> 2);
   }
+  allocated.strings += value.size;
   return value;
 }
 

@@ -51,8 +51,9 @@ export class CalmRun {
   /**
    * Takes its steps, and returns its outcome.
    * @param {Limits} limits
+   * @param {{ isOutOfStrings: boolean }} [budget] finished work is no longer watched once this has run out
    */
-  follow(limits) {
+  follow(limits, budget) {
     const { state, events } = this;
     let timeouts = 0;
     let messages = 0;
@@ -69,7 +70,9 @@ export class CalmRun {
       if ((wasUnmet = isUnmet)) [this.doneAt, this.#unmetAt] = [-1, steps];
       if (!event) return isUnmet ? STUCK : FINISHES;
       if (this.doneAt < 0 && event.type === TIMER && !isUnmet) this.doneAt = steps;
-      if (this.doneAt >= 0 && steps - this.doneAt >= limits.watched) return FINISHES;
+      if (this.doneAt >= 0 && (steps - this.doneAt >= limits.watched || budget?.isOutOfStrings)) {
+        return FINISHES;
+      }
       if (steps > earlier.steps && this.#isBackAt(earlier)) {
         return this.#unmetAt >= earlier.steps ? STUCK : FINISHES;
       }

@@ -59,9 +59,9 @@ export class Archive {
   /**
    * Notes where a run is now.
    * @param {Run} run
+   * @param {number} situation a hash
    */
-  add(run) {
-    const situation = this.#situationOf(run.state.locals);
+  add(run, situation = this.#situationOf(run.state.locals)) {
     let entry = this.#bySituation.get(situation);
     if (!entry) {
       this.#bySituation.set(situation, entry = { run: run.fork(), visits: 0 });
@@ -115,7 +115,7 @@ export class Archive {
 const typeOf = (value) => isValue(value) ? value.kind : typeof value;
 
 /** @param {number[]} hashes */
-function hashOfSet(hashes) {
+export function hashOfSet(hashes) {
   let sum = 0;
   for (let at = 0; at < hashes.length; at++) {
     if (hashes.indexOf(hashes[at]) === at) sum = sum + mixed(1, hashes[at]) | 0;

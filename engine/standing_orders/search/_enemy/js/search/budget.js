@@ -13,6 +13,8 @@ export class Budget {
   steps = 0;
   /** A run with more steps is abandoned. */
   longestRun = Infinity;
+  /** Making a string is one operation, but takes as long as dozens of others. So it has its own limit. */
+  maxStrings = Infinity;
 
   /**
    * @param {import("../model/machine.js").Machine} machine
@@ -30,9 +32,13 @@ export class Budget {
     this.maxWords += steps * BUDGET.wordsPerExtraStep;
   }
 
+  get isOutOfStrings() {
+    return allocated.strings > this.maxStrings + BUDGET.freeStringsPerStep * this.steps;
+  }
+
   spend(steps = 1) {
     this.steps += steps;
     const isSpent = this.steps + this.machine.work / BUDGET.operationsPerStep > this.limit;
-    if (isSpent || allocated.words > this.maxWords) throw OUT_OF_STEPS;
+    if (isSpent || allocated.words > this.maxWords || this.isOutOfStrings) throw OUT_OF_STEPS;
   }
 }

@@ -26,7 +26,7 @@ export const historyOf = (run) => /** @type {History} */ (run.state.history);
  */
 export function newRequest(run, operation) {
   const { service, clients, waiting } = historyOf(run);
-  return waiting.length < CLIENTS.maxWaiting ? service.requests[clients.length]?.at(operation) : undefined;
+  return waiting.length < run.maxWaiting ? service.requests[clients.length]?.at(operation) : undefined;
 }
 
 /**

@@ -89,3 +89,27 @@ export function probeWithOldMessages(run, random) {
   }
   if (copy.deeds > run.deeds) readElsewhere(copy);
 }
+
+/**
+ * Old messages of a server with a waiting client arrive again. Their receiver may ignore them, and still
+ * answer. If the conversation that follows leads to a reply, that is probed.
+ * @param {Run} run
+ * @param {Random} random
+ */
+export function probeWithOldConversations(run, random) {
+  const server = historyOf(run).waiting.at(-1)?.server;
+  const sent = run.network.sent.filter((each) => each.sender === server);
+  if (!sent.length) return;
+  const { sender, receiver } = random.pick(sent);
+  const old = sent.filter((each) => each.receiver === receiver);
+  const { loses } = partition(~(1 << sender | 1 << receiver));
+  const copy = run.fork();
+  // The receiver may first have to learn that the others are out of date.
+  copy.deliver(random.pick(old.slice(-PROBES.recentMessages)));
+  for (const message of random.sample(old, PROBES.conversations)) {
+    copy.network.take();
+    copy.deliver(message);
+    deliverInOrder(copy, loses, random.pick(PROBES.conversationLength));
+    if (copy.deeds > run.deeds) return readElsewhere(copy);
+  }
+}

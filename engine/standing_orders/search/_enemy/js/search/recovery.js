@@ -49,7 +49,7 @@ export class Recovery {
       messages: patience * Math.max(rules.maxMessages, earned),
       steps: rules.patientSteps,
       watched: mayWatch ? rules.watchedSteps : 0,
-    });
+    }, run.budget);
     coverage.purpose = LOOKING_AHEAD;
     const steps = calm.events.length;
     const watched = calm.doneAt < 0 ? 0 : steps - calm.doneAt;

@@ -83,20 +83,27 @@ export class Storytellers extends Traitors {
   /** @override */
   begin() {
     const { random, world } = this;
-    /** @type {Story[]} */
-    let stories = [undefined];
     this.chanceOfMutation = random.pick(STORIES.chanceOfMutation);
     this.told = 0;
-    if (this.#vocabulary.length && random.happens(STORIES.chanceOfStories)) {
-      stories = random.sample(this.#someWords(), random.pick(STORIES.count));
-      if (random.happens(STORIES.chanceOfEmptyWord)) {
-        stories[0] = random.pick([null, null, 0, false, text(""), list([])]);
-      }
-    }
+    const stories = this.drawStories();
     this.#stories = world.processes.map(() => random.pick(stories));
     this.#isDivided = new Set(this.#stories).size > 1 && !world.setup.rounds &&
       random.happens(STORIES.chanceOfDivision);
     this.#toldToAll = this.#isDivided ? random.pick(this.#kinds) : "";
+  }
+
+  /**
+   * Draws the stories of a new run.
+   * @returns {Story[]}
+   */
+  drawStories() {
+    const { random } = this;
+    if (!this.#vocabulary.length || !random.happens(STORIES.chanceOfStories)) return [undefined];
+    const stories = random.sample(this.#someWords(), random.pick(STORIES.count));
+    if (random.happens(STORIES.chanceOfEmptyWord)) {
+      stories[0] = random.pick([null, null, 0, false, text(""), list([])]);
+    }
+    return stories;
   }
 
   #someWords() {
@@ -286,5 +293,19 @@ export class Storytellers extends Traitors {
       ? overheard
       : [mutated(part, world.machine.names, random), random.pick([part, ...this.#vocabulary])];
     return changed(payload, [[part, random.pick(others)]], world);
+  }
+}
+
+/** Tells stories about two values that become equal in `str`, `int`, `bool`, `len`, `set` or a slice. */
+export class Confusers extends Storytellers {
+  /** @override */
+  drawStories() {
+    return this.random.pick([
+      [1, text("1")],
+      [null, text("None")],
+      [0, text("")],
+      [text("listen"), text("silent")],
+      [text("bananas"), text("banana")],
+    ]);
   }
 }

@@ -8,20 +8,22 @@
 
 import { list } from "../language/values.js";
 import { Archive, rareRun } from "./archive.js";
-import { ask, newRequest, READ, WRITE } from "./clients.js";
+import { ask, historyOf, newRequest, READ, WRITE } from "./clients.js";
+import { Race, stall, supportIn } from "./delays.js";
 import { Episodes } from "./episodes.js";
 import { perform, talkLength } from "./instructions.js";
+import { warmUp, withBurst } from "./load.js";
 import { BLACKOUT, deliverInOrder, during, partialOutages } from "./outages.js";
 import { edited, renamed } from "./playbook.js";
-import { probe, probeWithOldMessages } from "./probes.js";
+import { probe, probeWithOldConversations, probeWithOldMessages } from "./probes.js";
 import { Recovery } from "./recovery.js";
 import { Run, unlessAbandoned } from "./run.js";
 import { overtake, Schedule, timelyRun } from "./schedules.js";
 import { Steering } from "./steering.js";
-import { Storytellers } from "./stories.js";
+import { Confusers, Storytellers } from "./stories.js";
 import { Contest } from "./treason/contest.js";
 import { Traitors } from "./traitors.js";
-import { ARCHIVE, EPISODES, OUTAGES, PLAYS, RECOVERY, SCHEDULES } from "./tuning.js";
+import { ARCHIVE, EPISODES, LOAD, OUTAGES, PLAYS, RACES, RECOVERY, SCHEDULES } from "./tuning.js";
 
 /** @import { Event } from "../model/events.js" */
 /** @import { Instruction } from "../model/wire.js" */
@@ -32,7 +34,8 @@ import { ARCHIVE, EPISODES, OUTAGES, PLAYS, RECOVERY, SCHEDULES } from "./tuning
 
 /**
  * @typedef {"rounds" | "schedules" | "stragglers" | "timely" | "episodes" | "playbook" | "outages" |
- *   "afterOutages" | "silences" | "earlyDeaths" | "ballots" | "harassment"} Strategy
+ *   "afterOutages" | "silences" | "earlyDeaths" | "ballots" | "harassment" | "races" | "stalling" |
+ *   "underLoad" | "lookalikes"} Strategy
  */
 
 export class Strategies {
@@ -100,6 +103,32 @@ export class Strategies {
     }
   }
 
+  /** On reliable links, short runs of episodes, which go on from the rarest situations so far. */
+  races() {
+    const { random } = this;
+    const archive = new Archive(this.world);
+    this.#repeatedly(() => this.#rareRun(archive) ?? this.#newRun(), (run) => {
+      const race = new Race(run, random);
+      for (let left = RACES.episodes; left && run.state.judgement.isUnmet; left--) {
+        this.budget.spend();
+        race.play();
+        if (run.state.judgement.isUnmet) archive.add(run, supportIn(run));
+      }
+    });
+  }
+
+  /** On reliable links, runs in which nobody gets to a deed for a long time. */
+  stalling() {
+    for (;;) unlessAbandoned(() => stall(this.#newRun(), this.random, (run) => this.#checkRecovery(run)));
+  }
+
+  /** Whole runs in which traitors tell stories about two values that are easily confused. */
+  lookalikes() {
+    this.traitors = new Confusers(this.world, this.random);
+    if (this.world.setup.rounds) this.rounds();
+    else this.schedules();
+  }
+
   // Asynchronous networks.
 
   /** Short runs of episodes, which go on from the rarest situations so far. */
@@ -120,6 +149,27 @@ export class Strategies {
         this.#play(renamed(play, world, random), run);
       } else this.#play(edited(play, world, random), run, random.pick(PLAYS.chanceOfShortTalk));
     }
+  }
+
+  /** Plays with bursts of requests, and episodes, in a service that has already done some work. */
+  underLoad() {
+    const { world, random, world: { setup: { plays } } } = this;
+    this.#repeatedly(() => this.#newRun(), (start) => {
+      const { service } = historyOf(start);
+      // Only the check for linearizability needs this limit.
+      if (!service.model) start.maxWaiting = Infinity;
+      for (const instruction of warmUp(service, random)) perform(start, instruction);
+      for (let left = plays.length && LOAD.plays; left; left--) {
+        const vary = random.happens(LOAD.chanceOfEdits) ? edited : renamed;
+        this.#play(
+          withBurst(vary(random.pick(plays), world, random), service, random),
+          start.fork(),
+          0,
+          LOAD.chanceOfProbe,
+        );
+      }
+      this.#explore(() => start.fork(), LOAD.runs);
+    });
   }
 
   /** Long outages, and each play from some moments in them, when the counters are high. */
@@ -182,6 +232,16 @@ export class Strategies {
     return new Contest(this.world, this.budget, this.random, (run) => this.#checkRecovery(run));
   }
 
+  /**
+   * Usually resumes a run from the archive. Null means that it is time for a new one.
+   * @param {Archive} archive
+   */
+  #rareRun({ entries }) {
+    return entries.length && this.random.happens(ARCHIVE.chanceOfResuming)
+      ? rareRun(entries, this.random)
+      : null;
+  }
+
   #steeredRun() {
     return this.steering.nextRun(() => this.#newRun());
   }
@@ -205,12 +265,8 @@ export class Strategies {
    * @param {number} runs
    */
   #explore(start, runs) {
-    const { random } = this;
     const archive = new Archive(this.world);
-    const usualRun = () =>
-      archive.entries.length && random.happens(ARCHIVE.chanceOfResuming)
-        ? rareRun(archive.entries, random)
-        : start();
+    const usualRun = () => this.#rareRun(archive) ?? start();
     while (runs--) {
       this.budget.spend();
       unlessAbandoned(() => this.#playEpisodes(this.steering.nextRun(usualRun), archive));
@@ -244,12 +300,13 @@ export class Strategies {
    * @param {Instruction[]} play
    * @param {Run} run
    */
-  #play(play, run, chanceOfShortTalk = 0) {
+  #play(play, run, chanceOfShortTalk = 0, chanceOfProbe = 0) {
     unlessAbandoned(() => {
       for (const instruction of play) {
         const deeds = run.deeds;
         perform(run, instruction, talkLength(this.random, chanceOfShortTalk));
         if (run.deeds > deeds) this.#probe(run);
+        if (this.random.happens(chanceOfProbe)) probeWithOldConversations(run, this.random);
       }
       if (run.deeds) this.#probe(run);
       this.#checkRecoverySometimes(run);

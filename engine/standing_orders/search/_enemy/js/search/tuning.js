@@ -10,6 +10,8 @@ export const BUDGET = {
   /** A job ends early if its values have needed this many words of memory, which it might all keep. */
   maxWords: 24_000_000,
   wordsPerExtraStep: 300,
+  /** Code that makes no more strings than this in an average step never reaches a job's limit on them. */
+  freeStringsPerStep: 16,
   /** What it costs to make up a lie with seals, besides trying it. */
   stepsPerInvention: 2,
   /** In a search for a shorter failure, the most steps of a run, as a part of the shortest so far. */
@@ -114,6 +116,10 @@ export const PROBES = {
   newRequests: [0, 1, 1, 2, 3],
   maxOldMessages: 12,
   chanceOfReadingOwnMessages: 0.5,
+  /** One of so many recent messages arrives, and then so many old ones each start a conversation. */
+  recentMessages: 4,
+  conversations: 3,
+  conversationLength: [1, 3, 5],
 };
 
 export const OUTAGES = {
@@ -205,6 +211,45 @@ export const SCHEDULE_HABITS = {
   maxLies: [1, 2, 3, 4, 6, 8, 12, 30],
   /** After the last client, the slow messages reach servers that have nothing to do. */
   maxClients: [3, 3, 4, 4, 5, 6, 8, 16],
+};
+
+export const RACES = {
+  timeoutsInARow: [1, 1, 2],
+  episodes: 4,
+  /** With so many messages in flight, no timer runs out. With twice as many, an episode ends. */
+  backlog: 48,
+  isolatedInFirstWave: [0, 1, 1, 1, 2],
+  isolatedInLaterWaves: [0, 1, 2, 2],
+};
+
+export const RACE_HABITS = {
+  chanceOfTimeout: [0.3, 0.7, 0.95],
+  waves: [[1, 2, 3, 4], [2, 3, 3, 4], [3, 4, 12]],
+  chanceOfNewMinority: [0.5, 1, 1],
+  /** Whether a message that would cause a deed is held back, so that rival attempts go on. */
+  postponesDeeds: [false, true],
+};
+
+export const STALLING = {
+  /** The most steps of a run. */
+  steps: 1_500,
+  timeoutRate: [0.02, 0.3, 1],
+  /** It starts again after so many deeds without getting further. Each may take it one more step back. */
+  setbacks: 80,
+  backtrack: 16,
+  stepsAfterDeed: [0, 4, 12],
+};
+
+export const LOAD = {
+  earlierWrites: [0, 2, 3, 4, 5, 6, 8, 10],
+  chanceOfLaggards: 0.3,
+  /** The plays, and the runs of episodes, that follow one warm-up. */
+  plays: 20,
+  runs: 20,
+  chanceOfEdits: 0.5,
+  burst: [1, 1, 2, 3, 4, 6, 9, 12],
+  /** That an instruction is followed by `probeWithOldConversations`. */
+  chanceOfProbe: 0.7,
 };
 
 export const LIES = {
