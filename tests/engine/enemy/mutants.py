@@ -1,8 +1,10 @@
 """Makes small mistakes in a protocol, one at a time. Some of them do no harm."""
 
 import re
+from collections.abc import Iterable, Iterator
 from random import Random
 
+from levels.format.page.page import Page
 from levels.page.rulings import mistake_in
 
 EDITS = (
@@ -14,15 +16,15 @@ EDITS = (
 )  # fmt: skip
 
 
-def mutants(page):
-    """Those of all solutions that the language accepts, in a seeded order, each with its changed line."""
+def mutants(page: Page, originals: Iterable[str], seed: int | str = 0) -> Iterator[tuple[str, str]]:
+    """Yield the mutants that the language accepts, in a seeded order, each with its changed line."""
     found = {}
-    for solution in page.solutions:
-        text = re.sub(r"(?m) *#.*$", "", solution)
+    for original in originals:
+        text = re.sub(r"(?m) *#.*$", "", original)
         for old, new in EDITS:
             for match in re.finditer(old, text):
                 mutant = text[: match.start()] + new + text[match.end() :]
                 line = text.count("\n", 0, match.start())
                 found[mutant] = f"{text.splitlines()[line].strip()} -> {mutant.splitlines()[line].strip()}"
-    shuffled = Random(0).sample(list(found.items()), len(found))
+    shuffled = Random(seed).sample(list(found.items()), len(found))
     return (each for each in shuffled if not mistake_in(page, each[0]))

@@ -45,7 +45,7 @@ def test_a_sample_gets_the_verdict_in_its_name(name):
 def test_the_slower_enemy_refutes_no_mutant_of_a_solution_that_wins(id):
     """It has the help of the full exact search, and the usual enemy does not."""
     page, refuted, missed = page_of(shipped().level(id)), 0, []
-    for text, change in islice(mutants(page), times_scale(30)):
+    for text, change in islice(mutants(page, page.solutions), times_scale(30)):
         if not verdict_on(page, text, full_proof=False).holds:
             refuted += 1
         elif not verdict_on(page, text, enemy="python").holds:
