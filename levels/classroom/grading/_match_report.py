@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from html import escape
 from typing import Any, Final
 
+from levels.classroom._attack_marks import has_attack, has_fix
 from levels.classroom.grading._matches import Comparison, Match
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.marks import Mark
@@ -44,7 +45,9 @@ def match_summary(homework: Homework, found: Comparison, results: Iterable[Resul
 
 
 def match_html(homework: Homework, found: Comparison, results: Iterable[Result]) -> Iterator[str]:
-    if not (found.matches or found.short or found.without_solutions):
+    results = list(results)
+    notes = [*_uncompared_fixes(homework, results), *_without_solutions(homework, found)]
+    if not (found.matches or found.short or notes):
         return
     labels = _labels(results)
     rows = {True: list[tuple[str, Iterable[str], str]](), False: []}
@@ -53,8 +56,11 @@ def match_html(homework: Homework, found: Comparison, results: Iterable[Result])
     for level, students in found.short.items():
         listed = {id for each in found.matches if each.level == level for id in each.students}
         if rest := [id for id in students if id not in listed]:
-            rows[True].append((level, rest, "a short protocol that matches no other"))
-    yield f"<section><h2>Matching work</h2><p>{_CAUTION}</p>"
+            notes.append(
+                f"{homework.title_of(level)}: {count(len(rest), 'student')} wrote a protocol that matches no "
+                "other, but is too short to tell a copy from independent work"
+            )
+    yield f"<section><h2>Matching work</h2><p>{_CAUTION if found.matches else 'No match was found.'}</p>"
     for is_short, start in ((False, ""), (True, f"<h3>Too short to tell</h3><p>{_SHORT}</p>")):
         if rows[is_short]:
             yield f'{start}<div class="wide"><table class="matches">'
@@ -63,7 +69,7 @@ def match_html(homework: Homework, found: Comparison, results: Iterable[Result])
                 cells = homework.title_of(level), join_names([labels.get(id, id) for id in ids]), what
                 yield f"<tr>{''.join(f'<td>{escape(cell)}</td>' for cell in cells)}</tr>"
             yield "</tbody></table></div>"
-    yield from (f"<p>{escape(note)}.</p>" for note in _without_solutions(homework, found))
+    yield from (f"<p>{escape(note)}.</p>" for note in notes)
     yield "</section>"
 
 
@@ -106,6 +112,15 @@ def _shared(match: Match) -> str:
     if "history" in sizes:
         parts.append(f"the same history of edits, with {sizes['history']} wrong turns")
     return "; ".join(parts)
+
+
+def _uncompared_fixes(homework: Homework, results: Iterable[Result]) -> Iterator[str]:
+    levels = map(homework.level, dict.fromkeys(row.level for each in results for row in each.rows if row.plays))
+    if titles := [level.title for level in levels if level and has_attack(level) and has_fix(level)]:
+        yield (
+            f"{join_names(titles)}: independent fixes often look alike, so they are compared only by their "
+            "history of edits, and by their text if it has new comments. A copy with other names is not found"
+        )
 
 
 def _without_solutions(homework: Homework, found: Comparison) -> Iterator[str]:

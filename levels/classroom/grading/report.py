@@ -37,6 +37,7 @@ small { opacity: .75 }
 """
 
 _REPORTED: Final = "Marks come from replaying the moves. The number of tries is taken from each student's file."
+_REVIEW_LINK: Final = '<p><a class="odd" href="#review">Some of this work needs your review.</a></p>'
 _VERDICTS: Final = ("other-student", "other-level", "edited", "unreadable")
 
 
@@ -62,9 +63,10 @@ def report(
         f"<title>{title}</title><style>{_STYLE}{SPREAD_STYLE}{MISTAKE_STYLE}</style>{head}</head>",
         f"<body><h1>{title}</h1>",
         f"<p>{head_count(marks)}.</p>",
+        *[_REVIEW_LINK] * any(map(needs_review, marks)),
+        *_students(homework, marks, levels, totals or {}),
         *_review_table(marks),
         *overview,
-        *_students(homework, marks, levels, totals or {}),
         *(part for level in levels for part in _level(homework, level, pictures.get(level.level))),
         f"<p><small>{_REPORTED}</small></p>",
         "</body></html>",
@@ -85,7 +87,7 @@ def _review_table(marks: Sequence[Mark]) -> Iterator[str]:
     odd = [mark for mark in marks if needs_review(mark)]
     if not odd:
         return
-    yield '<h2>Needs your review</h2><div class="wide"><table><tbody>'
+    yield '<a id="review"></a><h2>Needs your review</h2><div class="wide"><table><tbody>'
     for mark in odd:
         where = _text(mark.level or mark.file)
         yield (

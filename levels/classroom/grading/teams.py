@@ -66,10 +66,12 @@ def _related(file: Graded, roster: Roster, missing: Sequence[str]) -> tuple[str,
     # A file that counts for a group says nothing about the other groups of its members.
     groups = () if file.teammates else roster.directory.groups_of(file.student)
     found = {id for members in groups for id in members}
+    # An owner's name in the path does not refer to their namesakes.
+    names = {plain_words(roster.by_id[id].name) for id in owners if id in roster.by_id} - {""}
     for part in path_parts(file.file):
         members = group_named(part, roster)
         found.update(members if set(owners) - set(members) else ())
-        found.update(student.id for student in named_after(part, roster))
+        found.update(each.id for each in named_after(part, roster) if plain_words(each.name) not in names)
         words = (word.rstrip("0123456789") for word in plain_words(part).split())
         if not (groups or members or file.teammates) and GROUP_WORDS.intersection(words):
             # The roster does not know this group, so anybody without one may be in it.
