@@ -7,13 +7,14 @@ they lead to the proof. `strategikon check` compares the data in each hint with 
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any, Final
+from typing import Any
 
 from engine.configuration import Choice, Subject
 from engine.grammar import upper
 from engine.machine import Machine
 from engine.model import Model
 from engine.run import Run
+from levels.advice._spoilers import HONESTY_WINS
 from levels.key_text import KeyText
 from levels.option_text import option_text
 from levels.phrases import round_text
@@ -21,8 +22,6 @@ from levels.stage.move_hint import Change, move_hint
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution, batch_along
 from levels.stage.task import TIERS, Hint, Task, Tier
-
-_HONESTY_WINS: Final = "From here, you win just by playing honestly."
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,7 +110,7 @@ def _winning(asked: HintContext, tier: Tier) -> Hint:
     if tier == 3:
         return _move_hint(asked, turn)
     if turn is None:
-        return Hint(tier, _HONESTY_WINS)
+        return Hint(tier, HONESTY_WINS)
     return _general_hint(asked, turn) if tier == 1 else _round_hint(asked, turn)
 
 
@@ -212,7 +211,7 @@ def _move_hint(asked: HintContext, turn: _KeyChoice | None) -> Hint:
     changes.sort(key=lambda change: change.place not in asked.drafts)
     gate = any(choice.subject.kind == "fate" for choice in batch)
     if turn is None:
-        done = f"{_HONESTY_WINS} Let all letters pass." if gate else _HONESTY_WINS
+        done = f"{HONESTY_WINS} Let all letters pass." if gate else HONESTY_WINS
     elif turn.place < 0:
         done = f"{'Let all letters pass' if gate else 'Be honest'} for now: the key move comes later."
     else:

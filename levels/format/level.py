@@ -11,6 +11,7 @@ from typing import Annotated, Any, Literal
 from pydantic import Field, PrivateAttr, field_validator, model_validator
 
 from engine.machine import LEVEL_RULES, RULES, Timing
+from levels.format._nudges import is_nudge
 from levels.format.board import BoardTable
 from levels.format.cast import Cast
 from levels.format.earlier_rules import as_written, leaves_rules_open
@@ -441,7 +442,10 @@ class Level:
 
     def hints_for(self, stage: int) -> tuple[Hint, ...]:
         """The author's hints for a stage, in order. `stage` counts from 0 here."""
-        return tuple(hint for hint in self.hints if hint.stage in (None, stage + 1))
+        hints = [hint for hint in self.hints if hint.stage in (None, stage + 1)]
+        if not self.move_hints:
+            hints = [hint for hint in hints if is_nudge(hint.text) and not getattr(hint, "outline", False)]
+        return tuple(hints)
 
 
 def level_of(tables: SingleFile | StagedFile, digest: str, file: str, play_digest: str = "") -> Level:

@@ -9,6 +9,7 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols import PROTOCOLS
 from engine.run import Run
 from levels.advice import claims
+from levels.advice._spoilers import gives_move
 from levels.format.level import Level
 from levels.format.stage_checks import YOU
 from levels.format.task_tables import task_form
@@ -314,7 +315,7 @@ class LevelGame(Game):
 
     def _hints(self, position: Position, limits: SearchLimits) -> tuple[Hint, ...]:
         taken, withheld = self.oracle.hints_taken(position, limits), Hint(3, NO_MOVE_HINT, free=True)
-        return tuple(hint if self.level.move_hints or hint.tier < 3 else withheld for hint in taken)
+        return tuple(hint if self.level.move_hints or not gives_move(hint) else withheld for hint in taken)
 
     def ask_verdict(self, position: Position, limits: SearchLimits) -> Position:
         stage, runs = position.stage, (position.beginning, position.run)

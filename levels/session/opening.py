@@ -233,6 +233,8 @@ def level_for_transcript(header: Header, level: Level) -> Level:
             raise Refused(OTHER_NIGHTS)
         form = with_nights(form, *header.nights)
     form = form.with_rules(header.rules).with_deal(header.deal)
+    if not level.move_hints:
+        form = replace(form, move_hints=False)
     if form.has_nights:
         form = replace(form, counts_lines=header.rules >= CARD_RULES)
     if level.is_page:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from levels.key_text import template
 from levels.session import moves
-from levels.session.level_game import FORECAST_HINT
+from levels.session.level_game import FORECAST_HINT, NO_MOVE_HINT
 from levels.session.position import Step
 from levels.session.stars import FREE_HINT, HALF_WARNING, HINT_WARNING, MOVE_WARNING, ORACLE_WARNING
 from levels.stage.snapshot import MoveKind
@@ -118,7 +118,7 @@ class OracleQueries:
             lines.append(FREE_HINT)
         elif position.hints_taken == FORECAST_HINT and position.visible_snapshot.forecast:
             lines.append("From now on, the board also shows how your choices would end.")
-        if len(step.hints) >= total:
+        if len(step.hints) >= total or step.hints[-1] == NO_MOVE_HINT:
             screen.app.push_screen(Notice(title, lines))
         else:
             screen.app.push_screen(Hint(title, [*lines, "Ask again for a bigger hint."], self.hint))

@@ -273,7 +273,7 @@ class Victory(Reading[Next]):
             stars += "".join(f" {upper(each)}." for each in missing)
         elif earned < count:
             stars += f" For the next, match {'one' if earned == 1 else 'every'} best known score."
-            if any(each.until is None for each in ruling.page.file.hint[: len(match.level.hints_for(0))]):
+            if any(each.until is None and each in match.level.hints_for(0) for each in ruling.page.file.hint):
                 stars += f" {self.game.keyring.key('page-hint')} in the editor has a hint."
         yield from text(
             stars if count else "A fix alone earns no stars: they also need the attack by hand.", "gold bold"

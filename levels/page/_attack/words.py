@@ -16,6 +16,7 @@ from engine.standing_orders.parse.program import Program, calls_in
 from engine.standing_orders.run.typed_machine import Effect, TypedMachine
 from engine.standing_orders.setup import CLIENT, DAWN, RESTART, START, TIMER, Letter
 from engine.standing_orders.world.acts import BELL, DEATH, HEAL, PARTITION
+from levels.format._nudges import is_nudge
 from levels.format.level import Level
 from levels.format.page.page import Page
 from levels.page._attack.hints import Advice
@@ -25,6 +26,7 @@ from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story, as_call
 
 NO_ADVICE: Final = "In this homework, the enemy gives no hints."
+WITHHELD: Final = "This homework leaves that hint out, because it may give moves away."
 
 _LABELS: Final = {
     "talk": "Let {all} talk",
@@ -244,6 +246,11 @@ def briefing(page: Page) -> Iterator[tuple[str, str]]:
         yield "Requirements", page.file.page.task.strip()
     if table.simplifies:
         yield "Simplified", " ".join(table.simplifies.split())
+
+
+def may_show(level: Level, hint: str) -> bool:
+    """Whether the player gets to read one of an attack's free hints, or its guide."""
+    return level.move_hints or is_nudge(hint)
 
 
 def advice_warning(level: Level, has_broken: bool) -> str:

@@ -6,6 +6,7 @@ from functools import partial
 from engine.standing_orders.parse.syntax import CodeError
 from levels.format.page.page import page_of
 from levels.page._attack.rematch import Rematch, rematch
+from levels.page._attack.words import may_show
 from levels.page.rulings import Ruling, read, tidied
 from levels.session.session import Session
 from tui.screens._attack.attack import AttackScreen
@@ -52,7 +53,7 @@ class FixScreen(PageScreen):
         if shown or self._last or self._attacking or self._check.warning:
             return super()._status(shown)
         run = self.game.keyring.key("try-protocol")
-        if self._page.target and (guide := self._page.target.table.guide):
+        if self._page.target and (guide := self._page.target.table.guide) and may_show(self._level, guide):
             return f"{guide} {run} runs it.", "plain"
         return f"Now fix the code. {run} plays your attack against it, and then the enemy tries.", "plain"
 

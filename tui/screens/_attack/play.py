@@ -129,7 +129,7 @@ class AttackPlay:
     # Hints.
 
     def hint(self) -> None:
-        nudges = self.table.hints
+        nudges = [each for each in self.table.hints if words.may_show(self._level, each)]
         if self._screen.now.is_broken:
             self._screen.announce("You have broken it already.")
         elif self._nudges < len(nudges) and not self.progress.is_hinted:
