@@ -44,6 +44,10 @@ def has_fix(level: Level) -> bool:
     return level.is_page and bool(level.data.get("attack", {}).get("fix", True))
 
 
+def is_fixed(level: Level, fix: NightWin) -> bool:
+    return fix.stage >= len(level.data["weather"]) - 1
+
+
 def wins_of(score: Score) -> tuple[NightWin, ...]:
     if not isinstance(attack := score.standing, AttackStanding):
         return ()

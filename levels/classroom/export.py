@@ -2,12 +2,18 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
 
-from levels.classroom._attack_marks import has_attack, parts_text, progress_text, wins_of
+from levels.classroom._attack_marks import has_attack, parts_text, progress_text
 from levels.classroom.assignment import submission_name
+from levels.classroom.grading import graded
+from levels.classroom.grading._level_mark import LevelMark, level_mark
+from levels.classroom.grading._pack_formats import format_mismatch
+from levels.classroom.grading.attempt_result import with_result
+from levels.classroom.grading.earlier_help import after_earlier_help
+from levels.classroom.grading.homework import Homework
 from levels.classroom.pack import Pack
 from levels.format.exam_file import QUESTIONS
 from levels.format.level import Level
@@ -23,7 +29,7 @@ from levels.player_data.transcript import Transcript, TranscriptError, read_tran
 from levels.session.move_rules import Refused
 from levels.session.opening import mismatch_reason, replay
 from levels.session.saved_runs import saved_runs
-from levels.session.stars import NightWin, stars_so_far
+from levels.session.stars import NightWin
 
 MAX_ATTEMPTS: Final = 20
 """How many of the latest attempts at a level are exported besides the best, so that grading stays quick."""
@@ -42,7 +48,7 @@ class ExportResult:
     """The result of an export.
 
     `results` describes each level, and `told` the file. `attempts` maps level IDs to the exported attempt, or
-    None.
+    None. Its `won` and `stars` are those of the level's mark.
     """
 
     file: Path
@@ -73,6 +79,7 @@ class Attempt:
     stage_stars: tuple[int, ...] = ()
     wins: tuple[NightWin, ...] | None = None
     _has_slower_win: bool = False
+    _graded: graded.Attempt | None = field(default=None, compare=False, repr=False)
 
     @property
     def told(self) -> str:
@@ -109,7 +116,8 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
     plays = home.plays()
     replayed = {level.id: _attempts(level, plays, home) for level in pack.levels}
     attempts = {level.id: _best(level, replayed[level.id]) for level in pack.levels}
-    started = [each for id, best in attempts.items() if best for each in _to_export(pack, best, replayed[id])]
+    marks = {id: _mark(pack, every) for id, every in replayed.items() if every}
+    started = [each for id, (_, sources) in marks.items() for each in _to_export(pack, replayed[id], sources)]
     every = home.plays(outdated=True) if pack.format > 1 else {}
     outdated = [each for level in pack.levels for each in _outdated(level, every, attempts[level.id])]
     started[:0] = outdated
@@ -130,8 +138,7 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
     none = {id: "has changed since you played it" if id in earlier else "not started" for id in attempts}
     also = {each.transcript.header.level: "; your work on the earlier version is included" for each in outdated}
     results = tuple(
-        f"{pack.level(id).title}: {none[id] if attempt is None else _told(pack, attempt, replayed[id])}"
-        + also.get(id, "")
+        f"{pack.level(id).title}: {none[id] if attempt is None else _told(pack, *marks[id])}" + also.get(id, "")
         for id, attempt in attempts.items()
     )
     message = f"{named}: {count(len(started), 'attempt')} at {pack.title}{by_student}. Submit this file."
@@ -140,36 +147,48 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
             f"{message} It has no student ID: set one with strategikon whoami ID, "
             "then press {hand-in} or run export again."
         )
-    return ExportResult(file, results, message, attempts)
+    return ExportResult(file, results, message, attempts | {id: _counted(*each) for id, each in marks.items()})
 
 
-def _told(pack: Pack, best: Attempt, every: Sequence[Attempt]) -> str:
-    """Add the points where they are certain: in other levels, help in another attempt may cost a star."""
-    richest, id = max(every, key=lambda each: _share(pack, each)), best.transcript.header.level
-    doubt = ", but against the slower enemy: grading uses the usual one, and may give fewer"
-    if has_attack(level := pack.level(id)) and richest.wins is not None:
-        told = richest.told if richest.won else progress_text(level, richest.wins)
-        parts = f"({parts_text(pack.night_marks(id, richest.wins))}){doubt * richest._has_slower_win}"
-        return f"{told}, {_share(pack, richest)} of {pack.max_points_of(id)} points {parts}"
-    if pack.format > 2 and level.is_page:
-        points = pack.points(best.stars, True) if best.won else _share(pack, richest)
-        return f"{best.told}, {points} of {pack.max_points_of(id)} points{doubt * best._has_slower_win}"
-    if any(each.wins is None for each in every):
-        return best.told
-    return f"{richest.told}, {_share(pack, richest)} of {pack.max_points_of(id)} points"
+def _mark(pack: Pack, every: Sequence[Attempt]) -> tuple[LevelMark, Sequence[Attempt]]:
+    """The mark that `grade` gives for the attempts at one level, and the attempts that it comes from."""
+    level, results = pack.level(every[0].transcript.header.level), []
+    if (pack.format == 1 or level.exam) and (best := _best(level, every)):
+        every = [best]
+    for each in every:
+        assert each._graded is not None
+        reason = format_mismatch(each.transcript.header, level, pack)
+        results.append(graded.Attempt(level.id, "other-level", reason) if reason else each._graded)
+    homework = Homework(pack.title, pack.ids, pack)
+    mark = level_mark(homework, [after_earlier_help(each, results) for each in results])
+    return mark, [every[at] for at in mark.sources]
 
 
-def _share(pack: Pack, attempt: Attempt) -> float:
-    if attempt.wins is None:
-        return pack.share(attempt.stage_stars, attempt.stages)
-    return pack.night_points(attempt.transcript.header.level, attempt.wins)
+def _counted(mark: LevelMark, sources: Sequence[Attempt]) -> Attempt:
+    return replace(sources[0], won=mark.attempt.solved, stars=mark.attempt.stars)
 
 
-def _to_export(pack: Pack, best: Attempt, every: Sequence[Attempt]) -> Sequence[Attempt]:
-    if pack.format == 1 or best.right is not None:
-        return [best]
-    richest = max(every, key=lambda each: _share(pack, each))
-    return [each for at, each in enumerate(every) if each in (best, richest) or at >= len(every) - MAX_ATTEMPTS]
+def _told(pack: Pack, mark: LevelMark, sources: Sequence[Attempt]) -> str:
+    """A level's result in words, with its points from format 2 on."""
+    attempt, told, parts = mark.attempt, _counted(mark, sources).told, ""
+    if pack.format == 1:
+        return told
+    if not attempt.counts:
+        told = "played from an earlier file that does not count"
+    elif has_attack(level := pack.level(attempt.level)) and attempt.wins is not None:
+        told = told if attempt.solved else progress_text(level, attempt.wins)
+        parts = f" ({parts_text(pack.night_marks(level.id, attempt.wins))})"
+    if any(each._has_slower_win for each in sources):
+        parts += ", but against the slower enemy: grading uses the usual one, and may give fewer"
+    return f"{told}, {mark.points} of {pack.max_points_of(attempt.level)} points{parts}"
+
+
+def _to_export(pack: Pack, every: Sequence[Attempt], sources: Sequence[Attempt]) -> Sequence[Attempt]:
+    level = pack.level(every[0].transcript.header.level)
+    if pack.format == 1 or level.exam:
+        return sources
+    needed = *sources, _best(level, every)
+    return [each for at, each in enumerate(every) if each in needed or at >= len(every) - MAX_ATTEMPTS]
 
 
 def _outdated(level: Level, plays: Mapping[Path, GameSummary], current: Attempt | None) -> Iterator[Attempt]:
@@ -218,8 +237,11 @@ def best_attempt(level: Level, plays: Mapping[Path, GameSummary], home: Home | N
 
 
 def _attempts(level: Level, plays: Mapping[Path, GameSummary], home: Home | None) -> list[Attempt]:
-    files = (file for file, play in plays.items() if play.header.level == level.id and play.moves)
-    return [attempt for file in files if (attempt := _attempt(file, level, home))]
+    return [attempt for file in _files(level, plays) if (attempt := _attempt(file, level, home))]
+
+
+def _files(level: Level, plays: Mapping[Path, GameSummary]) -> list[Path]:
+    return [file for file, play in plays.items() if play.header.level == level.id and play.moves]
 
 
 def _best(level: Level, attempts: Sequence[Attempt]) -> Attempt | None:
@@ -235,24 +257,25 @@ def _attempt(file: Path, level: Level, home: Home | None) -> Attempt | None:
         replayed = replay(transcript, level.as_homework(), verdicts=verdicts, results=results)
     except (Refused, TranscriptError):
         return None
-    won = replayed.won and replayed.whole
+    began, seconds = transcript.header.began, transcript.times[-1] if transcript.times else None
+    result = with_result(graded.Attempt(level.id, "ok", "", began=began, seconds=seconds), replayed)
     winners = replayed.match.run.now.winners if level.is_page else ()
     is_slower = any(is_stand_in(each.enemy, each.page) for each in winners)
     reached = (getattr(replayed.match, "stage", 0), len(transcript.moves))
     ended = bool(transcript.moves) and transcript.moves[-1]["move"] == "end"
-    answers = getattr(replayed.match, "answers", ())
-    right = sum(each.right for each in answers) if level.exam else None
-    played = replayed.match.step.position.origin.level
-    assert played is not None
-    stars = tuple(stars_so_far(played, score) for score in replayed.scores if played.deal and not played.exam)
-    stages, stars = len(played.stages) - played.first_stage if played.deal else 0, stars[played.first_stage :]
-    wins = replayed.last_score.wins if played.is_marked_by_night else None
-    if played.deal and has_attack(played):
-        wins = wins_of(replayed.last_score)
-    if played.deal and (standing := replayed.match.step.position.score.standing):
-        stages, stars = standing.tests, (0,) * standing.passed
+    skipped = level.first_stage
     return Attempt(
-        transcript, won, replayed.stars if won else 0, reached, ended, right, stages, stars, wins, is_slower
+        transcript,
+        result.solved,
+        result.stars,
+        reached,
+        ended,
+        result.right,
+        max(0, result.stages - skipped),
+        result.stage_stars[skipped:],
+        result.wins,
+        is_slower,
+        result,
     )
 
 

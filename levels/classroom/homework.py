@@ -35,7 +35,7 @@ def select_homework(home: Home, homework: Pack) -> None:
 
     For a level file, the games that an earlier release saved outside any pack count too.
     """
-    home.pack = homework.id
+    home.pack, home._homework = homework.id, homework
     if homework.single:
         home.digests = frozenset(
             digest for each in homework.levels for digest in (each.play_digest, each.digest)

@@ -38,16 +38,19 @@ Late uploads may lose points. If your course keeps several, the best counts."""
 _STARS: Final = (
     "The stars are for the goal, for the best possible solution without a wrong answer, and for using no help."
 )
+_BETS: Final = "If a level starts with a bet, losing it costs the third star."
 _SHARES: Final = "Each {stage} that you win earns its share, even if you do not finish the level."
 _OWN_CASES: Final = "Your cases are randomised, so a friend's answers may not fit."
 _PAGES: Final = (
     "On a blank page, the stars are for a win, for one record and for all records, and tries and hints are "
-    "free. Each weather after the first counts as a stage."
+    "free."
 )
+_WEATHERS: Final = " Each weather after the first counts as a stage. Until you win, these stages share {}."
 _ATTACKS: Final = (
     "On a page that opens with an attack, the attack and any fix each earn their own points. The stars are for "
     "the goal, for an attack within par, and for finding it without the enemy's help. An attack above par "
-    "loses that star's share of the attack's points. Undo and failed fixes are free."
+    "loses that star's share of the attack's points. Undo, failed fixes and hints for the fix are free. Your "
+    "best attack and your best fix count, even if they are from different attempts."
 )
 _HALF_ATTACK: Final = "If you {help}, a later attack earns half, even if you start again."
 _NO_RECORDS: Final = "If a blank page has no records, a win earns all three stars."
@@ -108,8 +111,9 @@ def _points(pack: Pack) -> str:
     if parts and not all(level.exam for level in pack.levels):
         nights = [level.has_nights for level in pack.levels if not (level.exam or level.is_page)]
         lines += [f"A level gives {' and '.join(parts)}.", _STARS if per_star and nights else ""]
+        lines += [_BETS if per_star and any(level.bet for level in pack.levels) else ""]
         blank = [level for level in pack.levels if level.is_page and not has_attack(level)]
-        lines += [_PAGES if blank else ""]
+        lines += [(_PAGES + _WEATHERS.format(_amount(pack.share([0], 1))) * (pack.format > 1)) if blank else ""]
         lines += {RULE_TEXTS.get(page_of(level).proofs, "") for level in pack.levels if has_fix(level)}
         if any(not page_of(level).records for level in blank):
             lines += [_NO_RECORDS]

@@ -289,7 +289,9 @@ class Pack(campaign.Pack):
 
     def share(self, stars: Sequence[int], stages: int) -> int | float:
         """The points for the stages won so far, given the stars after each. Playing on never lowers them."""
-        shares = (self.points(each, True) * won / stages for won, each in enumerate(stars, 1))
+        # A page has no star before it is won. Without points for solving it, its weathers share the first star.
+        whole = (self.points(each, True) or self.points(1, True) for each in stars)
+        shares = (points * won / stages for won, points in enumerate(whole, 1))
         return round_points(round(max(shares, default=0), 2))
 
     def night_marks(self, id: str, wins: Sequence[NightWin]) -> tuple[NightMark, ...]:

@@ -25,12 +25,14 @@ from levels.session.fooled import open_sent
 from levels.session.move_rules import Refused
 from levels.session.session import Session
 from levels.session.today import result_of, today
+from levels.stage.job_limits import job_limits
 from levels.war_room import open_war_room, ready_made
 from tui.matches import Matches
 from tui.plain.game import PlainGame
 from tui.plain.page_list import choose_page
 from tui.plain.present import pick_and_present
 from tui.view.campaign import path_end
+from tui.view.campaign._marks import MARKING, mark_summary
 from tui.view.campaign.cards import chapter_name, exam_card, main_path, next_level, numbered_cards, title_of
 from tui.view.campaign.chapter_end import chapter_won, heading_of, summary_rows
 from tui.view.campaign.homework import heading, homework_of, score_summary
@@ -112,10 +114,10 @@ def campaign(
     # Scripts get the released wording, in which no level is marked as optional.
     main = (*pack.ids, *pack.successors) if game.scripted else main_path(pack)
     while True:
-        progress = home.progress()
+        progress = _marked_progress(game, home) if home._homework else home.progress()
         game.warn()
         every, newer = numbered_cards(pack, game.scripted)
-        texts = [_menu_line(level, progress, main) for level in every]
+        texts = [_menu_line(level, progress, main, game.scripted) for level in every]
         exam = exam_card(pack)
         if exam is not None:
             texts.append(f"{exam.title}: ten questions, different each time")
@@ -130,13 +132,14 @@ def campaign(
         for left in unfinished:
             texts.append(f"resume {title_of(pack, left.level_id)} ({quantity(left.moves, 'move')} so far)")
         if homework is not None:
-            game.item("", score_summary(homework, progress, "The last number"))
+            summary = score_summary if game.scripted else mark_summary
+            game.item("", summary(homework, progress, "The last number"))
             texts.append("save your submission")
         else:
             texts.append("present a level to a class")
             texts.append("read the codex: the ideas, their levels and papers")
         last = len(texts) - 1
-        texts += (_menu_line(level, progress, main) for level in newer)
+        texts += (_menu_line(level, progress, main, game.scripted) for level in newer)
         sent: list[Level] = []
         daily = "today for the question of the day, or " if pack.exams else ""
         question = f"Which level? Or type w for the war room, {daily or 'or '}the line that a friend sent you."
@@ -177,6 +180,13 @@ def campaign(
             stale.add(left.path)
         elif _play(game, matches, home, pack, match, begun=True) == "won":
             _print_summaries(game, home, pack, left.level_id)
+
+
+def _marked_progress(game: PlainGame, home: Home) -> Progress:
+    from levels.classroom._own_marks import marked_progress
+
+    with job_limits(DEFAULT_LIMITS if game.scripted else game.progress_limits(MARKING)):
+        return marked_progress(home)
 
 
 def _write_protocols(game: PlainGame, matches: Matches, home: Home, pack: Pack, student: str) -> None:
@@ -291,7 +301,9 @@ def _print_lesson_end(game: PlainGame, home: Home, pack: Pack, lesson: tuple[str
         game.say(f"Next: {title_of(pack, following)}.")
 
 
-def _menu_line(level: Card, progress: Progress, main: Collection[str]) -> str:
+def _menu_line(level: Card, progress: Progress, main: Collection[str], scripted: bool) -> str:
     title = level.title + " (optional)" * (level.id not in main)
+    if not scripted and progress._marks and level.id in progress._marks:
+        return f"{title}  {progress._marks[level.id].text}"
     extra = ", and a right prediction" * progress.small_star(level.id)
     return f"{title}  won, {progress.stars(level.id)} of 3 stars{extra}" if progress.won(level.id) else title

@@ -37,6 +37,7 @@ from tui.external_editor import edit_file
 from tui.plain._attack import PlainAttack
 from tui.plain.cluster import PlainProtocolCluster
 from tui.plain.console import Console, Ended
+from tui.view.page._marks import FIX_ALONE, attack_mark
 from tui.view.page._notes import proof_note
 from tui.view.page._progress import Progress, following, slower_offer
 from tui.view.page.report import report, steps
@@ -57,7 +58,7 @@ class PlainPage:
         self._page, self._draft = page_of(match.level), home.draft(match.level.id) if home else None
         self._reported: Ruling | None = None
         """The last result that was printed, which may be that of a longer attack."""
-        self._store = home.verdicts if home else None
+        self._home, self._store = home, home.verdicts if home else None
         self._is_slower = False
         self._retry: Callable[[], None] | None = None
         """The attack that the usual enemy could not make."""
@@ -198,10 +199,20 @@ class PlainPage:
     def _print_win(self) -> None:
         missing = [each.why for each in self._match.stars if not each.earned]
         why = f": {'; '.join(missing)}" if missing and self._page.target else ""
-        self._console.say(f"{self._level.text.won} You have {3 - len(missing)} of 3 stars{why}.")
+        earned = len(self._match.stars) - len(missing)
+        result = f"You have {earned} of 3 stars{why}." if earned else FIX_ALONE
+        mark = attack_mark(self._level, self._home)
+        if mark and mark.stars != earned:
+            result = mark.sentence
+        elif mark and not (earned and self._console.scripted):
+            result += f" {mark.sentence}"
+        self._console.say(f"{self._level.text.won} {result}")
 
     def _break_by_hand(self) -> None:
         PlainAttack(self._console, self._match, self._play).play()
+        has_fix = self._page.target and self._page.target.table.fix
+        if has_fix and not self._console.scripted and (mark := attack_mark(self._level, self._home)):
+            self._console.say(mark.sentence)
 
     def _print_rematch(self) -> None:
         page, now = self._page, self._match.run.now

@@ -30,9 +30,11 @@ from tui.widgets.cursor import cell_of
 from tui.widgets.status import StatusLine
 
 if TYPE_CHECKING:
+    from textual.worker import Worker as Job
+
     from levels.format.campaign import Card
     from levels.format.level import Level
-    from levels.player_data.progress import Unfinished
+    from levels.player_data.progress import Progress, Unfinished
     from tui.screens.worker import Worker
     from tui.view.panels.lines import Tone
 
@@ -49,6 +51,7 @@ class CampaignScreen(GameScreen):
         super().__init__()
         self._wanted = level
         self._worker: Worker | None = None
+        self._marking: Job[object] | None = None
         self._drawn_size = Size(0, 0)
 
     def compose(self) -> ComposeResult:
@@ -79,9 +82,21 @@ class CampaignScreen(GameScreen):
 
     def on_screen_resume(self) -> None:
         self.after_refresh_if_open(self._pages.load_scores)
+        if self._overview._awaits_marks and self._marking is None:
+            from tui.screens._marking import start_marking
+
+            self._marking = start_marking(self, self.game.home, self._show_marks)
 
     def on_screen_suspend(self) -> None:
         self._pages.stop_loading()
+        if self._marking is not None:
+            self._marking.cancel()
+            self._marking = None
+
+    def _show_marks(self, progress: "Progress") -> None:
+        self._overview = Overview(self.game, progress)
+        self._lecture.set_progress(progress, self._overview.next, frozenset())
+        self.redraw()
 
     def _select_initial_level(self) -> None:
         """Select the requested level, or else the unfinished one, or else the next to play."""

@@ -8,6 +8,7 @@ from levels.format.exam_file import EXAM, exam_seed
 from tui.look.rich_text import prose
 from tui.platform import IN_BROWSER, SET_ID
 from tui.screens.campaign_list import NUMERALS, stars
+from tui.view.campaign._marks import MARKING, mark_summary, score
 from tui.view.campaign.cards import (
     SECTIONS,
     exam_card,
@@ -17,7 +18,7 @@ from tui.view.campaign.cards import (
     section_of,
     title_of,
 )
-from tui.view.campaign.homework import homework_of, score_summary
+from tui.view.campaign.homework import homework_of
 from tui.view.campaign.tracks import SCORES_LEGEND, is_on_page_track, pages_of, recommended
 
 if TYPE_CHECKING:
@@ -53,6 +54,12 @@ class Overview:
         known = game.pack.ids if exam is None else (*game.pack.ids, exam.id)
         self._is_new_player = not any(progress.won(id) for id in (*known, *game.pack.successors))
         self.saved_games = [play for play in progress.unfinished if self._entry_id(play) in known]
+
+    @property
+    def _awaits_marks(self) -> bool:
+        """Whether this is homework with games that have yet to be replayed."""
+        is_played = any(map(self.progress.tried, self._game.pack.ids))
+        return self._game.home._homework is not None and is_played and self.progress._marks is None
 
     def _entry_id(self, play: "Unfinished") -> str:
         """The id of the list entry that a saved game belongs to. All exams share one entry.
@@ -94,7 +101,9 @@ class Overview:
             parts.append(Content.styled(note, "$muted"))
         if level.bets:
             parts.append(Content("Starts with a bet."))
-        parts += [Content(""), prose(_teaser(level, 400 if height >= 34 else 140), "$muted")]
+        mark = (progress._marks or {}).get(level.id)
+        if not mark or height >= 30:
+            parts += [Content(""), prose(_teaser(level, 400 if height >= 34 else 140), "$muted")]
         if height >= 30:
             parts += [Content(""), Content.styled(level.source, "$muted")]
         parts.append(Content(""))
@@ -106,8 +115,11 @@ class Overview:
             if self._game.pack.nights_to_win(level.id):
                 offer = Content.assemble((key("encore"), "$gold bold"), " plays the encore.")
                 parts.append(Content.styled("Encore won.", "$muted") if progress.won_whole(level.id) else offer)
-        elif level.id == self.next:
+        elif level.id == self.next and not mark:
             parts.append(Content.styled("Recommended next.", "$holds"))
+        if mark and (homework := homework_of(self._game.pack)) is not None:
+            total = score(homework, progress, homework.ids)
+            parts += [Content.styled(mark.sentence, "$gold"), Content.styled(f"In all: {total}.", "$muted")]
         for earned in filter(None, map(progress.stars, self._game.pack.versions(level.id)[1:])):
             symbols = stars(earned, self._game.ascii)
             parts.append(Content.assemble((symbols, "$gold"), ("  in its earlier version", "$muted")))
@@ -117,7 +129,7 @@ class Overview:
             if not only_once(level):
                 resume = Content.assemble(resume, ", ", (key("anew"), "$gold bold"), " starts over")
             parts.append(Content.assemble("Unfinished after ", (moves, "$gold"), ": ", resume, "."))
-        elif chapter is not None and not progress.won(level.id):
+        elif chapter is not None and not (mark or progress.won(level.id)):
             tried = progress.tried(level.id)
             parts.append(Content.styled("Played, but not won yet." if tried else "Not played.", "$muted"))
         return Content("\n").join(parts)
@@ -130,7 +142,9 @@ class Overview:
             resumes = key("open" if self.latest == selected else "go-on")
             return f"{title} is unfinished: {resumes} resumes where you left off.", "gold"
         if (homework := homework_of(game.pack)) is not None:
-            return score_summary(homework, self.progress, key("hand-in")), "muted" if self.next else "loyal"
+            if self._awaits_marks:
+                return f"{MARKING} {key('hand-in')} saves your submission.", "muted"
+            return mark_summary(homework, self.progress, key("hand-in")), "muted" if self.next else "loyal"
         if self._is_new_player and (asked := _id_prompt(game.home.student, self.progress.others, key("quit"))):
             return asked, "gold"
         if self._is_new_player and game.lesson:

@@ -12,6 +12,7 @@ from textual.content import Content
 from textual.widgets import Static
 
 from engine.grammar import upper
+from engine.oracle.question import SearchLimits
 from engine.standing_orders.search.verdicts import Result
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
@@ -19,7 +20,9 @@ from levels.page.briefing import Section, measure_meanings, sections
 from levels.page.caveats import caveats
 from levels.page.live import Film
 from levels.page.rulings import Ruling
+from levels.player_data._marks import OwnMark
 from levels.session.session import Session
+from levels.stage.job_limits import job_limits
 from tui.look.rich_text import keys_line, styled_line
 from tui.screens._pins import pins_of
 from tui.screens.animator import Animator
@@ -27,10 +30,12 @@ from tui.screens.dialogs import Notice
 from tui.screens.film_saving import save_film
 from tui.screens.window import Reading, titled_box
 from tui.screens.worker import BACKGROUND, Worker
+from tui.view.campaign._marks import MARKING
 from tui.view.page._board.animation import pacing, show_frame
 from tui.view.page._board.board import ProtocolBoard
 from tui.view.page._board.live import clock_board
 from tui.view.page._changes import changes
+from tui.view.page._marks import FIX_ALONE, attack_mark, is_marked_by_part
 from tui.view.page._notes import enemy_note, never_ran_note
 from tui.view.page.film import win_film
 from tui.view.page.results import (
@@ -192,6 +197,8 @@ class Victory(Reading[Next]):
         self._show: tuple[Film, ProtocolBoard] | None = None
         self._frames: Iterator[tuple[int, float]] = iter(())
         self._time = 0
+        self._mark: OwnMark | None = None
+        self._is_marking = bool(match.level and is_marked_by_part(match.level))
         self._proof: tuple[str, str] = ("", "plain")
         """How the search for a proof stands, and the style of that."""
 
@@ -210,6 +217,20 @@ class Victory(Reading[Next]):
             yield Static(keys_line(*self.KEYS), classes="keys")
 
     def on_mount(self) -> None:
+        level, home = self._match.level, self.game.home
+
+        def find_mark(limits: SearchLimits) -> OwnMark | None:
+            with job_limits(limits):
+                return attack_mark(level, home) if level else None
+
+        if self._is_marking:
+            self._show_text()
+            self._worker.start(find_mark, self._begin, BACKGROUND)
+        else:
+            self._begin(None)
+
+    def _begin(self, mark: OwnMark | None) -> None:
+        self._mark, self._is_marking = mark, False
         self._show_text()
         self._worker.start(self._prepare, self._play, BACKGROUND)
 
@@ -275,9 +296,12 @@ class Victory(Reading[Next]):
             stars += f" For the next, match {'one' if earned == 1 else 'every'} best known score."
             if any(each.until is None and each in match.level.hints_for(0) for each in ruling.page.file.hint):
                 stars += f" {self.game.keyring.key('page-hint')} in the editor has a hint."
-        yield from text(
-            stars if count else "A fix alone earns no stars: they also need the attack by hand.", "gold bold"
-        )
+        if self._is_marking:
+            yield from text(MARKING, "muted")
+        elif self._mark is None or self._mark.stars == earned:
+            yield from text(stars if count else FIX_ALONE, "gold bold")
+        if self._mark:
+            yield from text(self._mark.sentence, "gold bold")
         yield from score_table(ruling, match.run.now.winners, width, glyphs)
         meanings = measure_meanings(ruling.page)
         unusual = (name for name in ruling.best if name not in ("letters", "hours"))

@@ -41,7 +41,8 @@ def with_result(attempt: Attempt, replayed: Replayed) -> Attempt:
         attempt = replace(attempt, stages=len(level.stages), stage_stars=stars, unaided=unaided)
     if level.is_marked_by_night:
         attempt = replace(attempt, wins=replayed.last_score.wins, hinted=replayed.last_score.hinted)
-    tested = solved and level.is_page and any(each.tested for each in play.run.now.winners)
+    has_tested_winner = level.is_page and any(each.tested for each in play.run.now.winners)
+    tested = solved and has_tested_winner
     notes = (TESTED,) if tested else ()
     return replace(
         attempt,
@@ -49,6 +50,7 @@ def with_result(attempt: Attempt, replayed: Replayed) -> Attempt:
         reason="; ".join((_result(play, solved), *notes)),
         remarks=(*_missing_stars(play), *notes) if solved else (),
         tested=tested,
+        _has_tested_winner=has_tested_winner,
         solved=solved,
         stars=replayed.stars if solved else 0,
         counts=True,

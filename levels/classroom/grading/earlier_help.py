@@ -22,6 +22,8 @@ def after_earlier_help(attempt: Attempt, others: Iterable[Attempt]) -> Attempt:
         each for each in others if each.level == attempt.level and each.counts and each.help and each.began
     )
     earlier = [each for each in helped if _began(each) + (each.seconds or 0) < _began(attempt)]
+    # Where parts are marked, only a hint that gave a move has a cost. Those for a fix are free.
+    earlier = [each for each in earlier if each.wins is None or each.hinted]
     if attempt.wins:
         hinted = {stage for each in earlier for stage in each.hinted}
         wins = tuple(win._replace(hinted=win.hinted or win.stage in hinted) for win in attempt.wins)

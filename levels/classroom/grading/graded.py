@@ -43,6 +43,7 @@ class Attempt:
         beaten_by: if it is "pending", what another attempt needs to make it irrelevant; "" if none can.
         last_try: why its last try failed, if requested. Only a file's last attempt at a level has one.
         tested: whether a protocol that won is tested, not proved.
+        _has_tested_winner: the same, even if the level is not solved because its attack is missing.
     """
 
     level: str
@@ -75,6 +76,7 @@ class Attempt:
     beaten_by: Literal["", "a win", "full marks"] = ""
     last_try: LastTry | None = None
     tested: bool = False
+    _has_tested_winner: bool = field(default=False, compare=False, repr=False)
 
 
 @dataclass(frozen=True, slots=True)

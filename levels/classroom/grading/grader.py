@@ -15,6 +15,7 @@ from levels.classroom._attack_marks import has_attack
 from levels.classroom.grading._attack_searches import FixSearches
 from levels.classroom.grading._downloads import parse_path
 from levels.classroom.grading._owners import Owners, owners_of, player_id
+from levels.classroom.grading._pack_formats import earlier_format, format_mismatch
 from levels.classroom.grading.analysis_errors import AnalysisErrors
 from levels.classroom.grading.assigned_variants import ByTable, VariantLookup
 from levels.classroom.grading.attempt_analysis import AttemptAnalysis, analyze_attempt
@@ -384,16 +385,10 @@ class Grader:
 
 def _with_format_checked(attempt: Attempt, header: Header, played: Level, pack: Pack) -> Attempt:
     """An attempt from an earlier format of a pack counts only if the pack says `upgraded`."""
-    if pack.format > 1 and not header.deal:
-        if pack.upgraded and header.pack == pack.id:
-            return _with_remark(attempt, FORMAT_1)
-        return _rejected(attempt, "other-level", "it was not played from this pack or from an assignment of it")
-    if pack.format > 2 and played.has_nights and not played.counts_tricks and header.rules < CARD_RULES:
-        if pack.upgraded:
-            return _with_remark(attempt, FORMAT_2)
-        reason = "it was played from a pack of format 2: to count it, write upgraded = true in pack.toml"
+    if reason := format_mismatch(header, played, pack):
         return _rejected(attempt, "other-level", reason)
-    return attempt
+    format = earlier_format(header, played, pack)
+    return _with_remark(attempt, FORMAT_1 if format == 1 else FORMAT_2) if format else attempt
 
 
 def _was_won_by_tests(header: Header, searches: Searches | None) -> bool:

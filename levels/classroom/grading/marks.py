@@ -6,12 +6,12 @@ from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from functools import partial
 from itertools import groupby
-from math import inf
 from operator import itemgetter
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
 from levels.classroom._attack_marks import parts_text
 from levels.classroom.grading._downloads import parse_path
+from levels.classroom.grading._level_mark import level_mark, start_time
 from levels.classroom.grading._owners import Source
 from levels.classroom.grading.earlier_help import after_earlier_help
 from levels.classroom.grading.graded import Attempt, Graded, Verdict
@@ -21,18 +21,6 @@ from levels.classroom.night_marks import halved_remark
 from levels.classroom.pack import round_points
 from levels.classroom.roster import Roster
 from levels.phrases import count, join_names
-
-_VERDICT_RANK: Final[Sequence[Verdict]] = (
-    "unreadable",
-    "missing",
-    "other-level",
-    "other-student",
-    "pending",
-    "edited",
-    "unfinished",
-    "ok",
-)
-"""Of two attempts with equal points, the one whose verdict comes later counts."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,12 +66,16 @@ class Mark:
 
 
 class _Entry(NamedTuple):
-    """An attempt and its submission. `number` identifies the submission, and `when` orders it by time."""
+    """An attempt and its submission. `number` identifies the submission, and `when` orders it by time.
+
+    If the attempt combines an attack and a fix, `partner` is the other entry that it comes from.
+    """
 
     attempt: Attempt
     graded: Graded
     number: int
     when: tuple[bool, float, tuple[int, ...]]
+    partner: "_Entry | None" = None
 
 
 @dataclass(slots=True)
@@ -101,7 +93,7 @@ class _Person:
             self.entries,
             key=lambda each: (
                 each.when[:2],
-                _start_time(each.attempt),
+                start_time(each.attempt),
                 each.attempt.fingerprint,
                 each.graded.file,
             ),
@@ -116,6 +108,7 @@ class Marks:
 
     def __init__(self, homework: Homework, roster: Roster | None = None, last: bool = False) -> None:
         self.homework, self.roster, self._last = homework, roster, last
+        self._combines = True
         self._people: dict[str, _Person] = {}
         for student in roster.students if roster is not None else ():
             self._people[same_id(student.id)] = _Person(student.id)
@@ -165,20 +158,24 @@ class Marks:
 
     def _choose(self, entries: Iterable[_Entry]) -> dict[str, _Entry]:
         """The attempt that counts at each level. Ties go to the first."""
-        ranked = sorted(entries, key=self._rank, reverse=True)
-        return {each.attempt.level: each for each in reversed(ranked)}
+        levels: dict[str, list[_Entry]] = {}
+        for each in entries:
+            levels.setdefault(each.attempt.level, []).append(each)
+        return {id: self._counted(own) for id, own in levels.items()}
 
-    def _rank(self, entry: _Entry) -> tuple[object, ...]:
-        attempt, when = entry.attempt, entry.when if self._last else ()
-        # In an exam the earliest attempt counts, because it reveals the answers.
-        early = -_start_time(attempt) if attempt.right is not None else 0
-        return (
-            when,
-            attempt.counts,
-            early,
-            self._points(attempt),
-            _VERDICT_RANK.index(attempt.verdict),
-            attempt.stars,
+    def _counted(self, entries: Sequence[_Entry]) -> _Entry:
+        latest = max(each.when for each in entries)
+        pool = [each for each in entries if not self._last or each.when == latest]
+        attempts = [each.attempt for each in pool]
+        mark = level_mark(self.homework, attempts, lambda at: self._is_suspect(pool[at]), self._combines)
+        main, *others = (pool[at] for at in mark.sources)
+        return main._replace(attempt=mark.attempt, partner=others[0] if others else None)
+
+    def _is_suspect(self, entry: _Entry) -> bool:
+        """Whether its file may be another student's, or somebody outside its team has the same attempt."""
+        owners = 1 + len(entry.graded.teammates)
+        return bool(entry.graded.doubt) or any(
+            len(self._players[each]) > owners for each in entry.attempt.traits
         )
 
     def _points(self, attempt: Attempt) -> int | float:
@@ -299,7 +296,7 @@ class Marks:
         due = self.homework.due
         if due is None or not attempt.began:
             return ""
-        return "late, as reported" if _start_time(attempt) + (attempt.seconds or 0) > due.timestamp() else ""
+        return "late, as reported" if start_time(attempt) + (attempt.seconds or 0) > due.timestamp() else ""
 
 
 def _total_help(person: _Person, attempt: Attempt) -> int:
@@ -325,15 +322,10 @@ def _fingerprints(entries: Iterable[_Entry]) -> frozenset[str]:
     return frozenset(each.attempt.fingerprint[:16] for each in entries)
 
 
-def _start_time(attempt: Attempt) -> float:
-    """When an attempt began, in seconds. One without a start time counts as the latest."""
-    return datetime.fromisoformat(attempt.began).timestamp() if attempt.began else inf
-
-
 def _submission_time(graded: Graded, due: datetime | None) -> float:
     """The platform's time in seconds, or else when the newest attempt began. Copying changes a file's time."""
     if graded.submitted:
         return datetime.fromisoformat(graded.submitted).timestamp()
     if (download := parse_path(graded.file)) and (moment := download.moment(due.tzinfo if due else UTC)):
         return moment.timestamp()
-    return max((_start_time(attempt) for attempt in graded.attempts if attempt.began), default=0)
+    return max((start_time(attempt) for attempt in graded.attempts if attempt.began), default=0)

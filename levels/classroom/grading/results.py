@@ -2,6 +2,7 @@
 
 import hashlib
 from collections.abc import Iterator, Mapping, Sequence
+from copy import copy
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from itertools import groupby
@@ -158,9 +159,21 @@ def results_of(
     marks: Marks, decisions: Mapping[str, Decisions], statuses: Mapping[str, str], per_day: float
 ) -> Iterator[Result]:
     """A result for each student, and for each file without one. `statuses` come from Moodle's worksheet."""
+    uncombined = copy(marks)
+    uncombined._combines = False
     for person in marks._people.values():
         own = decisions.get(person.id, Decisions())
-        yield _Submissions(marks, person, own, statuses.get(person.id, ""), per_day).best()
+        status = statuses.get(person.id, "")
+        result = _Submissions(marks, person, own, status, per_day).best()
+        if (
+            per_day
+            and result.total is not None
+            and any(e.partner for e in marks._choose(person.entries).values())
+        ):
+            # A late attack or fix may cost more than it adds.
+            other = _Submissions(uncombined, person, own, status, per_day).best()
+            result = max(result, other, key=lambda each: each.total or 0)
+        yield result
     for rows in marks._unowned_rows():
         yield Result(rows, _maximum(marks.homework, rows))
 
@@ -181,7 +194,9 @@ class _Submissions:
     def _lateness(self, file: Sequence[_Entry], status: str) -> Lateness:
         marks = self._marks
         chosen = marks._choose(sorted(file, key=lambda each: each.attempt.began)).values()
-        rows = [marks._row(self._person, "", each, 1) for each in chosen]
+        rows = [
+            marks._row(self._person, "", each, 1) for main in chosen for each in (main, main.partner) if each
+        ]
         counted = [row for row in rows if row.points] or rows
         return max(lateness(row, status, file[0].graded.submitted, marks.homework.due) for row in counted)
 
@@ -262,10 +277,12 @@ class _Submissions:
         # Files from different folders may have the same name. The earliest comes first in `entries`.
         times = {
             (graded.file, attempt.level, attempt.began, attempt.moves): self._times[number]
-            for attempt, graded, number, _ in reversed(entries)
+            for attempt, graded, number, *_ in reversed(entries)
         }
         counted = [row for row in rows if row.points] or [row for row in rows if row.plays]
         late = max((times[row.file, row.level, row.began, row.moves] for row in counted), default=Lateness())
+        partners = (each.partner for each in self._marks._choose(entries).values())
+        late = max([late, *(self._times[each.number] for each in partners if each)])
         return Result(rows, _maximum(homework, rows), own, cases, late, self._per_day, homework.due)
 
 

@@ -27,6 +27,10 @@ class Progress:
     is_hinted: bool = False
     unaided: int = 0
 
+    def may_gain_star(self, par: int, is_marked: bool) -> bool:
+        """Whether a shorter attack would add a star. In homework, one after help never replaces one without."""
+        return len(self.best) > par and not (is_marked and self.is_hinted and self.unaided)
+
 
 def is_attack(written: str) -> bool:
     """Whether the text of a `write` move is an attack. No protocol begins like one."""

@@ -258,6 +258,8 @@ def advice_warning(level: Level, has_broken: bool) -> str:
     price = "a star" + ", and half of the attack's points, even if you start again" * bool(level.deal)
     if has_broken:
         price = "the star and the points for a shorter attack"
+    elif level.deal:
+        price += ". An attack from an earlier attempt keeps its points"
     if not level.move_hints:
         return f"{NO_ADVICE} You can fix the code first, and see how the enemy breaks it. That costs {price}."
     return f"The enemy can search on from here, and name each next move. That costs {price}."

@@ -68,7 +68,9 @@ class AttackPlay:
     def score(self) -> str:
         screen = self._screen
         shorter = f" For another star, undo ({screen.game.keyring.key('undo')}) and find a shorter way."
-        return words.score(screen.page, screen.now) + shorter * (len(self.progress.best) > self.table.par)
+        return words.score(screen.page, screen.now) + shorter * self.progress.may_gain_star(
+            self.table.par, bool(self._level.deal)
+        )
 
     def inactive_commands(self) -> set[str]:
         now = self._screen.now

@@ -4,6 +4,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING, cast
 
 from tui.platform import SET_ID
+from tui.view.campaign._marks import mark_summary, score
 
 if TYPE_CHECKING:
     from levels.classroom.pack import Pack as Homework
@@ -48,20 +49,12 @@ def heading(pack: "Homework", student: str) -> tuple[str, ...]:
 
 
 def score_summary(pack: "Homework", progress: "Progress", key: str) -> str:
-    """Report the points so far, and the key that exports the submission."""
+    """Report only the points that follow from the stars. Piped dialogues keep this wording."""
     solved = [id for id in pack.ids if progress.won(id)]
     imperfect = (pack.level(id) for id in solved if progress.stars(id) < 3)
     by_part = any(each.is_marked_by_night or (each.dealer and "attack" in each.data) for each in imperfect)
     if by_part or (solved and any(pack.level(id).exam for id in pack.ids)):
-        # The score of an exam, or of each night or attack, is only known after replaying it.
         return f"{len(solved)} of {len(pack.ids)} done. {key} saves your submission."
-    points = sum(pack.points(progress.stars(id), True) for id in solved)
-    score = f"{points} of {pack.max_points} points"
     if pack.format > 1 and any(progress.tried(id) and not progress.won(id) for id in pack.ids):
-        return f"{score}, plus a share for each stage won. {key} saves your submission."
-    if not solved:
-        order = "Nothing is locked: play in any order. " if len(pack.ids) > 1 else ""
-        return f"{order}You can earn {pack.max_points} points."
-    if len(solved) < len(pack.ids):
-        return f"{score} so far. {key} saves your submission."
-    return f"All solved, {score}. {key} saves your submission."
+        return f"{score(pack, progress, solved)}, plus a share for each stage won. {key} saves your submission."
+    return mark_summary(pack, progress, key)

@@ -1,0 +1,33 @@
+"""A homework's total in words."""
+
+from collections.abc import Iterable
+from typing import TYPE_CHECKING, Final
+
+if TYPE_CHECKING:
+    from levels.classroom.pack import Pack as Homework
+    from levels.player_data.progress import Progress
+
+MARKING: Final = "Working out your mark..."
+
+
+def mark_summary(pack: "Homework", progress: "Progress", key: str) -> str:
+    """Report the points so far, and the key that exports the submission."""
+    solved = [id for id in pack.ids if progress.won(id)]
+    if not solved and not _points(pack, progress, pack.ids):
+        order = "Nothing is locked: play in any order. " if len(pack.ids) > 1 else ""
+        return f"{order}You can earn {pack.max_points} points."
+    total = score(pack, progress, pack.ids)
+    if len(solved) < len(pack.ids):
+        return f"{total} so far. {key} saves your submission."
+    return f"All solved, {total}. {key} saves your submission."
+
+
+def score(pack: "Homework", progress: "Progress", ids: Iterable[str]) -> str:
+    return f"{_points(pack, progress, ids):g} of {pack.max_points} points"
+
+
+def _points(pack: "Homework", progress: "Progress", ids: Iterable[str]) -> float:
+    """The sum of the marks, or what the stars are worth if the games have not been replayed."""
+    if progress._marks is None:
+        return sum(pack.points(progress.stars(id), progress.won(id)) for id in ids)
+    return sum(progress._marks[id].points for id in ids if id in progress._marks)

@@ -1,0 +1,22 @@
+"""What a win on a page that opens with an attack is worth."""
+
+from typing import Final
+
+from levels.format.level import Level
+from levels.player_data._marks import OwnMark
+from levels.player_data.home import Home
+
+FIX_ALONE: Final = "A fix alone earns no stars: they also need the attack by hand."
+
+
+def is_marked_by_part(level: Level) -> bool:
+    return bool(level.deal) and "attack" in level.data
+
+
+def attack_mark(level: Level, home: Home | None) -> OwnMark | None:
+    """The homework's mark, which may draw on other attempts; None for other pages, or if nothing is saved."""
+    if home is None or not is_marked_by_part(level):
+        return None
+    from levels.classroom._own_marks import own_mark
+
+    return own_mark(home, level.id)
