@@ -1,13 +1,12 @@
 """The marks that a student's saved games would get from `grade`, for the screens."""
 
-from dataclasses import replace
 from pathlib import Path
 from typing import Final
 from weakref import WeakKeyDictionary
 
 from levels.classroom.export import Attempt, _attempt, _files, _mark, _told
 from levels.classroom.pack import Pack
-from levels.player_data._marks import OwnMark
+from levels.player_data._marks import SELECTED, OwnMark, with_marks
 from levels.player_data.home import Home
 from levels.player_data.progress import Progress
 
@@ -20,7 +19,7 @@ def own_mark(home: Home, id: str) -> OwnMark | None:
 
     It replays the games that have changed, and raises `Stopped` if the job's limits cancel that.
     """
-    pack = home._homework
+    pack = SELECTED.get(home)
     if not isinstance(pack, Pack) or id not in pack.ids:
         return None
     level, plays, cache = pack.level(id), home.plays(), _REPLAYS.setdefault(pack, {})
@@ -35,7 +34,7 @@ def own_mark(home: Home, id: str) -> OwnMark | None:
 
 
 def marked_progress(home: Home) -> Progress:
-    """The progress in the selected homework, with its marks in place of the stars that the games record."""
+    """The progress in the selected homework, with its marks."""
     progress = home.progress()
     marks = {id: mark for id in sorted(progress.played) if (mark := own_mark(home, id))}
-    return replace(progress, _stars={id: each.stars for id, each in marks.items() if each.solved}, _marks=marks)
+    return with_marks(progress, marks)

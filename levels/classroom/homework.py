@@ -10,6 +10,7 @@ from levels.format.play_id import fits
 from levels.format.wording import identity
 from levels.io.sanitize import clean
 from levels.io.toml_source import read_source
+from levels.player_data._marks import SELECTED
 from levels.player_data.home import Home
 
 
@@ -35,7 +36,7 @@ def select_homework(home: Home, homework: Pack) -> None:
 
     For a level file, the games that an earlier release saved outside any pack count too.
     """
-    home.pack, home._homework = homework.id, homework
+    home.pack, SELECTED[home] = homework.id, homework
     if homework.single:
         home.digests = frozenset(
             digest for each in homework.levels for digest in (each.play_digest, each.digest)

@@ -76,8 +76,6 @@ class Home:
         self._inferred: Students | None = None
         """The student inferred from the first release's saved games; None until they are read."""
         self.pack = ""
-        self._homework: object = None
-        """The selected pack itself, for working out the marks."""
         self.digests: frozenset[str] = frozenset()
         self.is_reworded: Callable[[Header], bool] = lambda header: False
         self.levels: frozenset[str] = frozenset()

@@ -7,7 +7,6 @@ from pathlib import Path
 from typing import Any
 
 from levels.io.sanitize import clean
-from levels.player_data._marks import OwnMark
 from levels.player_data.transcript import Header, Transcript
 
 _COUNTED = ("set", "dispatch", "bet", "next", "hint", "hinted", "claim", "argue", "poke", "honest")
@@ -47,8 +46,6 @@ class Progress:
     others: tuple[str, ...] = ()
     _predicted: frozenset[str] = frozenset()
     _whole: frozenset[str] = frozenset()
-    _marks: Mapping[str, OwnMark] | None = None
-    """By level, once the games of a homework have been replayed."""
 
     @property
     def earned(self) -> Mapping[str, int]:

@@ -15,6 +15,7 @@ from levels.format.friend_code import KINDS, FriendCodeError
 from levels.format.level import Level
 from levels.format.today_file import today_id
 from levels.phrases import format_sentence
+from levels.player_data._marks import SELECTED, marks_of
 from levels.player_data.home import Home
 from levels.player_data.progress import Progress, Unfinished
 from levels.player_data.recorder import Busy
@@ -114,7 +115,7 @@ def campaign(
     # Scripts get the released wording, in which no level is marked as optional.
     main = (*pack.ids, *pack.successors) if game.scripted else main_path(pack)
     while True:
-        progress = _marked_progress(game, home) if home._homework else home.progress()
+        progress = _marked_progress(game, home) if home in SELECTED else home.progress()
         game.warn()
         every, newer = numbered_cards(pack, game.scripted)
         texts = [_menu_line(level, progress, main, game.scripted) for level in every]
@@ -303,7 +304,7 @@ def _print_lesson_end(game: PlainGame, home: Home, pack: Pack, lesson: tuple[str
 
 def _menu_line(level: Card, progress: Progress, main: Collection[str], scripted: bool) -> str:
     title = level.title + " (optional)" * (level.id not in main)
-    if not scripted and progress._marks and level.id in progress._marks:
-        return f"{title}  {progress._marks[level.id].text}"
+    if not scripted and (mark := (marks_of(progress) or {}).get(level.id)):
+        return f"{title}  {mark.text}"
     extra = ", and a right prediction" * progress.small_star(level.id)
     return f"{title}  won, {progress.stars(level.id)} of 3 stars{extra}" if progress.won(level.id) else title

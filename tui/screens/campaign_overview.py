@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING
 from textual.content import Content
 
 from levels.format.exam_file import EXAM, exam_seed
+from levels.player_data._marks import SELECTED, marks_of
 from tui.look.rich_text import prose
 from tui.platform import IN_BROWSER, SET_ID
 from tui.screens.campaign_list import NUMERALS, stars
@@ -59,7 +60,7 @@ class Overview:
     def _awaits_marks(self) -> bool:
         """Whether this is homework with games that have yet to be replayed."""
         is_played = any(map(self.progress.tried, self._game.pack.ids))
-        return self._game.home._homework is not None and is_played and self.progress._marks is None
+        return self._game.home in SELECTED and is_played and marks_of(self.progress) is None
 
     def _entry_id(self, play: "Unfinished") -> str:
         """The id of the list entry that a saved game belongs to. All exams share one entry.
@@ -101,7 +102,7 @@ class Overview:
             parts.append(Content.styled(note, "$muted"))
         if level.bets:
             parts.append(Content("Starts with a bet."))
-        mark = (progress._marks or {}).get(level.id)
+        mark = (marks_of(progress) or {}).get(level.id)
         if not mark or height >= 30:
             parts += [Content(""), prose(_teaser(level, 400 if height >= 34 else 140), "$muted")]
         if height >= 30:

@@ -232,7 +232,7 @@ def test_the_hint_that_gives_the_move_can_be_switched_off(how):
     assert run(["assign", "week.pack", *COURSE, "-o", "out"]) == 0
     game = attempt("seven-tents")
     first, second, last = [game.play(moves.Hint()).hints[-1] for _ in range(3)]
-    assert NO_MOVE_HINT == last not in (first, second)
+    assert NO_MOVE_HINT == last == second != first
     assert "Hints never give the move." in Path("out/handout/students.md").read_text("utf-8")
 
 

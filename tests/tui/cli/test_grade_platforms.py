@@ -388,3 +388,10 @@ def test_unknown_moodle_text_is_reported(grade):
     assert "Cannot tell whether “Không” means that a grade is locked" in summary
     assert "Cannot tell whether zoe was late" in summary
     assert "kim was late" not in summary
+
+
+def test_a_namesake_who_submits_nothing_is_not_taken_for_a_teammate(grade):
+    files = {"Kim Park_12_assignsubmission_file/x": won("kim")}
+    _, marks, summary = grade(files, roster="id,name\nkim,Kim Park\ntom,Kim Park\n")
+    assert marks == ["3", "0"]
+    assert "may belong to the team" not in summary

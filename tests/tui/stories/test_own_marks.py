@@ -27,7 +27,8 @@ from tui.screens.page_dialogs import Victory
 
 LEVEL = Path(__file__).with_name("one-lamp.toml").read_text("utf-8")
 DATA = tomllib.loads(LEVEL)
-FIX, HALF_FIX = DATA["protocol"][0]["text"], DATA["page"]["starter"]
+FIX = DATA["protocol"][0]["text"]
+HALF_FIX = f"{FIX}\ncaller, on restart():\n    pass\n"
 SHORT = f"[attack]\n{DATA['attack']['solution']}"
 LONG = f"[attack]\ncut Anna; heal; {DATA['attack']['solution']}"
 RESTART, RESUME, NUDGE = "restart", "resume", "nudge"

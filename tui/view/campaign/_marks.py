@@ -3,6 +3,8 @@
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Final
 
+from levels.player_data._marks import marks_of
+
 if TYPE_CHECKING:
     from levels.classroom.pack import Pack as Homework
     from levels.player_data.progress import Progress
@@ -28,6 +30,6 @@ def score(pack: "Homework", progress: "Progress", ids: Iterable[str]) -> str:
 
 def _points(pack: "Homework", progress: "Progress", ids: Iterable[str]) -> float:
     """The sum of the marks, or what the stars are worth if the games have not been replayed."""
-    if progress._marks is None:
+    if (marks := marks_of(progress)) is None:
         return sum(pack.points(progress.stars(id), progress.won(id)) for id in ids)
-    return sum(progress._marks[id].points for id in ids if id in progress._marks)
+    return sum(marks[id].points for id in ids if id in marks)

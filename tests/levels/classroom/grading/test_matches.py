@@ -239,3 +239,11 @@ def test_every_output_lists_a_match_and_no_mark_changes(capsys):
     assert "treaty: Kim Lee (n1), Kim Lee (N2): the same protocol if names are ignored" in said
     assert said == grade("a.jsonl", "b.jsonl")[2]
     assert "<td>Kim Lee (n1) and Kim Lee (N2)</td>" in Path("report.html").read_text("utf-8")
+
+
+def test_the_report_counts_but_does_not_name_a_student_who_matches_nobody():
+    found = compare([submitted("zoe", size=3), submitted("bob"), submitted("kim")])
+    html = "".join(match_html(homework_of(None), found, ()))
+    assert "bob and kim" in html
+    assert "1 student wrote a protocol that matches no other" in html
+    assert "zoe" not in html
