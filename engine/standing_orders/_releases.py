@@ -18,3 +18,6 @@ class Release(IntEnum):
 
 
 CURRENT: Final = max(Release)
+
+SETS_AS_LISTS: Final = "sets as lists"
+"""The name of the function through which a value reaches a seal, under the rules before 0.6.0."""

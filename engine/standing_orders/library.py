@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Mapping
 from itertools import chain, islice
 from typing import Any, Final
 
+from engine.standing_orders._releases import SETS_AS_LISTS
 from engine.standing_orders.parse._changes import Extend
 from engine.standing_orders.parse.syntax import MAX_NUMBER, PROTOCOL_LIMITS
 from engine.standing_orders.seals import MAX_SEALED, Seal, sealer
@@ -92,10 +93,25 @@ def _listed(items: Iterable[Any]) -> tuple[Any, ...]:
     return tuple(islice(items, PROTOCOL_LIMITS.size + 1))
 
 
+def _capped(exponent: Any) -> Any:
+    """A small exponent with the same result, or with one that is also beyond the largest number."""
+    return min(exponent, 32 + exponent % 2) if isinstance(exponent, int) else exponent
+
+
+def _power(base: Any, exponent: Any) -> Any:
+    if isinstance(exponent, int) and exponent < 0:
+        raise Misuse("there are only whole numbers here: use an exponent of 0 or more")
+    return base ** _capped(exponent)
+
+
+def _shift_left(number: Any, places: Any) -> Any:
+    return number << _capped(places)
+
+
 OPERATORS: Final[Mapping[type, Callable[[Any, Any], Any]]] = {
     ast.Add: operator.add, ast.Sub: operator.sub, ast.Mult: operator.mul, ast.FloorDiv: operator.floordiv,
     ast.Mod: operator.mod, ast.BitOr: operator.or_, ast.BitAnd: operator.and_, ast.BitXor: operator.xor,
-    Extend: operator.add,
+    Extend: operator.add, ast.Pow: _power, ast.LShift: _shift_left, ast.RShift: operator.rshift,
     ast.Eq: operator.eq, ast.NotEq: operator.ne, ast.Lt: operator.lt, ast.LtE: operator.le,
     ast.Gt: operator.gt, ast.GtE: operator.ge,
     ast.Is: _is, ast.IsNot: lambda left, right: not _is(left, right),
@@ -107,7 +123,7 @@ FUNCTIONS: Final[Mapping[str, Function]] = {
     "dict": lambda pairs=(): FrozenDict(_pairs(pairs)),
     "frozenset": frozenset, "int": int, "len": len, "list": tuple, "max": max, "min": min, "set": frozenset,
     "next": _next, "str": _text, "sum": sum, "tuple": tuple, NO_ORDER: _without_order,
-    ARGUMENTS: _arguments, MAKE_SEAL: _seal, FIND_SEALER: sealer,
+    ARGUMENTS: _arguments, MAKE_SEAL: _seal, FIND_SEALER: sealer, SETS_AS_LISTS: lambda *values: values,
     "enumerate": _enumerated,
     "range": lambda *bounds: _listed(range(*bounds)),
     "reversed": lambda items: tuple(reversed(items)),

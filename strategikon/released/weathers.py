@@ -30,14 +30,16 @@ ROUGH_STATES: Final = 600
 
 def judge(weathers: Sequence[Weather], orders: Orders, limits: SearchLimits) -> tuple[int, Verdict]:
     """The number of weathers before the first that does not hold, and the verdict on that one, or on all."""
-    return _proofs_only(weathers, *check(weathers, orders, limits, Options(needs_proof=True)))
+    return _proofs_only(weathers, *check(weathers, orders, limits, Options(needs_proof=True, enemy="python")))
 
 
 def judge_roughly(
     weathers: Sequence[Weather], orders: Orders, limits: SearchLimits
 ) -> tuple[int, Verdict] | None:
     """What `judge` returns, but with any failing run in place of a short one."""
-    return _proofs_only(weathers, *check(weathers, orders, limits, Options(needs_proof=True, shortens=False)))
+    return _proofs_only(
+        weathers, *check(weathers, orders, limits, Options(needs_proof=True, enemy="python", shortens=False))
+    )
 
 
 def _proofs_only(weathers: Sequence[Weather], passed: int, verdict: Verdict) -> tuple[int, Verdict]:

@@ -35,7 +35,7 @@ class CallChecker(ExpressionChecker):
     def _call(self, call: ast.Call, name: str, scope: Scope) -> ast.expr:
         if name in ("send", "print", *self._words.deeds, *self._words.commands):
             refuse(call, f"{name}() has no result: call it on a line of its own")
-        if name in (*scope.bound, *scope.locals, *self._names) and name != "count":
+        if self._is_value(name, scope):
             refuse(call, f"“{name}” is a value, not a function: remove the brackets, or rename the variable")
         if helper := self._outline.helpers.get(name):
             return self._invoke(call, helper, scope)
@@ -80,6 +80,9 @@ class CallChecker(ExpressionChecker):
             case _:
                 arguments = self._items(call.args, scope)
         return ast.Call(ast.Name(name), arguments, options)
+
+    def _is_value(self, name: str, scope: Scope) -> bool:
+        return name in (*scope.bound, *scope.locals, *self._names) and name != "count"
 
     def _sealing(self, call: ast.Call, name: str, scope: Scope) -> ast.expr:
         """A process can only make its own seal."""

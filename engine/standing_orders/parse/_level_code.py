@@ -8,7 +8,7 @@ from engine.standing_orders.library import CHANGES
 from engine.standing_orders.parse._calls import CallChecker
 from engine.standing_orders.parse.expressions import Scope, Words
 from engine.standing_orders.parse.outline import Outline
-from engine.standing_orders.parse.syntax import IsInstance, Vocabulary, refuse, refuse_unknown
+from engine.standing_orders.parse.syntax import CodeError, IsInstance, Vocabulary, refuse, refuse_unknown
 
 
 @dataclass(frozen=True)
@@ -16,12 +16,20 @@ class PageVocabulary(Vocabulary):
     """With these names, `parse_expression` and `parse_template` accept the expressions of a protocol."""
 
     def _checked(self, node: ast.expr) -> tuple[ast.expr, frozenset[str]]:
-        checked = _LevelChecker(self).expression(node)
+        try:
+            checked = LevelChecker(self).expression(node)
+        except CodeError as error:
+            from strategikon.released._language import EarlierLevelChecker
+
+            try:  # A level file of an earlier release must still open.
+                checked = EarlierLevelChecker(self).expression(node)
+            except CodeError:
+                raise error from None
         names = frozenset(each.id for each in ast.walk(checked) if isinstance(each, ast.Name))
         return checked, names.intersection(self.names)
 
 
-class _LevelChecker(CallChecker):
+class LevelChecker(CallChecker):
     """A level's code also reads attributes. It changes nothing, and cannot tell `True` from `1`."""
 
     def __init__(self, words: Vocabulary) -> None:

@@ -7,6 +7,9 @@ Python's own parser never sees an f-string: each is replaced by a marker, and pa
 import ast
 import hashlib
 import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
 from itertools import groupby
 from typing import Final, NoReturn
 from unicodedata import category, ucd_3_2_0
@@ -21,6 +24,7 @@ _TOKEN: Final = re.compile(rf"#.*|{_OPENING}|!=|[][(){{}}!:]|[^ -~\s]")
 _TEXT: Final = re.compile(r"\\N\{[^{}\n]*\}|\\[^{}]|.", re.DOTALL)
 _CONVERSION: Final = re.compile(r"!([rsa])\s*")
 _UNPRINTABLE: Final = ("Cc", "Cf", "Co", "Cs", "Zl", "Zp", "Zs")
+_ANY_LETTERS: Final = ContextVar("any_letters", default=False)
 
 
 class Unreadable(Exception):
@@ -41,10 +45,20 @@ def is_printable(text: str) -> bool:
     return text.isprintable() or all(each == " " or category(each) not in _UNPRINTABLE for each in text)
 
 
+@contextmanager
+def any_letters(is_allowed: bool) -> Iterator[None]:
+    """Within this block, a name may have any letter that this Python knows, as before version 0.6.0."""
+    token = _ANY_LETTERS.set(is_allowed)
+    try:
+        yield
+    finally:
+        _ANY_LETTERS.reset(token)
+
+
 def check_letters(name: str, line: int) -> None:
     """Raises `Unreadable` unless every version of Python agrees on whether this can be a name."""
     for each in name:
-        if ucd_3_2_0.category(each) == "Cn":
+        if ucd_3_2_0.category(each) == "Cn" and not _ANY_LETTERS.get():
             raise Unreadable(f"“{each}” can only be in a string or a comment: use another character", line)
 
 

@@ -12,9 +12,11 @@ from dataclasses import dataclass, field, replace
 from functools import reduce
 from typing import Any, Final, NoReturn, TypeVar
 
+from engine.standing_orders._releases import CURRENT, Release
 from engine.standing_orders.library import CHANGES, NO_ORDER, OPERATORS, QUERIES, TYPES
 from engine.standing_orders.parse import advice
 from engine.standing_orders.parse._portable import is_printable
+from engine.standing_orders.parse._sugar import without_keywords
 from engine.standing_orders.parse._views import as_in_python
 from engine.standing_orders.parse.outline import Outline
 from engine.standing_orders.parse.syntax import (
@@ -54,6 +56,7 @@ class Words:
     commands: Collection[str]
     timer_values: tuple[str, ...] = ()
     has_seal: bool = False
+    _release: Release = CURRENT
 
 
 @dataclass(frozen=True)
@@ -108,6 +111,8 @@ class ExpressionChecker(ABC):
         return replace(scope, depth=scope.depth + 1)
 
     def _value(self, node: ast.AST, scope: Scope) -> ast.expr:
+        if self._words._release >= Release.V0_7:
+            node = without_keywords(node, self._outline.helpers)
         return at(node, self._expression(as_in_python(node), self._deeper(node, scope)))
 
     def _plain_value(self, node: ast.expr, scope: Scope, unknown: Collection[str], message: str) -> ast.expr:
@@ -179,8 +184,13 @@ class ExpressionChecker(ABC):
         if isinstance(part, list):
             return [self._part(each, parent, scope) for each in part]
         if isinstance(part, ast.operator | ast.cmpop | ast.unaryop):
-            return checked_operator(part, parent)
+            return self._operator(part, parent)
         return self._value(part, scope) if isinstance(part, ast.expr) else part
+
+    def _operator(self, operator: N, place: ast.AST) -> N:
+        if isinstance(operator, ast.Invert | ast.Pow | ast.LShift | ast.RShift):
+            return operator if self._words._release >= Release.V0_7 else refuse_construct(operator, place)
+        return checked_operator(operator, place)
 
     def _name(self, node: ast.AST, name: str, scope: Scope) -> ast.expr:
         if name in scope.bound:

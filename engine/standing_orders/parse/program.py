@@ -8,6 +8,7 @@ from typing import Any, Final, cast
 from engine.standing_orders._readable import readable
 from engine.standing_orders._releases import CURRENT, Release
 from engine.standing_orders.library import FUNCTIONS
+from engine.standing_orders.parse._portable import any_letters
 from engine.standing_orders.parse._sharing.lowering import with_cells
 from engine.standing_orders.parse._sharing.nodes import SHARING
 from engine.standing_orders.parse.expressions import Words
@@ -113,19 +114,20 @@ def given_names(setup: Setup, public: Collection[str]) -> set[str]:
 
 def program_of(text: str, setup: Setup, public: Collection[str]) -> Program:
     """`public` are the constants that the code may read. Raises `CodeError`."""
-    outline = outline_of(text, setup.roles, events_of(setup))
+    with any_letters(setup.release < Release.V0_6):
+        outline = outline_of(text, setup.roles, events_of(setup))
     letters = _letters(outline, setup, public)
     roles, variables, cards = dict(setup.roles), {}, dict[str, tuple[Code, ...]]()
     warnings = set[tuple[int, str]]()
     for id_, role in setup.roles.items():
         words = Words(id_, {*public, *role.knows, "me"}, (), letters, role.deeds, _commands(setup))
-        words = replace(words, has_seal=role.has_seal)
+        words = replace(words, has_seal=role.has_seal, _release=setup.release)
         if setup.service:
             words = _for_service(words, setup.service, outline)
         _check_definitions(outline, words)
         roles[id_] = _with_variables(role, outline, words)
         variables[id_] = tuple(name for name in roles[id_].variables if name not in role.variables)
-        checker = Checker(outline, words := replace(words, variables=variables[id_]))
+        checker = _checker(outline, words := replace(words, variables=variables[id_]))
         roles[id_], own = _with_handlers(roles[id_], words, dict(_checked(checker, outline, words, setup)))
         cards, warnings = cards | own, warnings | checker._warnings
     headings = {block: handler.line for block, handler in outline.handlers.items()}
@@ -139,6 +141,14 @@ def program_of(text: str, setup: Setup, public: Collection[str]) -> Program:
     for process in range(machine.processes):
         machine.begin(process)
     return program
+
+
+def _checker(outline: Outline, words: Words) -> Checker:
+    if words._release < Release.V0_6:
+        from strategikon.released._language import EarlierChecker
+
+        return EarlierChecker(outline, words)
+    return Checker(outline, words)
 
 
 def _for_service(words: Words, service: Service, outline: Outline) -> Words:
@@ -198,7 +208,7 @@ def _with_variables(role: Role, outline: Outline, words: Words) -> Role:
             refuse(value, f"a role may have {MAX_VARIABLES} variables: use fewer")
         if store == "disk" and not role.has_disk:
             refuse(value, f"in this level, the {words.role} has no disk: keep “{name}” in memory")
-        checked = Checker(outline, replace(words, variables=variables)).first_value(value)
+        checked = _checker(outline, replace(words, variables=variables)).first_value(value)
         variables[name] = code = _code([checked], value.lineno)
         if store == "disk":
             kept.add(name)
@@ -225,7 +235,9 @@ def _with_handlers(
 ) -> tuple[Role, dict[str, tuple[Code, ...]]]:
     """The role, with one more variable if its own can share values, and the cards of its handlers."""
     first_values = {name: cast(ast.expr, role.variables[name].body[0]) for name in words.variables}
-    bodies, sharing = with_cells(first_values, role.kept, list(handlers.values()))
+    bodies, sharing = [each.body for each in handlers.values()], None
+    if words._release >= Release.V0_6:
+        bodies, sharing = with_cells(first_values, role.kept, list(handlers.values()))
     if sharing:
         line = min(each.lineno for each in first_values.values())
         role = replace(role, variables={**role.variables, SHARING: _code([sharing], line)})

@@ -7,9 +7,11 @@ from difflib import get_close_matches
 from functools import partial
 from typing import Any, Final
 
+from engine.standing_orders._releases import Release
 from engine.standing_orders.library import CHANGES
 from engine.standing_orders.parse._calls import CallChecker
 from engine.standing_orders.parse._changes import Extend, root_of
+from engine.standing_orders.parse._sugar import simpler_statements
 from engine.standing_orders.parse._views import (
     as_set,
     check_conditions,
@@ -20,7 +22,6 @@ from engine.standing_orders.parse.expressions import (
     Scope,
     at,
     check_stars,
-    checked_operator,
     has_effect,
     refuse_construct,
 )
@@ -54,6 +55,9 @@ class Checker(CallChecker):
 
     def _split(self, node: ast.stmt) -> Iterator[ast.stmt]:
         """The simpler statements that one stands for."""
+        if self._words._release >= Release.V0_7 and (parts := simpler_statements(node, self._commands)):
+            yield from (each for part in parts for each in self._split(part))
+            return
         match node:
             case ast.Return(ast.Call(ast.Name(name)) as call) if name in self._commands:
                 yield from (at(node, ast.Expr(call)), at(node, ast.Return()))
@@ -106,7 +110,7 @@ class Checker(CallChecker):
             case ast.AugAssign(target, op, value):
                 self._value(target, scope)
                 place: Any = self._target(target, scope)
-                operator = Extend() if isinstance(op, ast.Add) else checked_operator(op, node)
+                operator = Extend() if isinstance(op, ast.Add) else self._operator(op, node)
                 if isinstance(op, ast.Sub | ast.BitAnd | ast.BitXor) and view_name(value) == "items":
                     value = as_set(value)
                 return ast.AugAssign(place, operator, self._value(value, scope))
@@ -184,6 +188,8 @@ class Checker(CallChecker):
                 return ast.Expr(node)
             case ast.Call(ast.Name("print"), arguments):
                 return self._print(node, arguments, scope)
+            case ast.GeneratorExp():
+                refuse(node, "nothing reads this generator, so it never runs: write a for loop")
             case ast.Constant():
                 return ast.Pass()
             case ast.Name(name) if name in self._commands:
@@ -227,7 +233,7 @@ class Checker(CallChecker):
         return statement
 
     def _checked_later(self, scope: Scope, node: ast.expr) -> ast.expr:
-        return Checker(self._outline, self._words)._value(node, scope)
+        return type(self)(self._outline, self._words)._value(node, scope)
 
     def _send(self, call: ast.Call, scope: Scope) -> Action:
         letters, role = self._words.letters, self._words.role

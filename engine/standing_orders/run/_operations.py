@@ -24,6 +24,12 @@ def unset(frame: Frame, key: str) -> None:
     raise frame.error(f"“{key.partition('.')[2]}” has no value here: set it in every branch, or declare it")
 
 
+def inverted(frame: Frame, value: Any) -> Any:
+    if not isinstance(value, int):
+        raise Misuse("~ works only on numbers: check what the variable holds")
+    return frame.made(-1 - value)
+
+
 def unpack(frame: Frame, value: Any, count: int, star: int | None) -> tuple[Any, ...]:
     """The values for `count` targets. The one at index `star` takes those that are left over."""
     items = tuple(frame.items(value))

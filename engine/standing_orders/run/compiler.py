@@ -241,6 +241,8 @@ class _Compiler(FunctionWriter):
                 return result
             case ast.BinOp(left, op, right):
                 return self._combined(self.value(left), op, self.value(right))
+            case ast.UnaryOp(ast.Invert(), operand):
+                return self.call(_operations.inverted, "frame", self.value(operand))
             case ast.UnaryOp(op, operand):
                 return self.temporary(f"{'not ' if isinstance(op, ast.Not) else '-'}{self.value(operand)}")
             case ast.IfExp(test, then, otherwise):

@@ -12,6 +12,7 @@ from engine.events import CancelTimer, Command, RestartTimer, Send
 from engine.standing_orders._origins import IN_PROTOCOL as IN_PROTOCOL
 from engine.standing_orders._origins import level_variables
 from engine.standing_orders._readable import field_texts
+from engine.standing_orders._releases import Release
 from engine.standing_orders.parse.syntax import Action, Code, CodeError
 from engine.standing_orders.run.booleans import boxed, unboxed
 from engine.standing_orders.run.call_frame import Frame, Meter, Statement, _new_tuple, is_out_of_room
@@ -107,11 +108,6 @@ def _picker(keys: Sequence[Any]) -> Callable[[Any], tuple[Any, ...]]:
     return lambda values: (values[keys[0]],) if keys else ()
 
 
-def _key_of(field: str) -> str:
-    """Keeps a value of a letter or a request apart from the `round` and the `sender` that the game gives."""
-    return f".{field}" if field in ("round", "sender") else field
-
-
 class TypedMachine(OrdersMachine):
     """A runtime error is saved in the variable `ERROR`, so that a run can show it."""
 
@@ -122,13 +118,17 @@ class TypedMachine(OrdersMachine):
         self._recorded = [role.variables.keys() - role.unrecorded for role in self._roles]
         self._handler, self._run = cache(self._handler_of), lru_cache(CACHED_RUNS)(self._run_of)
         self._commands = cache(self._sends)
-        self._keys = {kind: tuple(map(_key_of, fields)) for kind, fields in setup.letters.items()}
+        self._keys = {kind: tuple(map(self._key_of, fields)) for kind, fields in setup.letters.items()}
         if setup.service:
-            self._keys |= {REQUEST: tuple(map(_key_of, setup.service.request)), TIMER: ("name",)}
+            self._keys |= {REQUEST: tuple(map(self._key_of, setup.service.request)), TIMER: ("name",)}
             self._keys[DONE] = self._keys[REQUEST][:1]
         self.runs = set[HandlerRun]()
         self.starts: dict[tuple[int, Kept], Variables] = {}
         """The `runs` of handlers and the results of `first_values` so far: all that is known of the code."""
+
+    def _key_of(self, field: str) -> str:
+        """Keeps a value of a letter or a request apart from the `round` and `sender` that the game gives."""
+        return f".{field}" if field in ("round", "sender") and self.setup.release > Release.V0_4 else field
 
     @cached_property
     def boxes_booleans(self) -> bool:
@@ -158,7 +158,7 @@ class TypedMachine(OrdersMachine):
     def after_crash(self, process: int, state: Variables) -> Variables:
         role = self._roles[process]
         kept = {name: value for name, value in zip(role.variables, state, strict=True) if name in role.kept}
-        if CRASHES in kept and CRASHES in level_variables(role):
+        if CRASHES in kept and (CRASHES in level_variables(role) or self.setup.release < Release.V0_6):
             kept[CRASHES] = min(self._crash_limit, kept[CRASHES] + 1)
         try:
             return self.first_values(process, tuple(kept.items()))

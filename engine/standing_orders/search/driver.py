@@ -85,6 +85,10 @@ def check(
 def _attacker(
     weathers: Sequence[Weather], orders: Orders, limits: SearchLimits, options: Options
 ) -> AbstractContextManager[Attacker]:
+    if options.release == Release.V0_4:
+        from strategikon.released.enemy._first_attacker import FirstAttacker
+
+        return nullcontext(FirstAttacker(orders, replace(limits, states=limits.states * STATE_FACTOR)))
     if options.enemy == "python":
         from strategikon.released.enemy.attacker import PythonAttacker
 

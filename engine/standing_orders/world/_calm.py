@@ -11,6 +11,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Final, NamedTuple
 
+from engine.standing_orders._releases import Release
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.run.call_frame import is_out_of_room
 from engine.standing_orders.world.goals import JAM, TIMER_FLOOD
@@ -56,6 +57,10 @@ def follow(
     world: World, start: State, limits: Limits, in_turn: bool = False, on_step: Callable[[], None] | None = None
 ) -> CalmRun:
     """The run from a state on. See `calm_steps` for `in_turn`."""
+    if world.setup.release < Release.V0_6:
+        from strategikon.released._calm import follow_until_done
+
+        return follow_until_done(world, start, limits, in_turn, on_step)
     run = _Follower(world, limits)
     try:
         return run.follow(start, in_turn, on_step)

@@ -7,6 +7,7 @@ from typing import Any, Final
 
 from engine.cached import cached_property
 from engine.standing_orders._origins import level_variables
+from engine.standing_orders._releases import Release
 from engine.standing_orders.parse.program import calls_in
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.run.machine import Variables
@@ -195,7 +196,7 @@ class Goals(Reactions, Clients):
     def _situation(self) -> Hashable:
         """All that the goals depend on besides a state."""
         setup = self.setup
-        return setup.goals, setup.enemy.traitors, *setup.cast.items(), *setup.constants.items()
+        return setup.goals, setup.release, setup.enemy.traitors, *setup.cast.items(), *setup.constants.items()
 
     def _saturated_in(self, state: State) -> Iterator[str]:
         if isinstance(self.machine, TypedMachine):
@@ -205,7 +206,7 @@ class Goals(Reactions, Clients):
     def _views(self, when: str, state: State) -> Iterator[dict[str, Any]]:
         """The state itself, and for the "never" goals of a typed protocol in rounds, each earlier moment."""
         yield self._view(state, self._names_read)
-        if when == "never" and self.setup.typed and self.setup.rounds:
+        if when == "never" and self.setup.typed and self.setup.rounds and self.setup.release > Release.V0_4:
             for moment in moments(self.setup, self.variables(state)):
                 yield self.machine.view(moment, tuple(state.down), state.crashes)
 

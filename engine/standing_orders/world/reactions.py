@@ -5,6 +5,7 @@ from functools import cache, lru_cache
 from typing import Any, Final, NamedTuple
 
 from engine.events import CancelTimer, RestartTimer, Send
+from engine.standing_orders._releases import Release
 from engine.standing_orders.run.machine import LineResult, Variables, machine_of, outcome_of
 from engine.standing_orders.run.typed_machine import CACHED_RUNS, TypedMachine
 from engine.standing_orders.setup import (
@@ -100,6 +101,8 @@ class Reactions:
 
         The next deed may undo it, as `leave()` undoes `enter()`, so "never" goals must see these moments too.
         """
+        if self.setup.release == Release.V0_4:
+            return ()
         process, local, _, _ = cause
         role = self.setup.roles[self.machine.role_ids[process]]
         deeds = {name: at for at, name in enumerate(role.variables) if name in role.deeds}

@@ -109,14 +109,14 @@ ODD = [
     "[2, 'a']", "[[1], [0, 2]]", "[(1, 2)]", "set()", "{1, 'a'}", "{True}", "{}", "{1: 2, 'a': None}",
 ]  # fmt: skip
 OPERATIONS = {
-    "x = a # b": "+ - * // % & | ^ < <= == in is",
-    "x = a; x #= b": "+ - * |",
+    "x = a # b": "+ - * // % & | ^ ** << >> < <= == in is",
+    "x = a; x #= b": "+ - * | ** <<",
     "x = #(a)": "abs all any bool dict int len list max min reversed set sorted str sum",
     "x = #(a, b)": "count enumerate int max range sum zip",
     "x = a; n = x.#(b)": "add append count difference discard extend get index intersection isdisjoint "
     "issubset issuperset pop remove setdefault symmetric_difference union update",
     "x = a; n = x.#()": "clear copy items keys pop reverse sort values",
-    "x = #": "-a a[b] a[b:c] a[::b] {a,b,c} sorted([a,b,c]) range(a,b,c) f'{a}' [*a,*b]",
+    "x = #": "-a ~a a[b] a[b:c] a[::b] {a,b,c} sorted([a,b,c]) range(a,b,c) f'{a}' [*a,*b]",
     "x = a; #": "x[b]=c x[b:]=c x.insert(b,c) x,*n=a",
 }
 FORMS = [form.replace("#", each) for form, own in OPERATIONS.items() for each in own.split()]

@@ -231,8 +231,6 @@ STATEMENTS = {
     "x = str(l)": "cannot be turned into text",
     "x = dict.fromkeys()": "write dict.fromkeys(keys, value)",
     "fresh().sort(reverse=True)": "needs a variable and its own line",
-    "x = dict(a=1)": 'write {"key": value}',
-    "d.update(a=1)": 'write .update({"key": value})',
     "x = set": "add brackets: set()",
     "x = set.union(s, s)": "write first.union(…)",
     "x = me.count('a')": "strings have no .count here",
@@ -242,7 +240,6 @@ STATEMENTS = {
     "raise ValueError": "there are no exceptions",
     "x = recv()": "add a heading",
     "while not s: send(me, PING, 1)": "no letter arrives while it runs",
-    "[l.append(k) for k in OTHERS]": "write it with for or if",
     # Letters.
     "send(PING, Bruno)": "name the receiver first",
     "send(Bruno)": "name the receiver first",
@@ -259,7 +256,6 @@ STATEMENTS = {
     "broadcast(PING)": "write send(TO, LETTER",
     "Bruno.send(PING)": "write send(TO, LETTER",
     "x = PING(1)": "a letter is not a function",
-    "willing and sign()": "on a line of its own",
     # Values of the wrong kind.
     "d.add(1)": "an empty set is written set()",
     "l.add(1)": "write .append",
@@ -337,7 +333,7 @@ TEXTS = [
     (f"{START}    sign()\n    city, on timer()\n    pass", 3, "a heading begins at the left margin"),
     (f"{START}    sign()\n{START}    pass", 3, "line 1 has the same heading"),
     (f"{START}    if willing:\n    sign()", 3, "needs an indented line"),
-    (f"{START}    for k in OTHERS:\n        pass\n    else:\n        sign()", 2, "cannot have an “else”"),
+    (f"{START}    (send(k, VOTE) for k in OTHERS)", 2, "never runs"),
     ("memory:\n    self.n = 0", 2, "leave out “self.”"),
     ("memory:\n    n", 2, "each with its first value"),
     ("memory:\n    a = b = set()", 2, "on a line of its own"),

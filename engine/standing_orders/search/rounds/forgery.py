@@ -10,6 +10,7 @@ from itertools import chain, count, islice, product
 from typing import Any, Final, NamedTuple
 
 from engine.events import Send
+from engine.standing_orders._releases import Release
 from engine.standing_orders.parse.program import Program
 from engine.standing_orders.run.machine import Variables
 from engine.standing_orders.run.typed_machine import TypedMachine
@@ -121,15 +122,17 @@ def _odd_values(setup: Setup, stored: Callable[[Any], Any]) -> tuple[Any, ...]:
     nonsense = next(word for n in count() if (word := f"banana{n or ''}") not in literals)
     wanted: set[object] = {each for each in literals if isinstance(each, str) and each not in setup.letters}
     for parts in (list(ast.walk(each)) for each in nodes if isinstance(each, ast.Compare)):
-        if not any(map(_is_trusted, parts)):
+        if not any(_is_trusted(each, setup.release) for each in parts):
             wanted.update(stored(each.value) for each in parts if isinstance(each, ast.Constant))
     return nonsense, *items_of(frozenset({None, *wanted}))
 
 
-def _is_trusted(node: ast.AST) -> bool:
+def _is_trusted(node: ast.AST, release: Release) -> bool:
     match node:
         case ast.Call(ast.Name(name) | ast.Attribute(_, name)):
             return name in _TRUSTED
+        case ast.Name(name) if name in _TRUSTED:
+            return release < Release.V0_6
     return isinstance(node, ast.Name) and node.id == "round"
 
 

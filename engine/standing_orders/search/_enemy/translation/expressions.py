@@ -16,6 +16,7 @@ from engine.standing_orders.search._enemy.translation.tables import Tables, plac
 OPERATORS: Final[Mapping[type, str]] = {
     ast.Add: "add", Extend: "extend", ast.Sub: "subtract", ast.Mult: "multiply", ast.FloorDiv: "floorDivide",
     ast.Mod: "modulo", ast.BitAnd: "and", ast.BitOr: "or", ast.BitXor: "xor",
+    ast.Pow: "power", ast.LShift: "shiftLeft", ast.RShift: "shiftRight",
 }  # fmt: skip
 _COMPARISONS: Final[Mapping[type, str]] = {
     ast.Eq: "equals", ast.NotEq: "!equals", ast.Is: "is", ast.IsNot: "!is", ast.In: "isIn", ast.NotIn: "!isIn",
@@ -125,6 +126,8 @@ class ExpressionWriter(ABC):
                 )
             case ast.UnaryOp(ast.Not(), operand):
                 return f"!{self.test(operand)}"
+            case ast.UnaryOp(ast.Invert(), operand):
+                return self._call("inverted", self.value(operand))
             case ast.UnaryOp(_, operand):
                 return self._call("negative", self.value(operand))
             case ast.IfExp(test, then, otherwise):

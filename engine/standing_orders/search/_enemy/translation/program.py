@@ -1,6 +1,7 @@
 """Translates a protocol with its level's goals and model, and describes them for `js/model/program.js`."""
 
 from dataclasses import dataclass
+from functools import cache
 from typing import Any
 
 from engine.standing_orders._origins import level_variables
@@ -40,7 +41,7 @@ def translated(machine: TypedMachine) -> Translation:
         ],
     }
     tables, (size, nesting, work) = translator.tables, PROTOCOL_LIMITS
-    limits = {"number": MAX_NUMBER, "setDepth": MAX_SET_DEPTH, "sealed": MAX_SEALED}
+    limits = {"number": MAX_NUMBER, "setDepth": MAX_SET_DEPTH, "sealed": MAX_SEALED, "zeros": _zeros()}
     data |= {
         "code": translator.module(),
         "limits": {"size": size, "nesting": nesting, "work": work, **limits},
@@ -51,6 +52,12 @@ def translated(machine: TypedMachine) -> Translation:
         "comparisons": len(tables.comparisons.values),
     }
     return Translation(data, [tables.lines[block] for block in range(len(tables.blocks.values))])
+
+
+@cache
+def _zeros() -> list[int]:
+    """The code point of the digit 0 in each script that this Python knows. All are in the first two planes."""
+    return [ord(each) for each in filter(str.isdecimal, map(chr, range(0x20000))) if int(each) == 0]
 
 
 class _Translator:

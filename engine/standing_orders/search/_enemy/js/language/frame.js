@@ -12,7 +12,16 @@ import { DICT, isValue, LIST, SET, sizeOf, TEXT, text, totalSize } from "./value
 /** @import { Cell } from "./cells.js" */
 
 /** The limits of the language. `Program` replaces them with Python's. */
-export const limits = { size: 0, nesting: 0, work: 0, number: 0, setDepth: 0, sealed: 0 };
+export const limits = {
+  size: 0,
+  nesting: 0,
+  work: 0,
+  number: 0,
+  setDepth: 0,
+  sealed: 0,
+  /** @type {number[]} The code point of the digit 0 in each script. */
+  zeros: [],
+};
 
 /** What ends the code early. These are no `Error`s, because a stack trace would take most of the time. */
 export const MISTAKE = Symbol("mistake"), OUT_OF_ROOM = Symbol("out of room"), STOP = Symbol("stop");

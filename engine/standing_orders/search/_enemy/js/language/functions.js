@@ -4,6 +4,7 @@
  */
 
 import { charge, integer, itemsOf, limits, made, mistake, outOfRoom, scanAll } from "./frame.js";
+import { parseInteger } from "./integers.js";
 import { countOf, withEntries } from "./methods.js";
 import { sumOf, truth } from "./operators.js";
 import { equal, precedes, setOf, sortedBy } from "./order.js";
@@ -88,11 +89,7 @@ export const candidates = (given) => given.length > 1 ? [list(given)] : given;
 /** @param {Datum[]} given */
 function toInteger([value = 0, base]) {
   if (!isValue(value)) return base === undefined ? integer(value) : mistake();
-  const radix = base === undefined ? 10 : integer(base);
-  const digits = value.text.trim().replace(/(?<=\w)_(?=[^_])/g, "");
-  const isValid = value.kind === TEXT && radix >= 2 && radix <= 36 && /^[+-]?[0-9a-z]+$/i.test(digits) &&
-    [...digits.replace(/^[+-]/, "")].every((digit) => parseInt(digit, 36) < radix);
-  return isValid ? parseInt(digits, radix) + 0 : mistake();
+  return value.kind === TEXT ? parseInteger(value.text, base === undefined ? 10 : integer(base)) : mistake();
 }
 
 /** @param {Datum[]} given */
@@ -222,6 +219,7 @@ export const BUILTINS = {
   zip: [0, Infinity, zip],
   "without order": [1, 1, ([items]) => kindOf(items) === DICT && lengthOf(items) > 1 ? mistake() : items],
   "all arguments": [3, 3, allArguments],
+  "sets as lists": [0, Infinity, (given) => list(given)],
   "make a seal": [2, 2, seal],
   "find the sealer": [2, 2, sealer],
 };

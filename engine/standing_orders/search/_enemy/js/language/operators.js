@@ -152,6 +152,27 @@ export function modulo(left, right) {
   return madeNumber((integer(left) % divisor + divisor) % divisor);
 }
 
+/**
+ * An exponent or a number of places, capped as in `library.py`.
+ * @param {Datum} value
+ */
+function exponent(value) {
+  const number = integer(value);
+  return number < 0 ? mistake() : Math.min(number, 32 + number % 2);
+}
+
+/** @type {Operator} */
+export const power = (left, right) => madeNumber(Math.round(integer(left) ** exponent(right)));
+
+/** @type {Operator} */
+export const shiftLeft = (left, right) => madeNumber(integer(left) * 2 ** exponent(right));
+
+/** @type {Operator} */
+export const shiftRight = (left, right) => madeNumber(integer(left) >> Math.min(exponent(right), 31));
+
+/** @param {Datum} value */
+export const inverted = (value) => madeNumber(~integer(value));
+
 /** The items of a set that are in another, or with `false`, those that are not. */
 export function within(/** @type {Value} */ set, /** @type {Value} */ other, /** @type {boolean} */ isInOther) {
   return compound(SET, set.items.filter((item) => find(other, item) >= 0 === isInOther));

@@ -61,6 +61,19 @@ export function find({ items }, item) {
 }
 
 /**
+ * Compares strings by code point, as Python does. JavaScript's `<` would compare halves of an emoji.
+ * @param {string} one
+ * @param {string} other
+ */
+function textOrder(one, other) {
+  for (let at = 0; at < one.length && at < other.length; at++) {
+    const difference = (one.codePointAt(at) ?? 0) - (other.codePointAt(at) ?? 0);
+    if (difference) return difference;
+  }
+  return one.length - other.length;
+}
+
+/**
  * Python's `<`, or with `orEqual`, its `<=`.
  * @param {Datum} one
  * @param {Datum} other
@@ -72,7 +85,7 @@ export function precedes(one, other, orEqual = false) {
     return orEqual ? one <= other : one < other;
   }
   if (one.kind !== other.kind) mistake();
-  if (one.kind === TEXT) return one === other ? orEqual : one.text < other.text;
+  if (one.kind === TEXT) return one === other ? orEqual : textOrder(one.text, other.text) < 0;
   const these = one.items;
   const those = other.items;
   if (one.kind === LIST) {
@@ -111,7 +124,7 @@ export function order(one, other) {
   if (rank === 1) {
     const first = these?.text ?? "nothing";
     const second = those?.text ?? "nothing";
-    return first < second ? -1 : first > second ? 1 : (these?.hash ?? 0) - (those?.hash ?? 0);
+    return textOrder(first, second) || (these?.hash ?? 0) - (those?.hash ?? 0);
   }
   for (let at = 0; at < these.items.length && at < those.items.length; at++) {
     const difference = order(these.items[at], those.items[at]) ||
