@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from itertools import permutations
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.standing_orders._releases import Release
 from engine.standing_orders.parse.program import Program
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.run.typed_machine import IN_PROTOCOL
@@ -56,7 +57,7 @@ def problems_of(page: Page, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[P
 
     Raises `Stopped` if the limits cancel a search, with a `Problem` that says which.
     """
-    if clashes := list(name_clashes(page.file)):
+    if page.release >= Release.V0_6 and (clashes := list(name_clashes(page.file))):
         yield from clashes
         return
     if page.target:
@@ -70,8 +71,9 @@ def problems_of(page: Page, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[P
             rulings.append(rule(page, tidied(table.text), limits))
     every = [starter, *rulings]
     errors = [each.verdict.error for each in every if each.verdict.error]
-    errors += goal_errors(page, filter(None, (each.verdict.attack or each.calm for each in every)))
-    errors += _name_errors(page, rulings)
+    if page.release >= Release.V0_5:
+        errors += goal_errors(page, filter(None, (each.verdict.attack or each.calm for each in every)))
+        errors += _name_errors(page, rulings)
     if errors:
         yield from map(problem_of, {each.origin: each for each in reversed(errors)}.values())
         return
@@ -85,7 +87,8 @@ def problems_of(page: Page, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[P
                 ("protocol", at, "text"), f"this protocol should {expected}, but it {summary(ruling)}"
             )
     solutions = [each.program for each in rulings if each.verdict.holds and each.program]
-    yield from _cheat_problems(page, solutions, limits)
+    if page.release >= Release.V0_5:
+        yield from _cheat_problems(page, solutions, limits)
     if not page.solutions:
         yield Problem(("page",), "nothing shows that this page can be won: add a [[protocol]] that wins")
     if winners := [each for each in rulings if each.verdict.holds]:

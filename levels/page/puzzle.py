@@ -4,14 +4,17 @@ import hashlib
 import re
 from typing import Any, Final
 
+from engine.standing_orders._releases import Release
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.search._enemy.host import EnemyUnavailableError
 from engine.standing_orders.search.calm_runs import board_run
 from levels.format.level import Level
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
+from levels.format.page._puzzle_release import puzzle_release
 from levels.format.page.page import page_of
 from levels.io.toml_text import toml_text
+from levels.page._earlier_rules import under_release
 from levels.page._enemies import slower_enemy
 from levels.page.certify import level_mistake
 from levels.page.rulings import Ruling, rule, tidied, without_comments
@@ -58,6 +61,8 @@ def why_no_puzzle(ruling: Ruling) -> str:
 def typed_puzzle_file(level: Level, text: str, origin: str, title: str) -> dict[str, Any]:
     """Like `puzzle_file`. The puzzle has the weather, inputs and traitors of the enemy's attack."""
     page, text = page_of(level), shared_text(text)
+    if puzzle_release(text, page.scored, page.public) == Release.V0_5:
+        page = under_release(page, Release.V0_5)
     with slower_enemy():  # It goes first, so that a code gives the same puzzle as in earlier releases.
         ruling = rule(page, text)
     if ruling.verdict.holds:

@@ -17,6 +17,7 @@ from engine.standing_orders.world.trace import Trace, calm_move
 from levels.format.page.page import Page
 from levels.io.sanitize import clean
 from levels.page._attack.progress import is_attack
+from levels.page._earlier_rules import earlier_pages
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.proofs import under_rule
@@ -81,10 +82,14 @@ def saved_ruling(page: Page, saved: SavedTry) -> Ruling | None:
     """The saved failure, with its run replayed. None if there is none, or the run does not fail.
 
     It is never a win. That the protocol survives the weathers before the run's, and whether they are
-    proved, is only the file's claim.
+    proved, is only the file's claim. A run that today's rules cannot replay is replayed under earlier ones.
     """
     if not saved.result:
         return None
+    return next(filter(None, (_saved_under(each, saved) for each in (page, *earlier_pages(page)))), None)
+
+
+def _saved_under(page: Page, saved: SavedTry) -> Ruling | None:
     try:
         return _replayed(page, saved.text, json.loads(saved.result))
     except MemoryError:

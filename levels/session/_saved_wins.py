@@ -1,9 +1,7 @@
-"""Replays a saved game of a blank page so that its wins stand, even those that only the slower enemy allows.
-
-A transcript does not say which enemy it met. So a win that the usual enemy refutes is checked with the slower.
-"""
+"""Replays a saved game of a blank page so that its results stand, whichever release or enemy gave them."""
 
 from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 from typing import Any
 
 from levels.format.level import Level
@@ -17,42 +15,45 @@ Results = Callable[[int, Position], KnownResult | None]
 def saved_wins(
     level: Level | None, moves: Sequence[Mapping[str, Any]], *, is_own: bool = False
 ) -> Results | None:
-    """None if there is nothing to do: in someone else's game, only the enemy that a pack has chosen counts.
+    """The results of a game's tries; None if it is not on a blank page.
 
-    The player's own games also open if the usual enemy cannot run.
+    The slower enemy stands in outside packs, and in the player's own games.
     """
     if level is None or not level.is_page:
         return None
     from engine.standing_orders.search._enemy.host import EnemyUnavailableError
-    from levels.format.page.page import page_of
-    from levels.page._earlier_rules import earlier_win
+    from levels.format.page.page import Page, PageTask, page_of
+    from levels.page._claims import Claims, slower_win
     from levels.page._enemies import slower_enemy
-    from levels.page.rulings import rule
+    from levels.page.rulings import Ruling, rule
     from levels.page.saved_tries import saved_tries
-    from levels.tasks.page import BlankPage
 
     page = page_of(level)
-    if page.enemy == "python" or (page.enemy and not is_own):
-        return None
     tries = {each.at: each for each in saved_tries(page, moves)}
+    claims, may_stand_in = Claims(page, list(tries.values())), is_own or page.enemy is None
 
     def results(at: int, position: Position) -> KnownResult | None:
-        saved, task = tries.get(at), position.turns.model
-        if saved is None or not isinstance(task, BlankPage):
+        if at not in tries or position.level is None:
             return None
-        try:
-            usual = task.ruling(saved.text)
-        except EnemyUnavailableError:
-            if not is_own:
-                raise
-            usual = None
-        if usual and (usual.verdict.holds or not saved.claims_win):
-            return KnownResult(saved.text, usual)
-        if usual and (win := earlier_win(page, lambda page: rule(page, saved.text, full_proof=False))):
-            return KnownResult(saved.text, win)
-        with slower_enemy():
-            slower = task.ruling(saved.text)
-        return KnownResult(saved.text, slower if slower.verdict.holds or usual is None else usual)
+        saved, task = tries[at], position.level.stages[0].task
+        assert isinstance(task, PageTask)
+        search = partial(rule, text=saved.text, store=task.store, rough=task.rough, full_proof=False)
+        search_slower = slower_enemy()(search)
+
+        def judge(page: Page) -> Ruling:
+            try:
+                return search(page)
+            except EnemyUnavailableError:
+                if not may_stand_in:
+                    raise
+            return search_slower(page)
+
+        ruling = claims.best_ruling(saved, judge(task.page), judge)
+        if may_stand_in and saved.claims_win and not ruling.verdict.holds and ruling.enemy == "compiled":
+            ruling = slower_win(task.page, search_slower) or ruling
+        if saved.claims_win and not (ruling.verdict.holds or is_own):
+            ruling = search(task.page)  # Only the page's own enemy can say that the claim is false.
+        return KnownResult(saved.text, ruling)
 
     return results
 

@@ -13,13 +13,14 @@ from dataclasses import dataclass
 from functools import cache, partial
 from typing import TYPE_CHECKING, Final, TypeVar
 
+from engine.standing_orders.search._enemy.host import EnemyUnavailableError
 from engine.standing_orders.search.verdicts import Verdict
 from engine.standing_orders.setup import Orders
 from levels.classroom.grading.guard import Guard, Interrupted
 from levels.classroom.grading.last_try import LastTry, last_orders, last_protocol
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
-from levels.page._earlier_rules import earlier_win
+from levels.page._claims import Claims, slower_win
 from levels.page._enemies import is_stand_in, slower_enemy
 from levels.page.rulings import Ruling, mistake_in, read, rule, scores_if_won
 from levels.page.saved_tries import SavedTry, saved_ruling, saved_tries
@@ -151,9 +152,10 @@ class PageSearches(Searches):
         super().__init__(level, needs, guard)
         self._page = page = page_of(level)
         self._tries = self._tries_in(moves)
+        self._claims = Claims(page, self._tries)
+        self._earlier_weathers = cache(self._claims.weathers)
         self._texts = {each.at: each.text for each in self._tries}
-        self._search = cache(partial(rule, page, store=store, rough=True, full_proof=False))
-        self._search_slower = slower_enemy()(partial(rule, page, store=store, rough=True))
+        self._search = cache(partial(self._under, page))
         self._search_under = partial(rule, store=store, rough=True, full_proof=False)
         self._has_slower_win = False
         self._saved = cache(partial(saved_ruling, page))
@@ -231,20 +233,36 @@ class PageSearches(Searches):
     def _verify(self, each: SavedTry) -> None:
         try:
             ruling = self._guarded(each.text, partial(self._search, each.text))
-            if each.claims_win and not ruling.verdict.holds:
-                ruling = earlier_win(self._page, partial(self._earlier, each.text)) or ruling
-                self._has_slower_win |= is_stand_in(ruling.enemy, self._page)
+            ruling = self._claims.best_ruling(each, today := ruling, partial(self._earlier, each.text))
+            self._has_slower_win |= bool(today.verdict.attack) and today.enemy != ruling.enemy
             if each.claims_win and ruling.verdict.attack and ruling.enemy == "compiled":
-                slower = self._guarded(("slower", each.text), partial(self._search_slower, each.text))
-                slower = self._as_played(each, slower)
+                slower = slower_win(self._page, partial(self._slower, each.text))
+                slower = self._as_played(each, slower or ruling)
                 self._has_slower_win |= bool(slower.verdict.holds)
                 ruling = slower if slower.verdict.holds and self._page.enemy is None else ruling
+            if each.claims_win and not ruling.verdict.holds and is_stand_in(ruling.enemy, self._page):
+                # Only the usual enemy can say that the claim is false.
+                ruling = self._guarded(each.text, partial(self._search_under, self._page, each.text))
             self._add(each, self._as_played(each, ruling))
         except Interrupted as error:
             self._interrupted[each] = str(error)
 
+    def _under(self, page: Page, text: str) -> Ruling:
+        """Outside a pack, a win against the slower enemy counts anyway, so grading needs no Deno."""
+        try:
+            return self._search_under(page, text)
+        except EnemyUnavailableError:
+            if page.enemy:
+                raise
+        with slower_enemy():
+            return self._search_under(page, text)
+
     def _earlier(self, text: str, page: Page) -> Ruling:
-        return self._guarded((str(page.release), text), partial(self._search_under, page, text))
+        return self._guarded((str(page.release), text), partial(self._under, page, text))
+
+    def _slower(self, text: str, page: Page) -> Ruling:
+        with slower_enemy():
+            return self._guarded(("slower", str(page.release), text), partial(self._under, page, text))
 
     def _add(self, each: SavedTry, ruling: Ruling) -> None:
         self._rulings[each.at], self._passed = ruling, max(self._passed, ruling.earned)
@@ -254,7 +272,7 @@ class PageSearches(Searches):
     def _most_weathers(self, each: SavedTry) -> int:
         """How many weathers a try earns at best."""
         failure = self._mistake(each.text) or self._saved(each)
-        return failure.earned if failure else len(self._page.weathers)
+        return max(failure.earned, self._earlier_weathers(each)) if failure else len(self._page.weathers)
 
     def _may_improve(self, each: SavedTry) -> bool:
         """Whether searching a try can raise the mark."""
@@ -265,7 +283,8 @@ class PageSearches(Searches):
         if self._most_weathers(each) < len(self._page.weathers):
             return False
         scores, best = self._scores(each.text), self._page.records
-        return not {name for name, score in scores.items() if score <= best[name]} <= self._records()
+        records = {name for name, score in scores.items() if score <= best[name]} | self._claims.records(each)
+        return not records <= self._records()
 
     def _records(self, until: int | None = None) -> set[str]:
         winners = (each for at, each in self._winners.items() if until is None or at <= until)

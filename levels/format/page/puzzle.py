@@ -1,10 +1,13 @@
 """Presents the `[[night]]` of a blank page's file as a night of standing orders, which the player attacks."""
 
+from dataclasses import replace
+
 from engine.standing_orders.parse.program import program_of
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.search.rounds.forgery import situations
 from levels.format.orders.mistakes import known, refuse
 from levels.format.orders.night import Card, Night, Par, Typed
+from levels.format.page._puzzle_release import puzzle_release
 from levels.format.page.page import Page
 from levels.io.sanitize import clean
 
@@ -16,9 +19,9 @@ def puzzle_night(page: Page) -> Night:
     if table.situation > len(weather.setups):
         refuse(("night", 0, "situation"), f"write a number up to {len(weather.setups)}")
     try:
-        program = program_of(
-            clean(table.protocol, len(table.protocol) + 1, lines=True), page.scored, page.public
-        )
+        text = clean(table.protocol, len(table.protocol) + 1, lines=True)
+        release = puzzle_release(text, page.scored, page.public)
+        program = program_of(text, replace(page.scored, release=release), page.public)
         setup = situations(program, weather.setups)[table.situation - 1]
     except CodeError as error:
         refuse(("night", 0, "protocol"), f"in line {error.line} of this protocol: {error}")

@@ -1,9 +1,11 @@
 """Reads the `[service]` table of a blank page: what its clients ask, and the service on one machine."""
 
 from collections.abc import Collection
+from contextlib import suppress
 from dataclasses import replace
 from typing import Any, Final
 
+from engine.standing_orders._releases import Release
 from engine.standing_orders.parse._level_code import PageVocabulary
 from engine.standing_orders.parse.program import program_of
 from engine.standing_orders.parse.syntax import CodeError, parse_expression
@@ -11,7 +13,7 @@ from engine.standing_orders.run.interpreter import evaluate
 from engine.standing_orders.run.model import model_of
 from engine.standing_orders.run.typed_machine import TypedMachine
 from engine.standing_orders.search.simulation.playbook import INSTRUCTIONS
-from engine.standing_orders.setup import DONE, READ, REPLY, REQUEST, Enemy, Letter, Service, Setup
+from engine.standing_orders.setup import DONE, READ, REPLY, REQUEST, Enemy, Letter, Model, Service, Setup
 from levels.format.orders.mistakes import known, parsed, refuse
 from levels.format.page.tables import ServiceTable
 from levels.io.toml_positions import Path
@@ -60,14 +62,28 @@ def service_of(table: ServiceTable, calm: Setup, public: Collection[str]) -> Ser
         return service
     setup = replace(calm, service=service)
     try:
-        program = program_of(table.model, setup, public)
+        return replace(service, model=_model(table.model, setup, service, public))
+    except CodeError:
+        with suppress(CodeError):  # A level file of version 0.5.0 must still open.
+            return replace(
+                service, model=_model(table.model, replace(setup, release=Release.V0_5), service, public)
+            )
+        raise
+
+
+def _model(text: str, setup: Setup, service: Service, public: Collection[str]) -> Model:
+    """Reads the service on one machine, and tries it on a few requests."""
+    try:
+        program = program_of(text, setup, public)
     except CodeError as error:
         raise CodeError(str(error), error.line, ("service", "model")) from None
-    model = model_of(TypedMachine(program.within(setup), program.orders), list(calm.cast.values()).index(role))
+    model = model_of(
+        TypedMachine(program.within(setup), program.orders), list(setup.cast.values()).index(service.role)
+    )
     state = model.initial
     for request in (*service.script, *(each for row in service.requests[:2] for each in row)):
         state, _ = model.apply(state, request)
-    return replace(service, model=model)
+    return model
 
 
 def _script_servers(table: ServiceTable, calm: Setup) -> tuple[int, ...]:

@@ -1,0 +1,70 @@
+"""Verifies what a transcript claims for a try under earlier rules, if today's give it less.
+
+Earlier rules never add what is not claimed, so a mark is the one that the player's game has shown.
+"""
+
+from collections.abc import Callable, Iterator, Sequence
+
+from engine.standing_orders._releases import Release
+from levels.format.page.page import Page
+from levels.page._earlier_rules import earlier_pages
+from levels.page.rulings import Ruling, mistake_in, scores_if_won
+from levels.page.saved_tries import SavedTry, saved_ruling
+
+
+class Claims:
+    """The claims of one transcript."""
+
+    def __init__(self, page: Page, tries: Sequence[SavedTry]) -> None:
+        self._page, self._tries = page, tries
+        self._stars = max((each.stars for each in tries), default=0)
+        # Version 0.4.0 saved nothing about a failure, although its weathers earned points.
+        self._may_omit_failures = page.proofs == "to win" and not any(each.result for each in tries)
+
+    def best_ruling(self, saved: SavedTry, ruling: Ruling, judge: Callable[[Page], Ruling]) -> Ruling:
+        """Today's `ruling`, or a better one that `judge` gives on the page under an earlier release."""
+        for page in self._accepting(saved):
+            if ruling.verdict.holds:
+                may_gain = self._lacks_a_star(ruling) and not _records(page, saved) <= ruling.records
+            else:
+                may_gain = self._weathers(page, saved) > ruling.earned
+            if may_gain and _worth(found := judge(page)) > _worth(ruling):
+                ruling = found if saved.claims_win or not found.verdict.holds else ruling
+        return ruling
+
+    def weathers(self, saved: SavedTry) -> int:
+        """The most weathers that earlier rules may give a try."""
+        return max((self._weathers(page, saved) for page in self._accepting(saved)), default=0)
+
+    def records(self, saved: SavedTry) -> set[str]:
+        """The records that earlier rules may give a try."""
+        return {name for page in self._accepting(saved) if saved.claims_win for name in _records(page, saved)}
+
+    def _accepting(self, saved: SavedTry) -> Iterator[Page]:
+        return (each for each in earlier_pages(self._page) if not mistake_in(each, saved.text))
+
+    def _weathers(self, page: Page, saved: SavedTry) -> int:
+        if saved.claims_win:
+            # After a win, a text that was refused also looks like one. It counts only if a new star follows.
+            has_all_stars = any(each.stars == self._stars for each in self._tries if each.at < saved.at)
+            return 0 if has_all_stars and mistake_in(self._page, saved.text) else len(page.weathers)
+        if page.enemy and (failure := saved_ruling(page, saved)):  # Only in a pack do weathers earn points.
+            return failure.earned
+        return len(page.weathers) - 1 if page.release == Release.V0_4 and self._may_omit_failures else 0
+
+    def _lacks_a_star(self, win: Ruling) -> bool:
+        return len(win.records) < len(win.best) and self._stars > 1 + bool(win.records)
+
+
+def slower_win(page: Page, judge: Callable[[Page], Ruling]) -> Ruling | None:
+    """A win against the slower enemy, which `judge` uses, under a release that let it stand in."""
+    pages = (each for each in (page, *earlier_pages(page)) if each.release >= Release.V0_6)
+    return next((each for each in map(judge, pages) if each.verdict.holds), None)
+
+
+def _records(page: Page, saved: SavedTry) -> set[str]:
+    return {name for name, score in scores_if_won(page, saved.text).items() if score <= page.records[name]}
+
+
+def _worth(ruling: Ruling) -> tuple[bool, int, int]:
+    return bool(ruling.verdict.holds), ruling.earned, len(ruling.records)
