@@ -250,11 +250,13 @@ class Simulation:
         inputs: further values of the inputs, which only the simulator tries.
         playbook: known attacks, as `simulation.playbook` reads them.
         choices: if any weather has traitors and no rounds, each input with its listed values.
+        edge_cases: a calm setup for each further set of inputs or requests. A proof must cover these too.
     """
 
     inputs: tuple[Mapping[str, Any], ...] = ()
     playbook: tuple[str, ...] = ()
     choices: Mapping[str, tuple[Any, ...]] | None = None
+    edge_cases: tuple["Setup", ...] = ()
 
 
 @dataclass(frozen=True, eq=False)

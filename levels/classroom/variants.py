@@ -65,7 +65,7 @@ class _Key:
     def __init__(self, level: Level) -> None:
         self.level = level
         # The first variant is the level itself, with whatever its pack has changed.
-        self._identity = level.digest, level.is_marked_by_night, level.set_nights, len(level.hints)
+        self._identity = level.digest, level.is_marked_by_night, level.set_nights, len(level.hints), *level.data
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, _Key) and other._identity == self._identity

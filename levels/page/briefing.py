@@ -17,6 +17,7 @@ from engine.standing_orders.values import brief
 from levels.format.page.page import Page, Weather
 from levels.format.page.service import TICKET
 from levels.page._attack import hidden_flaws
+from levels.page._inputs import counted_inputs, edge_case_note, input_lines, proved_inputs
 from levels.page.proofs import RULE_TEXTS
 
 MEASURES: Final = {
@@ -56,7 +57,7 @@ def sections(page: Page) -> tuple[Section, ...]:
         Section("Names you can use", tuple(_names(page))),
         Section("The language", tuple(_language(page))),
         Section("The records", _records(page)),
-        Section("What a win proves", tuple(("", each) for each in proof(page))),
+        Section("What a win proves", tuple(("", each) for each in (*proof(page), *input_lines(page)))),
     )
 
 
@@ -291,15 +292,17 @@ def proof(page: Page) -> Iterator[str]:
     last, words = page.weathers[-1], page.file.words
     if page.scored.service:
         yield from _service_rules(page, page.scored.service)
+        yield from edge_case_note(page)
         return
-    inputs = quantity(len(page.weathers[0].setups), "set") + " of inputs"
+    inputs = counted_inputs(page)
     generated = len(last.setups[0].simulation.inputs)
     more = f" Random runs also try {generated} more." if generated else ""
     if not last.setups[0].provable:
-        inputs, more = quantity(len(page.weathers[0].setups) + generated, "set") + " of inputs", ""
+        inputs, more = quantity(len(proved_inputs(page)) + generated, "set") + " of inputs", ""
     search = f", and then tries to cover every run{bounds(last)}" if last.setups[0].provable else ""
     only_tested = "" if search else " There are too many runs to try them all, so a win is only tested."
     yield f"{upper(words.enemy)} attacks with random runs{search}, with {inputs}.{more}{only_tested}"
+    yield from edge_case_note(page)
     yield from _reliable_rule(page)
     if bounds(last):
         yield (

@@ -37,6 +37,9 @@ def with_proof_rule(
     page = page_of(level)
     if (page.proofs, page.enemy, page.releases) == (rule, enemy, releases):
         return level
+    if releases[0] < Release.V0_7 and (not page.target or page.target.table.fix):
+        # Edge cases do not count then, and an earlier release would reject a student's copy that has them.
+        level = replace(level, data={key: each for key, each in level.data.items() if key != "edge_case"})
     return _with_page(level, replace(page, proofs=rule, enemy=enemy, releases=releases))
 
 

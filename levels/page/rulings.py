@@ -329,8 +329,9 @@ def _judged(
     setups = [each for own in weathers for each in own]
     asked = f"{limits.states} {options.effort} {options.needs_proof} {options.shortens}"
     asked += f" {options.enemy} {options.full_proof} {options.release}"
-    simulation = setups[0].simulation  # It is not part of the digest.
-    attacks = hashlib.sha256(repr((simulation.playbook, brief(simulation.inputs))).encode()).hexdigest()[:16]
+    simulation = setups[0].simulation
+    outside_digest = simulation.playbook, brief(simulation.inputs), page.file.edge_case
+    attacks = hashlib.sha256(repr(outside_digest).encode()).hexdigest()[:16]
     key = f"{page.digest} {attacks} {asked} {fingerprint(program)}"
 
     def search(limits: SearchLimits) -> tuple[int, Verdict]:

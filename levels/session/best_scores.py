@@ -8,6 +8,7 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.level import Level
 from levels.format.page.page import page_of
 from levels.format.verdict_store import VerdictStore
+from levels.page._inputs import proved_label
 from levels.page._late_proofs import with_cached_proof
 from levels.page.rulings import Ruling, scores_if_won
 from levels.page.saved_tries import saved_tries
@@ -25,6 +26,17 @@ class Best(NamedTuple):
 
     scores: dict[str, int]
     verdict: Literal["proved", "tested", "unchecked"]
+
+    @property
+    def label(self) -> str:
+        """The verdict as a list shows it. A proof says how many inputs it covers."""
+        return self.verdict
+
+
+class _ProvedBest(Best):
+    """A released named tuple cannot gain a field, so the label is an attribute."""
+
+    label = ""
 
 
 def best_scores(
@@ -51,8 +63,11 @@ def best_scores(
         return None
     winners = [with_cached_proof(each, store) for each in winners]
     lowest, proved = _lowest(each.scores for each in winners), [each for each in winners if not each.tested]
-    is_proved = bool(proved) and _lowest(each.scores for each in proved) == lowest
-    return Best(lowest | _lowest(attacks), "proved" if is_proved else "tested")
+    if not proved or _lowest(each.scores for each in proved) != lowest:
+        return Best(lowest | _lowest(attacks), "tested")
+    best = _ProvedBest(lowest | _lowest(attacks), "proved")
+    best.label = proved_label(min((each.page for each in proved), key=lambda page: page.release))
+    return best
 
 
 def _won_games(level: Level, games: Mapping[Path, GameSummary]) -> Iterator[tuple[Level, Transcript]]:

@@ -29,4 +29,4 @@ def _scores(card: Card, home: Home, pack: Pack, limits: SearchLimits) -> str:
     best = best_scores(pack.level(card.id), home.plays(), home.verdicts, limits)
     if best is None:
         return ""
-    return f", {best.verdict}: {', '.join(text for text, _ in score_cells(card, best))}".removesuffix(": ")
+    return f", {best.label}: {', '.join(text for text, _ in score_cells(card, best))}".removesuffix(": ")

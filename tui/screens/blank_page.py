@@ -17,6 +17,7 @@ from engine.standing_orders.world.trace import Trace
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
 from levels.page._enemies import slower_enemy
+from levels.page._inputs import proved_label
 from levels.page._late_proofs import awaits_proof, with_proof
 from levels.page._warnings import warning_text
 from levels.page.briefing import sections
@@ -361,7 +362,8 @@ class PageScreen(GameScreen):
         self, text: str, doing: str, search: Callable[[SearchLimits], _T], done: Callable[[_T], None]
     ) -> None:
         tested, proved = (mark(each, self.game.glyphs)[0] for each in ("tested", "proved"))
-        label = f"{'Slower enemy. ' * self._is_slower}{doing} ({tested} no failure yet, {proved} proved)"
+        legend = f"{tested} no failure yet, {proved} {proved_label(self._page)}"
+        label = f"{'Slower enemy. ' * self._is_slower}{doing} ({legend})"
         views = self.query_one("#page-header"), self.query_one("#page-progress")
         wait = Wait(label, has_bar=False, has_count=False)
         self._attack = attack = Attack(text, wait, *views)

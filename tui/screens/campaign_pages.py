@@ -69,7 +69,7 @@ class PageList(Road):
             return Content.styled(indent + text, "$muted")
         gap = "  " if self.app.size.width >= 70 else " "
         cells = ((gap + text, "$foreground" if holds else "$muted") for text, holds in score_cells(card, best))
-        return Content.assemble(indent, (best.verdict, _TONES[best.verdict]), *cells)
+        return Content.assemble(indent, (best.label, _TONES[best.verdict]), *cells)
 
     def load_scores(self) -> None:
         """Replay the won pages in the background, until `stop_loading`."""

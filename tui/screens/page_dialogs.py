@@ -36,7 +36,7 @@ from tui.view.page._board.board import ProtocolBoard
 from tui.view.page._board.live import clock_board
 from tui.view.page._changes import changes
 from tui.view.page._marks import FIX_ALONE, attack_mark, is_marked_by_part
-from tui.view.page._notes import enemy_note, never_ran_note
+from tui.view.page._notes import enemy_note, never_ran_note, scope_note
 from tui.view.page.film import win_film
 from tui.view.page.results import (
     longer_offer,
@@ -82,7 +82,7 @@ def content_of(lines: Iterable[InkLine]) -> Content:
 
 def _legend(glyphs: Glyphs) -> Section:
     meanings: dict[Result, str] = {
-        "proved": "no run breaks a goal, within the limits below",
+        "proved": "no run breaks a goal, with the inputs and limits below",
         "tested": "a sample of runs broke no goal, which is no proof",
         "fails": "you see a run that breaks a goal",
     }
@@ -313,6 +313,7 @@ class Victory(Reading[Next]):
         ]
         for row in (verdicts[:4], verdicts[4:]):  # Wrapping could separate a mark from its weather.
             yield from text(" ".join(row), "gold" if ruling.tested else "loyal")
+        yield from text(scope_note(ruling))
         limits = unbroken(ruling), search_limit(ruling), *caveats(ruling), longer_offer(ruling)
         yield from text(" ".join(limits))
         if self._finale and self._is_finale_due:

@@ -7,7 +7,8 @@ A weather is a fault model, with a setup for each input. All of the policy is in
 2. From the hardest weather down, the full exact search tries to prove what is only tested. A proof also holds
    for each milder weather whose runs are all among those of the harder one.
 3. The simulator attacks for longer wherever a proof is missing, or has bounds.
-4. If the calm run was cut, it is only tested, unless a harder weather has a proof without bounds.
+4. The edge cases get a shorter attack of their own. A weather stays proved only if they are proved too.
+5. If the calm run was cut, it is only tested, unless a harder weather has a proof without bounds.
 
 Every limit counts work, and every choice is seeded, so a verdict is the same on every machine.
 """
@@ -19,6 +20,7 @@ from dataclasses import dataclass, replace
 from engine.oracle.question import SearchLimits
 from engine.standing_orders._releases import CURRENT, Release
 from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search._edge_cases import EdgeSetup, edge_setups, edge_weather
 from engine.standing_orders.search._enemy import schedule
 from engine.standing_orders.search._enemy.attacker import Attacker, EnemyKind
 from engine.standing_orders.search._enemy.attacker import Weather as Weather
@@ -129,6 +131,7 @@ class _Driver:
         self._test_each_weather()
         self._prove_what_is_tested()
         self._attack_for_longer()
+        self._check_edge_cases()
         self._settle_calm()
         return self._verdict()
 
@@ -157,6 +160,27 @@ class _Driver:
                 else:
                     survived.append(setup)
 
+    def _check_edge_cases(self) -> None:
+        survived = list[int]()
+        for number, weather in reversed(list(enumerate(self._weathers))):
+            if self._result(number) in (None, "fails") or is_calm(weather[0]):
+                continue
+            harder = [self._result(at) for at in survived if includes(self._weathers[at][0], weather[0])]
+            if "proved" not in harder and (edges := edge_weather(weather, self._orders)):
+                is_brief = bool(harder or self._failure)
+                self._record(number, self._test_edges(edges, self._result(number) == "proved", is_brief))
+                survived.append(number)
+
+    def _test_edges(self, edges: Weather, is_proved: bool, is_brief: bool) -> Finding:
+        """Attack a weather's edge cases, and try to prove them if it `is_proved` for the usual inputs."""
+        options = self._options
+        found = self._attacker.glance(edges) or (self._prover.small_search(edges) if is_proved else GaveUp())
+        if isinstance(found, GaveUp) and is_proved and (options.needs_proof or options.full_proof):
+            found = self._prover.full_search(edges, may_stop_early=not options.needs_proof)
+        if not is_brief and (isinstance(found, GaveUp) or (isinstance(found, Proved) and has_bounds(edges[0]))):
+            found = self._attacker.test_longer(edges, options.effort, has_failed=True) or found
+        return found
+
     def _settle_calm(self) -> None:
         """A calm run that was not followed to its end is among the runs that a proof without bounds covers."""
         if self._result(0) != "tested" or not is_calm(self._weathers[0][0]):
@@ -173,7 +197,8 @@ class _Driver:
 
     def _calm(self, weather: Weather) -> Trace | Proved | GaveUp:
         """Checks the one run of each input. That is a proof, unless the run of a listed input is cut."""
-        worlds = [World(setup, self._orders) for setup in (*weather, *weather[0].with_generated_inputs)]
+        listed = *weather, *edge_setups(weather)
+        worlds = [World(setup, self._orders) for setup in (*listed, *weather[0].with_generated_inputs)]
         runs = [judged_from(world, world.initial(), self._options.effort) for world in worlds]
         traces = [abridged(each.trace) for each in runs]
         self._prover.states += sum(len(each.states) for each in traces)
@@ -185,7 +210,7 @@ class _Driver:
             if weather[0].enemy.traitors:
                 return late
             self._late_violation = late
-        return Proved() if all(each.is_whole for each in runs[: len(weather)]) else GaveUp()
+        return Proved() if all(each.is_whole for each in runs[: len(listed)]) else GaveUp()
 
     def _test(self, weather: Weather) -> Finding:
         found = self._attacker.glance(weather) or self._prover.small_search(weather)
@@ -245,8 +270,9 @@ class _Driver:
         found = self._attacker.shortened(found)
         for milder, weather in enumerate(self._weathers[:number]):
             if self._has_unproved_runs(milder) and includes(found.setup, weather[0]):
-                setups = (*weather, *weather[0].with_generated_inputs)
-                setup = next(each for each in setups if each.constants == found.setup.constants)
+                setups = (*weather, *weather[0].with_generated_inputs, *edge_setups(weather))
+                inputs = found.setup.constants, found.setup.service
+                setup = next(each for each in setups if (each.constants, each.service) == inputs)
                 if shorter := self._attacker.in_setup(found, setup):
                     return milder, shorter
         return number, found
@@ -255,7 +281,9 @@ class _Driver:
         failure, results = self._failure, tuple(self._results)
         if isinstance(failure, Counterexample):
             if self._options.shortens:
-                failure = self._prover.shortest(failure, self._weathers[len(results) - 1])
+                weather = self._weathers[len(results) - 1]
+                setups = [failure.setup] if isinstance(failure.setup, EdgeSetup) else weather
+                failure = self._prover.shortest(failure, setups)
             failure = trace_of(failure, self._orders)
             assert failure.failure is not None
         if self._limits.stopped:

@@ -8,6 +8,7 @@ from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.run.booleans import unboxed
 from engine.standing_orders.run.typed_machine import TypedMachine
 from engine.standing_orders.seals import Seal
+from engine.standing_orders.search._edge_cases import EdgeSetup, edge_weather
 from engine.standing_orders.search.verdicts import Result, Verdict
 from engine.standing_orders.setup import Letter, Narrow, Orders, Setup
 from engine.standing_orders.values import FrozenDict, items_of
@@ -37,7 +38,7 @@ def to_data(verdict: Verdict, setups: Sequence[Setup]) -> dict[str, Any]:
     if attack := verdict.attack:
         whole = attack.world.whole or attack.world
         data["attack"] = {
-            "world": _worlds(setups).index((whole.setup, whole.focus)),
+            **_place_of(whole, setups),
             "narrow": attack.world is not whole,
             "moves": [move.label for move in attack.moves],
             "ending": attack.ending,
@@ -72,6 +73,23 @@ def from_data(data: Any, setups: Sequence[Setup], orders: Orders) -> Verdict | N
         return verdict if holds is True or holds is None else None
     except (LookupError, TypeError, ValueError, OverflowError, RecursionError, CodeError):
         return None
+
+
+def _place_of(world: World, setups: Sequence[Setup]) -> dict[str, Any]:
+    """Identify a world by its index. For an edge case, that is an index within a range of the setups."""
+    if isinstance(setup := world.setup, EdgeSetup) and setup.weather[0] in setups:
+        first = setups.index(setup.weather[0])
+        return {"edge": [first, first + len(setup.weather), setup.index, setup.keeps_ignored]}
+    return {"world": _worlds(setups).index((setup, world.focus))}
+
+
+def _world_at(place: Mapping[str, Any], setups: Sequence[Setup], orders: Orders) -> World:
+    if "edge" in place:
+        start, stop, index, keeps_ignored = place["edge"]
+        edge = edge_weather(setups[start:stop], orders)[index]
+        return World(edge.keeping_ignored if keeps_ignored else edge, orders)
+    setup, focus = _worlds(setups)[place["world"]]
+    return World(setup, orders, focus)
 
 
 def _worlds(setups: Sequence[Setup]) -> list[tuple[Setup, Narrow | None]]:
@@ -115,8 +133,7 @@ def _checked(lie: Letter, world: World) -> Letter:
 
 def _replayed(attack: Mapping[str, Any], setups: Sequence[Setup], orders: Orders) -> Trace:
     """`trace.play` would not do: it continues after the last move, so it would extend a loop or leave it."""
-    setup, focus = _worlds(setups)[attack["world"]]
-    whole = World(setup, orders, focus)
+    whole = _world_at(attack, setups, orders)
     lies = (Letter(kind, _value(values)) for kind, values in attack.get("invented", ()))
     whole.invented = tuple(_checked(each, whole) for each in lies)
     world = whole.narrow if attack["narrow"] else whole

@@ -9,6 +9,7 @@ from levels.classroom.grading.graded import Attempt
 from levels.classroom.grading.scores import scores_of
 from levels.format.exam_file import QUESTIONS
 from levels.format.page.page import page_of
+from levels.page._inputs import proved_label
 from levels.session.level_session import LevelSession
 from levels.session.opening import Replayed
 from levels.session.stars import stars_so_far
@@ -96,7 +97,8 @@ def _result(play: LevelSession, solved: bool) -> str:
     if has_attack(play.level):
         return progress_text(play.level, wins_of(play.step.position.score))
     if play.level.is_page and (standing := play.step.position.score.standing):
-        does = "is proved in" if page_of(play.level).proofs == "required" else "gets past"
+        page = page_of(play.level)
+        does = f"is {proved_label(page)} in" if page.proofs == "required" else "gets past"
         return f"the best protocol {does} {standing.passed} of {standing.tests} weathers with faults"
     stages = len(play.level.stages)
     where = f"in stage {play.stage + 1} of {stages}" if stages > 1 else ""

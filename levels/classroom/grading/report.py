@@ -5,13 +5,15 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from html import escape
 from typing import Final
 
-from levels.classroom._attack_marks import has_attack
+from levels.classroom._attack_marks import has_attack, has_fix
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.insights import Insight
 from levels.classroom.grading.marks import Mark
 from levels.classroom.grading.mistake_report import MISTAKE_STYLE
 from levels.classroom.grading.spreads import SPREAD_STYLE
 from levels.classroom.grading.summary import head_count, needs_review
+from levels.format.page.page import page_of
+from levels.page._inputs import proof_scope
 
 _STYLE: Final = """
 :root { color-scheme: light dark; --line: #8886; --good: #2e7d4f; --some: #b07a1e; --bad: #c2452f }
@@ -147,6 +149,10 @@ def _level(homework: Homework, level: Insight, picture: str | None) -> Iterator[
     if tested := sum(mark.tested for mark in level.solved):
         facts.append(f"{tested} won with a protocol that is tested, not proved.")
     played = homework.level(level.level)
+    if played and played.is_page and (not has_attack(played) or has_fix(played)):
+        page = page_of(played)
+        if tested < len(level.solved) or page.proofs != "optional":
+            facts.append(escape(proof_scope(page, in_full=True)))
     # A failed run of orders or of a protocol does not end the game, so it is not counted as a try.
     if level.tries is not None and not (played and (played.has_nights or played.is_page)):
         facts.append(f"Median number of tries: {level.tries:g}.")

@@ -16,6 +16,7 @@ from engine.standing_orders.parse.syntax import (
     parse_template,
 )
 from engine.standing_orders.run.interpreter import evaluate
+from engine.standing_orders.search._edge_cases import edge_setups
 from engine.standing_orders.search._silence import SILENT_HOURS
 from engine.standing_orders.setup import (
     ANY,
@@ -41,6 +42,7 @@ from levels.format.orders.setups import Situations
 from levels.format.orders.stages import stage_of, stage_with
 from levels.format.orders.tables import FaultsTable, NightTable
 from levels.format.page._attack import Target, target_of
+from levels.format.page._edge_cases import edge_cases_of
 from levels.format.page.page import Page, PageTask, Weather
 from levels.format.page.puzzle import puzzle_night
 from levels.format.page.rules import weather_rule
@@ -123,6 +125,10 @@ class _Reader:
         service = service_of(file.service, calm, self._constants) if file.service else None
         simulation = simulation_of(file, self._constants, service)
         self._calm = replace(calm, service=service, simulation=simulation, provable=not (service or is_large))
+        if file.edge_case:
+            first = next(self._weathers()).setups[0]
+            simulation = replace(simulation, edge_cases=tuple(edge_cases_of(file, calm, first)))
+            self._calm = replace(self._calm, simulation=simulation)
 
     def _links(self) -> dict[str, tuple[str, ...]]:
         links, words = {}, PageVocabulary({*self._constants, "me"})
@@ -300,7 +306,10 @@ class _Reader:
             starter = program_of(
                 clean(text.expandtabs(4), 4 * len(text) + 1, lines=True), scored, tuple(self._constants)
             )
-            return target_of(table, starter, at, weathers[at].setups)
+            setups = weathers[at].setups
+            if scored.service and not table.fix and table.situation > len(setups):  # A dare with an edge case.
+                setups += tuple(edge_setups(setups))
+            return target_of(table, starter, at, setups)
         except CodeError as error:
             if error.origin[:1] in ((), (IN_PROTOCOL,)):
                 refuse(("page", "starter"), f"in line {error.line} of this protocol: {error}")

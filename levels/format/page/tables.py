@@ -8,6 +8,7 @@ from levels.format.field_types import Id, Label, Prose, Sentence, Table, Title
 from levels.format.level import Head, Hint, LevelText, Outline
 from levels.format.orders.tables import Amount, Assignments, Budget, GoalTable, Name, Names, Words
 from levels.format.page._attack import AttackTable
+from levels.format.page._edge_case_table import EdgeCaseTable
 from levels.io.problems import Problem, report
 
 Measure = Literal["letters", "hours", "writes", "size", "failover"]
@@ -278,6 +279,7 @@ class PageFile(Head):
     service: ServiceTable | None = None
     attack: AttackTable | None = None
     simulation: SimulationTable = SimulationTable()
+    edge_case: Annotated[tuple[EdgeCaseTable, ...], Field(max_length=8)] = ()
     records: RecordsTable = RecordsTable(when_scored="with the first inputs")
     name: Annotated[tuple[NameTable, ...], Field(max_length=12)] = ()
     finale: FinaleTable | None = None

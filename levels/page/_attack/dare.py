@@ -8,6 +8,7 @@ from engine.standing_orders._manual.decisions import Decision, script_of
 from engine.standing_orders._manual.lines import MAX_MOVES, win_like
 from engine.standing_orders._manual.position import Position
 from engine.standing_orders.parse.syntax import CodeError
+from engine.standing_orders.search._edge_cases import EdgeSetup, edge_setups
 from engine.standing_orders.search._enemy.host import EnemyUnavailableError
 from engine.standing_orders.search.fault_models import is_calm
 from engine.standing_orders.setup import Setup
@@ -39,9 +40,9 @@ class Dare(NamedTuple):
 
 
 def setups_in(page: Page, weather: int) -> tuple[Setup, ...]:
-    """The listed situations, and then those with inputs that the enemy makes up."""
+    """The listed situations, then those with inputs that the enemy makes up, and then the edge cases."""
     listed = page.weathers[weather].setups
-    return *listed, *listed[0].with_generated_inputs
+    return *listed, *listed[0].with_generated_inputs, *edge_setups(listed)
 
 
 def ruling_on(level: Level, text: str) -> Ruling:
@@ -100,6 +101,7 @@ def _place_of(ruling: Ruling, failed: Setup) -> tuple[int, int]:
     for weather in range(ruling.passed, len(ruling.page.weathers)):
         for situation, each in enumerate(setups_in(ruling.page, weather)):
             has_inputs = all(each.constants[name] == failed.constants[name] for name in inputs)
+            has_inputs &= each.service is failed.service
             if has_inputs and each.enemy.traitors == failed.enemy.traitors and not each.enemy.twins:
                 return weather, situation
     raise NoPuzzleError("twins break this protocol, and no weather lets a player send their letters")
@@ -111,12 +113,17 @@ def dare_file(level: Level, dare: Dare, origin: str, title: str) -> dict[str, An
     weather, setup = page.weathers[dare.weather], setups_in(page, dare.weather)[dare.situation]
     table = {key: each for key, each in level.data["page"].items() if key != "cards"}
     alike = [each for each in weather.setups if each.enemy.traitors == setup.enemy.traitors]
-    if setup not in alike:
+    cases = {}
+    if isinstance(setup, EdgeSetup) and setup.service:  # Only an edge case can have the ticket 0.
+        cases["edge_case"] = [level.data["edge_case"][setup.case]]
+        alike.append(setup)
+    elif setup not in alike:
         table["inputs"], alike = {name: repr((setup.constants[name],)) for name in table["inputs"]}, [setup]
     digest = hashlib.sha256(repr((level.play_digest, *dare)).encode()).hexdigest()
     file = {
         **puzzle_head(level, digest, title, f"From “{level.title}”.", "this protocol"),
         **{key: level.data[key] for key in _COPIED if key in level.data},
+        **cases,
         "page": {**table, "starter": dare.protocol},
         "attack": {
             "goal": "Break this protocol",

@@ -60,6 +60,7 @@ WORDING = fields(
     NameTable="title says",
     FinaleTable="story lesson",
     PuzzleTable="story",
+    EdgeCaseTable="means",
     AttackTable="goal story simplifies broken hints guide",
     ForecastTable="intro rule survived letters deeds",
 )
@@ -87,6 +88,7 @@ CODE = fields(
     AttackTable="opening solution",
     KnownTable="value",
     ServiceTable="operations script model",
+    EdgeCaseTable="inputs operations script",
     SimulationTable="plays inputs",
     MeasureTable="value",
     PageRoleTable="writes_to",

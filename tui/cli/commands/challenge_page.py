@@ -13,6 +13,7 @@ from levels.format.level import Level
 from levels.format.page.page import Page, page_of
 from levels.io.file_errors import file_error
 from levels.io.sanitize import clean
+from levels.page._inputs import proved_label
 from levels.page._late_proofs import awaits_proof
 from levels.page.briefing import sections
 from levels.page.certify import level_mistake
@@ -95,7 +96,8 @@ def _ticking(page: Page, text: str, err: TextIO) -> Iterator[None]:
             print(fit(line, width, ASCII).ljust(width), end="\r", file=err, flush=True)
 
     def tick(progress: Progress) -> None:
-        results = (f"{page.weathers[at].title}: {each}." for at, each in sorted(progress.results.items()))
+        labels = {at: proved_label(page) if each == "proved" else each for at, each in progress.results.items()}
+        results = (f"{page.weathers[at].title}: {each}." for at, each in sorted(labels.items()))
         show(" ".join(filter(None, (progress.percent, progress.score, *results, "Working..."))))
 
     try:

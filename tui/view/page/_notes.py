@@ -5,6 +5,7 @@ from typing import Final
 
 from engine.grammar import join_names
 from levels.page._enemies import is_stand_in, slower_warning
+from levels.page._inputs import counted_inputs, proof_scope
 from levels.page.rulings import Ruling
 
 PROVING: Final = "Looking for a proof now. It cannot change your stars."
@@ -36,6 +37,11 @@ def enemy_note(ruling: Ruling) -> str:
     return f"This win is against the slower enemy. {slower_warning(ruling.page)}"
 
 
+def scope_note(ruling: Ruling) -> str:
+    """Says for which inputs the proved weathers are proved; "" if there are none."""
+    return proof_scope(ruling.page) if "proved" in ruling.verdict.results else ""
+
+
 def proof_note(ruling: Ruling) -> str:
     """What the search for a proof has found, after a tested win."""
     if ruling.verdict.attack:
@@ -44,4 +50,5 @@ def proof_note(ruling: Ruling) -> str:
         return "The search for a proof met a mistake. Stars and marks stay as they are."
     if ruling.tested:
         return f"The search for a proof gave up on {join_names([each.title for each in ruling.tested])}."
-    return "The search for a proof has succeeded in every weather."
+    inputs = f", for {counted_inputs(ruling.page)}" if ruling.page.file.page.inputs else ""
+    return f"The search for a proof has succeeded in every weather{inputs}."

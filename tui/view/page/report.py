@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from engine.standing_orders._readable import readable
+from levels.page._inputs import proved_inputs
 from levels.page._warnings import warning_texts
 from levels.page.briefing import proof
 from levels.page.caveats import caveats
@@ -10,7 +11,7 @@ from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.rulings import Ruling
 from tui.view.page._board.recorded import turning_point_picture
-from tui.view.page._notes import enemy_note, never_ran, never_ran_note
+from tui.view.page._notes import enemy_note, never_ran, never_ran_note, scope_note
 from tui.view.page.results import amounts, effort_note, headline, narrator_of, result_text, score_note, tried
 from tui.view.page.timeline import Timeline
 from tui.view.panels.glyphs import ASCII
@@ -33,6 +34,7 @@ def report(ruling: Ruling, width: int = 79) -> Iterator[str | list[str]]:
     """
     yield from warning_texts(ruling)
     yield from (result_text(weather, result) for weather, result in ruling.results.items() if result != "fails")
+    yield from filter(None, [scope_note(ruling)])
     if ruling.verdict.attack and (narrator := narrator_of(ruling)):
         yield f"{ruling.weather.title}: fails. {ruling.weather.rule}"
         yield from _failing_run(narrator, width)
@@ -126,6 +128,7 @@ def as_object(level: str, ruling: Ruling) -> dict[str, object]:
         "trusted_lines": [],
         "assumptions": " ".join((ruling.weather.rule, *proof(ruling.page))),
         "verdicts": [{"weather": e.title, "verdict": ruling.results.get(e)} for e in ruling.page.weathers],
+        "inputs": proved_inputs(ruling.page),
         "undecided": [each.title for each in ruling.tested],
         "simulated": ruling.verdict.simulated,
         "never_ran": list(never_ran(ruling)),

@@ -1,0 +1,70 @@
+"""Says which inputs a proof covers: a page's listed inputs or script, and its edge cases."""
+
+from collections.abc import Iterator
+from math import prod
+from typing import Final
+
+from engine.grammar import quantity
+from engine.standing_orders._readable import readable
+from engine.standing_orders.search._edge_cases import edge_cases
+from engine.standing_orders.setup import Setup
+from levels.format.page.page import Page
+
+_MAX_INLINE: Final = 320
+"""A list of inputs with more characters is left to the briefing."""
+
+
+def proved_inputs(page: Page) -> list[dict[str, str]]:
+    """Each set of inputs, with its values as text. A service has `requests`, each with its ticket first."""
+    usual = page.weathers[0].setups
+    return [_values(page, each) for each in (*usual, *edge_cases(usual[0], page.release))]
+
+
+def _values(page: Page, setup: Setup) -> dict[str, str]:
+    values = {name: readable(setup.constants[name]) for name in page.file.page.inputs}
+    if setup.service:
+        requests = (each.values if each.values[1:] else each.values[0] for each in setup.service.script)
+        values["requests"] = readable(tuple(requests))
+    return values
+
+
+def counted_inputs(page: Page) -> str:
+    """Such as "6 sets of inputs"."""
+    unit, of = ("list", "requests") if page.is_service else ("set", "inputs")
+    return f"{quantity(len(proved_inputs(page)), unit)} of {of}"
+
+
+def proved_label(page: Page) -> str:
+    """The shortest form, such as "proved for 6 inputs"."""
+    sets = proved_inputs(page)
+    return f"proved for {quantity(len(sets), 'input')}" if sets[0] else "proved"
+
+
+def input_lines(page: Page) -> list[str]:
+    """A heading, and a line for each set of inputs. Empty if the page has none."""
+    sets = filter(None, proved_inputs(page))
+    lines = [", ".join(f"{name} = {value}" for name, value in each.items()) for each in sets]
+    tickets = " (each request begins with its ticket)" if page.is_service else ""
+    return [f"“Proved” covers only {counted_inputs(page)}{tickets}:", *lines] if lines else []
+
+
+def edge_case_note(page: Page) -> Iterator[str]:
+    """A sentence that names the edge cases, if any count."""
+    if edge_cases(page.scored, page.release):
+        labels = dict.fromkeys(each.means for each in page.file.edge_case)
+        yield f"The edge cases, which are tried in every weather, are: {'; '.join(labels)}."
+
+
+def proof_scope(page: Page, *, in_full: bool = False) -> str:
+    """A sentence that lists the inputs or, if they are long, says where they are; "" if there are none."""
+    sets = proved_inputs(page)
+    if not (names := list(sets[0])):
+        return ""
+    start = f"“Proved” covers only {counted_inputs(page)}"
+    listed = f"{', '.join(names)} = {'; '.join(', '.join(each.values()) for each in sets)}"
+    choices = {name: dict.fromkeys(each[name] for each in sets) for name in names}
+    if len(names) > 1 and len({tuple(each.values()) for each in sets}) == prod(map(len, choices.values())):
+        listed = "; ".join(f"{name} = {' or '.join(own)}" for name, own in choices.items())
+    if in_full or (len(listed) <= _MAX_INLINE and not page.is_service):
+        return f"{start}: {listed}."
+    return f"{start}, which the rules list under “What a win proves”."

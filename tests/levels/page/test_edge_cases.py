@@ -1,0 +1,101 @@
+"""Edge cases refute protocols that the usual inputs let through, and a proof says which inputs it covers."""
+
+import json
+
+import pytest
+
+from engine.standing_orders._releases import Release
+from levels.format.campaign import shipped
+from levels.io.errors import LevelErrors
+from levels.page._attack.dare_code import dare_code
+from levels.page._earlier_rules import under_release
+from levels.page._enemies import slower_enemy
+from levels.page.briefing import sections
+from levels.page.rulings import rule, tidied
+from tests.levels.page.dares import checked_target
+from tests.levels.page.doorbell import doorbell
+from tests.levels.page.edge_mistakes import MISTAKES
+from tests.levels.page.samples import page_for
+from tests.soak import soak_except
+from tui.view.campaign.tracks import pages_of
+from tui.view.page.report import as_object, paragraphs
+
+
+def ruled(page, text):
+    return rule(page, tidied(text), full_proof=False)
+
+
+@pytest.mark.parametrize("name", soak_except(MISTAKES, "amount-as-flag", "no-coins-is-audit"))
+def test_an_edge_case_refutes_the_mistake(name):
+    mistake = MISTAKES[name]
+    page = page_for(mistake.level)
+    found, cached = ruled(page, mistake.text), ruled(page, mistake.text)
+    assert page.file.edge_case[found.verdict.attack.world.setup.case].means == mistake.means
+    assert list(paragraphs(cached)) == list(paragraphs(found))
+
+
+@pytest.mark.parametrize("name", soak_except(MISTAKES, "amount-as-flag"))
+def test_the_mistake_wins_under_the_rules_without_edge_cases(name):
+    mistake = MISTAKES[name]
+    assert ruled(under_release(page_for(mistake.level), Release.V0_6), mistake.text).verdict.holds
+
+
+@pytest.mark.soak
+def test_every_page_with_edge_cases_has_a_mistake():
+    ids = {id for id in pages_of(shipped()) if page_for(id).file.edge_case}
+    assert ids == {each.level for each in MISTAKES.values()}
+
+
+def test_the_slower_enemy_tries_edge_cases():
+    with slower_enemy():
+        ruling = ruled(page_for("first-page"), MISTAKES["amount-as-flag"].text)
+    assert (ruling.enemy, ruling.weather.title, ruling.verdict.holds) == ("python", "Storm", False)
+
+
+@pytest.mark.parametrize("name", soak_except(["amount-as-flag", "cart-as-flag"], "amount-as-flag"))
+def test_a_dare_has_the_inputs_of_the_edge_case(name):
+    mistake = MISTAKES[name]
+    ruling = ruled(page_for(mistake.level), mistake.text)
+    played = checked_target(dare_code(shipped().level(mistake.level), ruling).line).setup
+    failed = ruling.verdict.attack.world.setup
+    assert played.constants == failed.constants
+    assert (played.service and played.service.requests) == (failed.service and failed.service.requests)
+
+
+@pytest.mark.soak
+def test_a_weather_is_only_tested_if_an_edge_case_has_no_proof():
+    page = page_for("first-page")
+    counts = (
+        "customer, on timer():\n    if bills[1][1] == 0:\n        tries += 1\n        send(Bank, TRY, tries)"
+    )
+    text = page.solutions[0].replace("customer, on timer():", counts)
+    text += "customer, memory:\n    tries = 0\nbank, on TRY(number):\n    if number < 0: pay('baker', 1)\n"
+    assert ruled(under_release(page, Release.V0_6), text).verdict.results[1] == "proved"
+    assert ruled(page, text).verdict.results[1] == "tested"
+
+
+@pytest.mark.parametrize(("release", "count"), [(Release.V0_6, 4), (Release.V0_7, 6)])
+def test_a_proof_lists_the_inputs_that_it_covers(release, count):
+    page = under_release(page_for("first-page"), release)
+    ruling = ruled(page, page.solutions[1])
+    bills = [each["BILLS"] for each in json.loads(json.dumps(as_object("first-page", ruling)))["inputs"]]
+    assert len(set(bills)) == count
+    assert any("0" in each for each in bills) == (release == Release.V0_7)
+    scope = f"“Proved” covers only {count} sets of inputs:"
+    assert list(paragraphs(ruling))[1:3] == ["Storm: proved.", f"{scope} BILLS = {'; '.join(bills)}."]
+    rules = [text for _, text in sections(page)[-1].items]
+    assert rules[-count - 1 :] == [scope, *(f"BILLS = {each}" for each in bills)]
+
+
+@pytest.mark.parametrize(
+    ("lines", "message"),
+    [
+        ("", "this changes nothing"),
+        ('inputs.TIME = "0"', "TIMES"),
+        ('inputs.TIMES = "1 // 0"', "zero"),
+        ('inputs.TIMES = "0"\nticket_zero = 1', "only a service has"),
+    ],
+)
+def test_a_mistake_in_an_edge_case_is_reported(lines, message):
+    with pytest.raises(LevelErrors, match=message):
+        doorbell(page='inputs.TIMES = "(1, 2)"', rest=f'[[edge_case]]\nmeans = "zero"\n{lines}')
