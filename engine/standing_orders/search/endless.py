@@ -2,8 +2,10 @@
 
 from typing import Final
 
+from engine.standing_orders._releases import Release
 from engine.standing_orders.search.asynchronous.steps import Steps
 from engine.standing_orders.search.calm_runs import calm_run
+from engine.standing_orders.search.giving_up import is_exhausted
 from engine.standing_orders.setup import TIMER
 from engine.standing_orders.world.acts import Event, act_of
 from engine.standing_orders.world.transitions import World
@@ -28,6 +30,8 @@ def has_endless_states(world: World) -> bool:
 def _never_repeats(steps: Steps, local: int, event: Event) -> bool:
     seen = set[int]()
     while local not in seen and len(seen) < REPEATS:
+        if steps.world.setup.release >= Release.V0_7 and is_exhausted(steps.world):
+            return True  # A search would run out of work too.
         seen.add(local)
         if event == TIMER and not steps.locals[local].timer:
             return False
