@@ -45,6 +45,7 @@ from levels.io.sanitize import clean
 from levels.page._attack.hidden_flaws import hidden_flaw
 from levels.page._enemies import ON_PROGRESS, enemy_of
 from levels.page._line_ranks import with_lines, with_ranks
+from levels.page._too_expensive import require_enough_steps
 from levels.page.explain.story import Story
 from levels.page.proofs import under_rule, weathers_earned
 from levels.stage.job_limits import run_search
@@ -262,6 +263,7 @@ def rule(
         passed, found = under_rule(page.proofs, *_judged(page, program, weathers, limits, store, options))
         if found.error:
             raise found.error
+        require_enough_steps(found, weathers, options)
         if page.target and found.holds and "tested" in found.results:
             starter, fix = map(without_comments, (page.target.starter.text, text))
             if hidden := hidden_flaw(starter, fix, found.never_ran):

@@ -78,3 +78,10 @@ def test_padding_does_not_hide_a_bug_from_the_first_attacks():
     text = f"{padded(100)}    if number == 20:\n        close()\n"
     page = doorbell(never="Bruno.close")
     assert attacked(page, text, lambda attacker, weather: attacker.test(weather))[0]
+
+
+@pytest.mark.soak
+def test_code_that_is_too_expensive_to_test_does_not_win():
+    ruling = rule(doorbell(), tidied(padded(3_000)), full_proof=False)
+    assert not ruling.verdict.holds
+    assert "too expensive to test" in str(ruling.mistake)
