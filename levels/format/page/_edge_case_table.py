@@ -18,3 +18,7 @@ class EdgeCaseTable(Table):
     ticket_zero: Annotated[int, Field(ge=1, le=16)] | None = Field(
         None, description="Which client of the service has the ticket 0, counted from 1."
     )
+    clients: Annotated[int, Field(ge=17, le=400)] | None = Field(
+        None,
+        description="The most clients in a run. They repeat the requests of the usual 16, with new tickets.",
+    )

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
+from itertools import cycle
 
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.setup import Letter, Orders, Service, Setup
@@ -9,7 +10,7 @@ from engine.standing_orders.world.transitions import World
 from levels.format.orders._constants import constants_of
 from levels.format.orders.mistakes import known, refuse
 from levels.format.page._edge_case_table import EdgeCaseTable
-from levels.format.page.service import service_of
+from levels.format.page.service import TICKETS, service_of
 from levels.format.page.tables import PageFile, ServiceTable
 
 
@@ -23,11 +24,15 @@ def edge_cases_of(file: PageFile, calm: Setup, first: Setup) -> Iterator[Setup]:
         path = "edge_case", at
         for name in table.inputs:
             known(name, file.page.inputs, "input", (*path, "inputs", name))
-        has_requests = table.operations or table.script or table.ticket_zero
+        has_requests = table.operations or table.script or table.ticket_zero or table.clients
         if not (table.inputs or has_requests):
-            refuse(path, "this changes nothing: add “inputs”, “operations”, “script” or “ticket_zero”")
+            refuse(
+                path, "this changes nothing: add “inputs”, “operations”, “script”, “ticket_zero” or “clients”"
+            )
         if has_requests and not file.service:
-            refuse(path, "only a service has “operations”, “script” and “ticket_zero”: remove them")
+            refuse(path, "only a service has “operations”, “script”, “ticket_zero” and “clients”: remove them")
+        if table.clients and file.service and file.service.model:
+            refuse((*path, "clients"), "a “model” cannot check the replies to so many clients: remove this")
         inputs = constants_of(table.inputs, people, (*path, "inputs"), is_page=True)
         setup = replace(calm, constants={**first.constants, **inputs})
         try:
@@ -45,6 +50,8 @@ def _service(usual: ServiceTable, table: EdgeCaseTable, calm: Setup) -> Service:
         known(name, usual.operations, "operation", ("service", "operations", name))
     own = {"operations": usual.operations | table.operations, "script": table.script or usual.script}
     service = service_of(usual.model_copy(update=own), calm, calm.constants)
+    if table.clients:
+        service = _with_clients(service, table.clients)
     if table.ticket_zero is None:
         return service
     ticket = service.requests[table.ticket_zero - 1][0].values[0]
@@ -55,3 +62,12 @@ def _service(usual: ServiceTable, table: EdgeCaseTable, calm: Setup) -> Service:
         )
 
     return replace(service, requests=tuple(map(with_zero, service.requests)), script=with_zero(service.script))
+
+
+def _with_clients(service: Service, count: int) -> Service:
+    tickets = (max(TICKETS) + number for number in range(len(TICKETS), count))
+    more = (
+        tuple(Letter(kind, (ticket, *values[1:])) for kind, values in row)
+        for ticket, row in zip(tickets, cycle(service.requests))
+    )
+    return replace(service, requests=(*service.requests, *more))

@@ -1,5 +1,7 @@
 """Model-written protocols whose bugs show only in situations that short random runs rarely reach."""
 
+from pathlib import Path
+
 from tests.levels.page.samples import page_for
 
 PAXOS = """\
@@ -46,6 +48,7 @@ on VOTED(number, plan):
 """
 """A right solution of `hung-vote`."""
 
+_SMALL_CLOCK = Path(__file__).with_name("protocols") / "one-gate-wrong-clock-mod-32.txt"
 _KEY = "str(word) if isinstance(word, int) else word"
 _EDITS = {
     "hung-vote-wrong-votes-of-any-ballot": {"key = (number, plan)": "key = plan"},
@@ -56,10 +59,14 @@ _EDITS = {
         "on STORED(theirs, length):": "on STORED(theirs, stored):\n    length = min(stored, len(log))",
     },
     "high-watermark-wrong-cuts-eight": {"log[cut:]": "log[cut:cut + 8]"},
+    "one-gate-wrong-clock-of-one-byte": {"% 32": "% 256", "a 5-bit": "an 8-bit"},
     "town-crier-wrong-numbers-as-text": {"setdefault(word": f"setdefault({_KEY}", "[word]": f"[{_KEY}]"},
 }
 """The replacements that put each bug into its level's first solution, or into the text in `_ORIGINALS`."""
-_ORIGINALS = {"hung-vote-wrong-votes-of-any-ballot": PAXOS}
+_ORIGINALS = {
+    "hung-vote-wrong-votes-of-any-ballot": PAXOS,
+    "one-gate-wrong-clock-of-one-byte": _SMALL_CLOCK.read_text(encoding="utf-8"),
+}
 NAMES = list(_EDITS)
 
 

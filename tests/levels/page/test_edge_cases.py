@@ -94,6 +94,7 @@ def test_a_proof_lists_the_inputs_that_it_covers(release, count):
         ('inputs.TIME = "0"', "TIMES"),
         ('inputs.TIMES = "1 // 0"', "zero"),
         ('inputs.TIMES = "0"\nticket_zero = 1', "only a service has"),
+        ("clients = 100", "only a service has"),
     ],
 )
 def test_a_mistake_in_an_edge_case_is_reported(lines, message):
