@@ -2,15 +2,15 @@
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Final, NamedTuple
 
 from engine.grammar import join_names, quantity, upper, with_article
-from engine.standing_orders._releases import Release
 from engine.standing_orders.search.asynchronous.progress import MAX_TIMEOUTS, PATIENCE
 from engine.standing_orders.search.costs import TIMEOUT_HOURS
 from engine.standing_orders.search.rounds.forgery import FORGERY_DETAILS
 from engine.standing_orders.search.simulation._harassment import MAX_WAITS
-from engine.standing_orders.search.simulation._requests import MAX_WAITING
+from engine.standing_orders.search.simulation._requests import MAX_WAITING, allows_bursts
 from engine.standing_orders.search.simulation.recovery import SERVICE_HURRY
 from engine.standing_orders.setup import Service
 from engine.standing_orders.values import brief
@@ -234,8 +234,7 @@ def _crash_rule(page: Page) -> Iterator[str]:
 
 def _service_rules(page: Page, service: Service) -> Iterator[str]:
     words, role = page.file.words, service.role
-    is_asynchronous = any(each.setups[0].enemy.asynchronous for each in page.weathers)
-    has_bursts = page.release >= Release.V0_7 and is_asynchronous and not service.model
+    has_bursts = any(allows_bursts(replace(each.setups[0], release=page.release)) for each in page.weathers)
     yield (
         f"{upper(words.enemy)} attacks with random runs, with up to {len(service.requests)} clients in each, "
         f"of whom {'usually ' * has_bursts}at most {MAX_WAITING} wait at once. "

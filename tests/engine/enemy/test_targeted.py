@@ -37,6 +37,15 @@ def test_a_deep_bug_loses_at_the_default_effort(name):
     assert_is_true(narrator_of(ruling))
 
 
+def test_the_referee_confirms_a_burst_of_requests(monkeypatch):
+    name = "high-watermark-wrong-cuts-eight"
+    monkeypatch.setattr(schedule, "longer", lambda *_: [])
+    found, _ = attacked(
+        page_for(name), deep_bugs.text_of(name), lambda own, weather: own.shortened(longer(own, weather))
+    )
+    assert len(found.plan) < 30
+
+
 @pytest.mark.soak
 def test_paxos_without_the_bug_wins():
     assert rule(page_for("hung-vote"), tidied(deep_bugs.PAXOS), full_proof=False).verdict.holds

@@ -8,6 +8,7 @@ from engine.standing_orders.run.counters import crash_limit, repeat_limit
 from engine.standing_orders.run.typed_machine import TypedMachine
 from engine.standing_orders.seals import Seal
 from engine.standing_orders.search._enemy.candidates import candidates
+from engine.standing_orders.search.simulation._requests import allows_bursts
 from engine.standing_orders.search.simulation.plans import Plan, PlannedStep
 from engine.standing_orders.search.simulation.playbook import parse_play
 from engine.standing_orders.setup import TIMER, Letter, Service, Setup
@@ -72,6 +73,7 @@ def setup_data(setup: Setup) -> dict[str, Any]:
         if setup.links
         else None,
         "hasSeals": setup.has_seals,
+        "allowsBursts": allows_bursts(setup),
         "dropsBadLies": setup.drops_bad_lies,
         "candidates": [
             {"word": encoded(word), "inputs": [(name, encoded(value)) for name, value in inputs.items()]}

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from engine.standing_orders.search.asynchronous.progress import MAX_LETTERS
 from engine.standing_orders.search.fault_models import is_timely
-from engine.standing_orders.search.simulation._requests import new_request
+from engine.standing_orders.search.simulation._requests import allows_bursts, new_request
 from engine.standing_orders.search.simulation._run import FailingRunError, Run
 from engine.standing_orders.setup import CLIENT, DONE, TIMER, Letter
 from engine.standing_orders.world.acts import BELL, DEATH, HEAL, PARTITION, Act, Event
@@ -115,7 +115,7 @@ def _client_act(run: Run, server: int, letter: Letter, tickets: dict[Any, Letter
 def _renumbered(run: Run, request: Letter) -> Letter | None:
     """The same operation, asked by the next client. Earlier clients may have been left out."""
     operation = next(row.index(request) for row in run.world.service.requests if request in row)
-    return new_request(run, operation)
+    return new_request(run, operation, allows_bursts(run.world.setup))
 
 
 def _next_in_order(run: Run, is_timeout: bool) -> Act | None:

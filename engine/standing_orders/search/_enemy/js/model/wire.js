@@ -87,6 +87,7 @@ import { compound, DICT, isValue, list, SET, TEXT, text } from "../language/valu
  * @property {number[]} away
  * @property {number[][] | null} links on a map, those that each process can write to
  * @property {boolean} hasSeals
+ * @property {boolean} allowsBursts whether more than the usual number of clients may wait at once
  * @property {boolean} dropsBadLies
  * @property {{ word: Encoded, inputs: [string, Encoded][] }[]} candidates as in `candidates.py`
  * @property {Encoded[]} forged the lies of the exact search

@@ -31,6 +31,9 @@ export function bitsOf(processes) {
 export const has = (bits, process) => (bits >> process & 1) === 1;
 
 export class World {
+  /** Whether any number of clients may wait at once in this job. */
+  hasBursts = false;
+
   /**
    * @param {Program} program
    * @param {SetupData} setup

@@ -26,7 +26,8 @@ export const historyOf = (run) => /** @type {History} */ (run.state.history);
  */
 export function newRequest(run, operation) {
   const { service, clients, waiting } = historyOf(run);
-  return waiting.length < run.maxWaiting ? service.requests[clients.length]?.at(operation) : undefined;
+  const hasRoom = run.world.hasBursts || waiting.length < CLIENTS.maxWaiting;
+  return hasRoom ? service.requests[clients.length]?.at(operation) : undefined;
 }
 
 /**

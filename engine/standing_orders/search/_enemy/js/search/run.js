@@ -11,7 +11,7 @@ import { ABANDONED } from "../model/goals.js";
 import { NO_CRASH, State } from "../model/state.js";
 import { has } from "../model/world.js";
 import { Network } from "./network.js";
-import { CLIENTS, PLAYS } from "./tuning.js";
+import { PLAYS } from "./tuning.js";
 
 /** @import { Event } from "../model/events.js" */
 /** @import { Reaction } from "../model/reaction.js" */
@@ -77,8 +77,6 @@ export class Run {
     this.deeds = other ? other.deeds : 0;
     /** @type {number} The process that took the last of those. */
     this.doer = other ? other.doer : 0;
-    /** @type {number} The most clients that wait at once. */
-    this.maxWaiting = other ? other.maxWaiting : CLIENTS.maxWaiting;
   }
 
   fork() {

@@ -154,10 +154,9 @@ export class Strategies {
   /** Plays with bursts of requests, and episodes, in a service that has already done some work. */
   underLoad() {
     const { world, random, world: { setup: { plays } } } = this;
+    world.hasBursts = world.setup.allowsBursts;
     this.#repeatedly(() => this.#newRun(), (start) => {
       const { service } = historyOf(start);
-      // Only the check for linearizability needs this limit.
-      if (!service.model) start.maxWaiting = Infinity;
       for (const instruction of warmUp(service, random)) perform(start, instruction);
       for (let left = plays.length && LOAD.plays; left; left--) {
         const vary = random.happens(LOAD.chanceOfEdits) ? edited : renamed;

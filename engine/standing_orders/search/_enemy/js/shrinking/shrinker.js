@@ -61,7 +61,11 @@ function replayed(world, plan) {
  */
 export function shortened(world, plan) {
   const { run, outcome } = replayed(world, plan);
-  if (outcome === FINISHES) return null;
+  if (outcome === FINISHES) {
+    if (world.hasBursts || !world.setup.allowsBursts) return null;
+    world.hasBursts = true; // Only a failure that needs many waiting clients gets them.
+    return shortened(world, plan);
+  }
   const shrinker = new Shrinker(run, outcome);
   try {
     shrinker.shrink();
