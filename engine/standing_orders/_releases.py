@@ -19,5 +19,5 @@ class Release(IntEnum):
 
 CURRENT: Final = max(Release)
 
-SETS_AS_LISTS: Final = "sets as lists"
-"""The name of the function through which a value reaches a seal, under the rules before 0.6.0."""
+EARLIER_SEALING: Final = {"seal": "seal, with sets as lists", "sealer": "sealer, with sets as lists"}
+"""The names of these functions in a checked tree, under the rules before 0.6.0."""

@@ -3,10 +3,11 @@
 import ast
 import operator
 from collections.abc import Callable, Iterable, Mapping
+from functools import partial
 from itertools import chain, islice
 from typing import Any, Final
 
-from engine.standing_orders._releases import SETS_AS_LISTS
+from engine.standing_orders._releases import EARLIER_SEALING
 from engine.standing_orders.parse._changes import Extend
 from engine.standing_orders.parse.syntax import MAX_NUMBER, PROTOCOL_LIMITS
 from engine.standing_orders.seals import MAX_SEALED, Seal, sealer
@@ -123,7 +124,8 @@ FUNCTIONS: Final[Mapping[str, Function]] = {
     "dict": lambda pairs=(): FrozenDict(_pairs(pairs)),
     "frozenset": frozenset, "int": int, "len": len, "list": tuple, "max": max, "min": min, "set": frozenset,
     "next": _next, "str": _text, "sum": sum, "tuple": tuple, NO_ORDER: _without_order,
-    ARGUMENTS: _arguments, MAKE_SEAL: _seal, FIND_SEALER: sealer, SETS_AS_LISTS: lambda *values: values,
+    ARGUMENTS: _arguments, MAKE_SEAL: _seal, FIND_SEALER: sealer,
+    EARLIER_SEALING["seal"]: partial(_seal), EARLIER_SEALING["sealer"]: partial(sealer),  # Not in `_SEALING`.
     "enumerate": _enumerated,
     "range": lambda *bounds: _listed(range(*bounds)),
     "reversed": lambda items: tuple(reversed(items)),

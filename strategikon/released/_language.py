@@ -7,7 +7,7 @@ import ast
 from collections.abc import Iterator
 from dataclasses import replace
 
-from engine.standing_orders._releases import SETS_AS_LISTS
+from engine.standing_orders._releases import EARLIER_SEALING
 from engine.standing_orders.parse._calls import CallChecker
 from engine.standing_orders.parse._changes import root_of
 from engine.standing_orders.parse._level_code import LevelChecker
@@ -52,7 +52,7 @@ class EarlierChecker(_EarlierExpressions, Checker):
         """A seal on a set also fitted the sorted list of its items."""
         checked = super()._sealing(call, name, scope)
         assert isinstance(checked, ast.Call)
-        checked.args = [ast.Starred(ast.Call(ast.Name(SETS_AS_LISTS), checked.args, []))]
+        checked.func = ast.Name(EARLIER_SEALING[name])
         return checked
 
     def _check_changeable(self, node: ast.expr, scope: Scope) -> None:

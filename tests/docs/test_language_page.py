@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from engine.standing_orders._releases import SETS_AS_LISTS
+from engine.standing_orders._releases import EARLIER_SEALING
 from engine.standing_orders.library import ARGUMENTS, FIND_SEALER, FUNCTIONS, MAKE_SEAL, NO_ORDER, TYPES
 from engine.standing_orders.parse.outline import MAX_CHARACTERS
 from engine.standing_orders.parse.program import MAX_VARIABLES
@@ -34,7 +34,9 @@ def test_the_headings_are_accepted():
 def test_every_function_is_listed():
     listed = TEXT.partition("**Functions:**")[2].partition("\n\n")[0]
     internal = {ARGUMENTS, NO_ORDER, MAKE_SEAL, FIND_SEALER, "count"}
-    assert set(re.findall(r"`(\w+)`", listed)) == {"isinstance", *FUNCTIONS} - internal - {SETS_AS_LISTS}
+    assert set(re.findall(r"`(\w+)`", listed)) == {"isinstance", *FUNCTIONS} - internal - {
+        *EARLIER_SEALING.values()
+    }
 
 
 def test_every_type_is_listed():

@@ -219,7 +219,8 @@ export const BUILTINS = {
   zip: [0, Infinity, zip],
   "without order": [1, 1, ([items]) => kindOf(items) === DICT && lengthOf(items) > 1 ? mistake() : items],
   "all arguments": [3, 3, allArguments],
-  "sets as lists": [0, Infinity, (given) => list(given)],
+  "seal, with sets as lists": [2, 2, (given) => seal(given)],
+  "sealer, with sets as lists": [2, 2, (given) => sealer(given)],
   "make a seal": [2, 2, seal],
   "find the sealer": [2, 2, sealer],
 };
