@@ -16,9 +16,12 @@ from levels.io.toml_text import toml_text
 from levels.page._attack.words import WITHHELD
 from levels.session import moves
 from levels.session.opening import resume
+from levels.tasks.orders import RUN
 from tests.levels.classroom.test_attack_marks import HINT, write
 from tests.levels.classroom.test_format_2 import win_stages
-from tests.levels.classroom.test_night_marks import Course
+from tests.levels.classroom.test_night_marks import TWO_NIGHTS, Course
+from tests.levels.session.test_short_orders import make, write_solution
+from tests.levels.stages import win
 from tests.soak import soak
 from tests.tui.stories import test_blank_page
 from tests.tui.stories.player import player
@@ -138,12 +141,19 @@ async def test_every_view_shows_the_promised_mark(course, seed):
 @pytest.mark.parametrize("seed", [0, *map(soak, range(1, 8))])
 async def test_the_views_agree_on_levels_of_stages_and_nights(course, seed, shared_answers):
     rng = Random(seed)
-    course.hand_out("", rng.choice([2, 6]), ["three-tents", "supper"][seed % 2])
+    has_nights = seed % 2
+    course.hand_out(TWO_NIGHTS * has_nights, 6, "paymaster" if has_nights else "three-tents")
     for _ in range(3):
         session = course.start()
         for _ in range(rng.choice([0, 0, 1, 3])):
             session.play(moves.Hint())
-        win_stages(session, rng.randint(1, 3))
+        if not has_nights:
+            win_stages(session, rng.randint(1, 3))
+        elif rng.random() < 0.5:
+            win(session)
+        else:
+            write_solution(session)
+            make(session, RUN)
         leave(course)
     assert (await agreed_mark(course))[1] > 0
 
