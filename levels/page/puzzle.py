@@ -63,6 +63,8 @@ def typed_puzzle_file(level: Level, text: str, origin: str, title: str) -> dict[
     page, text = page_of(level), shared_text(text)
     if puzzle_release(text, page.scored, page.public) == Release.V0_5:
         page = under_release(page, Release.V0_5)
+    elif page.file.edge_case:  # A puzzle can have only the usual inputs.
+        page = under_release(page, Release.V0_6)
     with slower_enemy():  # It goes first, so that a code gives the same puzzle as in earlier releases.
         ruling = rule(page, text)
     if ruling.verdict.holds:
