@@ -150,6 +150,8 @@ class Assignment(Table):
     digest: Digest = Field(description="The digest of the student's own levels.")
 
 
+_FORMAT_5_LEVELS: Final = campaign.FOLDER / "earlier" / "format-5"
+"""The levels that have gained keys for their display, as 0.6.0 shipped them. That version rejects the keys."""
 _NOT_LEVELS: Final = (PACK_FILE, ASSIGNMENT_FILE, campaign.CHAPTER_FILE)
 
 
@@ -437,7 +439,8 @@ def _level_files(files: Mapping[str, bytes], tables: PackTables, source: Source)
         elif name in own:
             found[name] = own[name]
         elif (source_file := shipped.source(id)) is not None:
-            found[name] = source_file.read_bytes()
+            earlier = _FORMAT_5_LEVELS / name
+            found[name] = (earlier if tables.format < 6 and earlier.is_file() else source_file).read_bytes()
         elif advice := dict(misnamed_levels(own)).get(id):
             problems.append(Problem(("order", i), advice))
         else:

@@ -1,6 +1,6 @@
 """Finds the earlier version of a level that a saved game was played on.
 
-`campaign/earlier/` is only read if a saved game or a script does not fit the current version. It holds:
+`campaign/earlier/` is for saved games, scripts and packs that do not fit the current version. It holds:
 
 - `digests.toml`: the first release saved games with the digest of the whole level file. This table maps
   these digests to play digests.
@@ -9,6 +9,7 @@
 - `released.toml`: the predictions and wording of each released version, and the seats that its variants
   exchange, which depend on its texts. Any level file with the same moves can be turned into that version, so
   changing a prediction or a text needs no copy.
+- `format-5/`: the files that packs before format 6 use for some levels. `levels.classroom.pack` reads them.
 """
 
 import hashlib

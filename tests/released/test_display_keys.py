@@ -1,0 +1,19 @@
+"""A pack of format 5 has none of the display keys that version 0.6.0 would reject."""
+
+import pytest
+
+from levels.classroom.assignment import readable_text
+from levels.classroom.pack import open_pack
+from levels.format.campaign import shipped
+
+
+@pytest.mark.parametrize("pack_format", [5, 6])
+@pytest.mark.parametrize(
+    ("id", "key"), [("two-traitors", "section ="), ("chain-of-seals", "section ="), ("bad-sensor", "quiet =")]
+)
+def test_only_format_6_has_the_newer_display(tmp_path, id, key, pack_format):
+    head = f'format = {pack_format}\nid = "week"\ntitle = "Week"\norder = ["{id}"]'
+    (tmp_path / "pack.toml").write_text(head, "utf-8")
+    level = open_pack(tmp_path).level(id)
+    assert (key in readable_text(level)) == (pack_format == 6)
+    assert level.play_digest == shipped().level(id).play_digest
