@@ -235,8 +235,9 @@ def _crash_rule(page: Page) -> Iterator[str]:
 def _service_rules(page: Page, service: Service) -> Iterator[str]:
     words, role = page.file.words, service.role
     has_bursts = any(allows_bursts(replace(each.setups[0], release=page.release)) for each in page.weathers)
+    clients = max([len(service.requests), *(each.clients or 0 for each in page.file.edge_case)])
     yield (
-        f"{upper(words.enemy)} attacks with random runs, with up to {len(service.requests)} clients in each, "
+        f"{upper(words.enemy)} attacks with random runs, with up to {clients} clients in each, "
         f"of whom {'usually ' * has_bursts}at most {MAX_WAITING} wait at once. "
         "Where clients ask freely, there are too many runs to try them all. So a calm weather can be proved, "
         "but a win is only tested."

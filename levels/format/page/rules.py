@@ -19,10 +19,14 @@ def weather_rule(faults: FaultsTable, setups: Sequence[Setup], words: Words) -> 
     return " ".join(_sentences(faults, setups, words))
 
 
+def _most_clients(setup: Setup) -> int:
+    return max(len(each.service.requests) for each in (setup, *setup.simulation.edge_cases) if each.service)
+
+
 def _sentences(faults: FaultsTable, setups: Sequence[Setup], words: Words) -> Iterator[str]:
     enemy, service = setups[0].enemy, setups[0].service
     if service:
-        yield _CLIENTS[service.asks].format(count=len(service.requests), role=service.role)
+        yield _CLIENTS[service.asks].format(count=_most_clients(setups[0]), role=service.role)
     if enemy.reliable:
         yield "Every letter arrives once, but may be late."
         yield (
