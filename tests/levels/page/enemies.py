@@ -14,7 +14,7 @@ from levels.page import rulings
 from tests.levels.page.doorbell import doorbell_text
 
 LEVEL = loads(doorbell_text(), "doorbell.toml")
-TESTED = 2, Verdict(True, 0, results=("proved", "tested"), simulated=1_000)
+TESTED = 2, Verdict(True, 0, results=("proved", "tested"), simulated=1_000_000)
 PROVED = 2, Verdict(True, 0, results=("proved", "proved"))
 REFUTES, MISSING = "refutes", "missing"
 NO_DENO = "The enemy runs in Deno, which is not installed."

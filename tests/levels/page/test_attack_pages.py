@@ -77,13 +77,19 @@ def test_a_fix_fails_by_the_players_attack_even_if_the_enemy_misses_it():
 @pytest.mark.soak
 @pytest.mark.parametrize(
     ("deadline", "why"),
-    [("== 100", "the limit 100"), ("== 4 * 4 * 4", "the limit 64"), (">= 40 + 40 + 40", "no test reached")],
+    [("== 900", "the limit 900"), ("== 9 * 9 * 9", "the limit 729"), (">= 40 + 40 + 40", "no test reached")],
 )
 def test_a_deadline_beyond_the_enemys_reach_is_no_fix(deadline, why):
     own = page("hung-vote")
     ruling = rule(own, tidied(own.file.page.starter.replace("== 4", deadline)), full_proof=False)
     assert not ruling.verdict.holds
     assert why in str(ruling.mistake)
+
+
+@pytest.mark.soak
+def test_the_enemy_stalls_until_a_deadline_within_its_reach():
+    own = page("hung-vote")
+    assert rule(own, tidied(own.file.page.starter.replace("== 4", "== 64")), full_proof=False).verdict.attack
 
 
 def told(id, text):

@@ -69,7 +69,7 @@ def test_a_timer_that_breaks_a_goal_after_the_work_is_done_is_not_proved():
 
 
 def test_that_run_is_shown_if_the_second_weather_misses_it(monkeypatch):
-    monkeypatch.setattr(CompiledAttacker, "_first_failure", lambda *_: None)
+    monkeypatch.setattr(CompiledAttacker, "_first_failure", lambda *_, **__: None)
     monkeypatch.setattr(driver.Prover, "_for_each_input", lambda *_: GaveUp())
     ruling = judged(ANSWERS, never="len(Bruno.open) > 2")
     assert ruling.verdict.results == ("fails",)
@@ -227,7 +227,7 @@ def test_work_that_a_later_timer_undoes_fails_in_calm_weather():
 
 @pytest.mark.parametrize("weather", [STORM, 'links = "fifo"'])
 def test_the_exact_searches_see_work_that_is_undone(weather, monkeypatch):
-    monkeypatch.setattr(CompiledAttacker, "_first_failure", lambda *_: None)
+    monkeypatch.setattr(CompiledAttacker, "_first_failure", lambda *_, **__: None)
     rings = "visitor, on start():\n    send(Bruno, RING)\n    start_timer()\n"
     rings = RINGS if weather == STORM else f"{rings}visitor, on timer():\n    send(Bruno, RING)\n"
     ruling = judged(rings + CLOSES.format("rings > 1"), at_the_end=STAYS_OPEN, weather=weather)

@@ -17,7 +17,7 @@ from tests.tui.stories.test_blank_page import paste, run, screen_text
 from tui.screens.blank_page import PageScreen
 
 LEVEL = loads(doorbell_text(), "doorbell.toml")
-TESTED = 2, Verdict(True, 0, results=("proved", "tested"), simulated=1_000)
+TESTED = 2, Verdict(True, 0, results=("proved", "tested"), simulated=1_000_000)
 
 
 @pytest.fixture
