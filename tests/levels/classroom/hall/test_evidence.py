@@ -48,9 +48,9 @@ def until_the_vote(scenario):
 @pytest.mark.parametrize(
     ("level", "stage", "expected"),
     [
-        ("the-order", 0, "from C “ATTACK” notes from L2 “C told me ATTACK” Obey a loyal commander"),
-        ("by-hand", 0, "from C “ATTACK” notes from L1 “C told me ATTACK” notes from L3 “C told me ATTACK”"),
-        ("hold-the-line", 2, "from C “RETREAT” notes from L2 “C told me ATTACK”"),
+        ("the-order", 0, "from C “ATTACK” round 2 from L2 “C told me ATTACK” Obey a loyal commander"),
+        ("by-hand", 0, "from C “ATTACK” round 2 from L1 “C told me ATTACK” round 2 from L3 “C told me ATTACK”"),
+        ("hold-the-line", 2, "from C “RETREAT” round 2 from L2 “C told me ATTACK”"),
         ("hold-the-line", 3, "L6 says A A R R"),
         ("late-letter", 1, "from L2 RETREAT sealed by C, L1 and L2"),
         ("already-chosen", 1, "Scribe 3: promises; voted RETREAT in ballot 2. Scribe 4: no answer."),
