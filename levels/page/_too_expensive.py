@@ -21,7 +21,7 @@ def require_enough_steps(verdict: Verdict, weathers: Sequence[Weather], options:
         return
     results = zip(verdict.results, weathers, strict=False)
     is_tested = any(result == "tested" and not is_calm(weather[0]) for result, weather in results)
-    if is_tested and verdict.simulated < (needed := int(MIN_SHARE * steps_of_a_tested_win(weathers, 1))):
+    if is_tested and 0 < verdict.simulated < (needed := int(MIN_SHARE * steps_of_a_tested_win(weathers, 1))):
         raise CodeError(
             f"this code is too expensive to test: it used up the budget in {verdict.simulated:,} steps, and a "
             f"win needs {needed:,}. Shorten its longest loops"
