@@ -86,7 +86,9 @@ def saved_ruling(page: Page, saved: SavedTry) -> Ruling | None:
     """
     if not saved.result:
         return None
-    return next(filter(None, (_saved_under(each, saved) for each in (page, *earlier_pages(page)))), None)
+    # A try that only lacked a proof must not count as failed where the page needs none.
+    pages = page, *(each for each in earlier_pages(page) if each.proofs == page.proofs)
+    return next(filter(None, (_saved_under(each, saved) for each in pages)), None)
 
 
 def _saved_under(page: Page, saved: SavedTry) -> Ruling | None:
