@@ -77,7 +77,11 @@ def test_a_fix_fails_by_the_players_attack_even_if_the_enemy_misses_it():
 @pytest.mark.soak
 @pytest.mark.parametrize(
     ("deadline", "why"),
-    [("== 900", "the limit 900"), ("== 9 * 9 * 9", "the limit 729"), (">= 40 + 40 + 40", "no test reached")],
+    [
+        ("== 900", "the limit 900"),
+        ("== 9 * 9 * 9", "the limit 729"),
+        (">= 40" + " + 40" * 11, "no test reached"),
+    ],
 )
 def test_a_deadline_beyond_the_enemys_reach_is_no_fix(deadline, why):
     own = page("hung-vote")
