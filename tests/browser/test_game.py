@@ -33,7 +33,7 @@ def test_play_reload_submit_and_move_to_another_browser(
 
     server.requests.clear()
     tab.page.reload()
-    tab.sees("1 of 2 done")
+    tab.sees("10 of 20 points so far")
     assert "/CS%20451/site/site.json" in server.requests
     assert [path for path in server.requests if "pyodide" in path or path.endswith(".zip")] == []
     with tab.page.expect_download() as submission:
@@ -56,7 +56,7 @@ def test_play_reload_submit_and_move_to_another_browser(
     second.sees("roster.csv is not a progress file")
     second.choose("Load progress", progress)
     second.sees("Games added or updated: 1.")
-    second.sees("1 of 2 done")
+    second.sees("10 of 20 points so far")
     second.sees("Student ID: ada")
 
 

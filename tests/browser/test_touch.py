@@ -77,7 +77,7 @@ def test_an_assignment_is_played_and_submitted_by_touch_alone(browser, course, u
     tab.tap("confirm", "were decoys")
     tab.photograph("victory")
     assert_usable(tab)
-    tab.tap("leave", "1 of 2 done")
+    tab.tap("leave", "10 of 20 points so far")
     tab.sees("Bob Kahn · due Fri 16 Jan 2099, 04:29 UTC+5:30")
 
     tab.tap_text("Exam ", "Ten questions")
