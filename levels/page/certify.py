@@ -61,7 +61,7 @@ def problems_of(page: Page, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[P
         yield from clashes
         return
     if page.target:
-        yield from attack_problems(page, page.target)
+        yield from attack_problems(page.target)
         if not page.target.table.fix:
             return
     with _searching(page, ("page", "starter"), "the starter"):

@@ -16,7 +16,7 @@ RANDOM_PLAYERS: Final = 200
 MAX_LUCKY: Final = 4
 
 
-def attack_problems(page: Page, target: Target) -> Iterator[Problem]:
+def attack_problems(target: Target) -> Iterator[Problem]:
     try:
         end = played(target.start(), target.solution, "solution")
     except CodeError as error:

@@ -47,7 +47,7 @@ def dare_text(level: Level, content: str) -> str:
         raise FriendCodeError(FORGED) from None
     page = page_of(loads(text))
     assert page.target is not None
-    if list(attack_problems(page, page.target)):
+    if list(attack_problems(page.target)):
         raise FriendCodeError("the attack in this code does not work in your game: use your friend's release")
     return text
 

@@ -134,13 +134,13 @@ def test_an_attack_beyond_the_limit_is_refused():
 )
 def test_what_check_says(table, message):
     own = page_of(attack_level("ticket-office", **table))
-    [problem] = attack_problems(own, own.target)
+    [problem] = attack_problems(own.target)
     assert message in problem.message
 
 
 def test_an_easy_attack_gets_only_a_warning():
     level = attack_level("ticket-office", solution="ask East buy; ask West buy", par=2, limit=3)
-    assert not list(attack_problems(page_of(level), page_of(level).target))
+    assert not list(attack_problems(page_of(level).target))
     [warning] = warnings_of(level)
     assert "random players win" in warning.message
 
