@@ -81,7 +81,7 @@ class Performance:
         moment = self._clock.start(self._model.rescheduled(asleep))
         yield moment
         for index, cue in enumerate(self.cues):
-            moment = self._without_unscripted(replace(moment, time=time_of(index)))
+            moment = self._without_unscripted(replace(moment, time=time_of(index)), index)
             known = moment.now.sent
             if not moment.violations:
                 after = self._play(moment, index, cue)
@@ -143,17 +143,26 @@ class Performance:
         wanted = {each.serial for at, each in self._letters.items() if time_of(at) >= moment.time}
         return [each for each in moment.now.wire if each.serial not in wanted]
 
-    def _without_unscripted(self, moment: Moment) -> Moment:
+    def _due_before(self, moment: Moment, index: int) -> list[Message]:
+        """The unscripted letters that cannot wait for a cue. In calm weather, none overtakes its letter."""
+        letters, enemy = self._unscripted(moment), self._setup.enemy
+        if not self._is_edited or enemy.asynchronous or enemy.reliable or self._setup.rounds:
+            return letters
+        if own := self._letters.get(index):
+            return [each for each in letters if each.serial < own.serial]
+        return [] if self.cues[index].event == START else letters
+
+    def _without_unscripted(self, moment: Moment, index: int) -> Moment:
         """Letters that no cue names are lost, or changed nothing. New ones arrive if the weather loses none."""
         if moment.time <= self._delayed_until:
             return moment
         for _ in range(MAX_UNSCRIPTED if self._is_edited else 0):
-            reachable = (m for m in self._unscripted(moment) if m.serial not in moment.lost)
+            reachable = (m for m in self._due_before(moment, index) if m.serial not in moment.lost)
             letter = next((each for each in reachable if each.receiver not in moment.now.crashed), None)
             if letter is None or moment.violations:
                 break
             moment = self._react(moment, letter.receiver, Receive(letter))
-        gone = {each.serial for each in self._unscripted(moment)}
+        gone = {each.serial for each in self._due_before(moment, index)}
         wire = tuple(each for each in moment.now.wire if each.serial not in gone)
         return self._moved(moment, replace(moment.now, wire=wire))
 

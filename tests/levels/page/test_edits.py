@@ -12,7 +12,7 @@ from levels.page.explain._edits import difference, edited_lines
 from levels.page.explain.story import Story
 from levels.page.live import same_attack
 from levels.page.rulings import Ruling, read, rule, tidied
-from tests.levels.page import treaty
+from tests.levels.page import samples, treaty
 from tests.levels.page.ids import ATTACKS
 from tests.levels.page.samples import page_for
 from tests.levels.page.service.samples import text_of
@@ -111,6 +111,15 @@ def test_the_replay_keeps_a_delayed_letter_waiting_while_the_code_acts_the_same(
     story = Story(failure.program, failure.verdict.attack)
     film = same_attack(LEASE, story, read(LEASE, f"# A note.\n{failure.text}"))
     assert film.title == "The same attack: the work is not done"
+
+
+def test_in_calm_weather_no_letter_overtakes_those_of_the_replayed_attack():
+    name = "same-page-wrong-guard-answers"
+    page = page_for(name)
+    failure = rule(page, tidied(samples.text_of(name)))
+    story = Story(failure.program, failure.verdict.attack)
+    film = same_attack(page, story, read(page, f"# A note.\n{failure.text}"))
+    assert (failure.weather.title, film.title) == ("Calm", "The same attack: it still breaks a goal")
 
 
 def test_the_edited_lines_include_the_place_of_a_deletion():
