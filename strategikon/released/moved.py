@@ -440,6 +440,7 @@ MOVED = {
 """Old module or package -> its new name, which may itself be listed. Losing an underscore needs no entry."""
 
 SPLIT = {
+    "tui.screens.page_run": "tui.screens._finale",
     "tui.view.campaign.tracks": "strategikon.released.two_tracks",
     "tui.view.page.film": "strategikon.released.page_film",
     "tui.view.page.run": "strategikon.released.page_tables",

@@ -49,6 +49,7 @@ from tui.external_editor import edit_file
 from tui.input.keymap import BY_ID, bindings
 from tui.platform import IN_BROWSER
 from tui.screens._after_win import ends_path, go_on
+from tui.screens._finale import FinaleScreen
 from tui.screens._page_attack import Attack, SlowerEnemyOffer
 from tui.screens._page_check import MistakeCheck
 from tui.screens._page_draft import DraftSync
@@ -57,7 +58,7 @@ from tui.screens.base import GameScreen
 from tui.screens.dialogs import Notice
 from tui.screens.menu import Menu
 from tui.screens.page_dialogs import Briefing, Next, Victory, sections_text
-from tui.screens.page_run import FailureScreen, FinaleScreen, RunScreen
+from tui.screens.page_run import FailureScreen, RunScreen
 from tui.screens.protocol_cluster import ProtocolClusterScreen
 from tui.screens.worker import BACKGROUND, Wait, Worker
 from tui.view.campaign.cards import card_of

@@ -15,8 +15,7 @@ from levels.page.caveats import caveats
 from levels.page.explain._edits import Edit
 from levels.page.explain.facts.steps import short
 from levels.page.explain.narrator import Narrator
-from levels.page.explain.story import DEATH, Scene, Story
-from levels.page.finale import death_runs, worse_moment
+from levels.page.explain.story import Scene, Story
 from levels.page.live import Film, attack_film
 from levels.page.rulings import Ruling
 from levels.session.dares import dare_with, may_dare_with
@@ -37,9 +36,9 @@ from tui.screens.window import ClosesOnce
 from tui.screens.worker import Wait, Worker
 from tui.view.page import run
 from tui.view.page._board.code import CodePane
-from tui.view.page._board.columns import legend
 from tui.view.page._board.debugger import Debugger
 from tui.view.page._board.recorded import recording_of
+from tui.view.page._board.run_legend import run_legend
 from tui.view.page._board.targets import ChartRow, CodeWindow, Subject, subjects, subjects_at
 from tui.view.page.report import steps
 from tui.view.page.results import effort_note, title_line, weathers
@@ -178,36 +177,8 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         return [*arrows, *(each for each in keys if each[1])]
 
     def signs(self) -> list[tuple[str, str]]:
-        glyphs = self.game.glyphs
         left, right = (shown(self.game.keyring.keys(BY_ID[each])[0]) for each in ("left", "right"))
-        service = self.narrator.story.service
-        who = service.role if service else "process"
-        timeline = [
-            (glyphs.hollow + glyphs.full + glyphs.star, f"a client's request arrives, and a {who} replies"),
-            (glyphs.hollow + glyphs.lane_ahead, "a request without a reply; a write may still take effect"),
-            (f"{glyphs.cross} 47", "a ticket with one of the replies that cannot all be true"),
-            ("late", "a letter that arrives after a timeout, or after a newer one from its sender"),
-        ]
-        return [
-            *legend(glyphs),
-            *(timeline if service else ()),
-            (glyphs.bullet, f"a step of this {who}: one handler runs"),
-            (glyphs.rule + glyphs.right, "the letter that it reads, from its sender"),
-            ("(step 2)", "the step in which that letter was sent"),
-            (glyphs.lane_ahead + glyphs.cross, "a letter that is lost"),
-            (glyphs.lane_ahead + glyphs.hollow, "a letter that has not arrived when the run ends"),
-            (
-                glyphs.star,
-                "a reply to a client, or any other output" if service else "an action of the task",
-            ),
-            (glyphs.cross, f"the {who} {self.narrator.words.crashes}, and restarts"),
-            (glyphs.dagger, f"the {who} stops for good"),
-            (f"12{glyphs.cursor}", "a line that runs in this step; click any line, value or letter to ask why"),
-            (f"12{glyphs.right}", "the line that an answer is about"),
-            ("12 *", "a line that you have just edited"),
-            (glyphs.wire_draft, "in the code, the rest of the line above"),
-            (glyphs.dot * 3, f"steps that are left out; the {left} and {right} keys go through them"),
-        ]
+        return run_legend(self.narrator, self.game.glyphs, left, right)
 
     def action_command(self, id: str) -> None:
         if id == "page-hint":
@@ -440,90 +411,3 @@ class FailureScreen(RunScreen):
         if not isinstance(error, Refused):
             raise error
         self.announce(str(error))
-
-
-class FinaleScreen(RunScreen):
-    """The winning protocol fails: by the enemy's attack, or once the player has stopped a process.
-
-    `deaths` are the `death_runs`, which can be too slow to compute on the UI thread.
-    """
-
-    def __init__(self, ruling: Ruling, trace: Trace, deaths: Sequence[Story] = ()) -> None:
-        assert ruling.page.file.finale is not None
-        self._finale, self._first = ruling.page.file.finale, trace
-        super().__init__(ruling, trace, "Finale", "" if trace.failure else self._finale.story)
-        self._chosen = 0
-        self._deaths = () if trace.failure else deaths or list(death_runs(ruling, trace))
-        stories = (each for each in self._deaths if each.trace.failure)
-        self._victims = {each.process for story in stories for each in story.steps if each.event == DEATH}
-        """The processes that can block the others. The cursor starts at one of them."""
-        if not self._may_stop:
-            self._step = max(at for at, e in enumerate(self.narrator.story.steps) if e.process in self._victims)
-
-    def _header(self, width: int, height: int) -> list[InkLine]:
-        """Without the weathers: their ticks are not about this run."""
-        return [((self._title, "gold bold"),)]
-
-    @property
-    def _has_failed(self) -> bool:
-        return self.narrator.story.trace.failure is not None
-
-    @property
-    def _is_untouched(self) -> bool:
-        return self.narrator.story.trace is self._first
-
-    @property
-    def _may_stop(self) -> bool:
-        return not self._victims or self.scene.process in self._victims
-
-    @property
-    def _is_early(self) -> bool:
-        """Whether somebody has yet to start after the selected step. Nobody can be stopped until then."""
-        return self._is_untouched and any(e.agenda for e in self._first.states[self.scene.at + 1 :][:1])
-
-    def inactive_commands(self) -> set[str]:
-        return super().inactive_commands() if self._first.failure else {"dare-protocol", "last-edit"}
-
-    def _run_keys(self) -> list[tuple[str, str]]:
-        key, who = self.game.keyring.key, self.narrator.story.names[self.scene.process]
-        when = "once all have started" if self._is_early else "after this step"
-        stop = f"stop {who} {when}" * self._may_stop if self._is_untouched else "try another moment"
-        labels = {key("stop-process"): stop, key("edit-here"): "lesson" if self._has_failed else ""}
-        return [(each, labels.get(each, text)) for each, text in super()._run_keys() if labels.get(each, text)]
-
-    def do_stop_process(self) -> None:
-        if self._first.failure:
-            self.announce("In this finale, the enemy makes the moves.")
-            return
-        names = self.narrator.story.names
-        if self._is_untouched and not self._may_stop:
-            victims = " or ".join(names[each] for each in sorted(self._victims))
-            self.announce(f"Stopping {names[self.scene.process]} blocks nobody. Select a step of {victims}.")
-            return
-        if self._is_untouched:
-            who, self._chosen = names[self.scene.process], self._step
-            early = f"{who} is stopped later than you chose, because everybody begins first. " * self._is_early
-            self._load(self._deaths[self._step].trace)
-            story = self.narrator.story
-            if self._has_failed:
-                why = f"Press {self.game.keyring.key('edit-here')} to see why no protocol can do better."
-                worse = worse_moment(self._ruling, self._first, story, self._deaths)
-                self._note = f"You have blocked it. {worse or why}"
-            else:
-                self._note = f"The others finish without {who}. Try somebody else, or an earlier moment."
-                self._step = next(at for at, each in enumerate(story.steps) if each.event == DEATH)
-            self._note = early + self._note
-        else:
-            self._load(self._first)
-            self._note, self._step = self._finale.story, self._chosen
-        self._move(0)
-
-    def do_edit_here(self) -> None:
-        if self._has_failed:
-            lesson = Notice(
-                "Under these rules, no protocol can do better", [" ".join(self._finale.lesson.split())]
-            )
-            self.app.push_screen(lesson)
-        else:
-            key = self.game.keyring.key("stop-process")
-            self.announce(f"Select a step, and press {key} to stop that process after it.")

@@ -5,7 +5,7 @@ from levels.page.rulings import Ruling, read, tidied
 from tests.levels.page import treaty
 from tests.levels.page.samples import page_for, text_of
 from tests.tui.stories.player import player
-from tui.screens.page_run import FinaleScreen
+from tui.screens._finale import FinaleScreen
 
 
 async def open_finale(you, page, text):
