@@ -45,7 +45,7 @@ from tui.view.page._marks import FIX_ALONE, attack_mark
 from tui.view.page._notes import proof_note
 from tui.view.page._progress import Progress, following, slower_offer
 from tui.view.page.report import report, steps
-from tui.view.page.results import effort_note, narrator_of, saved_texts
+from tui.view.page.results import narrator_of, saved_texts
 
 _TABLE_WIDTH: Final = 79
 _SECTIONS: Final = {"task": slice(0, 3), "language": slice(3, 4), "records": slice(4, 5), "rules": slice(5, 6)}
@@ -285,7 +285,7 @@ class PlainPage:
     def _print_steps(self) -> None:
         """Print every step of the failing run, and the limits of the search that found it."""
         if (failure := self._failure) and (narrator := narrator_of(failure)):
-            for text in filter(None, (*steps(narrator), *caveats(failure), effort_note(failure))):
+            for text in (*steps(narrator), *caveats(failure)):
                 self._console.say(text)
 
     def _ask_why(self, words: str) -> None:

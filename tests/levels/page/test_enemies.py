@@ -181,7 +181,9 @@ def test_challenge_prints_a_tested_win_before_the_proof(enemies, capsys):
 def test_challenge_fails_if_the_proof_finds_a_failing_run(enemies, capsys):
     enemies.answer(proof=REFUTES)
     assert run(["challenge", "doorbell.toml", "rings.txt"]) == 1
-    assert ": fails." in capsys.readouterr().out.partition("It cannot change your stars.")[2]
+    after_win = capsys.readouterr().out.partition("It cannot change your stars.")[2]
+    assert ": fails." in after_win
+    assert "The search for a proof found this run." in after_win
 
 
 def test_challenge_prints_one_json_object_with_the_full_proof(enemies, capsys):

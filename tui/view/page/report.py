@@ -15,7 +15,7 @@ from tui.view.page._board.recorded import turning_point_picture
 from tui.view.page._notes import enemy_note, never_ran, never_ran_note, scope_note
 from tui.view.page._why.subjects import promise_answer
 from tui.view.page._why.text import answer_objects, finding_lines, follow
-from tui.view.page.results import amounts, headline, narrator_of, result_text, score_note, tried
+from tui.view.page.results import amounts, effort_note, headline, narrator_of, result_text, score_note, tried
 from tui.view.page.timeline import Timeline
 from tui.view.panels.glyphs import ASCII
 from tui.view.panels.lines import plain
@@ -41,6 +41,8 @@ def report(ruling: Ruling, width: int = 79, why: Sequence[int] | None = None) ->
     yield from filter(None, [scope_note(ruling)])
     if ruling.verdict.attack and (narrator := narrator_of(ruling)):
         yield f"{ruling.weather.title}: fails. {ruling.weather.rule}"
+        if note := effort_note(ruling):
+            yield note
         yield from _failing_run(narrator, width)
         yield from _explanation(narrator, why)
         return
