@@ -132,6 +132,10 @@ def _fails(run: Trace) -> bool:
     world, last = run.world, run.states[-1]
     if run.ending == "violation" or world.violation(last):
         return run.ending == "violation" and run.failure == world.violation(last)
+    if run.ending == "harassed":
+        # Only its beginning is saved, and the work gets done once the lies stop. So the rest is believed.
+        has_lie = any(move.kind == "lie" for move in run.moves)
+        return world.enemy.keeps_lying and has_lie and world.unmet(last) is not None
     if run.ending == "quiet" and calm_move(world, last):
         return False
     return judged_from(world, last).trace.failure is not None

@@ -75,7 +75,7 @@ def test_a_forged_or_damaged_result_is_ignored():
         assert saved_ruling(PAGE, SavedTry(0, text, result)) is None
 
 
-@pytest.mark.parametrize("ending", ["violation", "quiet", "loop", "cut"])
+@pytest.mark.parametrize("ending", ["violation", "quiet", "loop", "cut", "harassed"])
 def test_a_run_that_stops_before_the_work_is_done_refutes_nothing(ending):
     text = tidied(ALL_TO_ALL)
     program = rulings.read(PAGE, text)
