@@ -33,7 +33,7 @@ def test_a_protocol_is_typed_kept_over_a_reload_and_wins(browser: BrowserContext
     tab.press("F2", "Storm: your protocol fails")
     tab.photograph("page-run")
     tab.press("Escape", "F2 run")
-    tab.press("F8", "Hint (")
+    tab.press("F8", "Hint (5 more)")
     tab.press("Escape", "F2 run")
     tab.page.keyboard.press("Control+a")
     tab.page.evaluate(PASTE, TWO_PHASE)

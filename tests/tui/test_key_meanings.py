@@ -33,6 +33,7 @@ SYNONYMS = {
     "run it live": {"go-live", "play-run", "win: run live"},
     "send it to a friend": {"to-a-friend", "dare", "dare-protocol"},
     "save an animation": {"save-animation", "win: save"},
+    "explain why a process acted as it did": {"worlds", "ask-why"},
     "read the story": {"story", "win: story"},
     "move the focus on": {"next-panel", "next-link"},
     "move the focus back": {"previous-panel", "previous-link"},
@@ -44,7 +45,6 @@ EXCEPTIONS = {
     "enter": "It takes the main action of the moment, which the footer names.",
     "space": "It changes the selection. A result has none, so there it turns the page, as in any pager. "
     "In an attack, it lets processes talk.",
-    "w": "It explains what happened: with two worlds among the tents, and with an answer to why on a page.",
 }
 
 INTERFERENCE = {

@@ -6,27 +6,18 @@ reactions. From the explainer it takes only which move has which step number. A 
 
 import re
 from collections import Counter
+from contextlib import suppress
 from itertools import permutations
+
+import pytest
 
 from engine.events import Send
 from engine.standing_orders._readable import readable
 from engine.standing_orders.parse.program import calls_in
 from engine.standing_orders.setup import CLIENT
 from levels.page.explain._why.inquiry import inquiry_of
+from tests.levels.page.first_screen import FirstScreen, call, listed, same
 from tests.levels.page.why.truth import Checker
-
-
-def same(said, real):
-    """A long text has lost some of its items."""
-    return re.fullmatch(".*".join(map(re.escape, said.split("..."))), real) is not None
-
-
-def call(letter):
-    return f"{letter.kind}({listed(letter.values)})"
-
-
-def listed(values):
-    return ", ".join(map(readable, values))
 
 
 def replies_on_one_machine(model, operations, ticket=None):
@@ -58,12 +49,14 @@ class Step:
         whole = world.reaction(state, self.move)
         assert process == (whole.process if whole else self.move.subject)
         lines = whole.until(self.move.crash).lines if whole else ()
+        self.prevented = whole.lines[len(lines) :] if whole else ()
+        self.envelope = whole.envelope if whole and self.move.kind not in ("request", "timeout") else None
         self.request = whole.envelope.letter if self.move.kind == "request" else None
         self.held = [self.named(each) for each in (world.variables(state)[process], *(e[0] for e in lines))]
         self.after = self.named(world.variables(trace.states[at + 1])[process])
         self.commands = [each for line in lines for each in line.commands]
-        sends = [each for each in self.commands if isinstance(each, Send)]
-        outputs = [each.payload for each in sends if each.receiver == CLIENT]
+        self.sends = [each for each in self.commands if isinstance(each, Send)]
+        outputs = [each.payload for each in self.sends if each.receiver == CLIENT]
         self.replies = [each.values for each in outputs if each.kind == "reply"]
         old, new = (Counter(calls_in(self.role, each)) for each in (self.held[0], self.held[-1]))
         self.deeds = [*(new - old).elements(), *map(call, outputs)]
@@ -229,6 +222,37 @@ def assert_is_focused(narrator):
     assert len(narrator.story.steps) - len(hidden) <= 40 or not narrator.story.trace.failure
 
 
+def _check_summary(run, story, summary):
+    Checker(story).check(summary)
+    screen = FirstScreen(run)
+    for finding in summary.findings:
+        try:
+            screen.check(finding.text)
+        except AssertionError as error:
+            raise AssertionError(f"not true of the run: {finding.text}") from error
+
+
+def _falsified(finding, swaps):
+    """Copies of a finding, each with one word swapped or one step number lowered."""
+    for at, part in enumerate(finding.parts):
+        for word in re.finditer("|".join((*swaps, r"(?<=step )\d+")), part.text):
+            other = swaps.get(word[0]) or int(word[0]) - 1
+            wrong = part._replace(text=f"{part.text[: word.start()]}{other}{part.text[word.end() :]}")
+            yield finding._replace(parts=(*finding.parts[:at], wrong, *finding.parts[at + 1 :]))
+
+
+def assert_rejects_changes(narrator, swaps):
+    """Test the checker: the first screen is found to be false after any one change."""
+    run, summary = Run(narrator), inquiry_of(narrator).summary
+    findings = summary.findings
+    screens = [(*findings[:at], e) for at, each in enumerate(findings) for e in _falsified(each, swaps)]
+    assert screens
+    for screen in screens:
+        with suppress(AssertionError):
+            _check_summary(run, narrator.story, summary._replace(findings=screen))
+            pytest.fail(f"accepted: {screen[-1].text}")
+
+
 def assert_is_true(narrator, sentences=None):
     """The first screen and every entry of the table are true of the run."""
     run = Run(narrator)
@@ -237,7 +261,7 @@ def assert_is_true(narrator, sentences=None):
             run.check(sentence)
         except AssertionError as error:
             raise AssertionError(f"not true of the run: {sentence}") from error
-    Checker(narrator.story).check(inquiry_of(narrator).summary)
+    _check_summary(run, narrator.story, inquiry_of(narrator).summary)
     assert_steps_explain_every_change(narrator)
     assert_is_focused(narrator)
     first = run.trace.world.variables(run.trace.states[0])

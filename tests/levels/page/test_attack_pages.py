@@ -177,7 +177,7 @@ def test_a_stall_blames_the_role_whose_deed_the_goal_waits_for():
     text = told(
         "expired-lease", page("expired-lease").file.page.starter.replace("words != file", "words > file")
     )
-    assert "call save()" in text
+    assert "could call save()" in text
     assert "edit(" not in text
 
 

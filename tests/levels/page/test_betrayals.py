@@ -21,9 +21,10 @@ from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.live import attack_film, same_attack
 from levels.page.rulings import read
+from levels.page.saved_tries import _fails
 from tests.levels.page.asking import assert_tells
 from tests.levels.page.samples import page_for
-from tests.levels.page.sentences import assert_is_true
+from tests.levels.page.sentences import assert_is_true, assert_rejects_changes
 
 PAGE = page_for("senate")
 CODE = """\
@@ -124,6 +125,7 @@ def told(name):
 @pytest.mark.parametrize("name", RUNS)
 def test_a_lie_and_its_effect_are_told(name):
     assert_tells(told(name), RUNS[name][1])
+    assert len(told(name).text) <= 500
     assert_is_true(told(name))
     assert attack_film(PAGE, told(name).story, "").clock.frames[-1].violations
 
@@ -143,6 +145,11 @@ def test_each_kind_of_lie_is_a_kind_of_mistake_of_its_own(name, kind):
     assert kind in kind_of_mistake(told(name).story)
 
 
+@pytest.mark.parametrize("name", ["copies", "two faces", "stored"])
+def test_a_sentence_about_another_step_general_or_plan_is_found_to_be_false(name):
+    assert_rejects_changes(told(name), {"G1": "G2", "G2": "G3", "G4": "G1", "attack": "retreat"})
+
+
 @pytest.mark.parametrize(("ending", "kind"), [("harassed", "keeps putting off"), ("cut", "never finished")])
 def test_a_stall_after_a_lie_is_classified(ending, kind):
     assert kind in kind_of_mistake(narrator([lie("G2", "WAIT")], ending).story)
@@ -155,6 +162,11 @@ def test_a_harassed_run_is_not_said_to_be_calm_or_over():
     assert "but a traitor may still lie" in steps
     assert not re.search("nothing more|is lost|last step", f"{steps} {harassed.text}")
     assert_is_true(harassed)
+
+
+@pytest.mark.parametrize(("script", "fails"), [([lie("G2", "WAIT")], True), ([(2, "timer")], False)])
+def test_a_saved_harassed_run_counts_as_a_failure_only_if_it_has_a_lie(script, fails):
+    assert _fails(narrator(script, "harassed").story.trace) == fails
 
 
 def test_the_beginning_of_a_harassed_run_does_not_pass_for_the_whole_attack():

@@ -15,7 +15,7 @@ from levels.page.rulings import Ruling, read, rule, tidied
 from tests.levels.page import treaty
 from tests.levels.page.asking import assert_tells
 from tests.levels.page.samples import page_for, text_of
-from tests.levels.page.sentences import assert_is_true
+from tests.levels.page.sentences import assert_is_true, assert_rejects_changes
 from tests.soak import soak_except
 from tui.view.page import run
 from tui.view.page.report import steps
@@ -25,9 +25,9 @@ from tui.view.panels.glyphs import ASCII, UNICODE
 from tui.view.panels.lines import plain, width_of
 
 FAILURES = {
-    "STARTER": r"Anna never signs or refuses\..*VOTE.* never arrive",
+    "STARTER": r"Anna never signs or refuses\. VOTE letters from steps .* never arrive, and are not sent again",
     "COUNTS_COPIES": r"VOTE\(agrees=True\) again.* sign\(\).* yes = 2",
-    "NO_DISK": r"forgets willing = True.* restarts.* refuse\(\).* willing = False",
+    "NO_DISK": r"faints, and forgets willing = True.* restarts.* refuse\(\).* willing = False",
     "WRITES_TOO_LATE": r"both signed and refused.* before line \d+ writes committed = True to disk",
     "DIVIDES_BY_ZERO": r"code stops at line 13: ",
 }
@@ -43,6 +43,13 @@ def test_a_failure_is_explained_by_its_cause(name):
     told = narrator(name)
     assert re.search(FAILURES[name], told.text)
     assert_is_true(told)
+
+
+@pytest.mark.parametrize("name", ["COUNTS_COPIES", "NO_DISK", "WRITES_TOO_LATE"])
+def test_a_sentence_with_another_step_name_or_value_is_found_to_be_false(name):
+    assert_rejects_changes(
+        narrator(name), {"Anna": "Bruno", "Bruno": "Carla", "True": "False", "False": "True"}
+    )
 
 
 def test_a_failure_opens_at_the_crash_and_not_at_the_deed_that_follows_it():
@@ -98,21 +105,27 @@ def test_the_steps_that_are_shown_make_a_complete_run(name):
     ("width", "height", "glyphs"), [(58, 17, ASCII), (78, 21, UNICODE), (118, 33, UNICODE)]
 )
 @pytest.mark.parametrize("name", ["STARTER", "WRITES_TOO_LATE"])
-def test_every_step_fits_and_shows_its_number_and_a_line_that_ran(name, width, height, glyphs):
+def test_every_step_fits_and_shows_its_row_and_its_code(name, width, height, glyphs):
     told = narrator(name)
     for at, step in enumerate(told.story.steps):
         first = run.draw(told, at, run.explanation(told), width, height, glyphs).lines
         assert len(first) == height
         assert max(map(width_of, first)) <= width
-        marks = [f"{each.line}{glyphs.cursor}" for each in step.lines]
-        assert not marks or any(mark in plain(each) for mark in marks for each in first)
+        board, row = "\n".join(map(plain, first)), f"{glyphs.cursor}{step.number:>3} "
+        marks = {each.line: f"{each.line:>3}{glyphs.cursor}" for each in step.lines}
+        actions = [each.line for each in step.lines if each.commands or each.assigned]
+        assert row in board
+        assert all(marks[each] in board for each in actions[-1:] or list(marks)[-1:])
+        can_scroll = re.search(rf"{re.escape(glyphs.dot * 3)} .* \d+ more", board)
+        assert can_scroll or all(each in board for each in marks.values())
         _, draw, caption = run.views(told)[1]
         lines = draw(told, at, caption, width, height, glyphs).lines
         assert len(lines) == height
         assert max(map(width_of, lines)) <= width
         text = "\n".join(map(plain, lines))
         assert f"step {step.number} of" in text
-        assert not marks or marks[-1] in text
+        assert all(each in text for each in list(marks.values())[-1:])
+        assert row in text or can_scroll, "the chart gives way only to code that does not fit beside it"
 
 
 def test_two_phase_commit_blocks_unless_the_victim_has_already_voted():
@@ -134,8 +147,8 @@ def test_the_finale_asks_for_a_worse_moment_until_the_victim_has_signed():
 
 
 CAUSES = {
-    "first-page-wrong-by-shop": r"`shop not in paid` is false",
-    "first-page-wrong-by-contents": r"`\(shop, amount\) not in paid` is false",
+    "first-page-wrong-by-shop": r"`shop not in paid` is false, with baker in paid",
+    "first-page-wrong-by-contents": r"`\(shop, amount\) not in paid` is false, with \(baker, 3\) in paid",
     "first-page-wrong-one-receipt": r"\d => line 19 => RECEIPT.*`number not in paid` is false",
     "first-page-wrong-counts-round": r"again.* pay\(baker, 3\).* n = 3",
     "first-page-wrong-cancels-early": r"PAY => no other => a timeout => 23 cancels a timer in step 3",

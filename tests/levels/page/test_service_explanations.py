@@ -17,7 +17,7 @@ from levels.page.rulings import Ruling, read, rule, tidied
 from tests.levels.page.asking import assert_tells
 from tests.levels.page.doorbell import RINGS, STORM, judged
 from tests.levels.page.samples import page_for
-from tests.levels.page.sentences import assert_is_true, sentences_of
+from tests.levels.page.sentences import assert_is_true, assert_rejects_changes, sentences_of
 from tests.levels.page.service_runs import (
     ALONE,
     FIRST_WRITE,
@@ -43,13 +43,14 @@ RUNS = {
     ),
     "bystander": (
         (USURPERS, f"{FIRST_WRITE}; timeout S3; write S3; COPY S1; COPY S2; COPIED S3"),
-        "S3 does not have it in step 12.",
+        "S1 removes it in step 10, and then has log = [(1, 12, fox)]. S2 removes it in step 11,",
     ),
     "overwritten": (
         (USURPERS, OVERWRITE),
         "Ticket 47 (write owl) gets [owl] from S1 in step 7. Ticket 12 (write fox) asks after that, and gets "
         "[fox] from S3 in step 11. One machine cannot give both replies: ticket 12 would get [owl, fox]. "
-        "In step 7, (1, 47, owl) is in log at S1 and S2.",
+        "In step 7, (1, 47, owl) is in log at S1 and S2. S2 removes it in step 10, and then has "
+        "log = [(1, 12, fox)]. S3 does not have it in step 11.",
     ),
     "crash": (
         (FORGETFUL, f"{FIRST_WRITE}; TERM S2 crash; timeout S2; read S2; COPY S3; COPIED S2", "Fever"),
@@ -128,7 +129,7 @@ def test_a_conflict_is_explained(name):
     ("name", "path"),
     [
         ("restart", "step 12 => role = leader => step 9, S3 restarts"),
-        ("bystander", "S2 removes it in step 11"),
+        ("bystander", "removes it => step 11, S2 reads S3's COPY"),
     ],
 )
 def test_a_lost_entry_leads_to_the_steps_behind_it(name, path):
@@ -140,6 +141,7 @@ def test_a_sentence_with_another_server_step_or_value_is_found_to_be_false():
         scripted(USURPERS, OVERWRITE),
         {"S1": "S3", "S2": "S3", "S3": "S2", "owl": "elk", "fox": "elk"},
     )
+    assert_rejects_changes(told, swaps)
     sentences = sentences_of(told)
     for at, sentence in enumerate(sentences):
         for word in re.finditer(r"S\d|owl|fox|(?<=step )\d+", sentence):
@@ -260,13 +262,14 @@ def test_an_entry_that_is_a_dictionary_shows_its_values():
 def test_a_crash_before_a_handler_does_anything_is_explained_by_what_it_erases():
     script = f"{FIRST_WRITE}; timeout S2 crash 0; timeout S2; read S2; COPY S3; COPIED S2"
     told = scripted(FORGETFUL, script, "Fever")
-    assert "and forgets log = [(1, 47, owl)] and copies = 1." in told.text
+    assert "In step 8, S2 faints, and forgets log = [(1, 47, owl)] and copies = 1." in told.text
     assert re.search(r"S2 crashed .*×\[1 47 owl ✓\]", drawn(told, 0, 118, 33))
     assert_is_true(told)
 
 
 def test_the_first_view_names_the_cause_too():
-    assert re.search("S2 (removes|replaces) it", " ".join(drawn(scripted(USURPERS, OVERWRITE), 0).split()))
+    board = drawn(scripted(USURPERS, OVERWRITE), 0)
+    assert "S2 removes it in step 10, and then has log = [(1, 12, fox)]." in board
 
 
 def test_tickets_in_a_log_are_not_taken_for_a_number_that_goes_back():
@@ -299,7 +302,7 @@ def test_a_hint_is_about_the_failure_on_screen():
 def test_the_report_has_the_steps_the_clients_the_board_and_then_the_cause():
     parts = report(ruling_of(scripted(USURPERS, OVERWRITE)))
     text = "\n".join(each if isinstance(each, str) else "\n".join(each) for each in parts)
-    order = r"\n  1\. .*The clients:.*\nx 47 .*\nx 12 .*State.*\[1 47 owl \+\].*One machine.*not have it"
+    order = r"\n  1\. .*The clients:.*\nx 47 .*\nx 12 .*State.*x\[1 47 owl \+\].*One machine.*S2 removes it"
     assert re.search(order, text, re.DOTALL)
 
 
@@ -323,7 +326,7 @@ def test_an_error_in_a_first_value_after_a_crash_has_a_run(crashes):
     ruling = judged(RINGS + host, weather=f'{STORM}\ncrashes = {crashes}\nvictims = ["Bruno"]')
     told = narrator_of(ruling)
     assert ruling.wrong_line == told.line_of(told.decisive) == 10
-    assert "Bruno restarts with n = 1 on disk" in told.text
+    assert re.search("stops at line 10: .* Bruno restarts with n = 1 on disk", told.text)
     assert_is_true(told)
     assert "10›" in drawn(told, 0)
 

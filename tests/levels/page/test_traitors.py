@@ -1,5 +1,6 @@
 """The search in rounds is compared with a brute-force simulation that shares no code with the engine."""
 
+import re
 from collections.abc import Iterator
 from functools import cache
 from itertools import combinations_with_replacement, permutations, product
@@ -119,7 +120,8 @@ def test_the_verdict_is_that_of_brute_force(variant: Variant) -> None:
     ],
 )
 def test_a_traitor_sends_what_no_loyal_general_would(handler: str, lie: str) -> None:
-    assert f"'s {lie}" in summary(rule(PAGE, f"{SILENT}\nlieutenant, on {handler}\n"))
+    text = summary(rule(PAGE, f"{SILENT}\nlieutenant, on {handler}\n"))
+    assert re.search(rf"the traitor \w+'s {re.escape(lie)}.* sends nothing else", text)
 
 
 @pytest.mark.soak

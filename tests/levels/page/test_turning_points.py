@@ -94,12 +94,16 @@ city, on GO(yes):
 """
 CASES = {
     "idle timer": ("first-page", STOPS_WHEN_IDLE, r"PAY => no other => `todo` is false"),
-    "two deeds": ("treaty", f"{WAITS}    if len(box) == 3: sign()\n    if not yes: refuse()", "line 7"),
-    "stop": ("treaty", f"{WAITS}    if len(box) < 3:\n        stop()\n    sign()", "line 7"),
+    "two deeds": (
+        "treaty",
+        f"{WAITS}    if len(box) == 3: sign()\n    if not yes: refuse()",
+        "in line 7, .* is false.* in line 8, .* is false",
+    ),
+    "stop": ("treaty", f"{WAITS}    if len(box) < 3:\n        stop()\n    sign()", "in line 7, .* is true"),
     "loop": (
         "treaty",
         f"{WAITS}    for x in 1, 2:\n     if x == 1:\n      pass\n     elif x > 2:\n      sign()",
-        "line 10",
+        "in line 10, `x > 2` is false",
     ),
     "gives up": ("nine-towns", GOSSIP, r"\d => step => `rounds < 6` is false"),
     "stops when full": ("nine-towns", "A town stops repeating", r"NEWS => NEWS => `len\(known\) < 9` is false"),
@@ -132,6 +136,7 @@ def test_the_bug_is_a_few_questions_away(case):
 def test_a_stall_is_about_the_price_in_its_headline():
     told = narrator_of(ruling_of("gives up"))
     waiting, origin = re.fullmatch(r"(\w+) never announces the price in (\w+)\.", told.consequence).groups()
+    assert re.match(rf"announce\({origin}, \d+\) is called by {origin}, but not by {waiting}\.", told.cause)
     assert_tells(told, f"{origin}'s NEWS.* is lost")
     assert told.story.names.index(waiting) in highlights(told).victims
     assert len(highlights(told).victims) >= 8
@@ -153,7 +158,7 @@ def test_the_text_has_the_steps_that_matter_and_json_has_all():
 def test_figure_8_tells_where_the_confirmed_entry_is_overwritten_and_gets_its_hint_first():
     page = page_for("chronicle")
     told = Narrator(page, stored_story(FIGURE_8))
-    number = int(re.search(r"(?:removes|replaces) it.*? in step (\d+)", told.cause)[1])
+    number = int(re.search(r"removes it in step (\d+)", told.cause)[1])
     assert "goes back" not in told.cause, "a leader is meant to step back through a follower's log"
     assert told.decisive.number == number
     old, new = told.story.changes(told.story.steps[number - 1])["log"]

@@ -64,7 +64,7 @@ async def test_figure_8_plays_step_by_step_and_is_saved(tmp_path):
         await you.press("escape V")
         assert "chronicle.svg" in screen_text(you)
     text = "".join(ET.parse(tmp_path / "animations" / "chronicle.svg").getroot().itertext())
-    assert all(each in text for each in ("@keyframes", "CANDIDATE", "No single chronicle"))
+    assert all(each in text for each in ("@keyframes", "CANDIDATE", "an entry is lost", "No single chronicle"))
     assert "term_at" not in text
 
 

@@ -85,7 +85,7 @@ async def test_the_last_run_and_the_cluster_open_during_an_attack_which_goes_on(
             await press("f2", "Attacking")
             while not page._worker._job.announced:
                 await you.pilot.pause()
-            await press("f8", "Hint (")
+            await press("f8", "Hint (3 more)")
             await press("escape", "Attacking")
             await press("left", "Attacking")
             for key, title in (

@@ -119,6 +119,8 @@ class Checker:
     @claim(r"^In STEPS, (\w+) reads (the traitor )?(\w+)'s (\w+)")
     def letter_read(self, steps, who, traitor, sender, kind):
         [step] = self.steps(steps)
+        if not step.letter:
+            return False
         origin = step.letter.envelope.sender
         real = self.name(step.process), origin in self.story.trace.world.traitors, self.name(origin), step.event
         return real == (who, bool(traitor), sender, kind)
