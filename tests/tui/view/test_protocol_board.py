@@ -10,6 +10,7 @@ import pytest
 from levels.classroom.grading._pictures import Illustrated
 from levels.page._quorums import quorums
 from levels.page.explain._highlights import highlights
+from levels.page.explain.narrator import Narrator
 from levels.page.live import attack_film, storm_film
 from levels.page.rulings import read, tidied
 from tests.levels.page import treaty
@@ -197,7 +198,8 @@ def test_an_attack_lasts_at_most_fifteen_seconds_and_lingers_at_its_turning_poin
         longest = max(found, key=lambda each: each.seconds)
         assert longest.is_key
         picture = text(longest.draw(78, 28, UNICODE))
-        assert ", step " in picture.partition("\n")[0]
+        opening = Narrator(page_for(level), story).decisive
+        assert f", step {opening.number} of" in picture.partition("\n")[0]
         assert not any(line.strip(" :") in picture for line in story.program.text.split("\n") if " if " in line)
 
 
