@@ -21,6 +21,7 @@ TEXTBOOK = (
     "road-right-paxos",
     "same-page-right-sequencer",
     "treaty-right-lecture",
+    "treaty-right-three-phase",
 )
 
 
@@ -32,7 +33,7 @@ def stars_if_won(page, text):
     return sum(each.earned for each in stars(shipped().level(page.file.id), score))
 
 
-@pytest.mark.parametrize("name", soak_except(TEXTBOOK, "treaty-right-lecture"))
+@pytest.mark.parametrize("name", soak_except(TEXTBOOK, "treaty-right-three-phase"))
 def test_a_textbook_solution_earns_two_stars(name):
     assert stars_if_won(page_for(name), text_of(name)) == 2
 
@@ -45,14 +46,16 @@ def test_every_published_consensus_protocol_earns_two_stars(id, samples):
 
 
 def test_a_protocol_above_par_earns_one_star_and_only_records_earn_three():
-    assert stars_if_won(page_for("treaty"), text_of("treaty-right-three-phase")) == 1
+    detour = "send(Bruno, PING)\n\non PING():\n    send(Anna, PONG)\n\non PONG():\n    send(OTHERS, PREPARE)\n"
+    slower = text_of("treaty-right-three-phase").replace("send(OTHERS, PREPARE)\n", detour)
+    assert stars_if_won(page_for("treaty"), slower) == 1
     page = page_for("council")
     assert [stars_if_won(page, each) for each in page.solutions] == [2, 3]
 
 
 def test_the_briefing_states_par():
     scoring = sections(page_for("treaty"))[4].items[0][1]
-    assert "par (8 letters or 3 hours) or any record" in scoring
+    assert "par (12 letters or 5 hours) or any record" in scoring
 
 
 @pytest.mark.parametrize(("par", "error"), [("hours = 2", "has no record"), ("letters = 0", "must be above")])
