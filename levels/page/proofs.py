@@ -41,6 +41,8 @@ def with_proof_rule(
     if releases[0] < Release.V0_7 and (not page.target or page.target.table.fix):
         # Edge cases and par do not count then, and an earlier release would reject a student's copy with them.
         data = {key: each for key, each in without_par(level.data).items() if key != "edge_case"}
+        if page.target:  # It would also reject these texts.
+            data["attack"] = {key: e for key, e in data["attack"].items() if key not in ("so_far", "prompt")}
         level = replace(level, data=data)
     return _with_page(level, replace(page, proofs=rule, enemy=enemy, releases=releases))
 

@@ -538,7 +538,7 @@ COMMANDS: tuple[Command, ...] = (
     Command("save-animation", ("V",), "save", "Save the run as an animation",
             "Saves the run as an animated picture, to send to a friend.", "Looking", ("cluster", "page-run"),
             idle="Only a run of a typed protocol can be saved as an animation."),
-    Command("dare-protocol", ("f",), "dare", "Dare a friend to break the protocol",
+    Command("dare-protocol", ("f",), "share", "Dare a friend to break the protocol",
             "Creates a line to share, if your protocol fails only against the enemy. Your friend must find the "
             "attack.", "Orders", ("page-run",), rank=5),
     # An attack on a typed protocol.

@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from engine.standing_orders._manual.decisions import USAGE, Decision, DecisionError, parse_decision
 from engine.standing_orders._manual.literals import message_text
 from engine.standing_orders._manual.position import Position
-from engine.standing_orders._manual.rules import verbs
+from engine.standing_orders._manual.rules import HarmlessCalmError, verbs
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.search._enemy.host import EnemyUnavailableError
 from levels.format.page.page import page_of
@@ -50,6 +50,9 @@ class PlainAttack:
         for heading, text in words.briefing(self._page):
             say(f"{heading}: {text}" if heading else text)
         self._print_code()
+        if not self._now.previous:
+            for text in filter(None, (table.so_far, words.prompt(self._level))):
+                say(text)
         self._print_position()
         commands: dict[str, Callable[[], None]] = {
             "list": self._print_options,
@@ -79,6 +82,8 @@ class PlainAttack:
                 else:
                     self._decide(typed)
             except DecisionError as error:
+                if isinstance(error, HarmlessCalmError):
+                    say(f"This would follow: {' '.join(words.calm_preview(error.after))}")
                 say(f"{words.refusal(error)} Type list to see your choices.")
             except Refused as error:
                 say(str(error))

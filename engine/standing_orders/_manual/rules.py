@@ -22,6 +22,14 @@ MAX_TALK: Final = 100
 """A talk ends after so many messages, since some protocols never fall silent."""
 
 
+class HarmlessCalmError(DecisionError):
+    """Ending the faults now would break no goal. `after` is the position that it would lead to."""
+
+    def __init__(self, after: Position) -> None:
+        super().__init__("if you stopped interfering now, no promise would break: make another move")
+        self.after = after
+
+
 def verbs(now: Position) -> set[str]:
     """The kinds of decision that the fault model has, and that are not withheld."""
     setup, enemy, service = now.setup, now.setup.enemy, now.setup.service
@@ -272,7 +280,7 @@ def _round(now: Position, _: Decision) -> Position:
 
 def _calm(now: Position, _: Decision) -> Position:
     if not (after := calmed(now)).is_broken:
-        raise DecisionError("if you stopped interfering now, no promise would break: make another move")
+        raise HarmlessCalmError(after)
     return after
 
 

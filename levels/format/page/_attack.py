@@ -54,6 +54,8 @@ class AttackTable(Table):
     situation: Annotated[int, Field(ge=1)] = Field(1, description="Which combination of inputs is played.")
     without: Names = Field((), description="The kinds of move that the player cannot make.")
     opening: str = Field("", description="The moves that are made before the player's.")
+    so_far: Prose | None = Field(None, description="Sums up the opening, in place of its message chart.")
+    prompt: Sentence | None = Field(None, description="What to try. Shown until the first move.")
     solution: str = Field("", description="A winning attack. Packs leave it out.")
     par: _Count = Field(description="The fewest moves known.")
     limit: _Count = Field(description="The most moves in an attack.")

@@ -18,7 +18,7 @@ from engine.standing_orders.setup import CLIENT, DAWN, RESTART, START, TIMER, Le
 from engine.standing_orders.world.acts import BELL, DEATH, HEAL, PARTITION
 from levels.format._nudges import is_nudge
 from levels.format.level import Level
-from levels.format.page.page import Page
+from levels.format.page.page import Page, page_of
 from levels.page._attack.hints import Advice
 from levels.page._attack.options import Item, is_idle, is_new_request, items
 from levels.page._attack.rematch import Rematch
@@ -41,6 +41,7 @@ _LABELS: Final = {
     "calm": "Stop interfering",
 }
 _MAX_REMOVED: Final = 30
+_PREVIEW_ENDS: Final = 5
 _EVENTS: Final = {START: "starts", RESTART: "restarts", TIMER: "times out", DAWN: "sees the dawn"}
 
 
@@ -172,6 +173,19 @@ def news(now: Position, quiet: Collection[str] = ()) -> list[str]:
     return [str(each) for each in texts if each]
 
 
+def calm_preview(after: Position, quiet: Collection[str] = ()) -> list[str]:
+    """What would happen if the player stopped interfering. A long run loses its middle."""
+    assert after.previous is not None
+    steps = news(after, quiet)[1:]
+    if len(steps) > 2 * _PREVIEW_ENDS + 1:
+        steps[_PREVIEW_ENDS:-_PREVIEW_ENDS] = [f"({len(steps) - 2 * _PREVIEW_ENDS} more steps)"]
+    if after.previous.in_flight and after.setup.enemy.asynchronous:
+        steps.insert(0, "The letters in flight are lost.")
+    if waiting := [after.names[each] for each in after.loyal if after.run.timer_of(each) is not None]:
+        steps.append(f"Timers are left to run out at {join_names(waiting)}, and the protocol carries on.")
+    return steps or ["Nothing is waiting to happen."]
+
+
 def log(now: Position) -> Iterator[str]:
     for number, each in enumerate(now.path):
         if each.previous and each.decision:
@@ -205,8 +219,11 @@ def item_words(now: Position, item: Item) -> str:
     if item.kind == "end" and now.setup.rounds:
         return "All letters in flight arrive, and the round ends. Send this round's lies first."
     if item.kind == "end":
-        lost = "The letters in flight are lost, and then nothing" if now.setup.enemy.asynchronous else "Nothing"
-        return f"{lost} more goes wrong. You win if the protocol still breaks a promise."
+        lost = "Letters in flight are lost. New ones" if now.setup.enemy.asynchronous else "Letters"
+        return (
+            f"{lost} arrive and timers run out by themselves. "
+            "You win if a promise breaks. If none does, it costs no move."
+        )
     who = now.names[item.at]
     if item.at in now.world.traitors:
         return f"You are {who}. You run no code, and send only the letters that you write."
@@ -275,6 +292,13 @@ def briefing(page: Page) -> Iterator[tuple[str, str]]:
 def may_show(level: Level, hint: str) -> bool:
     """Whether the player gets to read one of an attack's free hints, or its guide."""
     return level.move_hints or is_nudge(hint)
+
+
+def prompt(level: Level) -> str:
+    """What to try first; "" if the page does not say, or homework forbids such a hint."""
+    target = page_of(level).target
+    text = target and target.table.prompt
+    return text if text and may_show(level, text) else ""
 
 
 def advice_warning(level: Level, has_broken: bool) -> str:

@@ -104,7 +104,15 @@ SAMPLES = (
     "treaty",
     PUZZLE,
 )
-SLOW_SAMPLES = ("two-traitors", "flight-computers", "granary-key", "chronicle", "stale-read", "bad-sensor")
+SLOW_SAMPLES = (
+    "two-traitors",
+    "flight-computers",
+    "granary-key",
+    "chronicle",
+    "stale-read",
+    "bad-sensor",
+    "catching-up",
+)
 """They are too slow to win for `SAMPLES`."""
 
 

@@ -61,7 +61,7 @@ WORDING = fields(
     FinaleTable="story lesson",
     PuzzleTable="story",
     EdgeCaseTable="means",
-    AttackTable="goal story simplifies broken hints guide",
+    AttackTable="goal story simplifies broken hints so_far prompt guide",
     ForecastTable="intro rule survived letters deeds",
 )
 

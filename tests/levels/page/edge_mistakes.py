@@ -34,7 +34,6 @@ phone, on dawn():
         install(sorted(likes.values())[1])
 author, on start():
     send(Phone, LIKES, approves)"""
-_OWN_VOTE = 'not may_have_won("fox"):\n        propose(vote)\n    else:'
 _RUNNER_UP = """\
 on FIRST(block):
     if isinstance(block, str):
@@ -113,7 +112,7 @@ MISTAKES = {
     "falls-back-on-own-vote": Mistake(
         "the-fast-track",
         "a node without a vote",
-        {'not may_have_won("fox")': 'may_have_won("owl")', 'not may_have_won("owl"):': _OWN_VOTE},
+        {"or popular": "or (popular if votes.count(popular) >= 2 else vote)"},
     ),
     "cart-as-flag": Mistake("one-gate", _ZERO, {"    if queue:": "    if queue and queue[0][1]:"}),
     "last-ticket-starts-at-0": Mistake(

@@ -42,9 +42,9 @@ ROUTES = {
         lie N1 N4: BLOCK('owl', [seal(N2, ('ok', 'owl')), seal(N3, ('ok', 'owl')), seal(N1, ('ok', 'owl'))])
         calm""",
     "the-fast-track": """
-        lie N1 N2: VOTE('owl', seal(N1, 'owl'))
+        lie N1 N2: VOTE(seal(N1, 'owl'))
         lie N1 N2: REPORT('fox', [])
-        timeout N4; calm""",
+        timeout N2; timeout N4; talk N2 N4""",
 }
 
 COMPARE_PICKS = """\
@@ -84,7 +84,7 @@ FIXES = {
         "memory:": "memory:\n    prepared = {}\n    signed = False",
         "send(leader(), SIGN": PREPARE,
     },
-    "the-fast-track": {"return fast or slow": "if proved:\n        return slow\n    return fast"},
+    "the-fast-track": {"give_up()": "propose(proved)"},
 }
 """Replacements in each page's starter."""
 

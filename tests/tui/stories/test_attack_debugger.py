@@ -1,5 +1,6 @@
 """An attack shows what each move has done, and answers questions about it."""
 
+from engine.standing_orders._manual.decisions import Decision
 from tests.tui.stories.attacker import make
 from tests.tui.stories.player import player
 from tui.view.page._board.frame import TIMERS
@@ -66,6 +67,45 @@ async def test_the_form_for_a_lie_can_show_the_code(tmp_path):
         assert "signers.append(who)" in you.shown()
         await you.press("escape")
         assert "no seal yet" in you.shown()
+
+
+async def test_an_opening_is_summed_up_and_its_steps_are_shown_only_on_request(tmp_path):
+    async with player(tmp_path, start="catching-up") as you:
+        await you.press("enter")
+        assert "S1 has been elected" in you.shown()
+        assert "Send S1 a request" in you.shown()
+        assert "ACK(" not in you.shown()
+        await you.strike("[")
+        assert "ACK(" in you.shown()
+        await you.press("escape enter enter")
+        assert "› 17" in you.shown()
+        assert "ACK(" not in you.shown()
+
+
+async def test_the_fast_track_shows_every_variable_and_ends_at_the_line_that_gives_up(tmp_path):
+    async with player(tmp_path, start="the-fast-track") as you:
+        await you.press("enter")
+        *moves, last = you.screen.page.target.solution
+        for move in moves:
+            await make(you, move)
+            assert "─ State and Votes ─" in you.shown()
+        await make(you, Decision("timeout", ("N3",)))
+        await make(you, Decision("talk", ("N2", "N3")))
+        for text in ("  vote  ", "  propose()", "[N1 fox][N2 owl][N3 owl]"):
+            assert text in you.shown()
+        await you.press("u u")
+        await make(you, last)
+        for text in ("[N1 owl][N2 owl][N3 owl]", "[N1 fox][N2 owl][N4 fox]", "proved !=", "N2 gives up"):
+            assert text in you.shown()
+
+
+async def test_to_stop_interfering_too_early_shows_what_would_happen_and_costs_no_move(tmp_path):
+    async with player(tmp_path, start="lost-entry") as you:
+        await you.press("enter end enter")
+        for text in ("If you stop interfering now", "calls commit(owl)", "No promise breaks."):
+            assert text in you.shown()
+        await you.press("enter")
+        assert "moves 0 of" in you.shown()
 
 
 def test_a_fix_is_shown_under_the_heading_of_its_handler():

@@ -76,7 +76,7 @@ async def test_a_dare_is_sent_and_won_with_the_keys(tmp_path: Path, monkeypatch:
     monkeypatch.chdir(tmp_path)
     async with player(tmp_path / "ada", start="first-page") as ada:
         await ada.press("escape f2")
-        assert ada.footer["f"] == "dare"
+        assert ada.footer["f"] == "share"
         await ada.press("f")
         assert not list(Path().glob("*.txt"))
         await ada.press("s")

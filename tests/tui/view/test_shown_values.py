@@ -41,7 +41,7 @@ def test_values_that_differ_in_the_middle_look_different_in_a_small_table(first,
     told = calm(f"{code}    box = {value}\n", "treaty")
     survey, frame = recording_of(told).survey, recording_of(told).frame(told.story.steps[-1])
     drawn = [Painter(survey, frame, None, UNICODE).drawn(e) for e in survey.variables if e.name == "box"]
-    fit = fitted(Fit(Table(frame, 60, UNICODE), None), drawn, 4)
+    fit = fitted(Fit(Table(frame, 60, UNICODE), None, ["box"]), drawn, 4)
     rows = map(plain, fit.state.draw(fit.in_state).lines[1:])
     assert len({row[fit.state.margin :].strip(" *") for row in rows}) == 3
 

@@ -28,6 +28,7 @@ _SHORTCUTS: Final = {
 }
 """The verbs of each, and what to say if there is no such decision."""
 _NEWS: Final = "It is your move. The flaw is somewhere in the code."
+_UNDER_WAY: Final = "The run is under way. State shows how far it has got."
 
 
 class AttackScreen(AttackBoard):
@@ -62,7 +63,12 @@ class AttackScreen(AttackBoard):
             return self._play.victory()
         if defeat := words.defeat(self.page, self.now):
             return [(defeat, "plain bold")]
+        if self.match.level and not self.now.previous and (prompt := words.prompt(self.match.level)):
+            return [(prompt, "gold")]
         return [(_NEWS, "muted")] * (not self.now.previous and not words.clients(self.now))
+
+    def so_far(self) -> str:
+        return self._table.so_far or _UNDER_WAY * bool(self._table.opening)
 
     def status(self) -> str:
         now, (undo, restart) = self.now, map(self.game.keyring.key, ("undo", "restart"))

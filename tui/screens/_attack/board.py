@@ -91,6 +91,10 @@ class AttackBoard(GameScreen, ClosesOnce[None]):
         """See `AttackView`."""
         raise NotImplementedError
 
+    def so_far(self) -> str:
+        """See `AttackView`."""
+        return ""
+
     def status(self) -> str:
         raise NotImplementedError
 
@@ -150,6 +154,7 @@ class AttackBoard(GameScreen, ClosesOnce[None]):
             self._quiet,
             f"{key('attack-earlier')} {key('attack-later')}",
             key("attack-view"),
+            self.so_far(),
         )
 
     def _picture(self, width: int, height: int) -> Sequence[InkLine]:

@@ -1,9 +1,10 @@
-"""The texts that can be opened during an attack: its story, its code, and the enemy's hint."""
+"""The texts that can be opened during an attack: its story, its code, a preview, and the enemy's hint."""
 
 from collections.abc import Callable, Sequence
 
 from textual.content import Content
 
+from engine.standing_orders._manual.position import Position
 from engine.standing_orders._manual.rules import verbs
 from engine.standing_orders.parse.program import Program
 from levels.format.page.page import Page
@@ -40,6 +41,15 @@ def code_notice(page: Page, program: Program, screen_width: int, glyphs: Glyphs)
     below = names._replace(title="Names in the code"), task._replace(title="Requirements")
     code = content_of(listing(program.text, 1, width, glyphs))
     return _Listing("The code", [code, "", sections_text(below, width, glyphs)]).add_class("-code")
+
+
+def calm_notice(after: Position, quiet: Sequence[str]) -> Notice:
+    """What would happen if the player stopped interfering, when that does not win."""
+    verdict = Content.assemble(
+        ("No promise breaks.", "$gold bold"), " Your attack is as you left it, and this cost no move."
+    )
+    steps = map(Content, words.calm_preview(after, quiet))
+    return Notice("If you stop interfering now", [verdict, "", *steps], "keep attacking").add_class("-sheet")
 
 
 class _Listing(Notice):

@@ -7,6 +7,7 @@ from engine.grammar import upper
 from engine.oracle.question import SearchLimits
 from engine.standing_orders._manual.decisions import Decision, DecisionError
 from engine.standing_orders._manual.position import Position
+from engine.standing_orders._manual.rules import HarmlessCalmError
 from engine.standing_orders.parse.program import Program
 from engine.standing_orders.parse.syntax import CodeError
 from engine.standing_orders.search._enemy.host import EnemyUnavailableError
@@ -24,7 +25,7 @@ from levels.session.session import Session
 from tui.input.keymap import BY_ID
 from tui.screens._attack.board import AttackBoard
 from tui.screens._attack.dead_end import DeadEndLine
-from tui.screens._attack.dialogs import AdviceNotice
+from tui.screens._attack.dialogs import AdviceNotice, calm_notice
 from tui.screens._paid_help import PaidHelp
 from tui.screens.base import GameScreen
 from tui.screens.dialogs import Hint, Notice
@@ -114,7 +115,9 @@ class AttackPlay:
         self.worker.start(work, done, QUICK, self._failed)
 
     def _failed(self, error: Exception) -> None:
-        if isinstance(error, DecisionError):
+        if isinstance(error, HarmlessCalmError):
+            self._screen.app.push_screen(calm_notice(error.after, self.table.quiet))
+        elif isinstance(error, DecisionError):
             self._screen.announce(words.refusal(error))
         elif isinstance(error, EnemyUnavailableError):
             self._screen.announce(error.in_one_line)

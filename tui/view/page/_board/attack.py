@@ -113,6 +113,7 @@ class AttackView:
     verdict: takes the place of the news in Outcome.
     quiet: the kinds of message that Outcome does not mention.
     step_keys, code_key: the names of the keys that select a step, and that switch between the views of Code.
+    so_far: sums up the steps before the player's, which the chart then shows only when it is rewound.
     """
 
     debugger: Debugger
@@ -124,10 +125,19 @@ class AttackView:
     quiet: Sequence[str] = ()
     step_keys: str = ""
     code_key: str = ""
+    so_far: str = ""
 
     @property
     def now(self) -> Position:
         return self.queue.now
+
+    @property
+    def _summed_up(self) -> int:
+        """How many steps `so_far` stands for."""
+        if self.is_rewound or not self.so_far:
+            return 0
+        opening = len(self.now.path[0].steps)
+        return sum(each.at < opening for each in self.debugger.narrator.story.steps)
 
     def draw(self, width: int, height: int, glyphs: Glyphs) -> Drawing:
         is_roomy = height >= _TALL and width >= WIDE
@@ -177,6 +187,12 @@ class AttackView:
         if self.now.is_over or self.is_rewound:
             return self._chart(width, height, glyphs)
         is_choosing = self.queue.selected.kind != "process"
+        if self.step.number <= self._summed_up:
+            lines = _caption([(spell(self.so_far, glyphs), "plain")], width, max(1, height - 2), glyphs)
+            summary = Box("So far", width, Drawing(lines), f"{self.step_keys} step through it")
+            if (rest := height - 1 - len(lines)) < (_MIN_QUEUE if is_choosing else 1):
+                return self.queue.draw(width, height, glyphs)
+            return stacked(summary, self.queue.draw(width, rest, glyphs), glyphs)
         most = max(_MIN_QUEUE, height - 1 - max(_MIN_CHART, height // (3 if is_choosing else 2)))
         queue = self.queue.draw(width, most if self.now.previous else height, glyphs)
         rest = height - 1 - len(queue.drawing.lines)
@@ -186,7 +202,7 @@ class AttackView:
 
     def _chart(self, width: int, height: int, glyphs: Glyphs) -> Box:
         """It keeps only its targets, since any other spot stands for an item of the queue."""
-        chart = self.debugger.messages(self.step, width, height, glyphs)
+        chart = self.debugger.messages(self.step, width, height, glyphs, self._summed_up)
         drawing = Drawing(
             chart.drawing.lines, [each for each in chart.drawing.spots if isinstance(each, Target)]
         )

@@ -192,17 +192,20 @@ class ProtocolBoard:
         state = Table(
             frame, room.width - room.map_width - GAP * bool(room.map_width), room.glyphs, True, is_spaced
         )
+        state = replace(state, has_empty_rows=not self.favours_changes)
         votes = Table(frame, room.width, room.glyphs, is_main=False) if has_votes else None
         painter = Painter(self.survey, frame, self.highlights.entry, room.glyphs)
         variables = list(map(painter.drawn, self._ranked(frame)))
         height = max(_least_height(frame), room.height)
-        fit = fitted(Fit(state, votes), variables, height)
+        empty = Fit(state, votes, self.variable_names)
+        faceless = replace(empty, state=replace(state, has_faces=False))
+        fit = fitted(empty, variables, height)
         if self.votes and not fit.is_whole:
-            fit = fitted(Fit(replace(state, has_faces=False), votes), variables, height)
+            fit = fitted(faceless, variables, height)
         elif self.favours_changes and (fit.height > _least_height(frame) or not fit.is_whole):
             # Faces and empty variables are not worth any lines of code.
             filled = [each for each in variables if not each.is_empty]
-            lean = fitted(Fit(replace(state, has_faces=False), votes), filled, height)
+            lean = fitted(faceless, filled, height)
             fit = min(fit, lean, key=lambda each: (len(each.left_out), each.height))
         # Importance decides what is shown, but not where, so that columns do not swap places.
         return replace(

@@ -30,6 +30,8 @@ from tui.view.panels.cells import cell_len
 from tui.view.panels.glyphs import ASCII, Glyphs
 from tui.view.panels.lines import InkLine, Span, plain, width_of
 
+REMOVED: Final = "gone from", "lie bold"
+"""The key of a column of entries that have just been removed. The variable's title follows it."""
 _MAX_ENTRIES: Final = 80
 _MAX_TEXT: Final = 600
 """No screen has room for more of one variable."""
@@ -246,7 +248,7 @@ class Painter:
             entries = {process: own[at] for process, own in gone.items() if own[at:]}
             blocks = self._blocks(list(entries.values()))
             cells = {process: (mark, *blocks[each]) for process, each in entries.items()}
-            yield Column(("removed", "lie bold"), cells, 3 if not at or self._entry in entries.values() else 0)
+            yield Column(REMOVED, cells, 3 if not at or self._entry in entries.values() else 0)
 
     # Votes.
 
@@ -280,7 +282,8 @@ class Painter:
             size = widths[at] if at < len(widths) else min(*widths, *map(cell_len, survey.names), _MAX_VOTE)
             if at < len(votes):
                 vote = votes[at]
-                own = "lie" if vote.voter in survey.traitors else survey.word_tone(vote.says, tone)
+                says = vote.says or (vote.item,)
+                own = "lie" if vote.voter in survey.traitors else survey.word_tone(says, tone)
                 yield from block(labels[vote] + " " * (size - cell_len(labels[vote])), own)
             else:
                 yield (glyphs.hollow if quorums else glyphs.dot).center(size + 2), "line"

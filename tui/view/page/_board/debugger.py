@@ -120,11 +120,13 @@ class Debugger:
         stretches = (list(group) for _, group in groupby(enumerate(hidden), lambda each: each[1] - each[0]))
         return [range(each[0][1], each[-1][1] + 1) for each in stretches]
 
-    def messages(self, step: Scene, width: int, height: int, glyphs: Glyphs) -> Box:
-        """The rows of the chart around a step."""
+    def messages(self, step: Scene, width: int, height: int, glyphs: Glyphs, skipped: int = 0) -> Box:
+        """The rows of the chart around a step, without the first `skipped` steps unless it is one of them."""
         story, room = self.narrator.story, max(1, height - 1)
         chart, folds = FittedChart(self.narrator, glyphs, step, width), self._folds(room)
         rows = chart.fitted_rows(folds, room)
+        if step.number > skipped:
+            rows = [row for row in rows if not 0 < row.scene.number <= skipped]
         own = [at for at, row in enumerate(rows) if row.scene is step]
         top = max(0, min((own[0] + own[-1] + 1 - room) // 2, own[0], len(rows) - room))
         more = f" {glyphs.up * (top > 0)}{glyphs.down * (top + room < len(rows))}"

@@ -27,6 +27,8 @@ class Fit:
 
     state: Table
     votes: Table | None
+    names: Sequence[str]
+    """Of all variables, in the order of the code, which decides between columns of the same rank."""
     shown: tuple[Drawn, ...] = ()
     left_out: tuple[str, ...] = ()
     is_whole: bool = True
@@ -37,7 +39,8 @@ class Fit:
 
         def order(each: Drawn) -> tuple[int, ...]:
             is_short = each.shape is Shape.TEXT and each.columns[0].width <= _SHORT
-            return not is_short, each.shape is Shape.VOTES, each.shape is Shape.TEXT, each.variable.rank
+            place = each.variable.rank, self.names.index(each.variable.name)
+            return not is_short, each.shape is Shape.VOTES, each.shape is Shape.TEXT, *place
 
         return sorted(
             (each for each in self.shown if not (self.votes and each.shape is Shape.VOTES)), key=order

@@ -23,12 +23,20 @@ def vote_labels(votes: Collection[Vote], path: tuple[Any, ...], limit: int) -> d
     labels = dict[Vote, str]()
     for voter in {each.voter for each in votes}:
         own = [each for each in votes if each.voter == voter]
-        parts = ((*each.says, *_odd_seals(each, votes, path)) for each in own)
+        parts = (_details(each, votes, path) for each in own)
         texts = shortened_together([" ".join(map(readable, each)) for each in parts], limit)
         if not are_told_apart(own, texts):
             texts = side_by_side([each.item for each in own], limit)
         labels |= {each: f"{voter} {text}".rstrip() for each, text in zip(own, texts, strict=True)}
     return labels
+
+
+def _details(vote: Vote, votes: Collection[Vote], path: tuple[Any, ...]) -> tuple[Any, ...]:
+    """What follows the voter's name. If all votes are just their voters' seals, it is the sealed value."""
+    odd = _odd_seals(vote, votes, path)
+    if not path and all(isinstance(each.item, Seal) and each.item.signer == each.voter for each in votes):
+        return tuple(each.value for each in odd)
+    return *vote.says, *odd
 
 
 def _odd_seals(vote: Vote, votes: Collection[Vote], path: tuple[Any, ...]) -> list[Seal]:

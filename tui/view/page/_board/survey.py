@@ -10,6 +10,7 @@ from engine.standing_orders._readable import has_seals, readable
 from engine.standing_orders.parse.program import Program
 from engine.standing_orders.run.booleans import unboxed
 from engine.standing_orders.run.machine import Variables
+from engine.standing_orders.seals import Seal
 from engine.standing_orders.setup import Setup
 from engine.standing_orders.values import FrozenDict, size_of
 from levels.page._quorums import Quorum, quorums
@@ -113,6 +114,10 @@ class Survey:
         return self._tones.get(value) or _PALETTE[crc32(readable(value).encode()) % len(_PALETTE)]
 
     def word_tone(self, value: Any, otherwise: str) -> str:
+        """The colour of the last word in a value. A lone seal has the colour of what it seals."""
+        match value:
+            case (Seal() as seal,):
+                value = seal.value
         word = word_in(value, self.names)
         return otherwise if word is None else self.tone(word)
 

@@ -7,9 +7,9 @@ from itertools import pairwise
 from typing import Final, NamedTuple
 
 from engine.cached import cached_property
-from tui.view.page._board.columns import Column, Drawn
+from tui.view.page._board.columns import REMOVED, Column, Drawn
 from tui.view.page._board.frame import Frame, Process, is_deed
-from tui.view.page._board.shapes import Shape
+from tui.view.page._board.shapes import Shape, is_collection
 from tui.view.page._board.targets import Cell, target
 from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Drawing, Spot
@@ -40,8 +40,10 @@ def _placed(drawn: Drawn, column: Column, has_title: bool, margin: int = 0) -> _
     """The heading of a band's first column also covers the `margin`, into which a long title can reach."""
     key, indent = (f" {column.key[0]}".rstrip(), column.key[1]), 0
     heading: InkLine = (" ", "plain"), key
-    if has_title:
-        title = drawn.variable.title + f" (+{drawn.more})" * bool(drawn.more)
+    title = drawn.variable.title + f" (+{drawn.more})" * bool(drawn.more and has_title)
+    if column.key == REMOVED:
+        heading = (" " * (margin + 1), "plain"), (f"{key[0]} {title}", key[1])
+    elif has_title:
         title += ":" * (drawn.variable.counts and column.key[0][:1].isalpha())
         is_narrow = key[0] and column.width < cell_len(title + key[0]) + 2 and drawn.shape is not Shape.VOTES
         indent = max(0, cell_len(title) + (-1 - margin if margin else 1)) if is_narrow else 1
@@ -55,7 +57,7 @@ def _placed(drawn: Drawn, column: Column, has_title: bool, margin: int = 0) -> _
 
 @lru_cache(maxsize=64)
 def _side_by_side(drawn: Drawn) -> list[_Placed]:
-    """A variable's columns in one band. Neighbours with the same key, such as "removed", share a heading."""
+    """A variable's columns in one band. Neighbours with the same key, such as `REMOVED`, share a heading."""
     placed = [_placed(drawn, drawn.columns[0], has_title=True)]
     for left, column in pairwise(drawn.columns):
         own = _placed(drawn, column, has_title=False)
@@ -99,6 +101,8 @@ class Table:
     is_spaced: bool = False
     reserved: Mapping[tuple[str, str], int] = field(default_factory=dict)
     has_faces: bool = True
+    has_empty_rows: bool = True
+    """Whether a band after the first also lists the processes that have nothing in it."""
 
     @property
     def _lead(self) -> int:
@@ -124,8 +128,14 @@ class Table:
                 self._packed([each for each in variables if each.variable.role == role])
             ):
                 is_first = self.is_main and not at
-                own = [p for p in processes if is_first or any(p.number in e.column.cells for e in columns)]
+                own = [p for p in processes if is_first or any(self._needs_row(p, e) for e in columns)]
                 yield from [_Band(own, columns, is_first)] if own else ()
+
+    def _needs_row(self, process: Process, placed: _Placed) -> bool:
+        if process.number not in placed.column.cells:
+            return False
+        values = process.values[placed.variable], process.before[placed.variable]
+        return self.has_empty_rows or any(each or not is_collection(each) for each in values)
 
     def _packed(self, variables: list[Drawn]) -> list[list[_Placed]]:
         """Each variable goes into the first band with room. Only one that is wider than a band is split."""
