@@ -390,7 +390,8 @@ class FailureScreen(RunScreen):
 
     def __init__(self, level: Level, ruling: Ruling, trace: Trace, edit: Edit | None = None) -> None:
         title = f"{ruling.weather.title}: your protocol fails"
-        super().__init__(ruling, trace, title, " ".join(warning_texts(ruling)))
+        stars = ["Only a longer search found this run, so you keep your stars."] if effort_note(ruling) else []
+        super().__init__(ruling, trace, title, " ".join((*stars, *warning_texts(ruling))))
         self._limits = list(filter(None, (effort_note(ruling), *caveats(ruling))))
         self._level, self._may_dare = level, may_dare_with(level, ruling)
         self._edit = edit

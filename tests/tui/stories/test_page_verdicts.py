@@ -128,6 +128,7 @@ async def test_a_longer_attack_shows_its_failing_run_and_leaves_the_stars(tmp_pa
         assert "✓ Calm: proved. ~ Storm: tested." in screen_text(you)
         await you.press("L L")
         assert "Storm: your protocol fails" in screen_text(you)
+        assert "you keep your stars" in screen_text(you)
         await you.press("d end")
         assert "100 times as long as usual" in screen_text(you)
         await you.press("escape escape")
