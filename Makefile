@@ -9,13 +9,13 @@ endif
 PIP := $(BIN)/python -m pip --disable-pip-version-check
 # Precompile so that the first start is as fast as later ones.
 COMPILE := $(BIN)/python -m compileall -q engine levels tui strategikon
-JOBS ?= 2
+JOBS ?= auto
 ARGS ?=
 
 # If this is set, every subprocess that a test starts recompiles the whole game.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: play quick test test-first-half test-second-half browser soak attack lint bench mutants snapshots pictures docs clean ready
+.PHONY: play quick test browser soak attack lint bench mutants snapshots pictures docs clean ready
 
 # `ready STAMP=...` creates the virtual environment, or recreates it if it is broken.
 ready:
@@ -33,28 +33,10 @@ QUICK := tests/engine/timing tests/engine/protocols tests/released/test_names.py
 quick: STAMP = test
 quick: ready
 	$(BIN)/ruff check .
-	$(BIN)/python -m pytest -x -n $(JOBS) --dist worksteal $(QUICK) $(ARGS)
+	$(BIN)/python -m pytest -x -n $(JOBS) $(QUICK) $(ARGS)
 
-# With two jobs, each runs half of the tests. That takes less CPU time than xdist, where every worker collects
-# all the tests and repeats the searches that they share. Each half prints its own summary.
-FIRST_HALF := tests/tui tests/test_architecture.py
 test: lint
-ifeq ($(JOBS),2)
-	@$(MAKE) --no-print-directory --keep-going -j 2 test-first-half test-second-half
-else
-	$(BIN)/python -m pytest -n $(JOBS) --dist worksteal
-endif
-
-# Rewriting every assert takes half of a cold collection, so only a rerun of the failed tests shows the values.
-HALF = $(BIN)/python -m pytest -o cache_dir=.pytest_cache/$@
-run-half = $(HALF) --assert=plain $1 || { $(HALF) --last-failed --last-failed-no-failures=none --maxfail=10 $1; exit 1; }
-
-# Given paths as arguments, syrupy would compare every snapshot's location with every test that ran.
-test-first-half:
-	@$(call run-half,-o "testpaths=$(FIRST_HALF)")
-
-test-second-half:
-	@$(call run-half,$(addprefix --ignore=,$(FIRST_HALF)))
+	$(BIN)/python -m pytest -n $(JOBS) $(ARGS)
 
 # Builds the page and plays it in the Chromium on PATH.
 browser: STAMP = browser
@@ -64,13 +46,13 @@ browser: ready
 # Tests too slow for `make test`. CI runs them weekly. SCALE=10 gives the random tests ten times as many examples.
 soak: STAMP = test
 soak: ready
-	SOAK=1 $(BIN)/python -m pytest -m "soak or hypothesis" -n $(JOBS) --dist worksteal \
+	SOAK=1 $(BIN)/python -m pytest -m "soak or hypothesis" -n $(JOBS) \
 	  --timeout $$((600 * $(or $(SCALE),1))) $(ARGS)
 
 # The exhaustive tests of one level (LEVEL=id), for when it or its search changes. All levels take hours.
 attack: STAMP = test
 attack: ready
-	$(BIN)/python -m pytest --attack=$(or $(LEVEL),all) -m attack -n $(JOBS) --dist worksteal --timeout 7200 $(ARGS)
+	$(BIN)/python -m pytest --attack=$(or $(LEVEL),all) -m attack -n $(JOBS) --timeout 7200 $(ARGS)
 
 ENEMY := engine/standing_orders/search/_enemy/js
 DENO := DENO_NO_UPDATE_CHECK=1 $(BIN)/deno

@@ -5,8 +5,6 @@ import os
 from collections.abc import Generator, Iterator
 from functools import cache
 from itertools import takewhile
-from pathlib import Path
-from tempfile import mkdtemp
 from typing import Any
 
 import pytest
@@ -19,7 +17,8 @@ from tests.soak import apply_sample, attacked_level, scaled
 # The same examples in every run, and none failed because the machine was busy.
 settings.register_profile("steady", derandomize=True, deadline=None, max_examples=scaled(100))
 settings.load_profile("steady")
-# Hypothesis parses every imported module for constants to try. That is slow, and any edit changes the examples.
+# Hypothesis also tries the constants of every imported module, and has no setting to turn that off. The
+# examples would then change with any edit, and with the tests that a worker has run before.
 providers._get_local_constants = lambda: providers._local_constants
 
 # pytest imports readline, which exports these to the worker processes. Plain mode would obey them.
@@ -82,12 +81,6 @@ def _share_replies(tmp_path_factory: pytest.TempPathFactory) -> None:
         folder.mkdir(exist_ok=True)
         os.environ[shared_replies.FOLDER] = str(folder)
         shared_replies.share_replies()
-
-
-@pytest.fixture
-def tmp_path(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A new temporary folder. To number one, pytest's own fixture lists all the earlier ones."""
-    return Path(mkdtemp(dir=tmp_path_factory.getbasetemp()))
 
 
 _TASKS: dict[int, Any] = {}
