@@ -111,4 +111,10 @@ async def test_to_stop_interfering_too_early_shows_what_would_happen_and_costs_n
 def test_a_fix_is_shown_under_the_heading_of_its_handler():
     starter = "on READ():\n    a\n    b\n    c\n    d\non WRITE():\n    e\n"
     lines = changes(starter, starter.replace("    d\n", "    d\n    new\n"), 40, 3, ASCII)
-    assert list(map(plain, lines)) == ["Your fix", "  on READ():", "+     new"]
+    assert list(map(plain, lines)) == ["Your fix", f"  on READ():  {ASCII.more}", "+     new"]
+
+
+def test_a_changed_heading_is_shown_once_and_without_the_handler_above():
+    starter = "on ASK():\n    a\non DATA(x):\n    b\n"
+    lines = changes(starter, starter.replace("(x)", "(x, y)") + "    c\n", 40, 9, ASCII)
+    assert list(map(plain, lines))[1:] == ["- on DATA(x):", "+ on DATA(x, y):", "      b", "+     c"]

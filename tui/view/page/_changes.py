@@ -11,7 +11,8 @@ from tui.view.panels.lines import InkLine, crop
 def changes(starter: str, fix: str, width: int, height: int, glyphs: Glyphs) -> list[InkLine]:
     """A diff without comments, with as much context as fits. The removed lines are the next to go."""
     old, new = ([line for line in without_comments(each).split("\n") if line] for each in (starter, fix))
-    diffs = [list(_diff(old, new, context)) for context in (2, 1, 0)]
+    blocks = _blocks(old, new)
+    diffs = [[e for each in blocks for e in _excerpt(each, context, glyphs.more)] for context in (2, 1, 0)]
     diffs += [[each for each in diffs[-1] if each[0] in kept] for kept in (" +", "+")]
     diffs = list(filter(None, diffs)) or [[]]
     lines = next((each for each in diffs if len(each) < height), diffs[-1])
@@ -24,17 +25,21 @@ def changes(starter: str, fix: str, width: int, height: int, glyphs: Glyphs) -> 
     return [(("Your fix", "gold bold"),), *(crop((each,), width, glyphs) for each in spans)]
 
 
-def _diff(old: list[str], new: list[str], context: int) -> Iterator[str]:
-    """The lines of a unified diff. Each part begins with the heading of its handler, and "@" marks a gap."""
-    heading = -1
-    for group in SequenceMatcher(None, old, new).get_grouped_opcodes(context):
-        first_change = next(start for tag, _, _, start, _ in group if tag != "equal")
-        own = max((at for at in range(first_change) if not new[at].startswith(" ")), default=-1)
-        if own == heading != -1:
-            yield "@"
-        elif 0 <= own < group[0][3]:
-            yield f" {new[own]}"
-        heading = own
-        for tag, old_start, old_end, start, end in group:
-            yield from (f"-{each}" for each in old[old_start:old_end] if tag != "equal")
-            yield from (f"{' ' if tag == 'equal' else '+'}{each}" for each in new[start:end])
+def _blocks(old: list[str], new: list[str]) -> list[list[str]]:
+    """The lines of a whole diff, split at each heading of a handler."""
+    blocks = [list[str]()]
+    for tag, old_start, old_end, start, end in SequenceMatcher(None, old, new).get_opcodes():
+        removed = (f"-{each}" for each in old[old_start:old_end] if tag != "equal")
+        for line in (*removed, *(f"{' ' if tag == 'equal' else '+'}{each}" for each in new[start:end])):
+            if line[1] != " ":
+                blocks.append([])
+            blocks[-1].append(line)
+    return blocks
+
+
+def _excerpt(block: list[str], context: int, gap: str) -> Iterator[str]:
+    """A block's heading and its changes, if it has any. `gap` ends a line after which others are left out."""
+    changed = [at for at, line in enumerate(block) if line[0] != " "]
+    shown = [at for at in range(len(block)) if any(not at or abs(at - each) <= context for each in changed)]
+    for at in shown:
+        yield block[at] if at + 1 in shown or at == shown[-1] else f"{block[at]}  {gap}"
