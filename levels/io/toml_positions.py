@@ -85,14 +85,14 @@ class _TooDeep(Exception):
 
 
 _BLANK: Final = re.compile(r"[ \t]*")
-_BLANKS_AND_COMMENTS: Final = re.compile(r"(?:[ \t\n]|#[^\n]*)*")
+_BLANKS_AND_COMMENTS: Final = re.compile(r"(?:[ \t\n]++|#[^\n]*)*")
 _REST_OF_LINE: Final = re.compile(r"[ \t]*(?:#[^\n]*)?(?:\n|\Z)")
 _BARE: Final = re.compile(r"[A-Za-z0-9_-]+")
-_BASIC: Final = re.compile(r'"((?:[^"\\\n]|\\.)*)"')
+_BASIC: Final = re.compile(r'"((?:[^"\\\n]++|\\.)*)"')
 _LITERAL: Final = re.compile(r"'([^'\n]*)'")
 # A closing delimiter takes up to two more quotes, which belong to the string.
-_LONG_BASIC: Final = re.compile(r'"""(?:[^"\\]|\\.|"(?!""))*"{3,5}', re.DOTALL)
-_LONG_LITERAL: Final = re.compile(r"'''(?:[^']|'(?!''))*'{3,5}", re.DOTALL)
+_LONG_BASIC: Final = re.compile(r'"""(?:[^"\\]++|\\.|"(?!""))*"{3,5}', re.DOTALL)
+_LONG_LITERAL: Final = re.compile(r"'''(?:[^']++|'(?!''))*'{3,5}", re.DOTALL)
 _SCALAR: Final = re.compile(r"[^,\]}#\n]+")
 _ESCAPE: Final = re.compile(r"\\(?:u([0-9A-Fa-f]{4})|U([0-9A-Fa-f]{8})|x([0-9A-Fa-f]{2})|(.))")
 _SIMPLE_ESCAPES: Final = {"b": "\b", "t": "\t", "n": "\n", "f": "\f", "r": "\r", "e": "\x1b"}

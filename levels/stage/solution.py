@@ -11,13 +11,8 @@ from engine.oracle.question import Explanation, FirstDeviation, Verdict
 from engine.protocols.oral.relaying import RelayingMachine
 from engine.run import Run
 from levels.option_text import Title, option_text
+from levels.stage._amounts import amount as amount
 from levels.stage.turns import Turns
-
-
-def amount(number: int, measure: str, more: bool = False) -> str:
-    """A number with its measure: "1 lie", "3 lies", "1 crash"."""
-    one = {"crashes": "crash", "gold": "gold"}.get(measure, measure.removesuffix("s"))
-    return f"{number} {'more ' if more else ''}{one if number == 1 else measure}"
 
 
 @dataclass(frozen=True, slots=True)

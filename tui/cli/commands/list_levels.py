@@ -3,10 +3,9 @@
 from typing import TextIO
 
 from levels.format import campaign
-from levels.format.stage_tables import Goal
+from levels.format._outline import StageOutline, outlines
 from levels.key_text import fill_keys
-from levels.stage.playable import PlayableStage
-from levels.stage.solution import amount
+from levels.stage._amounts import amount
 from tui.cli.commands.output import print_json
 
 
@@ -14,36 +13,44 @@ def list_levels(*, answers: bool = False, as_json: bool = False, out: TextIO, er
     """Print each stage's ID, title, role and goal. `answers` adds whether it is winnable, and its par."""
     pack = campaign.shipped()
     width = max(len(id) for id in pack.ids)
-    titles = max(len(level.title) for level in pack.levels)
-    for chapter in pack.chapters:
-        if not as_json and chapter.levels:
+    chapters = [(chapter, outlines(chapter)) for chapter in pack.chapters]
+    titles = max(len(level.title) for _, levels in chapters for level in levels)
+    for chapter, levels in chapters:
+        if not as_json and levels:
             print(f"{chapter.number} · {chapter.title}", file=out)
-        for level in chapter.levels:
+        for level in levels:
             for number, stage in enumerate(level.stages, 1):
-                goal = fill_keys(stage.goal.do or PlayableStage(stage).sentence)
+                goal = fill_keys(stage.goal or _derived_goal(level.id, number))
                 record: dict[str, object] = {
                     "chapter": chapter.number,
                     "id": level.id,
                     "title": level.title,
                     "stage": number,
-                    "role": stage.player.role,
+                    "role": stage.role,
                     "goal": goal,
                 }
                 if answers:
-                    record["expect"] = stage.goal.expect
-                    record["par"] = stage.goal.par
-                    record["measure"] = stage.goal.measure
+                    record["expect"] = stage.expect
+                    record["par"] = stage.par
+                    record["measure"] = stage.measure
                 if as_json:
                     print_json(record, out)
                     continue
                 name = level.id if number == 1 else ""
                 title = level.title if number == 1 else ""
-                tail = f"  [{_answer(stage.goal)}]" if answers else ""
-                print(f"  {name:<{width}}  {title:<{titles}}  {stage.player.role:<9} {goal}{tail}", file=out)
+                tail = f"  [{_answer(stage)}]" if answers else ""
+                print(f"  {name:<{width}}  {title:<{titles}}  {stage.role:<9} {goal}{tail}", file=out)
     if not as_json:
         print("10 · The exam\n  strategikon exam: ten questions, different each time", file=out)
     return 0
 
 
-def _answer(goal: Goal) -> str:
-    return goal.expect if goal.par is None else f"{goal.expect}, par {amount(goal.par, goal.measure)}"
+def _derived_goal(id: str, number: int) -> str:
+    # Imported late: this takes longer than the whole list.
+    from levels.stage.playable import PlayableStage
+
+    return PlayableStage(campaign.shipped().level(id).stages[number - 1]).sentence
+
+
+def _answer(stage: StageOutline) -> str:
+    return stage.expect if stage.par is None else f"{stage.expect}, par {amount(stage.par, stage.measure)}"
