@@ -17,6 +17,7 @@ from tui.cli._options import (
     states_option,
     student_option,
 )
+from tui.cli._progress import with_status
 from tui.cli.launch import is_path
 
 _ROSTER = "The class roster: a CSV or Excel file, or a Canvas or Moodle export."
@@ -27,6 +28,7 @@ _ROSTER = "The class roster: a CSV or Excel file, or a Canvas or Moodle export."
 @output_option(help="Output file. [named after the homework and your ID]")
 @student_option
 @json_flag(help="Print one JSON object per level.")
+@with_status("Replaying your attempts...")
 def export(ids: tuple[str, ...], output: str | None, **options: Any) -> int:
     """Export your attempts to a file that you can submit.
 
@@ -48,6 +50,7 @@ def export(ids: tuple[str, ...], output: str | None, **options: Any) -> int:
 @click.argument("id", required=False)
 @click.option("--mine/--not-mine", default=None, help="Claim games saved without an ID. [yes for the first ID]")
 @json_flag(help="Print a JSON object.")
+@with_status("Reading your saved games...")
 def whoami(id: str | None, mine: bool | None, as_json: bool) -> int:
     """Show or set your student ID.
 
@@ -69,6 +72,7 @@ def whoami(id: str | None, mine: bool | None, as_json: bool) -> int:
 @seconds_option(default=300.0, help="CPU time limit per stage. [300]")
 @states_option
 @click.option("--move-hints/--no-move-hints", default=True, help="Whether hints may give a move away. [yes]")
+@with_status("Packing...")
 def pack(folder: str, **options: Any) -> int:
     """Bundle a folder of levels into one file for students.
 
@@ -92,6 +96,7 @@ def pack(folder: str, **options: Any) -> int:
 @click.option("--install", default="", metavar="ADDRESS", help="The wheel or git+URL that students install.")
 @flag("--replace", help="Overwrite existing assignments even if their levels differ.")
 @json_flag(help="Print one JSON object per level and per student.")
+@with_status("Making the assignments...")
 def assign(pack: str, **options: Any) -> int:
     """Give each student an equally hard variant of a pack.
 
@@ -151,6 +156,7 @@ def assign(pack: str, **options: Any) -> int:
     metavar="PLATFORM DIR",
     help="Instead of grading, write an autograder to DIR. PLATFORM is gradescope or classroom50.",
 )
+@with_status("Grading...")
 def grade(hand_ins: tuple[str, ...], autograder: tuple[Any, str] | None, **options: Any) -> int:
     """Grade submissions by replaying them.
 
@@ -186,6 +192,7 @@ def grade(hand_ins: tuple[str, ...], autograder: tuple[Any, str] | None, **optio
     "--most", type=click.IntRange(1, 50), default=6, metavar="N", help="The most puzzles to make. [6]"
 )
 @json_flag(help="Print one JSON object per puzzle.")
+@with_status("Reading the submissions...")
 def puzzles(submissions: tuple[str, ...], **options: Any) -> int:
     """Turn a class's wrong orders into attack puzzles.
 
@@ -203,6 +210,7 @@ def puzzles(submissions: tuple[str, ...], **options: Any) -> int:
     required=True, metavar="DIR", help="Output folder: new, empty, or a site that you built earlier."
 )
 @json_flag(help="Print a JSON object.")
+@with_status("Building the site...")
 def page(packs: tuple[str, ...], **options: Any) -> int:
     """Build a static website that runs the game in a browser.
 

@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
+from tui.cli._progress import status
 from tui.cli.common import CommandError, no_terminal, open_home, prepare_terminal, run_app
 
 if TYPE_CHECKING:
@@ -139,7 +140,8 @@ def present(
         return _present_cluster(name, home, pack, plain)
     if is_report and (phones or address is not None or port is not None):
         raise CommandError("a report has no vote: omit --phones, --address and --port")
-    show = _show_of_report(name) if is_report else _show_of_level(name, home, pack)
+    with status("Preparing the slides...", sys.stderr):
+        show = _show_of_report(name) if is_report else _show_of_level(name, home, pack)
     if phones:
         if plain or no_terminal():
             raise CommandError("--phones needs a terminal in full-screen mode; omit it to count hands")
@@ -273,7 +275,8 @@ def replay_on_screen(files: Sequence[str], levels: Sequence[str]) -> int:
 
     if no_terminal():
         raise CommandError("--watch needs a terminal in full-screen mode; otherwise use: replay GAME --svg DIR")
-    plays = game_loaders(files, levels=levels, err=sys.stderr)
+    with status("Reading the games...", sys.stderr):
+        plays = game_loaders(files, levels=levels, err=sys.stderr)
     if not plays:
         return 2
     from levels.format import campaign as packs
@@ -311,7 +314,8 @@ def _homework(file: str, student: str) -> "Homework":
     from levels.classroom.homework import open_homework
     from levels.player_data.students import same_student
 
-    homework = open_homework(file)
+    with status("Reading the levels...", sys.stderr):
+        homework = open_homework(file)
     if homework.student and student and not same_student(homework.student, student):
         raise CommandError(f"this assignment is for {homework.student}, not {student}")
     return homework

@@ -23,6 +23,7 @@ from tui.cli._options import (
     states_option,
     student_option,
 )
+from tui.cli._progress import show_progress, with_status
 from tui.cli.common import NAME, CommandError
 from tui.cli.launch import _watch_challenge, _watch_page, play_exam, play_game, play_today, replay_on_screen
 from tui.cli.launch import present as present_level
@@ -150,6 +151,7 @@ def levels(**options: Any) -> int:
 @click.argument("words", nargs=-1, metavar="[ENTRY]")
 @flag("--answers", help="For lecturers: include text that is unlocked by winning a level.")
 @json_flag(help="Print one JSON object per entry.")
+@with_status("Reading the codex...")
 def codex(words: tuple[str, ...], **options: Any) -> int:
     """Look up a concept from the lecture.
 
@@ -200,6 +202,7 @@ def _link_numbers(context: click.Context, option: click.Parameter, text: str | N
     help="For a blank page: follow these numbered links in the explanation of a failure.",
 )
 @json_flag(help="Print one JSON object per challenge.")
+@with_status("Working...")
 def _challenge(
     name: str | None,
     program: tuple[str, ...],
@@ -307,6 +310,7 @@ def _challenge_orders(
 @click.argument("files", nargs=-1, metavar="FILE...")
 @json_flag(help="Print one JSON object per file.")
 @flag("--list", "listing", help="List the protocols and their parameters.")
+@with_status("Simulating...")
 def simulate(files: tuple[str, ...], as_json: bool, listing: bool) -> int:
     """Run scenario files and report the results."""
     if not files and not listing:
@@ -322,6 +326,7 @@ def simulate(files: tuple[str, ...], as_json: bool, listing: bool) -> int:
 @commands.command()
 @click.argument("files", nargs=-1, required=True, metavar="FILE...")
 @json_flag(help="Print one JSON object per piece of evidence.")
+@with_status("Verifying...")
 def verify(files: tuple[str, ...], as_json: bool) -> int:
     """Check evidence that a general signed two contradictory orders.
 
@@ -337,6 +342,7 @@ def verify(files: tuple[str, ...], as_json: bool) -> int:
 @json_flag(help="Print one JSON object per stage.")
 @seconds_option(default=30.0, help="Time limit per stage. [30]")
 @states_option
+@with_status("Solving...")
 def solve(files: tuple[str, ...], **options: Any) -> int:
     """Ask the oracle whether a goal can be reached.
 
@@ -362,6 +368,7 @@ def solve(files: tuple[str, ...], **options: Any) -> int:
     default=300.0, help="CPU time limit per stage; a stage that exceeds it is reported as undecided. [300]"
 )
 @states_option
+@with_status("Checking...")
 def check(paths: tuple[str, ...], style: str, as_json: bool, **options: Any) -> int:
     """Check level files.
 
@@ -387,6 +394,7 @@ def check(paths: tuple[str, ...], style: str, as_json: bool, **options: Any) -> 
 )
 @path_option("--cast", help="Write an asciinema recording, with the oracle's comment on each move.")
 @flag("--watch", help="Step through the games on screen, with the oracle's comments.")
+@with_status("Replaying...")
 def replay(
     plays: tuple[str, ...],
     as_json: bool,
@@ -414,15 +422,17 @@ def replay(
     if folder is not None and code < 2:
         from tui.capture.screenshots import draw_play
 
+        show_progress("Drawing the boards...")
         count = draw_play(moments(files, level_paths), Path(folder))
         if not as_json:
-            click.echo(f"{count} image{'' if count == 1 else 's'} in {clean(folder)}")
+            print(f"{count} image{'' if count == 1 else 's'} in {clean(folder)}")
     if cast is not None and code < 2:
         from tui.capture.asciicast import record_plays
 
+        show_progress("Recording...")
         seconds = record_plays(game_loaders(files, levels=level_paths, err=sys.stderr), Path(cast))
         if not as_json:
-            click.echo(f"{clean(cast)}: {seconds}-second asciinema recording")
+            print(f"{clean(cast)}: {seconds}-second asciinema recording")
     return code
 
 
@@ -431,6 +441,7 @@ def replay(
 @click.option("--like", metavar="LEVEL", help="Start from a built-in level, a level file or a scenario file.")
 @flag("--with-solutions", help="With --like: also copy a blank page's protocols, including those that win.")
 @json_flag(help="Print a JSON object.")
+@with_status("Writing the level...")
 def new(id: str | None, **options: Any) -> int:
     """Create a working level for you to edit. The file is named after NAME, which is optional with --like."""
     from tui.cli.commands.new_level import write_template
@@ -444,18 +455,20 @@ def new(id: str | None, **options: Any) -> int:
 
 @commands.command()
 @json_flag(help="Print it on one line.")
+@with_status("Building the schema...")
 def schema(as_json: bool) -> int:
     """Print the JSON Schema of level files, for editors."""
     import json
 
     from levels.format.level_schema import schema as level_schema
 
-    click.echo(json.dumps(level_schema(), indent=None if as_json else 2, ensure_ascii=False))
+    print(json.dumps(level_schema(), indent=None if as_json else 2, ensure_ascii=False))
     return 0
 
 
 @commands.command()
 @json_flag(help="Print one JSON object per level.")
+@with_status("Playing the levels...")
 def selftest(as_json: bool) -> int:
     """Check that every built-in level's reference solution wins."""
     from tui.cli.commands.selftest import selftest as run_selftest

@@ -192,11 +192,12 @@ def test_broken_command_is_reported(
     assert message in err
 
 
-def test_a_terminal_shows_progress(cli: Cli, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_status_line_counts_the_runs(cli: Cli, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("tui.cli.commands.challenge._PROGRESS_RUNS", 40)
-    monkeypatch.setattr(sys.stderr, "isatty", lambda: True)
-    shown = [text.strip() for text in cli("four-generals", save(OM1))[2].split("\r")]
-    assert shown == ["40 runs checked...", "80 runs checked...", "", ""]
+    shown: list[str] = []
+    monkeypatch.setattr("tui.cli.commands.output.show_progress", shown.append)
+    cli("four-generals", save(OM1))
+    assert shown == ["40 runs checked...", "80 runs checked..."]
 
 
 @pytest.mark.usefixtures("cli")

@@ -159,13 +159,17 @@ def test_invalid_input_exits_with_2(capsys, arguments, message):
 
 
 @pytest.mark.soak
-def test_progress_is_shown_on_a_terminal():
+def test_progress_is_shown_on_a_terminal(monkeypatch):
     class Terminal(StringIO):
         def isatty(self) -> bool:
             return True
 
+    shown = []
+    monkeypatch.setattr("tui.cli._progress.show_progress", shown.append)
     out, err = StringIO(), Terminal()
     assert grade(["submissions.zip"], out=out, err=err) == 0
-    assert "\r[####################" in err.getvalue()
-    assert "of 2 submissions" in err.getvalue()
-    assert err.getvalue().endswith("\r\x1b[K")
+    assert shown == [
+        "[....................] 0 of 2 submissions",
+        "[##########..........] 1 of 2 submissions",
+        "[####################] 2 of 2 submissions",
+    ]

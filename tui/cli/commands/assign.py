@@ -24,6 +24,7 @@ from levels.io.file_errors import file_error, write_file
 from levels.io.problems import join_words
 from levels.io.sanitize import clean
 from levels.phrases import count
+from tui.cli._progress import counted
 from tui.cli.commands._handout import MAIL_MERGE, moodle_enrollment, write_handout
 from tui.cli.commands._overwrites import same_file
 from tui.cli.commands.output import print_json
@@ -57,14 +58,14 @@ def assign(
     notes = _format_notes(pack, folder, replace)
     pack = in_assigned_format(pack, None if replace else folder)
     current, pack = pack, pack if replace else as_assigned(pack, folder, key)
-    levels = [_variant_report(pack, id) for id in pack.ids]
+    levels = [_variant_report(pack, id) for id in counted(pack.ids, "levels")]
     plan = AssignmentFolder(folder, pack, key, students)
     files = plan.files
     if not replace:
         _refuse_changes(files)
     # Write the handout first: if Excel has locked its table, the next run can still tell who is new.
     handout = write_handout(folder / "handout", pack, files, access, moodle)
-    for each in files:
+    for each in counted(files, "assignments"):
         write_file(each.path, each.content)
     for note in students.notes:
         print(f"{clean(roster)}: {note}", file=err)

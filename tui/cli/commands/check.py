@@ -30,6 +30,7 @@ from levels.io.sanitize import clean
 from levels.io.toml_source import Source
 from levels.session.level_cache import LevelCache
 from levels.stage.solution import amount
+from tui.cli._progress import counted
 from tui.cli.commands._earlier_checks import certificate_in_pack
 from tui.cli.commands.fix_level import fix_file, without_references
 from tui.cli.commands.output import print_json
@@ -66,12 +67,13 @@ def check_paths(
         _check, style=style, fix=fix, seconds=seconds, states=states, needs_solution=needs_solution
     )
     if len(files) < MIN_PARALLEL_FILES:
-        return max([_print_output(check_one(file), out, err) for file in files], default=0)
+        return max([_print_output(check_one(file), out, err) for file in counted(files, "files")], default=0)
     on_one_core = partial(_on_one_core, check_one)
     workers = min(len(files), processes_that_fit(JUDGE_BYTES), _MAX_WORKERS)
     # Searches allocate many objects but few cycles, so the workers collect garbage less often.
     with ProcessPoolExecutor(workers, initializer=partial(gc.set_threshold, 100_000)) as pool:
-        return max(_print_output(checked, out, err) for checked in pool.map(on_one_core, files))
+        results = pool.map(on_one_core, files)
+        return max(_print_output(next(results), out, err) for _ in counted(files, "files"))
 
 
 def _on_one_core(check_one: Callable[[str], tuple[int, str, str]], file: str) -> tuple[int, str, str]:

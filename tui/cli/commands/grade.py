@@ -1,11 +1,9 @@
 """`strategikon grade`: grades submissions by replaying them."""
 
-import shutil
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from html import escape
-from time import monotonic
-from typing import Any, Final, Literal, TextIO
+from typing import Literal, TextIO
 
 from levels.classroom.course_key import read_key
 from levels.classroom.grading._enemy_errors import raise_enemy_error
@@ -39,7 +37,7 @@ from levels.classroom.grading.report import report
 from levels.classroom.grading.results import Result, results_of
 from levels.classroom.grading.review import record_cases
 from levels.classroom.grading.spreads import places, spread_section, spreads_of
-from levels.classroom.grading.submissions import count_submissions, find_submissions
+from levels.classroom.grading.submissions import find_submissions
 from levels.classroom.grading.summary import (
     Diagnosis,
     class_summary,
@@ -61,12 +59,12 @@ from levels.classroom.sheet import Row
 from levels.io.file_errors import file_error, write_file
 from levels.io.sanitize import clean
 from levels.session.session import Session
+from tui.cli._progress import show_progress, status
+from tui.cli.commands._grading_progress import with_progress
 from tui.cli.commands._overwrites import protect_files, require_outside
 
 Format = Literal["text", "csv", "canvas", "moodle"]
 Draw = Callable[[Sequence[Session]], Sequence[str]]
-
-_REDRAW_SECONDS: Final = 0.2
 
 
 def grade(
@@ -130,8 +128,9 @@ def grade(
     grader.best_only = decisions is None or not has_confirmed_case(DecisionsFile(decisions))
     marks, insights, diagnosis = Marks(homework, students, last), Insights(), Diagnosis(homework)
     misconceptions = Misconceptions(homework, students)
-    done = _with_progress(grade_all(grader, find_submissions(paths), seconds=seconds), paths, err)
-    by_number = {number: misconceptions.take(graded) for number, graded in done}
+    with status("Grading...", err):
+        done = with_progress(grade_all(grader, find_submissions(paths), seconds=seconds), paths, err)
+        by_number = {number: misconceptions.take(graded) for number, graded in done}
     # Without a roster, the rows follow this order. It must not depend on which worker finished first.
     by_number = dict(sorted(by_number.items()))
     files = list(by_number.values())
@@ -166,6 +165,7 @@ def grade(
     notes.append("" if late_penalty is None else penalty_warning(late_penalty, homework))
     notes += () if students is None else team_notes(files, students)
     notes += [groups, *recorded, *time_warnings(results), *exceptions_summary(results, decisions)]
+    show_progress("Comparing the submissions...")
     comparison = compare(files, homework)
     notes += match_summary(homework, comparison, results)
     if cause and (feedback is not None or (upload is not None and not as_json)):
@@ -184,12 +184,14 @@ def grade(
     if feedback is not None:
         from tui.view.hall.mistakes import last_try_steps
 
+        show_progress("Writing the feedback...")
         tries = last_tries(homework, results, files, last_try_steps)
         worksheet = {} if enrollment is None else enrollment.moodle_rows(marks.accounts())
         notes[:0] = write_feedback(feedback, homework, results, worksheet, places(spreads, files), tries)
     if html is not None:
         from tui.view.hall.mistakes import example_text
 
+        show_progress("Writing the report...")
         nights = list(misconceptions.nights())
         notes[:0] = mistakes_summary(nights, html)
         overview = [*match_html(homework, comparison, results), *spread_section(spreads)]
@@ -291,26 +293,3 @@ def _upload(style: Format, book: Roster | None, homework: Homework, column: str)
         message = f"this format needs the list of students: export it from {style.title()} and pass --gradebook"
         raise file_error("", message)
     return CanvasUpload(book, homework.title, column) if style == "canvas" else moodle_upload(book, column)
-
-
-def _with_progress(
-    graded: Iterator[tuple[int, Any]], paths: Sequence[str], err: TextIO
-) -> Iterator[tuple[int, Any]]:
-    """Pass the results through, showing a progress bar on a terminal."""
-    if not err.isatty():
-        yield from graded
-        return
-    total, shown = count_submissions(paths), 0.0
-    try:
-        for done, each in enumerate(graded, 1):
-            if monotonic() - shown > _REDRAW_SECONDS:
-                shown = monotonic()
-                width = max(10, min(40, shutil.get_terminal_size().columns - 30))
-                filled = min(width, done * width // max(total, done))
-                bar = "#" * filled + "." * (width - filled)
-                err.write(f"\r[{bar}] {done} of {max(total, done)} submissions")
-                err.flush()
-            yield each
-    finally:
-        err.write("\r\x1b[K")
-        err.flush()

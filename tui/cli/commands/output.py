@@ -6,6 +6,7 @@ from contextlib import contextmanager
 from typing import TextIO
 
 from levels.io.errors import LevelError
+from tui.cli._progress import show_progress, status
 
 
 def print_json(record: object, out: TextIO) -> None:
@@ -15,15 +16,8 @@ def print_json(record: object, out: TextIO) -> None:
 @contextmanager
 def progress_line(noun: str, every: int, err: TextIO) -> Iterator[Callable[[int], None]]:
     """Yield a callback that shows how much has been checked, if `err` is a terminal. Erase it at the end."""
-
-    def show(text: str) -> None:
-        if err.isatty():
-            print(f"{text:30}", end="\r", file=err, flush=True)
-
-    try:
-        yield lambda done: None if done % every else show(f"{done:,} {noun} checked...")
-    finally:
-        show("")
+    with status("Working...", err):
+        yield lambda done: None if done % every else show_progress(f"{done:,} {noun} checked...")
 
 
 def print_errors(errors: Iterable[LevelError], as_json: bool, out: TextIO, err: TextIO) -> None:

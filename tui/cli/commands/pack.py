@@ -19,6 +19,7 @@ from levels.io.problems import join_words
 from levels.io.sanitize import clean
 from levels.phrases import count
 from levels.standing_orders.orders_code import is_built_in
+from tui.cli._progress import counted
 from tui.cli.commands.check import check_paths
 from tui.cli.commands.output import print_json
 from tui.cli.commands.packed_files import files_to_check
@@ -57,7 +58,8 @@ def write_pack(
             file=err,
         )
         return code
-    measured = {level.id: guessability(level, Limits(seconds, states)) for level in pack.levels}
+    levels = counted(pack.levels, "levels played at random")
+    measured = {level.id: guessability(level, Limits(seconds, states)) for level in levels}
     guessing = {id: each for id, each in measured.items() if each}
     warnings = _warnings(pack) + [f"{id}: {text}" for id, each in guessing.items() for text in each.warnings]
     own_pages = (level for level in pack.levels if level.is_page and not is_built_in(level))

@@ -10,6 +10,7 @@ from levels.classroom.pack import Pack, is_pack, open_pack
 from levels.classroom.publishing import handout_notes, public_pack
 from levels.io.file_errors import file_error
 from levels.io.sanitize import clean
+from tui.cli._progress import show_progress
 from tui.cli.commands.output import print_json
 from tui.web.page.build import site_files
 from tui.web.page.downloads import fetch_all, megabytes, read_pins
@@ -31,6 +32,7 @@ def build_page(packs: Iterable[str], output: str, *, as_json: bool = False, out:
     pins = read_pins()
     files = site_files(pins, fetch_all(pins, err), homework)
     write_site(folder, files)
+    show_progress("Measuring the compressed size...")
     size = sum(map(len, files.values()))
     compressed = sum(len(gzip.compress(content, 6)) for content in files.values())
     for note in notes:

@@ -15,6 +15,8 @@ from levels.format.orders.night import Par
 from levels.io.file_errors import file_error, write_file
 from levels.io.sanitize import clean
 from levels.phrases import count
+from tui.cli._progress import show_progress
+from tui.cli.commands._grading_progress import with_progress
 from tui.cli.commands._overwrites import require_outside
 from tui.cli.commands.output import print_json
 
@@ -29,7 +31,8 @@ def write_puzzles(
         raise file_error(output, "already exists: give -o a new or empty folder")
     homework = homework_of(levels)
     graded = grade_all(Grader(homework, courses=True), find_submissions(paths))
-    wrong = typical_wrong_orders(homework, (each for _, each in graded))
+    wrong = typical_wrong_orders(homework, (each for _, each in with_progress(graded, paths, err)))
+    show_progress("Searching for the shortest attacks...")
     if not (puzzles := puzzles_of(wrong, most)):
         print("Nothing was written: no submission has orders that fail only against the enemy.", file=err)
         return 1

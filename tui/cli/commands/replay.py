@@ -21,6 +21,7 @@ from levels.session.opening import Replayed, level_for_transcript, replay
 from levels.session.recorded_play import RecordedPlay
 from levels.session.replays import open_replay
 from levels.session.session import Session
+from tui.cli._progress import counted
 from tui.cli.commands.output import print_errors, print_json
 
 COMMITTING_MOVES = ("bet", "dispatch", "empty", "finish", "argue", "next", "restart", "poke", "honest")
@@ -77,7 +78,7 @@ def replay_files(
     # Share the cache so that each stage is built and solved only once.
     cache = SharedLevelCache()
     code = 0
-    for file in files:
+    for file in counted(files, "files"):
         name = f"{clean(file)}: " if len(files) > 1 else ""
         try:
             if os.path.isdir(file):
@@ -86,7 +87,7 @@ def replay_files(
         except TranscriptError as error:
             code = _report_error(error, "", as_json, out, err)
             continue
-        for play in plays:
+        for play in plays if files[1:] else counted(plays, "games"):
             code = max(code, _replay_one(play, finder, cache, name, as_json, out, err))
     return code
 

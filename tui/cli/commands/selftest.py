@@ -3,6 +3,7 @@
 from typing import TextIO
 
 from levels.format import campaign
+from tui.cli._progress import counted
 from tui.cli.commands.output import print_json
 from tui.view.certification import certify
 
@@ -11,7 +12,7 @@ def selftest(*, as_json: bool = False, out: TextIO, err: TextIO) -> int:
     """Play the reference solution of each built-in level. Returns 1 if any fails."""
     code = 0
     pack = campaign.shipped()
-    for id in pack.ids:
+    for id in counted(pack.ids, "levels"):
         certificate = certify(pack.level(id), plays=0)
         ok = not certificate.findings
         code = code if ok else 1

@@ -19,6 +19,7 @@ from levels.io.problems import Problem
 from levels.io.toml_source import read_source
 from levels.stage.agents import agents, nature_seed
 from levels.stage.unused_lines import unused_lines
+from tui.cli._progress import counted
 from tui.cli.commands.output import print_json
 from tui.cli.commands.run_report import Record, record, report_text
 
@@ -146,7 +147,7 @@ def text(path: str | os.PathLike[str]) -> str:
 def simulate_files(names: Sequence[str], *, as_json: bool = False, out: TextIO, err: TextIO) -> int:
     """Run scenario files and print the results. A violated property still returns 0."""
     code = 0
-    for name in names:
+    for name in counted(names, "files"):
         try:
             if as_json:
                 print_json(simulate(file_of(name)), out)

@@ -23,6 +23,7 @@ from levels.io.sanitize import clean
 from levels.stage.measures import measure_problem, measures_of
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution, amount
+from tui.cli._progress import show_progress
 from tui.cli.commands.output import print_errors, print_json
 from tui.cli.commands.packed_files import levels_of_pack, read_level_source
 
@@ -175,6 +176,7 @@ def solve_files(
         try:
             plays = ((file, *play) for file in levels_of_pack(name) for play in stages_of(file))
             for file, playing, number in plays:
+                show_progress(f"Solving stage {number} of {clean(file)}...")
                 solution, taken = solve_stage(playing, seconds, states)
                 if solution.verdict == "unknown":
                     code = max(code, 1)
