@@ -4,6 +4,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.standing_orders.search._enemy.workers import reusing_replies
 from engine.standing_orders.search.fault_models import is_calm
 from levels.format.verdict_store import VerdictStore
 from levels.page.rulings import Ruling, rule
@@ -25,7 +26,8 @@ def with_proof(
     ruling: Ruling, limits: SearchLimits = DEFAULT_LIMITS, store: VerdictStore | None = None
 ) -> Ruling:
     """The ruling with the full exact search. Raises `Stopped` or `EnemyUnavailableError`."""
-    found = rule(ruling.page, ruling.text, limits, store, effort=ruling.effort)
+    with reusing_replies():
+        found = rule(ruling.page, ruling.text, limits, store, effort=ruling.effort)
     return replace(found, follows_win=bool(ruling.verdict.holds))
 
 

@@ -11,7 +11,7 @@ import pytest
 
 from engine.standing_orders.search._enemy import deno_host
 from engine.standing_orders.search._enemy.host import WORKER_BYTES, workers_for
-from engine.standing_orders.search._enemy.workers import EnemyUnavailableError, Workers, cores
+from engine.standing_orders.search._enemy.workers import EnemyUnavailableError, Workers, cores, reusing_replies
 
 pytestmark = pytest.mark.usefixtures("scripts")
 FOREVER = {"milliseconds": 10**9}
@@ -42,6 +42,18 @@ def test_replies_are_in_order_and_a_slow_job_does_not_hold_up_the_other_worker(c
     assert [reply["number"] for reply in replies] == list(range(20))
     assert {reply["greeting"]["text"] for reply in replies} == {"é\n\u2028😀" * 50_000}
     assert len({reply["id"] for reply in replies}) == len(children) == 2
+
+
+def test_a_reply_is_reused_only_on_request_and_for_the_same_greeting_and_job():
+    def worker_ids(numbers, greeting="first"):
+        with pool(1, {"text": greeting}) as workers:
+            return [reply["id"] for reply in workers.results({"number": each} for each in numbers)]
+
+    (first,) = worker_ids([1])
+    with reusing_replies():
+        assert [each == first for each in worker_ids([0, 1, 2])] == [False, True, False]
+        assert worker_ids([1], "second") != [first]
+    assert worker_ids([1]) != [first]
 
 
 def test_workers_start_only_when_there_are_jobs_for_them(children):

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass
+from hashlib import sha256
 from typing import Any, Final, Self
 
 from engine.standing_orders.search._enemy.deno_host import DenoHost
@@ -18,9 +19,14 @@ from engine.standing_orders.search._enemy.host import Host
 POLL_SECONDS: Final = 0.025
 MAX_JOBS_AHEAD: Final = 1_000
 """How many replies may wait for that of an earlier job."""
+RECENT_REPLIES: Final = 1_000
+"""How many replies are cached for `reusing_replies`. A win takes a few hundred jobs."""
 
 _cores: ContextVar[int | None] = ContextVar("cores", default=None)
 _new_host: Callable[[], Host] = DenoHost
+_is_reusing: ContextVar[bool] = ContextVar("is_reusing", default=False)
+_recent: deque[tuple[bytes, str]] = deque(maxlen=RECENT_REPLIES)
+"""The latest replies in this process, each after the digest of its greeting and job."""
 
 
 @contextmanager
@@ -31,6 +37,19 @@ def cores(count: int) -> Iterator[None]:
         yield
     finally:
         _cores.reset(token)
+
+
+@contextmanager
+def reusing_replies() -> Iterator[None]:
+    """In this context, a job that has run recently gets the same reply again, without a worker.
+
+    A verdict with a proof needs most of the jobs that the verdict without one has just run.
+    """
+    token = _is_reusing.set(True)
+    try:
+        yield
+    finally:
+        _is_reusing.reset(token)
 
 
 def register_host(new_host: Callable[[], Host]) -> None:
@@ -55,6 +74,7 @@ class Workers:
         self._limit = _cores.get() or self._host.capacity()
         self._unanswered: dict[int, deque[_Request]] = {}
         """The requests of each live worker, oldest first."""
+        self._known = dict(_recent.copy()) if _is_reusing.get() else {}
 
     def __enter__(self) -> Self:
         return self
@@ -69,21 +89,30 @@ class Workers:
         `jobs` is read lazily, and the caller may stop reading at any time. If a job ends its worker,
         `EnemyUnavailableError` is raised in place of its reply, so an abandoned job never raises.
         """
-        unsent, sent, has_more = iter(jobs), deque[_Request](), True
+        unsent, sent, has_more = iter(jobs), deque[tuple[bytes, _Request]](), True
         while (has_more or sent) and not self._is_cancelled():
-            while has_more and self._has_room() and len(sent) < MAX_JOBS_AHEAD:
+            is_ready = bool(sent) and sent[0][1].reply is not None  # The caller may need no job after it.
+            while has_more and not is_ready and self._has_room() and len(sent) < MAX_JOBS_AHEAD:
                 if (job := next(unsent, None)) is None:
                     has_more = False
                 else:
-                    sent.append(self._send(self._idle_worker(), _encode(job)))
-            if sent and (reply := sent[0].reply) is not None:
+                    sent.append(self._request(_encode(job)))
+            if sent and (reply := sent[0][1].reply) is not None:
                 if isinstance(reply, EnemyUnavailableError):
                     raise reply
-                sent.popleft()
+                digest, _ = sent.popleft()
+                _recent.append((digest, reply))
                 yield json.loads(reply)
                 self._receive(0)
             elif has_more or sent:
                 self._receive(POLL_SECONDS)
+
+    def _request(self, job: str) -> tuple[bytes, _Request]:
+        """Send a job unless its reply is known, and return the request after the job's digest."""
+        digest = sha256((self._greeting + job).encode()).digest()
+        if digest in self._known:
+            return digest, _Request(self._known[digest])
+        return digest, self._send(self._idle_worker(), job)
 
     def _has_room(self) -> bool:
         return len(self._unanswered) < self._limit or not all(self._unanswered.values())
