@@ -4,12 +4,21 @@ Earlier rules never add what is not claimed, so a mark is the one that the playe
 """
 
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
+from itertools import product
+from typing import Final
 
+from engine.oracle.question import SearchLimits
 from engine.standing_orders._releases import Release
 from levels.format.page.page import Page
+from levels.format.verdict_store import VerdictStore
 from levels.page._earlier_rules import earlier_pages
-from levels.page.rulings import Ruling, mistake_in, scores_if_won
+from levels.page._enemies import slower_enemy
+from levels.page.rulings import Ruling, mistake_in, rule, scores_if_won
 from levels.page.saved_tries import SavedTry, saved_ruling
+from levels.stage.turns import Stopped
+
+_NO_SEARCH: Final = SearchLimits(stop=lambda: True)
 
 
 class Claims:
@@ -31,6 +40,17 @@ class Claims:
             if may_gain and _worth(found := judge(page)) > _worth(ruling):
                 ruling = found if saved.claims_win or not found.verdict.holds else ruling
         return ruling
+
+    def cached_win(self, saved: SavedTry, store: VerdictStore) -> Ruling | None:
+        """The win that a try claims, if the store has it for either enemy and any release that counts."""
+        if not saved.claims_win or mistake_in(self._page, saved.text):
+            return None
+        for is_slower, page in product((False, True), (self._page, *earlier_pages(self._page))):
+            with suppress(Stopped), slower_enemy(is_slower):
+                ruling = rule(page, saved.text, _NO_SEARCH, store, full_proof=False)
+                if ruling.verdict.holds:
+                    return ruling
+        return None
 
     def weathers(self, saved: SavedTry) -> int:
         """The most weathers that earlier rules may give a try."""

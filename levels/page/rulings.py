@@ -13,6 +13,7 @@ from typing import Any, Final
 from unicodedata import category
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.standing_orders._releases import Release
 from engine.standing_orders.parse.outline import MAX_CHARACTERS
 from engine.standing_orders.parse.program import Program, program_of
 from engine.standing_orders.parse.syntax import CodeError
@@ -33,7 +34,7 @@ from engine.standing_orders.search.driver import Options, check
 from engine.standing_orders.search.rounds.forgery import situations
 from engine.standing_orders.search.verdict_data import from_data, to_data
 from engine.standing_orders.search.verdicts import Result, Verdict
-from engine.standing_orders.setup import Setup
+from engine.standing_orders.setup import Setup, Simulation
 from engine.standing_orders.values import brief
 from engine.standing_orders.world.trace import Trace
 from engine.standing_orders.world.transitions import World
@@ -329,12 +330,7 @@ def _judged(
 ) -> tuple[int, Verdict]:
     """A store is asked even if the result is known here, since it expects a `put` for each miss."""
     setups = [each for own in weathers for each in own]
-    asked = f"{limits.states} {options.effort} {options.needs_proof} {options.shortens}"
-    asked += f" {options.enemy} {options.full_proof} {options.release}"
-    simulation = setups[0].simulation
-    outside_digest = simulation.playbook, brief(simulation.inputs), page.file.edge_case
-    attacks = hashlib.sha256(repr(outside_digest).encode()).hexdigest()[:16]
-    key = f"{page.digest} {attacks} {asked} {fingerprint(program)}"
+    key = _cache_key(page, program, setups[0].simulation, limits, options)
 
     def search(limits: SearchLimits) -> tuple[int, Verdict]:
         return check(weathers, program.orders, limits, options)
@@ -358,6 +354,20 @@ def _judged(
     if store:
         store.put(key, _searched[key])
     return result
+
+
+def _cache_key(
+    page: Page, program: Program, simulation: Simulation, limits: SearchLimits, options: Options
+) -> str:
+    """All that a verdict depends on. Keep each release's keys as they were, or its wins are searched again."""
+    asked = f"{limits.states} {options.effort} {options.needs_proof} {options.shortens}"
+    asked += f" {options.enemy} {options.full_proof}"
+    outside_digest: tuple[object, ...] = simulation.playbook, brief(simulation.inputs)
+    if options.release != Release.V0_6:
+        asked += f" {options.release}"
+        outside_digest += (page.file.edge_case,)
+    attacks = hashlib.sha256(repr(outside_digest).encode()).hexdigest()[:16]
+    return f"{page.digest} {attacks} {asked} {fingerprint(program)}"
 
 
 def _with_cost(ruling: Ruling, program: Program) -> Ruling:

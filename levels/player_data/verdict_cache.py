@@ -30,14 +30,7 @@ class VerdictCache:
         self._folder = folder
 
     def get(self, key: str) -> Any:
-        file = self._file(key)
-        try:
-            data = json.loads(read_bytes(file, MAX_BYTES))
-        except (Unreadable, ValueError, RecursionError):
-            return None
-        with suppress(OSError):
-            os.utime(file)
-        return data
+        return _read(self._file(key))
 
     def put(self, key: str, data: Any) -> None:
         if len(content := json.dumps(data, separators=(",", ":")).encode()) > MAX_BYTES:
@@ -50,7 +43,22 @@ class VerdictCache:
                     remove_quietly(file)
 
     def _file(self, key: str) -> Path:
-        return self._folder / f"{hashlib.sha256(f'{engine_digest()} {key}'.encode()).hexdigest()}.json"
+        return self._folder / f"{_digest(key)[:40]}-{engine_digest()[:20]}.json"
+
+
+def _digest(text: str) -> str:
+    return hashlib.sha256(text.encode()).hexdigest()
+
+
+def _read(file: Path) -> Any:
+    """A file's data, or None. The file is marked as recently used."""
+    try:
+        data = json.loads(read_bytes(file, MAX_BYTES))
+    except (Unreadable, ValueError, RecursionError):
+        return None
+    with suppress(OSError):
+        os.utime(file)
+    return data
 
 
 @cache

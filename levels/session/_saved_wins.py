@@ -5,6 +5,7 @@ from functools import partial
 from typing import Any
 
 from levels.format.level import Level
+from levels.player_data._earlier_verdicts import across_updates
 from levels.session.position import Position
 from levels.session.session import Session
 from levels.stage.known_results import KnownResult, assuming
@@ -13,11 +14,12 @@ Results = Callable[[int, Position], KnownResult | None]
 
 
 def saved_wins(
-    level: Level | None, moves: Sequence[Mapping[str, Any]], *, is_own: bool = False
+    level: Level | None, moves: Sequence[Mapping[str, Any]], *, is_own: bool = False, is_reopened: bool = False
 ) -> Results | None:
     """The results of a game's tries; None if it is not on a blank page.
 
-    The slower enemy stands in outside packs, and in the player's own games.
+    The slower enemy stands in outside packs, and in the player's own games. If a game `is_reopened`, the
+    verdicts that were cached when it was played still count, even after an update.
     """
     if level is None or not level.is_page:
         return None
@@ -37,7 +39,11 @@ def saved_wins(
             return None
         saved, task = tries[at], position.level.stages[0].task
         assert isinstance(task, PageTask)
-        search = partial(rule, text=saved.text, store=task.store, rough=task.rough, full_proof=False)
+        store, cached = task.store, None
+        if store and is_reopened:
+            store = across_updates(store)
+            cached = claims.cached_win(saved, store)
+        search = partial(rule, text=saved.text, store=store, rough=task.rough, full_proof=False)
         search_slower = slower_enemy()(search)
 
         def judge(page: Page) -> Ruling:
@@ -48,7 +54,7 @@ def saved_wins(
                     raise
             return search_slower(page)
 
-        ruling = claims.best_ruling(saved, judge(task.page), judge)
+        ruling = claims.best_ruling(saved, cached or judge(task.page), judge)
         if may_stand_in and saved.claims_win and not ruling.verdict.holds and ruling.enemy == "compiled":
             ruling = slower_win(task.page, search_slower) or ruling
         if saved.claims_win and not (ruling.verdict.holds or is_own):

@@ -12,12 +12,15 @@ from levels.page._inputs import proved_label
 from levels.page._late_proofs import with_cached_proof
 from levels.page.rulings import Ruling, scores_if_won
 from levels.page.saved_tries import saved_tries
+from levels.player_data._earlier_verdicts import across_updates
 from levels.player_data.progress import GameSummary
 from levels.player_data.transcript import Transcript, TranscriptError, read_transcript
+from levels.session._saved_wins import Results, saved_wins
 from levels.session.move_rules import Refused
 from levels.session.opening import level_for_transcript, replay
-from levels.session.saved_runs import saved_runs
+from levels.session.position import Position
 from levels.stage.job_limits import job_limits
+from levels.stage.known_results import KnownResult
 from levels.stage.turns import Stopped
 
 
@@ -44,7 +47,7 @@ def best_scores(
 ) -> Best | None:
     """None if no game replays to a win.
 
-    A verdict that `store` lacks, as after an upgrade, needs a search. If `limits` stop it, the result is
+    A verdict that `store` lacks, for every version, needs a search. If `limits` stop it, the result is
     "unchecked", and has the scores of the tries that earned a star.
     """
     won = list(_won_games(level, games))
@@ -53,15 +56,15 @@ def best_scores(
     try:
         with job_limits(limits):
             for version, transcript in won:
-                failures = saved_runs(version, transcript.moves)
-                now = replay(transcript, level, verdicts=store, results=failures).match.run.now
+                results = _without_failures(version, transcript)
+                now = replay(transcript, level, verdicts=store, results=results).match.run.now
                 winners += now.winners
                 attacks += [{"decisions": len(now.attack.best)}] if now.attack.best else []
     except Stopped:
         return Best(_lowest(scores for game in won for scores in _starred_scores(*game)), "unchecked")
     if not winners:
         return None
-    winners = [with_cached_proof(each, store) for each in winners]
+    winners = [with_cached_proof(each, across_updates(store)) for each in winners]
     lowest, proved = _lowest(each.scores for each in winners), [each for each in winners if not each.tested]
     if not proved or _lowest(each.scores for each in proved) != lowest:
         return Best(lowest | _lowest(attacks), "tested")
@@ -79,6 +82,19 @@ def _won_games(level: Level, games: Mapping[Path, GameSummary]) -> Iterator[tupl
                 yield level_for_transcript(transcript.header, level), transcript
             except (Refused, TranscriptError):
                 continue
+
+
+def _without_failures(level: Level, transcript: Transcript) -> Results:
+    """The results of a game's tries. A saved failure has no score, so its run is not replayed."""
+    page, wins = page_of(level), saved_wins(level, transcript.moves, is_own=True, is_reopened=True)
+    failed = {each.at: each.text for each in saved_tries(page, transcript.moves) if each.result}
+
+    def results(at: int, position: Position) -> KnownResult | None:
+        if at in failed:
+            return KnownResult(failed[at], Ruling(page, failed[at]))
+        return wins(at, position) if wins else None
+
+    return results
 
 
 def _starred_scores(level: Level, transcript: Transcript) -> Iterator[dict[str, int]]:

@@ -34,7 +34,7 @@ def won_orders(level: Level, home: Home, limits: SearchLimits = DEFAULT_LIMITS) 
     form, lines = with_verdicts(level_for_transcript(transcript.header, level), home.verdicts), list[str]()
     with job_limits(limits):
         session = LevelSession(form, transcript.header.seed, patience=limits)
-        results = saved_runs(form, transcript.moves)
+        results = saved_runs(form, transcript.moves, _is_reopened=True)
         for at, move in enumerate(transcript.moves):
             replay_move(session, at, move, results)
             task, is_won = session.playing.model, session.status in ("won", "between")

@@ -181,7 +181,7 @@ def recording_session(make: Callable[[Write], C], recorder: Recorder, moves: Seq
 
     session = make(record)
     level = session.step.position.level
-    results = saved_runs(level, moves) if level and moves else None
+    results = saved_runs(level, moves, _is_reopened=True) if level and moves else None
     for at, move in enumerate(moves):
         replay_move(session, at, move, results)
     replaying = False

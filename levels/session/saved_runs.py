@@ -31,7 +31,9 @@ def save_run(position: Position, recorder: Recorder) -> None:
         recorder.write(record)
 
 
-def saved_runs(level: Level, moves: Sequence[Mapping[str, Any]]) -> Results | None:
+def saved_runs(
+    level: Level, moves: Sequence[Mapping[str, Any]], *, _is_reopened: bool = False
+) -> Results | None:
     """Believes how many weathers a failed try survived, so marks must not rest on it."""
     if not level.is_page:
         return None
@@ -39,7 +41,7 @@ def saved_runs(level: Level, moves: Sequence[Mapping[str, Any]]) -> Results | No
     from levels.page.saved_tries import saved_ruling, saved_tries
 
     page = page_of(level)
-    wins = saved_wins(level, moves, is_own=True)
+    wins = saved_wins(level, moves, is_own=True, is_reopened=_is_reopened)
     tries = {each.at: each for each in saved_tries(page, moves)}
 
     def results(at: int, position: Position) -> KnownResult | None:

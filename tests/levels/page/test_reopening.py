@@ -1,0 +1,122 @@
+"""A won page opens without a search, even after an update. New tries and marks do not share that trust."""
+
+import json
+import shutil
+import sys
+from pathlib import Path
+
+import pytest
+
+from engine.standing_orders._releases import Release
+from engine.standing_orders.search import driver
+from levels.classroom.export import best_attempt
+from levels.format.campaign import shipped
+from levels.format.page.page import page_of
+from levels.page import rulings
+from levels.page._earlier_rules import under_release
+from levels.page.rulings import rule, tidied
+from levels.player_data import verdict_cache
+from levels.player_data._earlier_verdicts import across_updates
+from levels.player_data.home import Home
+from levels.player_data.transcript import read_transcript
+from levels.session.best_scores import Best, best_scores
+from levels.session.moves import Dispatch, Write
+from levels.session.opening import open_match, replay
+from tests.small_pages import ALWAYS_LIGHTS, RIGHT, blank_page
+
+LEVEL = blank_page()
+
+
+@pytest.fixture(scope="module")
+def won_folder(tmp_path_factory):
+    home = Home(tmp_path_factory.mktemp("won"))
+    game = open_match(LEVEL, home=home)
+    for text in (ALWAYS_LIGHTS, RIGHT):
+        game.play(Write(text))
+        game.play(Dispatch())
+    home._release(*home.plays())
+    return home.path
+
+
+@pytest.fixture
+def home(won_folder, tmp_path):
+    return Home(shutil.copytree(won_folder, tmp_path / "home"))
+
+
+@pytest.fixture
+def searches(monkeypatch):
+    """The searches since the game was started again."""
+    made = []
+    monkeypatch.setattr(rulings, "_searched", {})
+    monkeypatch.setattr(rulings, "check", lambda *asked: made.append(asked) or driver.check(*asked))
+    return made
+
+
+def update(monkeypatch, searches):
+    monkeypatch.setattr(verdict_cache, "engine_digest", lambda: "newer")
+    rulings._searched.clear()
+    searches.clear()
+
+
+@pytest.mark.parametrize("is_updated", [False, True])
+def test_a_won_page_and_its_scores_need_no_search(home, searches, monkeypatch, is_updated):
+    if is_updated:
+        update(monkeypatch, searches)
+    assert best_scores(LEVEL, home.plays(), home.verdicts) == Best({"letters": 2}, "proved")
+    game = open_match(LEVEL, home=home)
+    assert (game.status, game.run.now.last.scores, searches) == ("won", {"letters": 2}, [])
+
+
+def test_a_win_under_earlier_rules_needs_no_search(home, searches, monkeypatch):
+    shutil.rmtree(home.path / "verdicts")
+    rule(under_release(page_of(LEVEL), Release.V0_6), tidied(RIGHT), store=home.verdicts, full_proof=False)
+    update(monkeypatch, searches)
+    game = open_match(LEVEL, home=home)
+    assert (game.status, game.run.now.last.page.release, searches) == ("won", Release.V0_6, [])
+
+
+def test_without_a_cache_only_the_win_is_searched_and_only_once(home, searches):
+    shutil.rmtree(home.path / "verdicts")
+    assert open_match(LEVEL, home=home).status == "won"
+    rulings._searched.clear()
+    assert best_scores(LEVEL, home.plays(), home.verdicts)
+    assert len(searches) == 1
+
+
+def test_a_new_try_after_an_update_is_searched(home, searches, monkeypatch):
+    update(monkeypatch, searches)
+    open_match(LEVEL, home=home).play(Dispatch())
+    assert len(searches) == 1
+
+
+def replace_the_winner(home):
+    (file,) = home.plays()
+    right, wrong = (json.dumps(each.strip())[1:-1] for each in (RIGHT, ALWAYS_LIGHTS))
+    file.write_text(file.read_text(encoding="utf-8").replace(right, wrong), encoding="utf-8")
+    return file
+
+
+def test_an_edited_game_is_not_won(home):
+    replace_the_winner(home)
+    assert best_scores(LEVEL, home.plays(), home.verdicts) is None
+    assert open_match(LEVEL, home=home).status != "won"
+
+
+def test_an_edited_cache_earns_no_mark(home, searches, monkeypatch):
+    file, verdicts = replace_the_winner(home), list((home.path / "verdicts").iterdir())
+    (win,) = (each.read_bytes() for each in verdicts if json.loads(each.read_bytes())["holds"])
+    for each in verdicts:
+        each.write_bytes(win)
+    update(monkeypatch, searches)
+    assert open_match(LEVEL, home=home).status == "won"
+    assert not best_attempt(LEVEL, home.plays(), home).won
+    assert not replay(read_transcript(file), LEVEL).won
+
+
+@pytest.mark.skipif(sys.version_info[:2] != (3, 11), reason="a key depends on how Python prints a syntax tree")
+def test_the_verdicts_of_version_0_6_are_found(tmp_path, searches):
+    shutil.copytree(Path(__file__).parents[2] / "released/data-825033cb/pages/verdicts", tmp_path / "verdicts")
+    page = under_release(page_of(shipped().level("first-page")), Release.V0_6)
+    store = across_updates(Home(tmp_path).verdicts)
+    assert rule(page, tidied(page.file.page.starter), store=store, full_proof=False).verdict.attack
+    assert searches == []
