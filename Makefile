@@ -6,9 +6,7 @@ ifeq ($(OS),Windows_NT)
 else
   BIN := .venv/bin
 endif
-PIP := $(BIN)/python -m pip --disable-pip-version-check
-# Precompile so that the first start is as fast as later ones.
-COMPILE := $(BIN)/python -m compileall -q engine levels tui strategikon
+INSTALL := $(BIN)/python tools/install.py
 JOBS ?= auto
 ARGS ?=
 
@@ -94,20 +92,17 @@ clean:
 	rm -rf .venv build *.egg-info .mypy_cache .ruff_cache .pytest_cache .hypothesis .import_linter_cache
 
 .venv/play.stamp: pyproject.toml constraints.txt
-	$(BIN)/python tools/install.py
-	@$(COMPILE)
+	@$(INSTALL)
 	@touch $@
 
-# Most modules of the test tools are never imported, so do not precompile them.
 .venv/test.stamp: pyproject.toml constraints.txt
-	$(PIP) install --quiet --no-compile -c constraints.txt -e ".[test]"
-	@$(COMPILE)
+	@$(INSTALL) test
 	@touch $@ .venv/play.stamp
 
 .venv/browser.stamp: .venv/test.stamp
-	$(PIP) install --quiet -c constraints.txt -e ".[test,browser]"
+	@$(INSTALL) test browser
 	@touch $@
 
 .venv/mutants.stamp: .venv/test.stamp
-	$(PIP) install --quiet -c constraints.txt -e ".[test,mutants]"
+	@$(INSTALL) test mutants
 	@touch $@

@@ -30,6 +30,21 @@ def problem():
     return "it has no pip" if "pip" in said else "its Python is older than %d.%d" % MIN_WIDTH
 
 
+def create_with_recent_pip():
+    """Create the environment with the pip of constraints.txt, and return whether that worked.
+
+    It reads a package index much faster than the pip that comes with an older Python.
+    This fails silently if Python has no pip of its own, or the index lacks that version or asks for a password.
+    """
+    create = [sys.executable, "-m", "venv", "--without-pip", FOLDER]
+    add_pip = [sys.executable, "-m", "pip", "--python", PYTHON, "install", "-c", "constraints.txt", "pip"]
+    add_pip += ["--no-input", "--disable-pip-version-check", "--no-compile", "--retries=0"]
+    for command in (create, add_pip):
+        if subprocess.call(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL):
+            return False
+    return problem() == ""
+
+
 def main():
     found = problem()
     if found == "":
@@ -41,7 +56,9 @@ def main():
     if found:
         print("%s is made anew: %s." % (FOLDER, found))
         shutil.rmtree(FOLDER)
-    if subprocess.call([sys.executable, "-m", "venv", FOLDER]):
+    print("Creating a virtual environment in %s. This is needed only once..." % FOLDER)
+    sys.stdout.flush()
+    if not create_with_recent_pip() and subprocess.call([sys.executable, "-m", "venv", "--clear", FOLDER]):
         sys.exit("Python cannot make a virtual environment: install its venv module (Debian: python3-venv).")
 
 
