@@ -120,7 +120,7 @@ class Terminal(StringIO):
 
 
 def test_challenge_ticks_the_weathers_on_a_terminal_and_keeps_its_json_clean(capsys, monkeypatch):
-    efforts = []
+    efforts, shown = [], []
 
     def check(weathers, orders, limits, options, *rest, **named):
         efforts.append(options.effort)
@@ -130,14 +130,14 @@ def test_challenge_ticks_the_weathers_on_a_terminal_and_keeps_its_json_clean(cap
 
     monkeypatch.setattr(rulings, "check", check)
     monkeypatch.setattr(rulings, "_searched", {})
-    monkeypatch.setattr(sys, "stderr", terminal := Terminal())
+    monkeypatch.setattr(sys, "stderr", Terminal())
+    monkeypatch.setattr("tui.cli.commands.challenge_page.show_progress", shown.append)
     assert run(["challenge", "doorbell.toml", "counts.txt", "--json", "--effort", "30"]) == 0
     assert (json.loads(capsys.readouterr().out)["holds"], efforts) == (True, [30])
-    assert [each.strip() for each in terminal.getvalue().split("\r")[1:-1]] == [
+    assert shown == [
         "Calm: tested. Working...",
         "Calm: tested. Storm: tested. Working...",
         "Calm: proved. Storm: tested. Working...",
-        "",
     ]
 
 

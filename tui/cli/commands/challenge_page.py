@@ -4,11 +4,11 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
-from shutil import get_terminal_size
 from textwrap import fill
 from typing import Final, TextIO
 
 from engine.standing_orders.search._enemy.host import EnemyUnavailableError
+from engine.standing_orders.search._enemy.workers import reusing_replies
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
 from levels.io.file_errors import file_error
@@ -20,14 +20,15 @@ from levels.page.certify import level_mistake
 from levels.page.rulings import ErrorInRun, Ruling, rule_file, tidied
 from levels.standing_orders.text.file import read_text
 from levels.standing_orders.text.writing import command_for, create
+from tui.cli._progress import show_progress, status
 from tui.cli.commands.output import print_json
 from tui.view.page._notes import PROVING, proof_note
 from tui.view.page._progress import Progress, following
 from tui.view.page._why.text import NoSuchLinkError
 from tui.view.page.report import as_object, report
 from tui.view.page.results import result_text, search_limit, section_lines
-from tui.view.panels.glyphs import ASCII, UNICODE
-from tui.view.panels.lines import fit, plain
+from tui.view.panels.glyphs import UNICODE
+from tui.view.panels.lines import plain
 
 _WIDTH: Final = 79
 
@@ -72,7 +73,7 @@ def check_file(
             if is_printed := bool(ruling.verdict.holds):
                 _print_report(ruling, out)
                 print(f"\n{PROVING}", file=out, flush=True)
-            with _ticking(page, ruling.text, err):
+            with _ticking(page, ruling.text, err), reusing_replies():
                 ruling = replace(rule_file(page, file), follows_win=is_printed)
     except ErrorInRun as stopped:
         with _following_links():
@@ -115,23 +116,14 @@ def _following_links() -> Iterator[None]:
 @contextmanager
 def _ticking(page: Page, text: str, err: TextIO) -> Iterator[None]:
     """On a terminal, shows how far the attack is in one line, and erases it at the end."""
-    width = min(_WIDTH, get_terminal_size().columns - 1)
-
-    def show(line: str) -> None:
-        if err.isatty():
-            print(fit(line, width, ASCII).ljust(width), end="\r", file=err, flush=True)
 
     def tick(progress: Progress) -> None:
         labels = {at: proved_label(page) if each == "proved" else each for at, each in progress.results.items()}
         results = (f"{page.weathers[at].title}: {each}." for at, each in sorted(labels.items()))
-        show(" ".join(filter(None, (progress.percent, progress.score, *results, "Working..."))))
+        show_progress(" ".join(filter(None, (progress.percent, progress.score, *results, "Working..."))))
 
-    try:
-        show("Working...")
-        with following(page, text, tick):
-            yield
-    finally:
-        show("")
+    with status("Working...", err), following(page, text, tick):
+        yield
 
 
 def _print_report(ruling: Ruling, out: TextIO, why: Sequence[int] = ()) -> None:
