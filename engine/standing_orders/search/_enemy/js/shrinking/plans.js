@@ -58,6 +58,24 @@ const alike = (messages, wanted) =>
   messages.filter((each) => each.receiver === wanted.receiver && each.payload.kind === wanted.payload.kind);
 
 /**
+ * The first place of each message among those `alike`. It takes one pass, since a loop may have sent thousands.
+ * @param {Event[]} messages
+ */
+function placesOf(messages) {
+  /** @type {Map<Event, number>} */
+  const places = new Map();
+  /** @type {Map<string, number>} */
+  const counts = new Map();
+  for (const message of messages) {
+    const key = `${message.receiver} ${message.payload.kind}`;
+    const count = counts.get(key) ?? 0;
+    counts.set(key, count + 1);
+    if (!places.has(message)) places.set(message, count);
+  }
+  return places;
+}
+
+/**
  * The steps of a run after its opening.
  * @param {Run} run
  * @returns {Plan}
@@ -73,7 +91,7 @@ export function planOf(run) {
     const origin = origins.get(event) ?? null;
     const sent = /** @type {Event[]} */ ([]);
     state.apply(event, crash, sent);
-    for (const message of sent) origins.set(message, [id, alike(sent, message).indexOf(message)]);
+    for (const [message, place] of placesOf(sent)) origins.set(message, [id, place]);
     return { id, event, crash, origin };
   }).slice(Run.openings.get(run.world)?.length);
 }

@@ -67,11 +67,13 @@ export function shortened(world, plan) {
     return shortened(world, plan);
   }
   const shrinker = new Shrinker(run, outcome);
+  const whole = shrinker.plan;
   try {
     shrinker.shrink();
   } catch (error) {
     if (error !== OUT_OF_STEPS) throw error;
   }
+  if (shrinker.plan === whole) return whole;
   const short = replayed(world, shrinker.plan);
   // The shrinker's limits are short, so its plan was only slow.
   if (short.outcome === FINISHES) return planOf(run);
