@@ -20,6 +20,7 @@ import { callMethod, method } from "./methods.js";
 import { itemAt, truth, withItem } from "./operators.js";
 import { equal, find, setOf, sortedBy } from "./order.js";
 import {
+  allocated,
   areIdentical,
   CELL,
   compound,
@@ -32,6 +33,7 @@ import {
   SET,
   SLICE,
   Value,
+  wordsFor,
 } from "./values.js";
 
 /** @import { Datum } from "./values.js" */
@@ -51,9 +53,8 @@ let changes = 0;
 /**
  * The variables that are in cells, by their places and names, and the place of the record of what they share.
  */
-let loaded = { places: /** @type {number[]} */ ([]), names: /** @type {Datum[]} */ ([]), sharing: -1 };
+const loaded = { places: /** @type {number[]} */ ([]), names: /** @type {Datum[]} */ ([]), sharing: -1 };
 
-const NOWHERE = { search: 0, owner: null, key: null };
 /** Counts the calls of `sharing`. */
 let searches = 0;
 
@@ -77,8 +78,14 @@ export class Cell extends Value {
     this.view = null;
     this.version = 0;
     this.isUsed = false;
-    /** @type {{ search: number, owner: Cell | null, key: Datum }} Where `sharing` has last found it first. */
-    this.place = NOWHERE;
+    /** How many of its parts get their cells only when it is opened. Many handlers never do that. */
+    this.deferred = 0;
+    /** The last call of `sharing` to find it, and the owner and the key that it found first. */
+    this.search = 0;
+    /** @type {Cell | null} */
+    this.owner = null;
+    /** @type {Datum} */
+    this.key = null;
   }
 
   /** @returns {boolean} */
@@ -87,9 +94,16 @@ export class Cell extends Value {
   }
 }
 
+/**
+ * This is faster than `instanceof`.
+ * @param {Datum} value
+ * @returns {value is Cell}
+ */
+const isCell = (value) => typeof value === "object" && value !== null && value.kind === CELL;
+
 /** Forgets the variables of the handler before. */
 export function unload() {
-  if (loaded.sharing >= 0) loaded = { places: [], names: [], sharing: -1 };
+  loaded.sharing = -1;
 }
 
 /** @param {Value} content */
@@ -115,12 +129,18 @@ function fill(cell, content) {
   cell.version++;
   if (cell.levels > 1 && parts.length) {
     charge(parts.length);
-    const inCells = parts.map((each) => constant(cell.levels - 1, cell.constant, each));
-    if (!areIdentical(inCells, parts)) cell.content = withParts(content, inCells);
+    if (parts.some(isCollection)) putPartsInCells(cell);
     cell.frozen = content;
     cell.frozenParts = parts;
   }
   return cell;
+}
+
+/** @param {Cell} cell */
+function putPartsInCells(cell) {
+  const parts = partsOf(cell.content).slice();
+  for (let at = 0; at < parts.length; at++) parts[at] = constant(cell.levels - 1, cell.constant, parts[at]);
+  cell.content = withParts(cell.content, parts);
 }
 
 // Putting values in.
@@ -138,7 +158,25 @@ export const create = (levels, value) => constant(levels, null, value);
  * @returns {Datum}
  */
 export function constant(levels, name, value) {
-  return levels && isCollection(value) ? fill(new Cell(levels, name), value) : value;
+  if (!levels || !isCollection(value)) return value;
+  const cell = new Cell(levels, name);
+  cell.content = value;
+  return levels === 1 ? cell : fill(cell, value);
+}
+
+/**
+ * As `create` with two levels, and at the same cost, but the inner cells are `deferred`.
+ * @param {Datum} value
+ */
+function createLazily(value) {
+  if (!isCollection(value)) return value;
+  const cell = new Cell(2, null);
+  const parts = cell.frozenParts = partsOf(value);
+  cell.content = cell.frozen = value;
+  if (parts.length) charge(parts.length);
+  for (let at = 0; at < parts.length; at++) if (isCollection(parts[at])) cell.deferred++;
+  if (cell.deferred) allocated.words += wordsFor(value);
+  return cell;
 }
 
 /**
@@ -152,7 +190,7 @@ export function view(levels, name, ...sources) {
 
 /** @param {Datum[]} values */
 const versions = (values) =>
-  values.reduce((/** @type {number} */ sum, each) => sum + (each instanceof Cell ? each.version : 0), 0);
+  values.reduce((/** @type {number} */ sum, each) => sum + (isCell(each) ? each.version : 0), 0);
 
 /**
  * @param {Cell} cell
@@ -177,8 +215,12 @@ function look(cell, name, sources, contents) {
  * @returns {Datum}
  */
 function contentOf(value) {
-  if (!(value instanceof Cell)) return value;
-  if (value.view) {
+  if (!isCell(value)) return value;
+  if (value.deferred) {
+    value.deferred = 0;
+    allocated.words -= wordsFor(value.content); // They were counted in advance.
+    putPartsInCells(value);
+  } else if (value.view) {
     const { name, sources, seen } = value.view;
     charge(1);
     const contents = sources.map(contentOf);
@@ -193,7 +235,7 @@ function contentOf(value) {
  * @returns {Datum}
  */
 export function open(how, value) {
-  if (!(value instanceof Cell) || !value.view || how === "peek") return contentOf(value);
+  if (!isCell(value) || !value.view || how === "peek") return contentOf(value);
   const name = value.view.name;
   if (how === "compare") {
     return name === "items" || name === "keys" ? made(setOf(itemsOf(frozen(value)))) : mistake();
@@ -239,6 +281,7 @@ export function builtinArguments(name, ...given) {
  * @param {Datum} value
  */
 export function freeze(how, value) {
+  if (isCell(value) && !value.view) return frozen(value);
   const content = open(how, value);
   return how === "compare" && kindOf(content) === SET ? content : frozen(value);
 }
@@ -248,14 +291,14 @@ export function freeze(how, value) {
  * @returns {Datum}
  */
 function frozen(value, depth = 0) {
-  if (!(value instanceof Cell)) return value;
-  contentOf(value);
+  if (!isCell(value)) return value;
+  if (value.view) contentOf(value);
   const content = value.content;
   const inCells = partsOf(content);
   if (value.levels === 1 || !inCells.length) return content;
   if (value.frozenAt !== changes) {
     if (depth > limits.nesting) outOfRoom();
-    const parts = inCells.map((each) => frozen(each, depth + 1));
+    const parts = value.deferred ? inCells : frozenEach(inCells, depth + 1);
     charge(parts.length);
     if (!value.frozenParts || !areIdentical(parts, value.frozenParts)) {
       const whole = withParts(content, parts);
@@ -269,10 +312,23 @@ function frozen(value, depth = 0) {
 }
 
 /**
+ * @param {Datum[]} values
+ * @param {number} depth
+ */
+function frozenEach(values, depth) {
+  const parts = values.slice();
+  for (let at = 0; at < parts.length; at++) {
+    const part = parts[at];
+    if (isCell(part)) parts[at] = part.levels === 1 && !part.view ? part.content : frozen(part, depth);
+  }
+  return parts;
+}
+
+/**
  * @param {Datum} value
  * @returns {Iterable<Datum>}
  */
-export const loop = (value) => value instanceof Cell ? watchedItems(value) : items(value);
+export const loop = (value) => isCell(value) ? watchedItems(value) : items(value);
 
 /** @param {Cell} cell */
 function* watchedItems(cell) {
@@ -297,7 +353,7 @@ function* watchedItems(cell) {
  * @param {Datum} content
  */
 function put(cell, content) {
-  if (!(cell instanceof Cell) || cell.constant) mistake();
+  if (!isCell(cell) || cell.constant) mistake();
   cell.view = null;
   fill(cell, made(/** @type {Value} */ (content)));
   changes++;
@@ -310,7 +366,7 @@ function put(cell, content) {
  * @param {Datum[]} given
  */
 export function change(method, owner, ...given) {
-  if (!(owner instanceof Cell)) mistake();
+  if (!isCell(owner)) mistake();
   const content = /** @type {Value} */ (contentOf(owner));
   const name = method.name;
   let values = given;
@@ -361,7 +417,7 @@ export function setItem(owner, key, value) {
  */
 export function update(levels, operator, inPlace, old, operand) {
   const result = operator(open("compare", old), operand);
-  if (!inPlace || !(old instanceof Cell) || old.view) return create(levels, result);
+  if (!inPlace || !isCell(old) || old.view) return create(levels, result);
   put(old, result);
   return old;
 }
@@ -376,8 +432,13 @@ export function update(levels, operator, inPlace, old, operand) {
  * @param {number} sharing
  */
 export function load(places, names, levels, sharing) {
-  loaded = { places, names, sharing };
-  places.forEach((place, at) => frame.cells[place] = create(levels[at], frame.variables[place]));
+  loaded.places = places;
+  loaded.names = names;
+  loaded.sharing = sharing;
+  for (let at = 0; at < places.length; at++) {
+    const value = frame.variables[places[at]];
+    frame.cells[places[at]] = levels[at] === 2 ? createLazily(value) : create(levels[at], value);
+  }
   for (const entry of itemsOf(frame.variables[sharing])) {
     const [path, source] = /** @type {Value[]} */ (itemsOf(entry));
     const old = cellAt(path.items);
@@ -394,7 +455,7 @@ export function load(places, names, levels, sharing) {
 /** @param {Datum[]} path */
 function cellAt([name, ...keys]) {
   let cell = /** @type {Cell} */ (frame.cells[loaded.places[loaded.names.indexOf(name)]]);
-  for (const key of keys) cell = /** @type {Cell} */ (itemAt(cell.content, key));
+  for (const key of keys) cell = /** @type {Cell} */ (itemAt(contentOf(cell), key));
   return cell;
 }
 
@@ -411,9 +472,10 @@ export function bind(levels, place, value) {
 
 function save() {
   if (loaded.sharing < 0) return;
-  const cells = loaded.places.map((place) => frame.cells[place]);
-  loaded.places.forEach((place, at) => frame.variables[place] = frozen(cells[at]));
-  frame.variables[loaded.sharing] = sharing(loaded.names, ...cells);
+  const { places, names } = loaded;
+  const { cells, variables } = frame;
+  for (let at = 0; at < places.length; at++) variables[places[at]] = frozen(cells[places[at]]);
+  variables[loaded.sharing] = sharingOf(names, places.map((place) => cells[place]));
 }
 
 /**
@@ -428,39 +490,51 @@ export const restore = (levels, first, stored) => equal(frozen(first), stored) ?
  * @param {Datum} key
  * @returns {Datum[]}
  */
-const pathTo = (owner, key) => owner ? [...pathTo(owner.place.owner, owner.place.key), key] : [key];
+const pathTo = (owner, key) => owner ? [...pathTo(owner.owner, owner.key), key] : [key];
 
 /**
  * @param {Datum[]} names
  * @param {Datum[]} values
  */
-export function sharing(names, ...values) {
-  const search = ++searches;
+export const sharing = (names, ...values) => sharingOf(names, values);
+
+/**
+ * @param {Datum[]} names
+ * @param {Datum[]} values
+ */
+function sharingOf(names, values) {
   /** @type {Datum[]} */
   const shared = [];
-  let cells = 0;
-
-  /**
-   * @param {Cell | null} owner
-   * @param {Datum} key
-   * @param {Datum} cell
-   */
-  function visit(owner, key, cell) {
-    if (!(cell instanceof Cell) || cell.view) return;
-    const { content, place } = cell;
-    if (cell.constant || place.search === search) {
-      shared.push(list([list(pathTo(owner, key)), cell.constant ?? list(pathTo(place.owner, place.key))]));
-      return;
-    }
-    cell.place = { search, owner, key };
-    cells++;
-    const parts = cell.levels === 1 ? NO_PARTS : partsOf(content);
-    for (let at = 0; at < parts.length; at++) {
-      visit(cell, content.kind === DICT ? content.items[at] : at, parts[at]);
-    }
-  }
-
-  names.forEach((name, at) => visit(null, name, values[at]));
+  searches++;
+  const cells = findShared(null, names, values, shared);
   charge(shared.length + (cells >> 3));
   return list(shared);
+}
+
+/**
+ * Adds the record for some parts to `shared`, and returns the number of new cells in them.
+ * @param {Cell | null} owner
+ * @param {Datum[] | null} keys null for a list
+ * @param {Datum[]} parts
+ * @param {Datum[]} shared
+ */
+function findShared(owner, keys, parts, shared) {
+  let count = 0;
+  for (let at = 0; at < parts.length; at++) {
+    const cell = parts[at];
+    if (!isCell(cell) || cell.view) continue;
+    const key = keys ? keys[at] : at;
+    if (cell.constant || cell.search === searches) {
+      shared.push(list([list(pathTo(owner, key)), cell.constant ?? list(pathTo(cell.owner, cell.key))]));
+      continue;
+    }
+    cell.search = searches;
+    cell.owner = owner;
+    cell.key = key;
+    count += 1 + cell.deferred;
+    if (cell.levels === 1 || cell.deferred) continue;
+    const { content } = cell;
+    count += findShared(cell, content.kind === DICT ? content.items : null, partsOf(content), shared);
+  }
+  return count;
 }

@@ -140,11 +140,11 @@ function allArguments(parts) {
   const defaults = itemsOf(parts[1]);
   const missing = integer(parts[2]) - given.length;
   if (missing < 0 || missing > defaults.length) mistake();
-  return list(given.concat(defaults.slice(defaults.length - missing)));
+  return list(missing ? given.concat(defaults.slice(-missing)) : given);
 }
 
 /** @typedef {{ items: number, size: number, nesting: number, setDepth: number }} DeepMeasure */
-/** @type {WeakMap<Value, DeepMeasure>} */
+/** @type {WeakMap<Value, DeepMeasure>} Only for seals, whose size does not limit the work of measuring them. */
 const deepMeasures = new WeakMap();
 
 /** The simple values and seals in a value, and its other measures, with all that is under seals. */
@@ -154,18 +154,24 @@ function deepMeasure(/** @type {Datum} */ value) {
   }
   const whole = /** @type {Value} */ (value);
   const isSeal = whole.kind === SEAL;
-  let measure = deepMeasures.get(whole);
+  let measure = isSeal && deepMeasures.get(whole);
   if (measure) return measure;
   measure = { items: +isSeal, size: 1, nesting: 1, setDepth: +(whole.kind === SET || whole.kind === DICT) };
   const ownDepth = measure.setDepth;
-  for (const each of isSeal ? [whole.items[1]] : whole.items.concat(whole.values)) {
+  for (
+    const each of isSeal
+      ? [whole.items[1]]
+      : whole.kind === DICT
+      ? whole.items.concat(whole.values)
+      : whole.items
+  ) {
     const part = deepMeasure(each);
     measure.items += part.items;
     measure.size += part.size;
     measure.nesting = Math.max(measure.nesting, 1 + part.nesting);
     measure.setDepth = Math.max(measure.setDepth, ownDepth + part.setDepth);
   }
-  deepMeasures.set(whole, measure);
+  if (isSeal) deepMeasures.set(whole, measure);
   return measure;
 }
 
@@ -179,8 +185,10 @@ function seal(signerAndValue) {
 }
 
 /** @param {Datum[]} given */
-const sealer = ([seal, value]) =>
-  isValue(seal) && seal.kind === SEAL && equal(seal.items[1], value) ? seal.items[0] : null;
+function sealer(given) {
+  const seal = given[0];
+  return isValue(seal) && seal.kind === SEAL && equal(seal.items[1], given[1]) ? seal.items[0] : null;
+}
 
 /** @type {Builtin} */
 const TO_LIST = [0, 1, (given) => kindOf(given[0] ?? null) === LIST ? given[0] : list(given.flatMap(itemsOf))];

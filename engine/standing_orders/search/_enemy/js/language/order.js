@@ -4,9 +4,12 @@
  */
 
 import { mistake } from "./frame.js";
-import { compound, DICT, isValue, kindOf, LIST, RECORD, SEAL, SET, TEXT } from "./values.js";
+import { compound, DICT, isValue, LIST, RECORD, SEAL, SET, TEXT } from "./values.js";
 
 /** @import { Datum, Value } from "./values.js" */
+
+/** A scan of so many items is faster than a binary search. */
+const FEW = 16;
 
 /**
  * Python's `==`, by which True equals 1.
@@ -50,10 +53,18 @@ function haveSameParts({ kind, items, values }, other, isSame) {
  * @param {Value} whole
  * @param {Datum} item
  */
-export function find({ items }, item) {
-  const equalsOnlyItself = typeof item === "number"
-    ? item !== 0 && item !== 1
-    : item === null || kindOf(item) === TEXT;
+export function find({ kind, items }, item) {
+  if (typeof item === "number" && kind !== LIST && items.length > FEW) {
+    return Math.max(-1, ~placeFor(items, item));
+  }
+  if (isValue(item) && item.kind !== TEXT) {
+    for (let at = 0; at < items.length; at++) {
+      const each = items[at];
+      if (isValue(each) && each.hash === item.hash && equal(each, item)) return at;
+    }
+    return -1;
+  }
+  const equalsOnlyItself = typeof item === "number" ? item !== 0 && item !== 1 : typeof item === "object";
   for (let at = 0; at < items.length; at++) {
     if (items[at] === item || (!equalsOnlyItself && equal(items[at], item))) return at;
   }
@@ -208,11 +219,12 @@ export function sortedBy(items, keys, reverse = false) {
     let high = index;
     while (low < high) {
       const middle = (low + high) >> 1;
-      const [key, other] = [keys[index], keys[places[middle]]];
+      const key = keys[index];
+      const other = keys[places[middle]];
       if (reverse ? precedes(other, key) : precedes(key, other)) high = middle;
       else low = middle + 1;
     }
-    places.splice(low, 0, index);
+    insert(places, low, index);
   }
   return places.map((index) => items[index]);
 }

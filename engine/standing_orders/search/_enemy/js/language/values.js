@@ -15,6 +15,7 @@ export const TEXT = 0, LIST = 1, SET = 2, DICT = 3, SEAL = 4, RECORD = 5, CELL =
 const NOTHING = [];
 /** What a value takes besides its items, in words of memory. */
 const OVERHEAD = 18;
+const MANY_KEYS = 6;
 
 /** @type {Map<string, Value>} */
 let texts = new Map();
@@ -127,6 +128,12 @@ export function areIdentical(these, those) {
 }
 
 /**
+ * The words of memory that a collection or a seal takes, without those of its parts.
+ * @param {Value} value
+ */
+export const wordsFor = (value) => OVERHEAD + value.items.length + value.values.length;
+
+/**
  * A collection or a seal. The arrays must not be changed afterwards.
  * @param {number} kind
  * @param {Datum[]} items
@@ -134,19 +141,35 @@ export function areIdentical(these, those) {
  */
 export function compound(kind, items, values = NOTHING) {
   const value = new Value(kind, items, values, kind);
-  addParts(value, items);
   if (kind === DICT) {
+    addKeys(value, items);
     addParts(value, values);
     value.size += values.length;
-  }
+  } else addParts(value, items);
   value.nesting++;
   if (kind !== LIST) value.setDepth++;
   if (kind === SEAL) {
     value.size = 1;
     value.nesting = value.setDepth = 0;
   }
-  allocated.words += OVERHEAD + items.length + values.length;
+  allocated.words += wordsFor(value);
   return value;
+}
+
+/** The keys of the last dictionary with many, and their measures. Each change of a value needs them again. */
+let lastKeys = new Value(DICT, NOTHING, NOTHING, DICT);
+
+/**
+ * @param {Value} dictionary one without parts so far
+ * @param {Datum[]} keys
+ */
+function addKeys(dictionary, keys) {
+  if (keys.length < MANY_KEYS) return addParts(dictionary, keys);
+  if (lastKeys.items !== keys) addParts(lastKeys = new Value(DICT, keys, NOTHING, DICT), keys);
+  dictionary.hash = lastKeys.hash;
+  dictionary.size = lastKeys.size;
+  dictionary.nesting = lastKeys.nesting;
+  dictionary.setDepth = lastKeys.setDepth;
 }
 
 /**
@@ -190,7 +213,7 @@ export function appended(whole, item) {
   value.setDepth = whole.setDepth;
   addParts(value, [item]);
   value.nesting++;
-  allocated.words += OVERHEAD + value.items.length;
+  allocated.words += wordsFor(value);
   return value;
 }
 

@@ -104,7 +104,7 @@ export class Events {
    * @param {Payload} payload an interned one
    */
   between(sender, receiver, payload) {
-    const events = payload.events ??= [];
+    const events = payload.events ??= new Array((this.processes + 1) ** 2);
     const at = (sender + 1) * (this.processes + 1) + receiver + 1;
     return events[at] ??= new Event(sender, receiver, payload, typeOf(sender, receiver, payload.kind));
   }

@@ -23,8 +23,9 @@ export const isSeal = (value) => isValue(value) && value.kind === SEAL;
  */
 function partsOf(value, opensSeals, found = []) {
   if (isCollection(value)) {
-    for (const item of value.items) partsOf(item, opensSeals, found);
-    for (const item of value.values) partsOf(item, opensSeals, found);
+    const { items, values } = value;
+    for (let at = 0; at < items.length; at++) partsOf(items[at], opensSeals, found);
+    for (let at = 0; at < values.length; at++) partsOf(values[at], opensSeals, found);
   } else if (opensSeals && isSeal(value)) partsOf(value.items[1], true, found);
   else found.push(value);
   return found;
@@ -55,8 +56,8 @@ export function canMake(value, traitors, hasArrived) {
   if (kind === SEAL) {
     return (traitors.includes(items[0]) && canMake(items[1], traitors, hasArrived)) || hasArrived(value);
   }
-  for (const part of items) if (!canMake(part, traitors, hasArrived)) return false;
-  for (const part of values) if (!canMake(part, traitors, hasArrived)) return false;
+  for (let at = 0; at < items.length; at++) if (!canMake(items[at], traitors, hasArrived)) return false;
+  for (let at = 0; at < values.length; at++) if (!canMake(values[at], traitors, hasArrived)) return false;
   return true;
 }
 
@@ -82,11 +83,14 @@ export function mapped(whole, convert) {
  */
 export function substituted(value, changes) {
   if (isCollection(value)) return mapped(value, (each) => substituted(each, changes));
-  const change = changes.find(([old]) => equal(old, value));
+  const change = changes.find((each) => equal(each[0], value));
   if (change) return change[1];
   if (!isSeal(value)) return value;
   const [signer, sealed] = value.items;
-  return compound(SEAL, [changes.find(([old]) => old === signer)?.[1] ?? signer, substituted(sealed, changes)]);
+  return compound(SEAL, [
+    changes.find((each) => each[0] === signer)?.[1] ?? signer,
+    substituted(sealed, changes),
+  ]);
 }
 
 /**

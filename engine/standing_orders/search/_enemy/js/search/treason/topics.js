@@ -63,8 +63,9 @@ export class Topics {
    */
   #note(value, topic) {
     if (isValue(value) && value.kind !== TEXT) {
-      for (const part of value.items) this.#note(part, topic);
-      for (const part of value.values) this.#note(part, topic);
+      const { items, values } = value;
+      for (let at = 0; at < items.length; at++) this.#note(items[at], topic);
+      for (let at = 0; at < values.length; at++) this.#note(values[at], topic);
       return;
     }
     if (!this.world.machine.names.includes(value)) topic.gist = mixed(topic.gist, hashOf(value));
