@@ -174,6 +174,9 @@ def call_method(owner: Any, name: str, arguments: list[Any]) -> tuple[Any, Any]:
         return owner - {(first := items_of(owner)[0])}, first
     if name == "update" and type(owner) is FrozenDict:
         arguments = list(map(_pairs, arguments))
+    if name == "setdefault" and len(arguments) == 2:
+        key, default = arguments
+        return (owner, owner[key]) if key in owner else (owner._with_item(key, default), default)
     copy = _MUTABLE[type(owner)](owner)
     result = getattr(copy, name)(*(map(items_of, arguments) if name in ("extend", "update") else arguments))
     return frozen(copy) if name in CHANGES else owner, frozen(result)
@@ -183,6 +186,8 @@ def with_item(owner: Any, key: Any, item: Any) -> Any:
     """The value after `owner[key] = item`."""
     if type(key) is slice and type(owner) is not tuple:
         raise Misuse("only a list can have a slice replaced: check what the variable holds")
+    if type(owner) is FrozenDict:
+        return owner._with_item(key, item)
     copy = _MUTABLE.get(type(owner), lambda same: same)(owner)
     copy[key] = items_of(item) if type(key) is slice else item
     return frozen(copy)

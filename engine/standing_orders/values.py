@@ -4,6 +4,7 @@ All are immutable, so that a state can be hashed. Sets and dictionaries are read
 depend on hashing.
 """
 
+from bisect import bisect
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
@@ -39,13 +40,39 @@ class FrozenDict(dict[Any, Any]):
         unsorted = dict(pairs)
         for key in _sorted(unsorted):
             self[key] = unsorted[key]
-        self._hash = hash(tuple(self.items()))
+        self._hash: int | None = None
 
     def __hash__(self) -> int:  # type: ignore[override]  # `dict` declares itself unhashable.
+        if self._hash is None:
+            self._hash = hash(tuple(self.items()))
         return self._hash
+
+    @staticmethod
+    def _of_sorted(pairs: Iterable[tuple[Any, Any]] | Mapping[Any, Any]) -> "FrozenDict":
+        """One whose keys are in order already."""
+        made = dict.__new__(FrozenDict)
+        made.update(pairs)
+        made._hash = None
+        return made
+
+    def _with_item(self, key: Any, item: Any) -> "FrozenDict":
+        """A copy with one item set. The others are not sorted again, and rarely measured again."""
+        if key not in self:
+            pairs = list(self.items())
+            pairs.insert(bisect(list(self), _sort_key(key), key=_sort_key), (key, item))
+            return self._of_sorted(pairs)
+        if (old := self[key]) is item:
+            return self
+        copy = self._of_sorted(self)
+        copy[key] = item
+        if len(self) > _FEW_ITEMS and (set_depth(old), nesting(old)) == (set_depth(item), nesting(item)):
+            size = size_of(self) - size_of(old) + size_of(item)
+            _cache_measure((size, set_depth(self), nesting(self), copy), 2 * len(self) + size_of(item))
+        return copy
 
 
 _COLLECTIONS: Final = frozenset((tuple, frozenset, FrozenDict))
+_FEW_ITEMS: Final = 8
 _CACHED_ITEMS: Final = 100_000
 _cached_items = 0
 _measures: dict[int, tuple[int, int, int, Any]] = {}
@@ -118,8 +145,7 @@ def nesting(value: Any) -> int:
 
 
 def _measure(collection: Any) -> tuple[int, int, int, Any]:
-    global _cached_items
-    size, depth, levels, items = 1, 0, 0, collection
+    size, nested, depth, levels, items = 1, 0, 0, 0, collection
     if type(collection) is FrozenDict:
         size, items = 1 + len(collection), (*collection, *collection.values())
     for item in items:
@@ -128,7 +154,7 @@ def _measure(collection: Any) -> tuple[int, int, int, Any]:
             size += 1 + len(item) // 16
         elif kind in _COLLECTIONS:
             inner_size, inner_depth, inner_levels, _ = _measures.get(id(item)) or _measure(item)
-            size += inner_size
+            nested += inner_size
             if inner_depth > depth:
                 depth = inner_depth
             if inner_levels > levels:
@@ -137,11 +163,17 @@ def _measure(collection: Any) -> tuple[int, int, int, Any]:
             size += 1
     if type(collection) is not tuple:
         depth += 1
-    _cached_items += size
+    return _cache_measure((size + nested, depth, levels + 1, collection), size + len(collection))
+
+
+def _cache_measure(measure: tuple[int, int, int, Any], own_items: int) -> tuple[int, int, int, Any]:
+    """Cache a collection's measures. Its nested items were counted when they were measured."""
+    global _cached_items
+    _cached_items += own_items
     if _cached_items > _CACHED_ITEMS:
         _measures.clear()
         _cached_items = 0
-    measure = _measures[id(collection)] = size, depth, levels + 1, collection
+    _measures[id(measure[3])] = measure
     return measure
 
 

@@ -7,7 +7,9 @@ on the identity of an immutable value.
 """
 
 import ast
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import compress
+from operator import is_, is_not
 from typing import Any, Final, Literal, NamedTuple
 
 from engine.standing_orders.library import COLLECTIONS, FUNCTIONS, Misuse, call_method, with_item
@@ -41,7 +43,7 @@ class Cell:
 
     Attributes:
         constant: the name of the constant that it belongs to, if any.
-        version: how often it has been filled.
+        version: rises whenever it is filled.
         view: what it is a view of, until it is changed itself.
         frozen: the value without cells, as of the frame's `_changes` number `frozen_at`.
     """
@@ -58,11 +60,11 @@ class Cell:
         "view",
     )
 
-    def __init__(self, levels: int, constant: str = "") -> None:
+    def __init__(self, levels: int, constant: str = "", content: Any = ()) -> None:
         self.levels, self.constant, self.is_used = levels, constant, False
         self.version = 0
         self.view: _View | None = None
-        self.content: Any = ()
+        self.content = content
         self.frozen: Any = None
         self.frozen_at = -1
         self.frozen_parts: list[Any] | None = None
@@ -79,19 +81,27 @@ def _parts(content: Any) -> Any:
 
 
 def _with_parts(content: Any, parts: Sequence[Any]) -> Any:
-    return FrozenDict(zip(content, parts, strict=True)) if type(content) is FrozenDict else tuple(parts)
+    if type(content) is FrozenDict:
+        return FrozenDict._of_sorted(zip(content, parts, strict=True))
+    return tuple(parts)
 
 
 def _are_same(these: Any, those: Any) -> bool:
-    return len(these) == len(those) and all(one is other for one, other in zip(these, those, strict=True))
+    return len(these) == len(those) and all(map(is_, these, those))
 
 
 def _fill(frame: Frame, cell: Cell, content: Any) -> Cell:
-    cell.content, cell.frozen_at, cell.frozen_parts = content, -1, None
-    cell.version += 1
+    cell.version, cell.frozen_at = cell.version + 1, -1
+    if content is cell.content and cell.frozen_parts:  # As after `setdefault` with a key that it has.
+        frame.charge(len(content))
+        return cell
+    cell.content, cell.frozen_parts = content, None
     if cell.levels > 1 and (parts := _parts(content)):
         frame.charge(len(parts))
-        in_cells = [constant(frame, cell.levels - 1, cell.constant, each) for each in parts]
+        if cell.levels == 2:  # The usual case, without two calls for each part.
+            in_cells = [Cell(1, cell.constant, each) if type(each) in COLLECTIONS else each for each in parts]
+        else:
+            in_cells = [constant(frame, cell.levels - 1, cell.constant, each) for each in parts]
         if not _are_same(in_cells, parts):
             cell.content = _with_parts(content, in_cells)
         cell.frozen, cell.frozen_parts = content, list(parts)  # It is right if no part was a cell.
@@ -201,14 +211,28 @@ def _frozen(frame: Frame, value: Any, depth: int) -> Any:
     if value.frozen_at != frame._changes:
         if depth > (limit := frame.code.limits.nesting):  # A list can also be put inside itself.
             raise frame.error(_LISTS_TOO_DEEP.format(limit))
-        parts = [_frozen(frame, each, depth + 1) for each in _parts(content)]
+        parts = [
+            each.content
+            if type(each) is Cell and each.levels == 1 and not each.view
+            else _frozen(frame, each, depth + 1)
+            for each in _parts(content)
+        ]
         frame.charge(len(parts))
         if value.frozen_parts is None or not _are_same(parts, value.frozen_parts):
-            whole = _with_parts(content, parts)
+            whole = _refrozen(value, parts)
             frame._check_limits(whole, size_of(whole))
             value.frozen, value.frozen_parts = whole, parts
         value.frozen_at = frame._changes
     return value.frozen
+
+
+def _refrozen(cell: Cell, parts: list[Any]) -> Any:
+    """The value of a cell with these parts. Usually only one of them is new."""
+    if cell.frozen_parts and type(cell.frozen) is FrozenDict:
+        changed = list(compress(zip(cell.frozen, parts, strict=True), map(is_not, parts, cell.frozen_parts)))
+        if len(changed) == 1:
+            return cell.frozen._with_item(*changed[0])
+    return _with_parts(cell.content, parts)
 
 
 def loop(frame: Frame, line: int, value: Any) -> Iterator[Any]:
@@ -337,23 +361,29 @@ def restore(frame: Frame, levels: int, first: Any, stored: Any) -> Any:
 
 def sharing(frame: Frame, names: Sequence[str], *values: Any) -> Shared:
     """The record of what these variables share. A view is kept as a copy, and shares nothing."""
-    places, shared = dict[Cell, Path](), list[tuple[Path, Path | str]]()
-
-    def visit(path: Path, value: Any) -> None:
-        if type(value) is not Cell or value.view:
-            return
-        if source := value.constant or places.get(value):
-            shared.append((path, source))
-            return
-        places[value] = path
-        if value.levels > 1 and _parts(content := value.content):
-            for key, item in content.items() if type(content) is FrozenDict else enumerate(content):
-                visit((*path, key), item)
-
-    for name, value in zip(names, values, strict=True):
-        visit((name,), value)
+    places = dict[Cell, tuple[Path, Any]]()
+    shared = tuple(_shared_places((), zip(names, values, strict=True), places))
     frame.charge(len(shared) + len(places) // 8)
-    return tuple(shared)
+    return shared
+
+
+def _shared_places(
+    owner: Path, entries: Iterable[tuple[Any, Any]], places: dict[Cell, tuple[Path, Any]]
+) -> Iterator[tuple[Path, Path | str]]:
+    """The part of that record for a collection's entries. `places` gets each cell's first owner and key."""
+    for key, value in entries:
+        if type(value) is not Cell or value.view:
+            continue
+        if value.constant:
+            yield (*owner, key), value.constant
+        elif value in places:
+            first_owner, first_key = places[value]
+            yield (*owner, key), (*first_owner, first_key)
+        else:
+            places[value] = owner, key
+            if value.levels > 1 and _parts(content := value.content):
+                inner = content.items() if type(content) is FrozenDict else enumerate(content)
+                yield from _shared_places((*owner, key), inner, places)
 
 
 def without_cells(frame: Frame) -> dict[str, Any]:

@@ -16,7 +16,7 @@ from engine.standing_orders.search.giving_up import grew_without_crashing, large
 from engine.standing_orders.search.reliable_links import ReliableSearch
 from engine.standing_orders.search.renamed_inputs import is_renaming
 from engine.standing_orders.search.rounds.typed_search import verdict_in_rounds
-from engine.standing_orders.search.simulation._replay import replayed
+from engine.standing_orders.search.simulation._replay import replayed_once
 from engine.standing_orders.search.simulation._run import AbandonedRunError
 from engine.standing_orders.search.simulation.counterexample import (
     Counterexample,
@@ -165,7 +165,7 @@ class Prover:
         if found.setup.rounds or found.setup.enemy.reliable:
             simplest = self.small_search(setups)
             return simplest if isinstance(simplest, Counterexample) else found
-        run, _ = replayed(simulated_world(found.setup, self._orders), found.plan)
+        run, _ = replayed_once(simulated_world(found.setup, self._orders), found.plan)
         search, length = self._search(found.setup, self._limits.states), len(run.acts)
         with suppress(LimitError):
             length = search.length(

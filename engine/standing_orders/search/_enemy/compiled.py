@@ -20,7 +20,7 @@ from engine.standing_orders.search.asynchronous.progress import (
     PATIENT_STEPS,
 )
 from engine.standing_orders.search.simulation._harassment import MAX_WAITS
-from engine.standing_orders.search.simulation._replay import replayed
+from engine.standing_orders.search.simulation._replay import ConfirmedPlan, replayed
 from engine.standing_orders.search.simulation._run import LONG_RUN
 from engine.standing_orders.search.simulation.counterexample import Counterexample, simulated_world
 from engine.standing_orders.search.simulation.plans import Plan, PlannedStep
@@ -146,20 +146,19 @@ class CompiledAttacker:
                 yield job, Counterexample(job.setup, plan_from(reply["plan"], self._machine))
 
     def shortened(self, found: Counterexample) -> Counterexample:
-        if shorter := self.in_setup(found, found.setup):
-            return shorter
-        if not self._is_confirmed(found):
-            raise EnemyUnavailableError(_DISAGREEMENT)
-        return found
+        if confirmed := self.in_setup(found, found.setup) or self._confirmed(found):
+            return confirmed
+        raise EnemyUnavailableError(_DISAGREEMENT)
 
     def in_setup(self, found: Counterexample, setup: Setup) -> Counterexample | None:
         shorter = self._shrunk(found, setup)
-        return shorter if shorter and self._is_confirmed(shorter) else None
+        return self._confirmed(shorter) if shorter else None
 
     def _shrunk(self, found: Counterexample, setup: Setup, **more: object) -> Counterexample | None:
         job = {"task": "shorten", "setup": self._setup_data(setup), "plan": plan_data(found.plan), **more}
         plan = next((reply["plan"] for reply in self._workers.results([job])), None)
         return None if plan is None else Counterexample(setup, plan_from(plan, self._machine))
 
-    def _is_confirmed(self, found: Counterexample) -> bool:
-        return bool(replayed(simulated_world(found.setup, self._machine.orders), found.plan)[1])
+    def _confirmed(self, found: Counterexample) -> Counterexample | None:
+        run, outcome = replayed(simulated_world(found.setup, self._machine.orders), found.plan)
+        return Counterexample(found.setup, ConfirmedPlan(found.plan, run, outcome)) if outcome else None

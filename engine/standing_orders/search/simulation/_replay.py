@@ -10,6 +10,19 @@ from engine.standing_orders.search.simulation.recovery import Recovery
 from engine.standing_orders.world.transitions import World
 
 
+class ConfirmedPlan(Plan):
+    """A failing plan that keeps its replay, since a stall takes thousands of steps to confirm."""
+
+    def __init__(self, plan: Plan, run: Run, outcome: RunEnd) -> None:
+        super().__init__(plan)
+        self.run, self.outcome = run, outcome
+
+
+def replayed_once(world: World, plan: Plan) -> tuple[Run, RunEnd]:
+    """As `replayed`, but a confirmed plan gives the run that confirmed it, in that run's own world."""
+    return (plan.run, plan.outcome) if isinstance(plan, ConfirmedPlan) else replayed(world, plan)
+
+
 def replayed(world: World, plan: Plan) -> tuple[Run, RunEnd]:
     """The run of a plan, and how it ends. If its recovery breaks a goal, that is part of the run."""
     run = Run(world)

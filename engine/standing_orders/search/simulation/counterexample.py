@@ -10,7 +10,7 @@ from typing import NamedTuple
 from engine.standing_orders.search.asynchronous.progress import PATIENCE
 from engine.standing_orders.search.calm_runs import abridged
 from engine.standing_orders.search.simulation._harassment import harassed
-from engine.standing_orders.search.simulation._replay import replayed
+from engine.standing_orders.search.simulation._replay import replayed, replayed_once
 from engine.standing_orders.search.simulation._run import RunEnd
 from engine.standing_orders.search.simulation.plans import Plan, PlannedStep
 from engine.standing_orders.search.simulation.recovery import calm_rest, possible_deaths
@@ -52,8 +52,8 @@ def with_deaths(world: World, plan: Plan) -> Plan | None:
 
 def trace_of(found: Counterexample, orders: Orders) -> Trace:
     """Replays it in the `World`, which must agree that every move is possible and that the run fails."""
-    simulated, world = simulated_world(found.setup, orders), World(found.setup, orders)
-    run, outcome = replayed(simulated, found.plan)
+    run, outcome = replayed_once(simulated_world(found.setup, orders), found.plan)
+    simulated, world = run.world, World(found.setup, orders)
     harassment = outcome is RunEnd.ENDLESS and harassed(run)
     acts = translated(harassment or run.acts, simulated, world)
     if found.setup.rounds:
