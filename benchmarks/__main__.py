@@ -34,6 +34,7 @@ from benchmarks import (
     screens,
     senate,
     solutions,
+    stalls,
     standing_orders,
     why,
 )
@@ -56,6 +57,7 @@ PARTS = {
     "solutions": (solutions,),
     "chronicle": (chronicle,),
     "senate": (senate,),
+    "stalls": (stalls,),
     "misses": (misses,),
     "handlers": (handlers,),
     "challenges": (challenges,),
