@@ -27,8 +27,8 @@ export function addTo(lists, key, item) {
 }
 
 export class Traitors {
-  /** @type {Map<string, Payload[]>} By kind. */
-  #forged = new Map();
+  /** @type {[string, Payload[]][]} Each kind, with its forged messages. */
+  #forged;
   /** @type {Map<string, Payload[]>} The messages that loyal processes have sent in any run so far. */
   #heard = new Map();
   /** @type {Set<Payload>} */
@@ -44,7 +44,9 @@ export class Traitors {
   constructor(world, random) {
     this.world = world;
     this.random = random;
-    for (const payload of world.forged) addTo(this.#forged, payload.kind, payload);
+    const byKind = new Map();
+    for (const payload of world.forged) addTo(byKind, payload.kind, payload);
+    this.#forged = [...byKind];
   }
 
   /** Draws the habits of a new run. */
@@ -83,7 +85,7 @@ export class Traitors {
    * @param {number} receiver
    */
   lieTo(run, receiver) {
-    for (let left = this.#forged.size ? LIES.tries : 0; left; left--) {
+    for (let left = this.#forged.length ? LIES.tries : 0; left; left--) {
       const lie = this.candidate(run, receiver);
       if (lie && run.hasEffect(lie)) return this.tell(run, lie);
     }
@@ -105,7 +107,7 @@ export class Traitors {
    */
   candidate(_run, receiver) {
     const { random } = this;
-    const [kind, forged] = random.pick([...this.#forged]);
+    const [kind, forged] = random.pick(this.#forged);
     const heard = random.happens(LIES.chanceOfLoyalMessage) && this.#heard.get(kind);
     let payload = heard
       ? random.pick(heard)
@@ -135,7 +137,11 @@ export class Traitors {
    */
   receiversInRound(loyal) {
     const most = this.world.traitors ? this.random.pick(LIES.perRound) : 0;
-    return loyal.flatMap((process) => Array(this.random.between(0, most)).fill(process));
+    const receivers = [];
+    for (const process of loyal) {
+      for (let left = this.random.between(0, most); left; left--) receivers.push(process);
+    }
+    return receivers;
   }
 
   /**
