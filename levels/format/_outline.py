@@ -1,24 +1,13 @@
 """Lists the stages of a shipped level without checking its file or parsing its code."""
 
 from collections.abc import Iterator, Mapping
-from typing import Any, Final, NamedTuple
+from typing import Any, NamedTuple
 
 from levels.format.campaign import Chapter, _tables
 
-_DERIVED_GOALS: Final = {
-    ("the-price", 2): "Form two safe armies within the budget",
-    ("broken-wax", 3): "Spoil an attack with a replay",
-    ("four-computers", 3): "Mark every part that could be the broken one",
-    ("reliable", 2): "Mark every account that ends up wrong",
-    ("endless", 2): "Place the recruit, and lose no letter",
-    ("secure", 2): "Forge an order from three strips",
-    ("one-administrator", 2): "Let no army be split",
-}
-"""The goals of released stages that have no `do`. Deriving one would import the whole engine."""
-
 
 class StageOutline(NamedTuple):
-    """The player's role, and the keys of `[goal]` with their defaults. `goal` is "" if it must be derived."""
+    """The player's role, and the keys of `[goal]` with their defaults. Every shipped goal has a `do`."""
 
     role: str
     goal: str
@@ -48,11 +37,10 @@ def _stages(file: Mapping[str, Any]) -> Iterator[StageOutline]:
             inherited = night.get("goal", inherited)
             yield StageOutline("commander", _one_line(inherited))
     else:
-        for number, stage in enumerate(file.get("stage", [file]), 1):
+        for stage in file.get("stage", [file]):
             goal = stage["goal"]
-            text = goal.get("do") or _DERIVED_GOALS.get((file["id"], number), "")
             answer = {key: goal[key] for key in ("expect", "par", "measure") if key in goal}
-            yield StageOutline(stage["player"]["role"], _one_line(text), **answer)
+            yield StageOutline(stage["player"]["role"], _one_line(goal["do"]), **answer)
 
 
 def _one_line(text: str) -> str:

@@ -2,12 +2,9 @@
 
 import subprocess
 import sys
-from io import StringIO
 
 from levels.format import _outline
 from levels.format.campaign import shipped
-from levels.stage.playable import PlayableStage
-from tui.cli.commands.list_levels import list_levels
 
 
 def test_outlines_agree_with_the_loaded_levels():
@@ -16,16 +13,7 @@ def test_outlines_agree_with_the_loaded_levels():
             assert (outline.id, outline.title) == (level.id, level.title)
             for listed, stage in zip(outline.stages, level.stages, strict=True):
                 goal = stage.goal
-                text = goal.do or PlayableStage(stage).sentence
-                assert listed.goal, f"give each goal of {level.id} a “do”, or the list becomes slow"
-                assert listed == (stage.player.role, text, goal.expect, goal.par, goal.measure)
-
-
-def test_a_goal_without_a_text_is_derived(monkeypatch):
-    list_levels(out=(listed := StringIO()), err=listed)
-    monkeypatch.setattr(_outline, "_DERIVED_GOALS", {})
-    list_levels(out=(derived := StringIO()), err=derived)
-    assert derived.getvalue() == listed.getvalue()
+                assert listed == (stage.player.role, goal.do, goal.expect, goal.par, goal.measure)
 
 
 def test_the_list_needs_no_validation():

@@ -20,7 +20,7 @@ def list_levels(*, answers: bool = False, as_json: bool = False, out: TextIO, er
             print(f"{chapter.number} · {chapter.title}", file=out)
         for level in levels:
             for number, stage in enumerate(level.stages, 1):
-                goal = fill_keys(stage.goal or _derived_goal(level.id, number))
+                goal = fill_keys(stage.goal)
                 record: dict[str, object] = {
                     "chapter": chapter.number,
                     "id": level.id,
@@ -43,13 +43,6 @@ def list_levels(*, answers: bool = False, as_json: bool = False, out: TextIO, er
     if not as_json:
         print("10 · The exam\n  strategikon exam: ten questions, different each time", file=out)
     return 0
-
-
-def _derived_goal(id: str, number: int) -> str:
-    # Imported late: this takes longer than the whole list.
-    from levels.stage.playable import PlayableStage
-
-    return PlayableStage(campaign.shipped().level(id).stages[number - 1]).sentence
 
 
 def _answer(stage: StageOutline) -> str:
