@@ -158,13 +158,8 @@ function deepMeasure(/** @type {Datum} */ value) {
   if (measure) return measure;
   measure = { items: +isSeal, size: 1, nesting: 1, setDepth: +(whole.kind === SET || whole.kind === DICT) };
   const ownDepth = measure.setDepth;
-  for (
-    const each of isSeal
-      ? [whole.items[1]]
-      : whole.kind === DICT
-      ? whole.items.concat(whole.values)
-      : whole.items
-  ) {
+  const parts = whole.kind === DICT ? whole.items.concat(whole.values) : whole.items;
+  for (const each of isSeal ? [parts[1]] : parts) {
     const part = deepMeasure(each);
     measure.items += part.items;
     measure.size += part.size;
