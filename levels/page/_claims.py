@@ -32,12 +32,12 @@ class Claims:
 
     def best_ruling(self, saved: SavedTry, ruling: Ruling, judge: Callable[[Page], Ruling]) -> Ruling:
         """Today's `ruling`, or a better one that `judge` gives on the page under an earlier release."""
-        for page in self._accepting(saved):
+        for page in earlier_pages(self._page):
             if ruling.verdict.holds:
                 may_gain = self._lacks_a_star(ruling) and not _records(page, saved) <= ruling.records
             else:
                 may_gain = self._weathers(page, saved) > ruling.earned
-            if may_gain and _worth(found := judge(page)) > _worth(ruling):
+            if may_gain and not mistake_in(page, saved.text) and _worth(found := judge(page)) > _worth(ruling):
                 ruling = found if saved.claims_win or not found.verdict.holds else ruling
         return ruling
 
@@ -58,7 +58,8 @@ class Claims:
 
     def records(self, saved: SavedTry) -> set[str]:
         """The records that earlier rules may give a try."""
-        return {name for page in self._accepting(saved) if saved.claims_win for name in _records(page, saved)}
+        pages = self._accepting(saved) if saved.claims_win else ()
+        return {name for page in pages for name in _records(page, saved)}
 
     def _accepting(self, saved: SavedTry) -> Iterator[Page]:
         return (each for each in earlier_pages(self._page) if not mistake_in(each, saved.text))

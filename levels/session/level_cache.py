@@ -18,9 +18,12 @@ from levels.stage.solution import Solution
 
 Oracle = SolverCache[PlayableStage, Solution]
 
-MAX_LEVELS: Final = 200
+MAX_LEVELS: Final = 500
 MAX_PLAYS: Final = 1_000
-"""The limits of `SharedLevelCache`: the number of cached levels, and of attempts before a cache is rebuilt."""
+"""The limits of `SharedLevelCache`: the number of cached levels, and of attempts before a cache is rebuilt.
+
+Each submission visits its levels in turn, so unless all of them fit, with their variants, none is ever reused.
+"""
 
 
 class LevelCache:

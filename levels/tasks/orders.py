@@ -103,6 +103,7 @@ class StandingOrders(Task[OrdersState]):
         self.night, self.inherited, self.shortening = night, inherited, shortening
         self.verdicts: Verdicts = verdicts_of(night)
         self.actions = lru_cache(maxsize=8)(self._actions)
+        self._explain = lru_cache(maxsize=8)(partial(explain, night))
 
     @classmethod
     def table_problems(cls, stage: StageTables) -> Iterator[Problem]:
@@ -299,7 +300,7 @@ class StandingOrders(Task[OrdersState]):
             return f"Undecided, which is not a win: {grew}."
         if now.news == "unknown":
             return f"No verdict: the search gave up at {MAX_STATES * STATE_FACTOR:,} states. Try fewer lines."
-        return explain(self.night, now.trace).text if now.trace and now.news == "refuted" else ""
+        return self._explain(now.trace).text if now.trace and now.news == "refuted" else ""
 
     # The oracle.
 

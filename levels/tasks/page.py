@@ -79,6 +79,7 @@ class BlankPage(Task[PageState]):
         self.page, self._store, self._rough = page, store, rough
         self._rulings: dict[tuple[str, str], Ruling] = {}
         self._program_key = lru_cache(maxsize=64)(fingerprint)
+        self._summary = lru_cache(maxsize=1)(summary)
         self._attacks = AttackReplay(page.target) if page.target else None
 
     @classmethod
@@ -162,7 +163,7 @@ class BlankPage(Task[PageState]):
 
     def answer(self, now: PageState) -> str:
         if now.last and now.last.text == now.text and self.rejected(now):
-            return f"Your protocol {summary(now.last).rstrip('.')}."
+            return f"Your protocol {self._summary(now.last).rstrip('.')}."
         return ""
 
     # The oracle.

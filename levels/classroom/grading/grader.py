@@ -16,6 +16,7 @@ from levels.classroom.grading._attack_searches import FixSearches
 from levels.classroom.grading._downloads import parse_path
 from levels.classroom.grading._owners import Owners, owners_of, player_id
 from levels.classroom.grading._pack_formats import earlier_format, format_mismatch
+from levels.classroom.grading._recent_results import RecentResults
 from levels.classroom.grading.analysis_errors import AnalysisErrors
 from levels.classroom.grading.assigned_variants import ByTable, VariantLookup
 from levels.classroom.grading.attempt_analysis import AttemptAnalysis, analyze_attempt
@@ -104,6 +105,7 @@ class Grader:
         self.homework, self.roster, self.given, self.courses = homework, roster, given, courses
         self.compares = courses
         self._level_cache = SharedLevelCache()
+        self._recent = RecentResults()
 
     def __reduce__(self) -> tuple[Any, ...]:
         options = {name: getattr(self, name) for name in ("feedback", "exact_scores", "best_only", "compares")}
@@ -317,7 +319,7 @@ class Grader:
         played = level_for_transcript(play.header, level)
         if played.is_page:
             searches = FixSearches if has_attack(played) else PageSearches
-            return searches(played, play.moves, needs, self.guard, self.verdicts)
+            return searches(played, play.moves, needs, self.guard, self.verdicts, self._recent)
         return CardSearches(played, play.moves, needs, self.guard)
 
     def _expected(self, level: Level, student: str, named: str) -> Level:

@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Final, TypeVar
 from engine.standing_orders.search._enemy.host import EnemyUnavailableError
 from engine.standing_orders.search.verdicts import Verdict
 from engine.standing_orders.setup import Orders
+from levels.classroom.grading._recent_results import RecentResults
 from levels.classroom.grading.guard import Guard, Interrupted
 from levels.classroom.grading.last_try import LastTry, last_orders, last_protocol
 from levels.format.level import Level
@@ -148,20 +149,29 @@ class PageSearches(Searches):
     """
 
     def __init__(
-        self, level: Level, moves: Sequence[Move], needs: Needs, guard: Guard, store: "VerdictStore | None"
+        self,
+        level: Level,
+        moves: Sequence[Move],
+        needs: Needs,
+        guard: Guard,
+        store: "VerdictStore | None",
+        _recent: RecentResults | None = None,
     ) -> None:
         super().__init__(level, needs, guard)
+        recent = _recent or RecentResults()
         self._page = page = page_of(level)
         self._tries = self._tries_in(moves)
         self._claims = Claims(page, self._tries)
         self._earlier_weathers = cache(self._claims.weathers)
         self._texts = {each.at: each.text for each in self._tries}
         self._search = cache(partial(self._under, page))
-        self._search_under = partial(rule, store=store, rough=True, full_proof=False)
+        self._search_under: Callable[[Page, str], Ruling] = partial(
+            recent, rule, store=store, rough=True, full_proof=False
+        )
         self._has_slower_win = False
         self._saved = cache(partial(saved_ruling, page))
-        self._mistake = cache(partial(mistake_in, page))
-        self._scores = cache(partial(scores_if_won, page))
+        self._mistake: Callable[[str], Ruling | None] = cache(partial(recent, mistake_in, page))
+        self._scores: Callable[[str], dict[str, int]] = cache(partial(recent, scores_if_won, page))
         self._rulings: dict[int, Ruling] = {}
         """By the index of the move. The other tries are skipped."""
         self._winners: dict[int, Ruling] = {}
