@@ -24,6 +24,7 @@ from time import monotonic, sleep
 from typing import Any, Final
 
 from engine._resources import processes_that_fit
+from engine.standing_orders.run.handler_cache import forget_handler_runs
 from engine.standing_orders.search._enemy.deno_host import cpu_seconds
 from engine.standing_orders.search._enemy.host import JUDGE_BYTES, EnemyUnavailableError
 from engine.standing_orders.search._enemy.workers import cores as enemy_cores
@@ -383,6 +384,8 @@ def _work(pipe: Connection, grader: Grader, ours: list[Connection]) -> None:
         except Exception as error:
             answer = _Failure(clean(f"the grader failed with {type(error).__name__}: {error}"))
         guard.finish()
+        # The next student has other code. The cached runs would keep all of this one's alive.
+        forget_handler_runs()
         try:
             pipe.send(answer)
         except OSError:
