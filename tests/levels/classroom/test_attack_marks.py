@@ -18,7 +18,6 @@ from levels.classroom.grading.submissions import Submission
 from levels.classroom.instructions import Access, course_instructions
 from levels.classroom.pack import open_pack
 from levels.classroom.publishing import pack_file, public_pack
-from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
@@ -32,21 +31,22 @@ from levels.session.move_rules import Refused
 from levels.session.moves import Write
 from levels.session.opening import open_match, replay
 from tests.levels.classroom.test_night_marks import Course
+from tests.small_pages import ATTACK_PAGE, LONGER_ATTACK, RIGHT, SHORTEST_ATTACK, STARTER, STARTS_ONCE, WASTEFUL
 from tests.soak import soak
 from tui.cli.entry import run
 
-TREATY = shipped().level("treaty").data
-SOLUTION = "lose Anna Bruno VOTE; calm"
-BEGUN, SHORT = "[attack]\nlose Anna Bruno VOTE", f"[attack]\n{SOLUTION}"
-LONG, HINT = f"[attack]\nlose Anna Carla VOTE; {SOLUTION}", "[attack, hinted]\n"
-FIX, OTHER_FIX, HALF_FIX = (each["text"] for each in TREATY["protocol"][:3])
-STARTER = TREATY["page"]["starter"]
+pytestmark = pytest.mark.usefixtures("short_attacks")
+
+LAMP = tomllib.loads(ATTACK_PAGE)
+BEGUN, SHORT = "[attack]\nlose Anna Bruno LIGHT", f"[attack]\n{SHORTEST_ATTACK}"
+LONG, HINT = f"[attack]\n{LONGER_ATTACK}", "[attack, hinted]\n"
+FIX, OTHER_FIX, HALF_FIX = RIGHT, WASTEFUL, STARTS_ONCE
 
 
 def page_text(**more):
-    attack = {"goal": "Stall", "story": "Go.", "broken": "Spoiler.", "solution": SOLUTION, "par": 2, "limit": 6}
-    data = {key: value for key, value in TREATY.items() if key != "records"}
-    return toml_text({**data, "id": "broken", "attack": attack | more})
+    attack = {**LAMP["attack"], "broken": "Spoiler.", **more}
+    hints = [*LAMP["hint"], {"text": "Repeat LIGHT until Bruno answers DONE.", "outline": True}]
+    return toml_text({**LAMP, "id": "broken", "attack": attack, "hint": hints})
 
 
 def write(session, *texts):
@@ -91,7 +91,7 @@ def test_a_shorter_attack_after_the_win_earns_a_star_that_is_saved(tmp_path):
     level, home = loads(page_text()), Home(tmp_path)
     session = write(open_match(level, home=home), LONG, FIX)
     missing = [(each.title, each.why) for each in session.stars if not each.earned]
-    assert missing == [("short attack", "your shortest attack took 3 moves, and par is 2")]
+    assert missing == [("short attack", "your shortest attack took 4 moves, and par is 2")]
     write(session, BEGUN, SHORT, BEGUN)
     assert home.progress().stars("broken") == 3
     replayed = replay(read_transcript(home.progress().best("broken")), level)
@@ -102,7 +102,7 @@ def test_a_shorter_attack_after_the_win_earns_a_star_that_is_saved(tmp_path):
 def test_the_cached_replay_agrees_with_one_from_the_start():
     page, rng, progress = page_of(loads(page_text())), Random(1), Progress()
     cached = AttackReplay(page.target)
-    choices = parse_script(f"{SOLUTION}; talk; talk Anna Carla; cut Bruno; heal; lose Carla Anna VOTE")
+    choices = parse_script(f"{SHORTEST_ATTACK}; talk; talk Anna Bruno; cut Bruno; heal")
     for number in range(150):
         now = position_after(page.target, progress.decisions[: rng.randint(0, 5)])
         now = attempt(now, rng.choice(choices)) or now

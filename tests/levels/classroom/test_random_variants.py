@@ -99,10 +99,5 @@ def _exchanged(seed: int) -> bool:
 
 @pytest.mark.soak
 def test_swapping_seats_preserves_random_levels():
-    assert sum(_exchanged(seed) for seed in range(40)) >= 20
-
-
-@pytest.mark.soak
-def test_swapping_seats_preserves_many_random_levels():
-    seeds = range(40, times_scale(400))
+    seeds = range(times_scale(400))
     assert sum(map(_exchanged, seeds)) >= 0.52 * len(seeds)

@@ -81,7 +81,7 @@ def disturbed(moves: tuple[Move, ...], random: Random) -> list[Move]:
 
 
 @pytest.mark.soak
-@pytest.mark.usefixtures("shared_answers")
+@pytest.mark.usefixtures("shared_answers", "short_attacks")
 def test_arbitrary_moves_get_a_verdict() -> None:
     random, grader = Random(1), Grader(Homework("the campaign"))
     plays: list[Transcript] = []

@@ -20,6 +20,7 @@ from tests.levels.classroom.grading.test_misconceptions import cards
 from tests.levels.classroom.grading.test_searches import attempts, file, forks, tried, wrong_cards
 from tests.levels.classroom.grading.test_searches import grade as grade
 from tests.levels.page.treaty import ALL_TO_ALL, LEVEL
+from tests.small_pages import RIGHT
 from tui.cli.entry import run
 
 NOT_INSTALLED = "The enemy runs in Deno, which is not installed. To fix it, run `pip install deno`"
@@ -56,8 +57,8 @@ def rows_of(output):
 @pytest.mark.soak
 def test_a_grading_worker_starts_one_deno_despite_its_memory_limit(grade, jobs, scripts):
     jobs *= 10
-    _, said = grade(file([tried(ALL_TO_ALL, 2)]), options=["--json"])
-    assert [rows_of(said)[0][key] for key in ("verdict", "points")] == ["ok", 8]
+    _, said = grade(file([tried(RIGHT, 3)]), options=["--json"])
+    assert [rows_of(said)[0][key] for key in ("verdict", "points")] == ["ok", 10]
     assert (scripts / "workers").read_text() == "1"
 
 
@@ -65,7 +66,7 @@ def test_a_grading_worker_starts_one_deno_despite_its_memory_limit(grade, jobs, 
 @pytest.mark.soak
 def test_the_time_limit_of_grade_counts_denos_time(grade, jobs):
     jobs[:] = [{"milliseconds": 100}] * 10_000
-    _, said = grade(file([tried(ALL_TO_ALL, 2)]), options=["--json", "--seconds", "1"])
+    _, said = grade(file([tried(RIGHT, 3)]), options=["--json", "--seconds", "1"])
     assert rows_of(said)[0]["reason"].endswith("1 s of CPU time: run again with --seconds 4")
 
 
@@ -79,11 +80,11 @@ def test_the_time_limit_of_check_counts_denos_time(jobs, capsys):
 @forks
 @pytest.mark.soak
 def test_without_deno_only_the_work_that_needs_it_is_left_ungraded(grade, no_deno):
-    files = file([tried(ALL_TO_ALL, 2)]), cards("bob", wrong_cards()[0].solution)
+    files = file([tried(RIGHT, 3)]), cards("bob", wrong_cards()[0].solution)
     code, said = grade(*files, options=["--json", "--html", "r.html", "--feedback", "out"])
     rows = {(row["student"], row["level"]): row for row in rows_of(said)}
-    assert [rows["ada", "treaty"][key] for key in ("verdict", "total")] == ["pending", None]
-    assert rows["ada", "treaty"]["reason"].startswith("not graded yet, because the enemy runs in Deno, which")
+    assert [rows["ada", "lamp"][key] for key in ("verdict", "total")] == ["pending", None]
+    assert rows["ada", "lamp"]["reason"].startswith("not graded yet, because the enemy runs in Deno, which")
     assert rows["bob", "paymaster"]["verdict"] == "unfinished"
     assert "Total: not graded yet" in Path("out/ada.txt").read_text()
     assert (code, f"strategikon: {NOT_INSTALLED}" in said) == (2, True)
@@ -93,7 +94,7 @@ def test_without_deno_only_the_work_that_needs_it_is_left_ungraded(grade, no_den
 def test_without_deno_an_autograder_says_that_the_mark_is_not_final(grade, no_deno, tmp_path):
     (tmp_path / PACK).write_bytes(public_pack(homework_of("w").pack, for_play=False))
     (tmp_path / "submission").mkdir()
-    (tmp_path / "submission/ada.jsonl").write_bytes(file([tried(ALL_TO_ALL, 2)]).raw)
+    (tmp_path / "submission/ada.jsonl").write_bytes(file([tried(RIGHT, 3)]).raw)
     scores, notes = grade_submission(tmp_path, tmp_path / "submission", [])
     assert "this is not your final mark" in notes[0]
     assert scores[0][-1].startswith("pending: not graded yet, because the enemy runs in Deno")
@@ -110,7 +111,7 @@ def test_an_autograder_installs_deno_only_for_a_pack_that_needs_it(tmp_path, pac
 
 def test_without_deno_a_grader_in_this_process_raises(no_deno):
     with pytest.raises(EnemyUnavailableError):
-        attempts(file([tried(ALL_TO_ALL, 2)]))
+        attempts(file([tried(RIGHT, 3)]))
 
 
 @pytest.mark.parametrize("command", ["challenge treaty protocol.txt", "check level.toml", "replay ada.jsonl"])
@@ -118,7 +119,7 @@ def test_without_deno_a_command_prints_the_cause_and_the_fix(command, no_deno, t
     monkeypatch.chdir(tmp_path)
     Path("protocol.txt").write_text(ALL_TO_ALL)
     Path("level.toml").write_bytes(Path(LEVEL.file).read_bytes())
-    Path("ada.jsonl").write_bytes(file([tried(ALL_TO_ALL, 2)]).raw)
+    Path("ada.jsonl").write_bytes(file([tried(ALL_TO_ALL, 2)], level=LEVEL).raw)
     assert run(command.split()) == 2
     (line,) = capsys.readouterr().err.splitlines()
     assert f": {NOT_INSTALLED}" in line

@@ -2,25 +2,27 @@
 
 import re
 from functools import cache
-from time import monotonic
+from time import process_time
 
 import pytest
 
 from levels.classroom.grading.grader import Grader
-from levels.classroom.grading.homework import Homework
+from levels.classroom.grading.homework import Homework, homework_of
 from levels.classroom.grading.misconceptions import Misconceptions, typical_wrong_orders
 from levels.classroom.grading.mistake_report import analysis_errors_note
 from levels.classroom.grading.workers import grade_all
 from levels.format.orders.stages import nights_of
+from levels.format.page.page import page_of
 from levels.page import rulings
 from levels.page.rulings import rule, tidied, without_comments
 from levels.session.level_session import LevelSession
 from levels.session.moves import Dispatch, Draft, Write
 from levels.standing_orders.edits import edit_towards
 from tests.levels.classroom.grading.plays import shipped
-from tests.levels.classroom.grading.tries import submission, typed
+from tests.levels.classroom.grading.tries import LAMP, submission, typed
 from tests.levels.page.samples import NAMES, page_for, text_of
-from tests.levels.page.treaty import ALL_TO_ALL, COUNTS_COPIES, PAGE, STARTER, WRITES_TOO_LATE
+from tests.levels.page.treaty import COUNTS_COPIES, STARTER, WRITES_TOO_LATE
+from tests.small_pages import ALWAYS_LIGHTS, BLANK_PAGE, RIGHT
 
 HOMEWORK = Homework("all")
 COPY = "A process acts on a second copy of a letter"
@@ -120,20 +122,18 @@ def test_a_bug_in_the_analysis_is_reported_and_costs_no_mark(monkeypatch, name):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("name", [each for each in NAMES if re.match("(treaty|first-page)-[rw]", each)])
+@pytest.mark.parametrize("name", [each for each in NAMES if re.match("(treaty|first-page)-wrong", each)])
 def test_a_rough_ruling_passes_the_same_weathers(name):
-    exact, rough = (rule(page_for(name), tidied(text_of(name)), rough=each) for each in (False, True))
-    assert (rough.passed, rough.verdict.holds, rough.scores) == (
-        exact.passed,
-        exact.verdict.holds,
-        exact.scores,
-    )
+    """Only a failing run is shortened, so a right protocol gets the very same search."""
+    page, text = page_for(name), tidied(text_of(name))
+    exact, rough = (rule(page, text, rough=each, full_proof=False) for each in (False, True))
+    assert (rough.passed, rough.verdict.holds) == (exact.passed, exact.verdict.holds)
 
 
 def test_a_rough_ruling_does_not_miss_an_error_that_needs_a_crash():
-    text = "city, disk:\n    seen = 0\ncity, memory:\n    first = (1,)[seen]\n" + ALL_TO_ALL
-    text = text.replace("city, on start():\n", "city, on start():\n    seen = 1\n")
-    exact, rough = (rule(PAGE, tidied(text), rough=each) for each in (False, True))
+    text = "caller, disk:\n    seen = 0\ncaller, memory:\n    first = (1,)[seen]\n" + RIGHT
+    text = text.replace("caller, on start():\n", "caller, on start():\n    seen = 1\n")
+    exact, rough = (rule(page_of(LAMP), tidied(text), rough=each) for each in (False, True))
     assert (exact.weather.title, exact.wrong_line) == ("Fever", 4)
     assert (rough.passed, str(rough.error)) == (exact.passed, str(exact.error))
 
@@ -147,7 +147,7 @@ def test_a_rough_ruling_does_not_ask_for_a_short_run(monkeypatch):
 
     monkeypatch.setattr("levels.page.rulings._searched", {})
     monkeypatch.setattr(rulings, "check", spy)
-    assert rule(PAGE, tidied(COUNTS_COPIES), rough=True).verdict.attack
+    assert rule(page_of(LAMP), tidied(ALWAYS_LIGHTS), rough=True).verdict.attack
     assert asked == [False]
 
 
@@ -156,8 +156,8 @@ class Slow(Grader):
         analyzed = tries.analyzed
 
         def slowly(errors):
-            until = monotonic() + 13
-            while monotonic() < until:
+            until = process_time() + 2.5
+            while process_time() < until:
                 pass
             return analyzed(errors)
 
@@ -166,6 +166,9 @@ class Slow(Grader):
 
 
 @pytest.mark.soak
-def test_a_slow_analysis_changes_neither_the_mark_nor_the_mistakes():
-    ((_, found),) = grade_all(Slow(HOMEWORK, courses=True), iter([typed("omar", RENAMED)]), seconds=12)
-    assert found == treaty_class()[1]
+def test_a_slow_analysis_changes_neither_the_mark_nor_the_mistakes(tmp_path):
+    (tmp_path / "lamp.toml").write_text(BLANK_PAGE)
+    homework, file = homework_of(tmp_path / "lamp.toml"), typed("omar", ALWAYS_LIGHTS, level=LAMP)
+    expected = Grader(homework, courses=True).grade(file)
+    assert expected.attempts[0].course.nights[0].failed
+    assert list(grade_all(Slow(homework, courses=True), iter([file]), seconds=2)) == [(0, expected)]

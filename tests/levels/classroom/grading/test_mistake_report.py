@@ -15,8 +15,9 @@ from levels.format.orders.stages import nights_of
 from levels.page import rulings
 from tests.levels.classroom.grading.plays import shipped
 from tests.levels.classroom.grading.test_misconceptions import COPY, cards
-from tests.levels.classroom.grading.tries import typed
-from tests.levels.page.treaty import ALL_TO_ALL, COUNTS_COPIES
+from tests.levels.classroom.grading.tries import LAMP, typed
+from tests.levels.page.treaty import COUNTS_COPIES
+from tests.small_pages import BLANK_PAGE, RIGHT, STARTS_ONCE
 from tui.cli.entry import run
 from tui.view.hall.mistakes import MistakeShow
 from tui.widgets.wall import render_slide
@@ -97,11 +98,13 @@ def test_endless_and_tested_submissions_are_reported_and_cost_only_their_own_lim
         return real(weathers, *rest, **named)
 
     monkeypatch.setattr(rulings, "check", check)
-    endless, tested = (ALL_TO_ALL.replace("VOTE", each) for each in ("FOREVER", "MAYBE"))
-    files = typed("ada", endless), typed("bob", tested), typed("cy", COUNTS_COPIES, ALL_TO_ALL)
-    code, page = grade(*files, options=["--seconds", "12"])
+    Path("lamp.toml").write_text(BLANK_PAGE)
+    endless, tested = (RIGHT.replace("DONE", each) for each in ("FOREVER", "MAYBE"))
+    tries = {"ada": [endless], "bob": [tested], "cy": [STARTS_ONCE, RIGHT]}
+    files = (typed(student, *texts, level=LAMP) for student, texts in tries.items())
+    code, page = grade(*files, options=["--levels", "lamp.toml", "--seconds", "4"])
     assert code == 1
-    assert "not graded yet, because checking it took more than 12 s of CPU time" in page
+    assert "not graded yet, because checking it took more than 4 s of CPU time" in page
     assert "2 solved it" in page
     assert "1 won with a protocol that is tested, not proved." in page
     for text in (page, capsys.readouterr().err):

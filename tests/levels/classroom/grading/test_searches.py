@@ -12,6 +12,7 @@ from threading import Event
 import pytest
 
 from levels.classroom.grading import searches, workers
+from levels.classroom.grading._recent_results import MAX_TEXTS
 from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.grader import Grader
 from levels.classroom.grading.guard import Interrupted
@@ -22,6 +23,7 @@ from levels.classroom.pack import open_pack
 from levels.classroom.publishing import public_pack
 from levels.format.orders.night import Night
 from levels.format.orders.stages import nights_of
+from levels.format.page.page import page_of
 from levels.page.rulings import rule, tidied
 from levels.page.saved_tries import text_with_result
 from levels.session.moves import Dispatch, Write
@@ -29,17 +31,22 @@ from levels.standing_orders.text.writing import file_text
 from levels.standing_orders.verdicts import verdicts_of
 from tests.levels.classroom.grading.plays import shipped
 from tests.levels.classroom.grading.test_misconceptions import cards
-from tests.levels.classroom.grading.tries import submission
-from tests.levels.page.treaty import ALL_TO_ALL, COUNTS_COPIES, LEVEL, NO_DISK, PAGE, STARTER, TWO_PHASE
+from tests.levels.classroom.grading.tries import LAMP, submission
+from tests.levels.page import treaty
+from tests.small_pages import ALWAYS_LIGHTS, BLANK_PAGE, RIGHT, STARTER, STARTS_ONCE, WASTEFUL
 from tui.cli.entry import run
+
+pytestmark = pytest.mark.usefixtures("short_attacks")
 
 forks = pytest.mark.skipif(get_start_method() != "fork", reason="the workers must inherit the fake search")
 
+LIGHTS_TWICE = RIGHT.replace("lit = True", "lit = False")
+"""Fails in the second weather, as the starter does."""
 SLOW = STARTER + "\n# never ends"
-SECONDS = "12"
-"""An honest win needs a quarter of this on a slow machine."""
+SECONDS = "4"
+"""An honest win needs less than a quarter of this."""
 HOMEWORK = (
-    'format = 1\nid = "w"\ntitle = "W"\norder = ["treaty", "paymaster"]\n[points]\nsolved = 4\nper_star = 2\n'
+    'format = 1\nid = "w"\ntitle = "W"\norder = ["lamp", "paymaster"]\n[points]\nsolved = 4\nper_star = 2\n'
 )
 
 
@@ -51,15 +58,15 @@ def tried(text, stars=0):
 
 @cache
 def saved_result(text):
-    return text_with_result(rule(PAGE, tidied(text), rough=True))
+    return text_with_result(rule(page_of(LAMP), tidied(text), rough=True))
 
 
 def refuted(text):
     return [*tried(text), Write(saved_result(text)).record]
 
 
-def file(*attempts, student="ada"):
-    raw = b"".join(submission(LEVEL, student, [m for each in tries for m in each]).raw for tries in attempts)
+def file(*attempts, student="ada", level=LAMP):
+    raw = b"".join(submission(level, student, [m for each in tries for m in each]).raw for tries in attempts)
     return Submission(f"{student}.jsonl", raw)
 
 
@@ -85,6 +92,7 @@ def grade(tmp_path, monkeypatch, capsys):
     monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
     Path("w").mkdir()
     Path("w/pack.toml").write_text(HOMEWORK)
+    Path("w/lamp.toml").write_text(BLANK_PAGE)
 
     def graded(*files, options=()):
         for each in files:
@@ -96,69 +104,81 @@ def grade(tmp_path, monkeypatch, capsys):
 
 
 def attempts(hand_in, **options):
-    grader = Grader(Homework("all"))
+    levels = LAMP, treaty.LEVEL, shipped("paymaster")
+    grader = Grader(Homework("all", single={each.id: each for each in levels}))
     vars(grader).update(options)
     return grader.grade(hand_in).attempts
 
 
 def test_a_claimed_win_is_the_only_try_that_is_searched(searched):
-    hand_in = file([tried(SLOW)], [tried(SLOW), tried(ALL_TO_ALL, 2), tried(SLOW, 2)])
+    hand_in = file([tried(SLOW)], [tried(SLOW), tried(WASTEFUL, 1), tried(SLOW, 1)])
     first, second = attempts(hand_in, best_only=True, exact_scores=False)
-    assert (first.verdict, second.verdict, second.stars) == ("pending", "ok", 2)
-    assert searched == [tidied(ALL_TO_ALL)]
+    assert (first.verdict, second.verdict, second.stars) == ("pending", "ok", 1)
+    assert searched == [tidied(WASTEFUL)]
+
+
+def test_a_text_is_judged_once_for_all_students_while_it_is_recent(searched):
+    grader = Grader(Homework("lamp", single={"lamp": LAMP}))
+    others = [f"{ALWAYS_LIGHTS}# {number}" for number in range(MAX_TEXTS)]
+    texts = [ALWAYS_LIGHTS, ALWAYS_LIGHTS, *others, ALWAYS_LIGHTS]
+    first, second, *_ = (grader.grade(file([tried(text)])) for text in texts)
+    assert first == second
+    assert searched == [tidied(text) for text in texts[1:]]
 
 
 def test_a_false_claim_earns_nothing():
-    (attempt,) = attempts(file([[*refuted(COUNTS_COPIES), {"move": "end", "won": True, "stars": 3}]]))
+    (attempt,) = attempts(file([[*refuted(LIGHTS_TWICE), {"move": "end", "won": True, "stars": 3}]]))
     assert (attempt.verdict, attempt.solved) == ("edited", False)
 
 
 def test_a_win_counts_without_its_claim():
-    (attempt,) = attempts(file([tried(ALL_TO_ALL), tried(COUNTS_COPIES)]))
-    assert (attempt.verdict, attempt.stars) == ("ok", 2)
+    (attempt,) = attempts(file([tried(WASTEFUL), tried(LIGHTS_TWICE)]))
+    assert (attempt.verdict, attempt.stars) == ("ok", 1)
 
 
 @pytest.mark.soak
-def test_every_star_that_is_claimed_needs_its_records(searched):
-
+def test_every_star_that_is_claimed_needs_its_records():
+    """On `treaty`, no single protocol has all the records."""
     held, tries = set(), []
-    for text in PAGE.solutions:
-        held |= rule(PAGE, tidied(text)).records
+    for text in treaty.PAGE.solutions:
+        held |= rule(treaty.PAGE, tidied(text), rough=True, full_proof=False).records
         tries.append(tried(text, 1 + bool(held) + (len(held) == 3)))
-    assert attempts(file(tries))[0].stars == 3
-    (attempt,) = attempts(file([tried(ALL_TO_ALL, 2), tried(COUNTS_COPIES, 3)]))
+    assert attempts(file(tries, level=treaty.LEVEL))[0].stars == 3
+    (attempt,) = attempts(
+        file([tried(treaty.ALL_TO_ALL, 2), tried(treaty.COUNTS_COPIES, 3)], level=treaty.LEVEL)
+    )
     assert (attempt.verdict, attempt.stars) == ("edited", 2)
 
 
 def test_without_a_win_only_the_best_saved_try_is_searched(searched):
-    tries = [refuted(NO_DISK), refuted(COUNTS_COPIES), refuted(NO_DISK + "\n# again")]
+    tries = [refuted(STARTS_ONCE), refuted(LIGHTS_TWICE), refuted(STARTS_ONCE + "\n# again")]
     (attempt,) = attempts(file(tries), courses=True, feedback=True)
     assert attempt.reason == "the best protocol gets past 1 of 2 weathers with faults"
-    assert searched == [tidied(NO_DISK + "\n# again")]
+    assert searched == [tidied(STARTS_ONCE + "\n# again")]
     assert all(each.attack for each in attempt.course.nights[0].failed)
     assert attempt.last_try.heading == "Your last protocol fails in the weather “Fever”."
 
 
 @pytest.mark.parametrize("courses", [False, True])
 def test_a_saved_run_cannot_claim_a_weather(courses):
-    forged = saved_result(COUNTS_COPIES).replace('"passed":1', '"passed":2')
-    assert forged != saved_result(COUNTS_COPIES)
-    (attempt,) = attempts(file([[*tried(COUNTS_COPIES), Write(forged).record]]), courses=courses)
+    forged = saved_result(LIGHTS_TWICE).replace('"passed":1', '"passed":2')
+    assert forged != saved_result(LIGHTS_TWICE)
+    (attempt,) = attempts(file([[*tried(LIGHTS_TWICE), Write(forged).record]]), courses=courses)
     assert attempt.reason == "the best protocol gets past 0 of 2 weathers with faults"
 
 
 def test_a_try_that_only_the_report_searches_leaves_the_mark_alone():
-    hand_in = file([tried(ALL_TO_ALL), tried(STARTER), tried(ALL_TO_ALL, 2)])
+    hand_in = file([tried(WASTEFUL), tried(STARTER), tried(WASTEFUL, 1)])
     assert {(each.verdict, each.stars) for on in (False, True) for each in attempts(hand_in, courses=on)} == {
-        ("ok", 2)
+        ("ok", 1)
     }
 
 
 def test_a_page_without_records_gives_every_star_for_a_win(tmp_path, searched):
-    path = tmp_path / "treaty.toml"
-    path.write_text(re.sub(r"(?s)\[records\].*?\n\n", "", Path(LEVEL.file).read_text("utf-8")), "utf-8")
+    path = tmp_path / "lamp.toml"
+    path.write_text(re.sub(r"(?s)\[records\].*", "", BLANK_PAGE), "utf-8")
     homework = homework_of(path)
-    hand_in = submission(homework.level("treaty"), "ada", [*tried(ALL_TO_ALL, 3), *tried(SLOW, 3)])
+    hand_in = submission(homework.level("lamp"), "ada", [*tried(WASTEFUL, 3), *tried(SLOW, 3)])
     (attempt,) = Grader(homework).grade(hand_in).attempts
     assert (attempt.verdict, attempt.reason, homework.points_of(attempt)) == ("ok", "all three stars", 3)
 
@@ -182,16 +202,16 @@ def test_cards_that_the_student_went_on_editing_are_not_searched(monkeypatch):
 @pytest.mark.soak
 def test_a_search_that_never_ends_holds_up_only_what_it_could_change(grade, searched):
     night, _ = wrong_cards()
-    ada = file([tried(SLOW)], [tried(SLOW), tried(ALL_TO_ALL, 2)])
-    bob = file([tried(ALL_TO_ALL, 2), tried(SLOW, 3)], student="bob")
+    ada = file([tried(SLOW)], [tried(SLOW), tried(WASTEFUL, 1)])
+    bob = file([tried(WASTEFUL, 1), tried(SLOW, 3)], student="bob")
     bob = Submission(bob.name, bob.raw + cards("bob", night.solution).raw)
     options = ["--seconds", SECONDS, "--json", "--html", "r.html", "--feedback", "out"]
     code, said = grade(ada, bob, options=options)
     rows = {(row["student"], row["level"]): row for row in map(json.loads, said.splitlines()[:4])}
     assert code == 1
-    assert [rows["ada", "treaty"][key] for key in ("verdict", "total")] == ["ok", 8]
-    assert [rows["bob", "treaty"][key] for key in ("verdict", "points", "total")] == ["pending", 8, None]
-    assert rows["bob", "treaty"]["reason"].endswith("12 s of CPU time: run again with --seconds 48")
+    assert [rows["ada", "lamp"][key] for key in ("verdict", "total")] == ["ok", 6]
+    assert [rows["bob", "lamp"][key] for key in ("verdict", "points", "total")] == ["pending", 6, None]
+    assert rows["bob", "lamp"]["reason"].endswith("4 s of CPU time: run again with --seconds 16")
     assert rows["bob", "paymaster"]["verdict"] == "unfinished"
     assert "1 mark not graded yet: bob" in said
     assert "Total: not graded yet" in Path("out/bob.txt").read_text()
@@ -215,24 +235,24 @@ def test_the_same_holds_for_cards(grade, monkeypatch, failure):
 
     monkeypatch.setattr(Night, "verdict", search)
     verdicts_of.cache_clear()
-    files[1] = Submission("bob.jsonl", files[1].raw + file([tried(ALL_TO_ALL, 2)], student="bob").raw)
+    files[1] = Submission("bob.jsonl", files[1].raw + file([tried(WASTEFUL, 1)], student="bob").raw)
     ada, bob = grade(*files, options=["--seconds", SECONDS])[1].split("\nbob\n")
     assert "pending" not in ada
-    assert all(each in bob for each in ("8  ok", "0  pending: not graded yet", "Total: not graded yet"))
+    assert all(each in bob for each in ("6  ok", "0  pending: not graded yet", "Total: not graded yet"))
 
 
 @pytest.mark.soak
 def test_a_confirmed_copy_gives_way_to_an_attempt_that_was_not_needed_before(grade):
-    won = submission(LEVEL, "", tried(ALL_TO_ALL, 2)).raw.replace(
-        b'"began"', b'"play":"%s","began"' % (b"a" * 32)
+    won = submission(LAMP, "", tried(WASTEFUL, 1)).raw.replace(b'"began"', b'"play":"%s","began"' % (b"a" * 32))
+    ada = Submission(
+        "ada.jsonl", file([tried(STARTS_ONCE)]).raw + won.replace(b'"student":""', b'"student":"ada"')
     )
-    ada = Submission("ada.jsonl", file([tried(NO_DISK)]).raw + won.replace(b'"student":""', b'"student":"ada"'))
     bob = Submission("bob.jsonl", won.replace(b'"student":""', b'"student":"bob"'))
     assert "2 marks withheld" in grade(ada, bob, options=["--decisions", "d.csv"])[1]
     Path("d.csv").write_text(Path("d.csv").read_text().replace("\nada,,", "\nada,confirmed,"))
     _, said = grade(ada, bob, options=["--decisions", "d.csv"])
     assert "pending" not in said
-    assert "ada\n  treaty " in said
+    assert "ada\n  lamp " in said
     assert "Total: 0 of 20" in said
 
 
@@ -271,7 +291,7 @@ def test_a_hostile_file_uses_up_only_the_time_of_one_level():
 def test_feedback_shows_the_run_that_broke_the_last_try(grade):
     _, wrong = wrong_cards()
     ada = Submission(
-        "ada.jsonl", file([refuted(NO_DISK), refuted(COUNTS_COPIES)]).raw + cards("ada", wrong).raw
+        "ada.jsonl", file([refuted(STARTS_ONCE), refuted(LIGHTS_TWICE)]).raw + cards("ada", wrong).raw
     )
     grade(ada, options=["--feedback", "out"])
     page, night = Path("out/ada.txt").read_text().split("Your last ")[1:]
@@ -293,17 +313,17 @@ def test_a_protocol_or_a_file_of_orders_is_recognized(tmp_path, encoding):
 def test_a_student_who_submits_the_protocol_is_told_how_to_export(grade, tmp_path):
     Path("class.csv").write_text("id\nada\n")
     options = ["--roster", "class.csv", "--feedback", "out"]
-    _, said = grade(Submission("ada.txt", TWO_PHASE.encode()), options=options)
+    _, said = grade(Submission("ada.txt", RIGHT.encode()), options=options)
     assert all("run `strategikon export FILE`" in each for each in (said, Path("out/ada.txt").read_text()))
 
 
 def test_an_autograder_says_so_too_and_shows_the_failing_run(grade, tmp_path):
     Path(PACK).write_bytes(public_pack(open_pack("w"), for_play=False))
     Path("in").mkdir()
-    Path("in/orders.txt").write_text(TWO_PHASE)
-    Path("in/ada.jsonl").write_bytes(file([refuted(COUNTS_COPIES)]).raw)
-    (treaty, paymaster), notes = grade_submission(tmp_path, tmp_path / "in", [])
+    Path("in/orders.txt").write_text(RIGHT)
+    Path("in/ada.jsonl").write_bytes(file([refuted(LIGHTS_TWICE)]).raw)
+    (lamp, paymaster), notes = grade_submission(tmp_path, tmp_path / "in", [])
     assert notes == [f"in/orders.txt: {NOT_EXPORTED}"]
     assert NOT_EXPORTED in paymaster[5]
-    assert "Your last protocol fails in the weather “Storm”." in treaty[5]
-    assert "   1. " in treaty[5]
+    assert "Your last protocol fails in the weather “Storm”." in lamp[5]
+    assert "   1. " in lamp[5]

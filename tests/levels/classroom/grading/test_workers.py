@@ -1,5 +1,6 @@
 """A submission that exceeds the time or memory limit gets one row. The others are still graded."""
 
+import gc
 import multiprocessing
 import os
 import pickle
@@ -7,6 +8,7 @@ import sys
 
 import pytest
 
+from engine.standing_orders.parse.syntax import Code
 from levels.classroom.grading import workers
 from levels.classroom.grading.assigned_variants import ByKey
 from levels.classroom.grading.graded import Graded
@@ -16,6 +18,8 @@ from levels.classroom.grading.submissions import Submission
 from levels.classroom.grading.workers import MEMORY, grade_all
 from levels.classroom.roster import read_roster
 from tests.levels.classroom.grading.plays import play, shipped
+from tests.levels.classroom.grading.tries import LAMP, typed
+from tests.small_pages import ALWAYS_LIGHTS, BLANK_PAGE
 
 
 class Hurt(Grader):
@@ -54,6 +58,22 @@ def test_limits_apply_to_each_submission_separately():
 
 def test_an_exception_in_a_worker_is_reported():
     assert graded(b"bug")["0.jsonl"].problem == "the grader failed with KeyError: 'tent'"
+
+
+class Counting(Grader):
+    """Reports how many parsed handlers its worker still has after a submission."""
+
+    def grade(self, hand_in: Submission) -> Graded:
+        super().grade(hand_in)
+        gc.collect()
+        return Graded(hand_in.name, others=sum(type(each) is Code for each in gc.get_objects()))
+
+
+def test_a_worker_does_not_keep_every_students_code(tmp_path):
+    (tmp_path / "lamp.toml").write_text(BLANK_PAGE)
+    files = (typed("ada", f"{ALWAYS_LIGHTS}    spare = {number}", level=LAMP) for number in range(80))
+    kept = [each.others for _, each in grade_all(Counting(homework_of(tmp_path / "lamp.toml")), files, 1)]
+    assert 0 < kept[-1] == kept[-10]
 
 
 class Unloadable(Grader):

@@ -9,6 +9,9 @@ from levels.player_data.transcript import Header
 from levels.session.moves import Dispatch, Write
 from tests.levels.classroom.grading.plays import BEGAN
 from tests.levels.page.treaty import LEVEL
+from tests.small_pages import blank_page
+
+LAMP = blank_page()
 
 
 def submission(level: Level, student: str, moves: Iterable[dict], began: str = BEGAN) -> Submission:
@@ -18,6 +21,6 @@ def submission(level: Level, student: str, moves: Iterable[dict], began: str = B
     )
 
 
-def typed(student: str, *texts: str) -> Submission:
-    """An attempt at `treaty` that runs each text."""
-    return submission(LEVEL, student, (m.record for text in texts for m in (Write(text), Dispatch())))
+def typed(student: str, *texts: str, level: Level = LEVEL) -> Submission:
+    """An attempt that runs each text, by default at `treaty`."""
+    return submission(level, student, (m.record for text in texts for m in (Write(text), Dispatch())))

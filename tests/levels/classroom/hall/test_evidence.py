@@ -3,7 +3,7 @@
 import pytest
 
 from levels.format.load import loads
-from tests.levels.classroom.hall.test_show import WITH_VOTE, shown
+from tests.levels.classroom.hall.test_show import slides
 from tui.view.hall.show import Show
 from tui.widgets.wall import render_slide
 
@@ -58,7 +58,7 @@ def until_the_vote(scenario):
     ],
 )
 def test_a_vote_shows_the_letters_of_its_stage(level, stage, expected):
-    (vote,) = [page for page in shown(level)[1] if page.vote == str(stage)]
+    (vote,) = [page for page in slides(level) if page.vote == str(stage)]
     assert expected in drawn(vote)
 
 
@@ -72,13 +72,3 @@ def test_a_board_without_an_inbox_shows_only_the_players_letters():
 def test_a_long_inbox_is_spread_over_pages():
     seen = until_the_vote('protocol = "oral-messages"\ngenerals = 7\ndepth = 2')
     assert seen.count(" from ") == 1 + 5 + 5 * 4
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("level", WITH_VOTE)
-def test_no_evidence_or_option_is_cut_off(level):
-    for page in shown(level)[1]:
-        seen = drawn(page)
-        assert words(" ".join(page.table)) in seen
-        if page.ballot and "##" not in seen:
-            assert seen.count("__") == len(page.ballot.options)

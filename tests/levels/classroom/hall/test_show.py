@@ -1,5 +1,7 @@
 """Presenting a level in a lecture hall: votes, the engine's results, and saved state."""
 
+from functools import cache
+
 import pytest
 
 from levels.classroom.hall.predictions import audience_predictions
@@ -41,6 +43,12 @@ def shown(level: str, *votes: str, kept: str = "") -> tuple[Show, list[Page]]:
             pass
 
 
+@cache
+def slides(id: str) -> list[Page]:
+    """A level's pages if nobody votes. All tests share them."""
+    return shown(id)[1]
+
+
 def answers(pages: list[Page]) -> list[tuple[str, str]]:
     return [(f"{page.big} {page.of} {page.deed}", page.head) for page in pages if page.kind == "answer"]
 
@@ -70,7 +78,7 @@ def test_groups_with_the_same_outcome_share_a_page() -> None:
 
 
 def test_without_counts_the_page_addresses_each_choice() -> None:
-    pages = shown("three-tents")[1]
+    pages = slides("three-tents")
     assert ("  marched alone", "Those who chose ATTACK") in answers(pages)
 
 
@@ -145,7 +153,7 @@ QUICK = ("twin-worlds", "the-price", "keep-them-guessing", "reliable")
 )
 def test_every_level_is_shown_to_its_end(level: str) -> None:
     """Every presentation includes a result from the engine."""
-    pages = shown(level)[1]
+    pages = slides(level)
     assert any(page.kind == "answer" or page.head == "This is how it is done" for page in pages)
     assert all(page.big or page.deed or page.lines or page.table or page.ballot for page in pages)
 

@@ -3,7 +3,6 @@
 import re
 from collections.abc import Iterator
 from dataclasses import replace
-from functools import cache
 from itertools import product
 from typing import Any
 
@@ -25,7 +24,7 @@ from levels.tasks.cases import Cases
 from levels.tasks.cluster import TASK as CLUSTER
 from levels.tasks.day import FaultInjectionTask
 from tests.levels.classroom.hall.test_evidence import GENERAL, drawn, words
-from tests.levels.classroom.hall.test_show import PACK, WITH_VOTE, shown
+from tests.levels.classroom.hall.test_show import PACK, WITH_VOTE, slides
 from tests.soak import soak_except
 from tests.tui.cli.test_check_and_pack import LEVEL
 from tui.view.boards.as_text import body_lines
@@ -40,11 +39,6 @@ SAMPLE = (
     "the-long-road", "split-brain", "echo-ready",
 )  # fmt: skip
 every_level = pytest.mark.parametrize("id", soak_except(WITH_VOTE, *SAMPLE))
-
-
-@cache
-def slides(id: str) -> list[Page]:
-    return shown(id)[1]
 
 
 def slides_of(level: Level, limits: SearchLimits = DEFAULT_LIMITS) -> list[Page]:
@@ -278,8 +272,11 @@ def test_sentences_about_keys_are_left_out(key: str) -> None:
 
 
 @every_level
-def test_no_sentence_is_cut_off_in_the_smallest_terminal(id: str) -> None:
+def test_no_sentence_evidence_or_option_is_cut_off_in_the_smallest_terminal(id: str) -> None:
     for page in slides(id):
+        seen = drawn(page)
         # A line may break after a hyphen.
-        seen = drawn(page).replace(" ", "")
-        assert all(line.replace(" ", "") in seen for line in (*page.lines, *page.table)), text(page)
+        assert all(line.replace(" ", "") in seen.replace(" ", "") for line in page.lines), text(page)
+        assert words(" ".join(page.table)) in seen
+        if page.ballot and "##" not in seen:
+            assert seen.count("__") == len(page.ballot.options)
