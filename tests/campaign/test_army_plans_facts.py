@@ -13,7 +13,6 @@ from levels.session.level_session import LevelSession
 from levels.tasks.arguments.sharding import Sharding, Troop
 from levels.tasks.judges.oracle import fault_free_run
 from tests.campaign.test_machines_facts import holding, plan
-from tests.soak import soak
 from tests.tui.view.scenes.look import boards, picture
 from tui.view.game_board import board_of
 
@@ -80,15 +79,12 @@ def connected(camps: set[int], roads: list[set[int]]) -> bool:
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("step", [7, soak(1)])
-def test_a_map_holds_iff_no_two_camps_disconnect_it(step: int) -> None:
+def test_a_map_holds_iff_no_two_camps_disconnect_it() -> None:
     task, camps = plan("one-bridge-burns", 1), set(range(7))
     with_three_roads_each = set()
-    for number, (_, picks) in enumerate(task.settings):
+    for _, picks in task.settings:
         roads = [set(road) for road in task.setting(picks).scenario["edges"]]
         three_each = all(sum(camp in road for road in roads) >= 3 for camp in camps)
-        if number % step and not three_each:
-            continue
         holds = all(connected(camps - set(cut), roads) for cut in combinations(camps, 2))
         assert task.outcome(picks).holds == holds, picks
         if three_each:

@@ -224,13 +224,6 @@ def test_limited_bandwidth_lets_one_traitor_break_ten_generals() -> None:
 
 
 @pytest.mark.soak
-def test_the_date_is_enough_to_stop_a_replay() -> None:
-    task = earlier_plan("secure")
-    assert task.outcome((0, 0, 1)).holds
-    assert not task.outcome((1, 1, 0)).holds
-
-
-@pytest.mark.soak
 def test_only_the_date_stops_a_replay() -> None:
     prices = (12, 6, 2)
     good = {

@@ -11,13 +11,21 @@ from levels.certification.reference_play import follow
 from levels.codex.entries import entries
 from levels.format.campaign import FIRST_LESSON, SCRIPTED_LESSON, shipped
 from levels.format.level import Level
+from levels.format.page.page import Page, page_of
 from levels.io.sanitize import is_clean
+from levels.page.explain.story import Story
+from levels.page.rulings import rule, tidied
 from levels.session.level_session import LevelSession
 from levels.stage.playable import PlayableStage
 from tests.earlier_levels import number_claim_pack
+from tests.levels.page.sentences import assert_is_true
+from tests.levels.page.test_live import assert_plays_as_told
+from tests.levels.page.test_protocols import assert_is_real
+from tests.quick_wins import quick_wins
 from tests.soak import exhaustive, soak, soak_except
 from tui.view.campaign.cards import main_ids, main_path
 from tui.view.certification import certify
+from tui.view.page.results import narrator_of
 
 WIDTH = 74
 """What a frame leaves of 80 columns."""
@@ -140,7 +148,7 @@ QUICK_NIGHTS = {
     "granary-key": 3,
     "three-scribes": 2,
 }
-"""The later nights of these levels take several seconds. The soak test below certifies them too."""
+"""The later nights of these levels take several seconds. Only `make soak` certifies them."""
 
 
 SLOW_TO_WIN = (
@@ -163,34 +171,56 @@ def quick_part(id: str) -> Level:
 
 
 @pytest.mark.parametrize("id", SLOW_TO_CERTIFY)
+@quick_wins()
 def test_the_reference_wins(id: str) -> None:
     session = LevelSession(quick_part(id))
     follow(session)
     assert session.status == "won"
 
 
+def assert_is_certified(checked: Level) -> None:
+    certificate = certify(checked, plays=1)
+    assert certificate.findings == ()
+    assert certificate.stars == 3
+
+
+PLAYED_LIVE = {
+    **dict.fromkeys(("one-gate", "the-audit"), ("Calm", "Crowd", "Mud")),
+    **{id: [each.title for each in page_of(level(id)).weathers] for id in ("sealed-orders", "town-crier")},
+}
+"""The weathers whose failing runs are also replayed in the live cluster."""
+
+
+def assert_failures_are_told_truly(page: Page) -> None:
+    """Check the failing run of the starter and of each wrong protocol. Certification has cached them."""
+    wrong = [(each.text, each.fails) for each in page.file.protocol if each.fails]
+    for text, weather in ((page.file.page.starter, None), *wrong):
+        ruling = rule(page, tidied(text))
+        assert_is_true(narrator_of(ruling))
+        if weather in PLAYED_LIVE.get(page.file.id, ()):
+            assert_is_real(ruling.verdict.attack)
+            assert_plays_as_told(page, Story(ruling.program, ruling.verdict.attack))
+
+
 @pytest.mark.usefixtures("few_shortcuts")
 @pytest.mark.parametrize(
     "id",
     [
-        soak(id) if id in SLOW_TO_WIN + SLOW_TO_CERTIFY else id
+        soak(id) if id in (*SLOW_TO_WIN, *SLOW_TO_CERTIFY, *QUICK_NIGHTS) else id
         for id in (*shipped().ids, "ballot-after-ballot")
         if id not in SCRIPTED_LESSON
     ],
 )
 def test_every_level_passes_certification(id: str) -> None:
-    certificate = certify(quick_part(id), plays=1)
-    assert certificate.findings == ()
-    assert certificate.stars == 3
+    assert_is_certified(level(id))
+    if level(id).is_page:
+        assert_failures_are_told_truly(page_of(level(id)))
 
 
-@pytest.mark.soak
 @pytest.mark.usefixtures("few_shortcuts")
-@pytest.mark.parametrize("id", QUICK_NIGHTS)
-def test_so_do_the_later_nights(id: str) -> None:
-    certificate = certify(level(id), plays=1)
-    assert certificate.findings == ()
-    assert certificate.stars == 3
+@pytest.mark.parametrize("id", [id for id in QUICK_NIGHTS if id not in SLOW_TO_CERTIFY])
+def test_the_first_nights_pass_certification(id: str) -> None:
+    assert_is_certified(quick_part(id))
 
 
 @pytest.mark.parametrize(

@@ -80,11 +80,10 @@ def test_the_denial_that_is_blamed_is_the_one_that_prevented_a_burial():
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("tries", [10, soak(200)])
 @pytest.mark.parametrize("stage", [1, 2])
-def test_a_failed_rumour_is_explained_by_its_suspicions(stage, tries):
+def test_a_failed_rumour_is_explained_by_its_suspicions(stage):
     random, causes = Random(stage), set()
-    for _ in range(tries):
+    for _ in range(200):
         # A suspicion takes two captures, so most tries capture a check and a letter of its retry.
         check = random.randrange(1, 7) + random.choice((0, 0, 6))
         session = gossip(stage, {check, random.randrange(6, 14), *random.sample(range(8, 30), stage)})

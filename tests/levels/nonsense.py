@@ -21,8 +21,8 @@ from levels.format.campaign import shipped
 from levels.session.level_session import LevelSession
 from levels.stage import measures
 from tests.levels.player_data import test_released_plays as released
+from tests.quick_wins import quick_wins
 from tests.released import test_saved_games as saved
-from tests.shared_replies import share_replies
 from tui.view.game_board import board_of
 
 NONSENSE = "blorp"
@@ -85,10 +85,10 @@ def scramble() -> None:
             setattr(kind, method, _forbidden(method))
 
 
+@quick_wins()
 def main(ids: list[str]) -> None:
     """Play these levels; without any, the stored games."""
     gc.set_threshold(500_000)  # As in conftest.py.
-    share_replies()
     levels = [shipped().level(id) for id in ids]
     scramble()
     for level in levels:

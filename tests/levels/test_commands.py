@@ -268,10 +268,9 @@ def test_solve_counts_lies(
 
 @pytest.mark.soak
 @pytest.mark.usefixtures("shared_answers")
-@pytest.mark.parametrize("chapters", [5, pytest.param(9, marks=pytest.mark.soak)])
-def test_solve_gives_the_expected_verdicts_for_shipped_levels(chapters: int) -> None:
+def test_solve_gives_the_expected_verdicts_for_shipped_levels() -> None:
     pack = campaign.shipped()
-    ids = [chapter.names[0] for chapter in pack.chapters[:chapters]]
+    ids = [chapter.names[0] for chapter in pack.chapters]
     code, out, _ = said(solve_files, ids, as_json=True)
     assert code == 0
     answers = [json.loads(line) for line in out.splitlines()]

@@ -69,9 +69,8 @@ def test_random_tables_agree_with_the_independent_count(name):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("stride", [8, pytest.param(1, marks=pytest.mark.soak)])
-def test_changing_one_answer_of_om1_agrees_with_the_independent_count(stride):
-    for question, right in list(check("four-generals", oral).answers.items())[::stride]:
+def test_changing_one_answer_of_om1_agrees_with_the_independent_count():
+    for question, right in check("four-generals", oral).answers.items():
         for wrong in {*ORDERS, right if question.to is None else None} - {right}:
             edit = {question: wrong}
             verdict = cross_check("four-generals", lambda *asked, edit=edit: edit.get(asked, oral(*asked)))

@@ -1,5 +1,6 @@
 """The enemy refutes what the slower one of version 0.5.0 refutes, and more."""
 
+from contextlib import nullcontext
 from itertools import islice
 from pathlib import Path
 
@@ -21,6 +22,7 @@ from tests.levels.page.samples import page_for, text_of
 from tests.levels.page.sentences import assert_is_true
 from tests.levels.page.simulated import weathers_of
 from tests.levels.page.test_protocols import assert_is_real
+from tests.quick_wins import quick_wins
 from tests.soak import exhaustive, soak, soak_except, times_scale
 from tui.view.page.results import narrator_of
 
@@ -79,7 +81,7 @@ def test_a_verdict_is_the_same_with_any_number_of_cores(name, monkeypatch):
     weathers, orders = weathers_of(page_for(name), tidied(text_of(name)))
 
     def verdict(count):
-        with cores(count):
+        with quick_wins() if "-right-" in name else nullcontext(), cores(count):
             found = check(weathers, orders, DEFAULT_LIMITS, Options(full_proof=False))[1]
         return to_data(found, [each for own in weathers for each in own])
 

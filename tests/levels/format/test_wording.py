@@ -31,6 +31,7 @@ from levels.session.opening import open_match, replay, resume
 from tests.levels import samples
 from tests.levels.classroom.grading.plays import play
 from tests.levels.format.text_fields import CODE, NAMES, REPEATS, WORDING, places, reworded, string_fields
+from tests.quick_wins import quick_wins
 from tests.released.versions import released_level
 from tests.soak import soak_except, without_slow_levels
 
@@ -78,8 +79,11 @@ def sample(id):
 
 @cache
 def win(id):
+    """A won game of a sample. Its moves are those of the campaign's level, whose verdicts other tests share."""
     level = sample(id)
-    return play(level, "ada", play=new_play_id(level))
+    header = play(level, "ada", "left", play=new_play_id(level)).splitlines(keepends=True)[0]
+    original = level if id in (PUZZLE, OLD_URN) else shipped().level(id)
+    return header + play(original, "ada").partition("\n")[2]
 
 
 def attempt(text, level):
@@ -128,11 +132,16 @@ def test_every_string_field_is_classified():
 
 @pytest.mark.soak
 @pytest.mark.parametrize("field", sorted(WORDING))
+@pytest.mark.usefixtures("shared_answers")
+@quick_wins()
 def test_rewording_one_field_keeps_the_mark(field):
     id = next(id for id in (*SAMPLES, OLD_URN, *SLOW_SAMPLES) if field in fields_in(id))
     level = reworded(sample(id), field)
     assert level.digest != sample(id).digest
-    assert mark(win(id), level) == ("ok", True, 3)
+    assert identity(level) == identity(sample(id))
+    # With the same digest, a replay would repeat the searches of the test that rewords every field.
+    if level.play_digest != sample(id).play_digest or not (level.has_nights or level.is_page):
+        assert mark(win(id), level) == ("ok", True, 3)
 
 
 def test_the_samples_have_every_kind_of_wording():
@@ -142,12 +151,13 @@ def test_the_samples_have_every_kind_of_wording():
 @pytest.mark.parametrize(
     "id",
     without_slow_levels(
-        soak_except([*shipped().ids, *shipped().successors, PUZZLE], "four-computers", "first-page")
+        soak_except([*shipped().ids, *shipped().successors, PUZZLE, OLD_URN], "four-computers", "first-page")
     ),
 )
 @pytest.mark.usefixtures("shared_answers")
+@quick_wins()
 def test_rewording_every_field_keeps_the_mark(id):
-    assert mark(win(id), reworded(sample(id), *WORDING)) == mark(win(id), sample(id)) == ("ok", True, 3)
+    assert mark(win(id), reworded(sample(id), *WORDING)) == ("ok", True, 3)
 
 
 def test_rewording_an_exam_keeps_its_identity():

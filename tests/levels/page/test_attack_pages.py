@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from engine.standing_orders._manual.decisions import parse_script
+from engine.standing_orders.search._enemy import schedule
 from engine.standing_orders.search.verdicts import Verdict
 from levels.certification.certificate import warnings_of
 from levels.format.campaign import shipped
@@ -29,6 +30,7 @@ from tests.levels.page.attacks import attack_level
 from tests.levels.page.ids import ATTACKS
 from tests.levels.page.sentences import assert_is_true
 from tests.levels.page.test_commands import play  # noqa: F401
+from tests.quick_wins import quick_wins
 from tests.soak import soak_except
 from tui.view.page.results import narrator_of
 
@@ -58,7 +60,8 @@ def test_the_enemy_gives_hints_without_the_pages_solution(id):
     assert position_after(target, (*made, *rest)).is_broken
 
 
-def test_a_hint_says_how_far_to_go_back():
+def test_a_hint_says_how_far_to_go_back(monkeypatch):
+    monkeypatch.setattr(schedule, "CONTINUATION_STEPS", 500)
     target = page("stale-read").target
     made = (target.solution[0], *parse_script("kill S1"))
     undo, rest = Adviser(
@@ -151,6 +154,7 @@ def test_random_players_rarely_win_a_shipped_attack():
     assert not [level.id for level in shipped().levels if level.is_page and warnings_of(level)]
 
 
+@quick_wins()
 def test_plain_mode_plays_the_attack_and_then_the_fix(play, tmp_path, monkeypatch):  # noqa: F811
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("STRATEGIKON_HOME", "home")

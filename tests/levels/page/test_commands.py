@@ -16,6 +16,7 @@ from levels.classroom.pack import open_pack
 from levels.format.page.page import page_of
 from levels.player_data.home import Home
 from tests.levels.page.treaty import ALL_TO_ALL, DIVIDES_BY_ZERO, LEVEL, NO_DISK, STARTER, TWO_PHASE
+from tests.quick_wins import quick_wins
 from tests.soak import soak
 from tui.apps.orders_watcher import OrdersWatcher
 from tui.cli.entry import run
@@ -116,6 +117,7 @@ def test_plain_mode_says_why_it_refuses_a_command(play, level):
     assert "There is no command “rnu”." in said
 
 
+@quick_wins()
 def test_plain_mode_runs_the_draft_or_any_file(play, monkeypatch):
     copy = "import shutil, sys; shutil.copy('two.txt', sys.argv[1])"
     monkeypatch.setenv("VISUAL", shlex.join([sys.executable, "-c", copy]))

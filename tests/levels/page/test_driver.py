@@ -84,7 +84,8 @@ def test_the_slower_enemy_takes_few_more_steps_once_it_is_cancelled(after, monke
         spend(budget, count)
 
     monkeypatch.setattr(Budget, "spend", counted)
-    verdict, reported = checked(COUNTS_RINGS, stop=lambda: steps[0] >= after, effort=100, enemy="python")
+    monkeypatch.setattr("strategikon.released.enemy.attacker.FINAL_STEPS", 50_000)
+    verdict, reported = checked(COUNTS_RINGS, stop=lambda: steps[0] >= after, enemy="python")
     assert (verdict.holds, verdict.results, reported[0]) == (None, (), (0, "tested"))
     assert after <= steps[0] < after + 200
 
@@ -92,7 +93,7 @@ def test_the_slower_enemy_takes_few_more_steps_once_it_is_cancelled(after, monke
 @pytest.mark.usefixtures("short_attacks")
 def test_a_cancelled_check_has_no_verdict_and_makes_no_more_progress():
     done = []
-    verdict, _ = checked(COUNTS_RINGS, stop=lambda: len(done) == 3, effort=100, on_progress=done.append)
+    verdict, _ = checked(COUNTS_RINGS, stop=lambda: len(done) == 3, on_progress=done.append)
     assert (verdict.holds, verdict.results, len(done)) == (None, (), 3)
     assert 0 < done[0] < done[1] < done[2] < 1
 

@@ -16,6 +16,7 @@ from tests.levels.page.dares import checked_target
 from tests.levels.page.doorbell import doorbell
 from tests.levels.page.edge_mistakes import MISTAKES
 from tests.levels.page.samples import page_for
+from tests.quick_wins import quick_wins
 from tests.soak import soak_except
 from tui.view.campaign.tracks import pages_of
 from tui.view.page.report import as_object, paragraphs
@@ -63,6 +64,7 @@ def test_a_dare_has_the_inputs_of_the_edge_case(name):
 
 
 @pytest.mark.soak
+@quick_wins()
 def test_a_weather_is_only_tested_if_an_edge_case_has_no_proof():
     page = page_for("first-page")
     counts = (

@@ -26,6 +26,7 @@ from tests.levels.page.doorbell import doorbell_text
 from tests.levels.page.sentences import assert_is_true
 from tests.levels.page.test_live import assert_plays_as_told, run
 from tests.levels.page.test_protocols import assert_is_real
+from tests.quick_wins import quick_wins
 from tui.view.page.results import narrator_of
 
 pytestmark = pytest.mark.usefixtures("short_attacks")
@@ -202,6 +203,7 @@ aide, on ORDER(w, s):
 
 
 @pytest.mark.parametrize("rounds", [0, 2])
+@quick_wins()
 def test_a_seal_can_be_copied_but_not_forged(rounds):
     page, in_time = VOUCH, SEALED
     if rounds:

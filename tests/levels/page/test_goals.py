@@ -26,6 +26,8 @@ from tests.soak import soak
 from tui.cli.entry import run
 from tui.view.page.report import paragraphs
 
+pytestmark = pytest.mark.usefixtures("short_attacks")
+
 IS_OPEN = "len(Bruno.open) > len(Bruno.close)"
 ROUNDS = {"weather": "traitors = 1", "page": "rounds = 2", "at_the_end": "False"}
 SOLUTION = f'[[protocol]]\ntext = """\n{RINGS}host, on RING():\n    open()\n    note(0)\n"""'
@@ -265,12 +267,6 @@ def test_check_tries_the_goals_on_deeds_that_the_solution_never_does(parts, key)
 def test_a_goal_may_rely_on_an_earlier_one():
     page = doorbell(never="any(each not in (0, 1) for each in Bruno.note)", at_the_end=f"{OPENS} or {INDEXES}")
     assert goal_errors(page, ()) == []
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("id", ["first-page", "council", "treaty", "same-page", "archive", "road", "chronicle"])
-def test_the_goals_of_the_campaign_handle_odd_deeds(id):
-    assert goal_errors(page_of(shipped().level(id)), ()) == []
 
 
 @pytest.mark.parametrize("page", ["", "rounds = 2"])

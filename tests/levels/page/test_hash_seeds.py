@@ -10,6 +10,7 @@ import pytest
 
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
+from tests import shared_replies
 from tests.levels.page.doorbell import doorbell_text
 
 ROOT = Path(__file__).parents[3]
@@ -21,26 +22,42 @@ QUICK_WINS = ("first-page", "treaty", "council")
 pytestmark = pytest.mark.soak
 
 
-def assert_seeds_agree(level, text, folder):
-    (file := folder / "protocol.txt").write_text(text, encoding="utf-8")
-    command, outputs = [sys.executable, "-m", "strategikon", "challenge", level, str(file), "--json"], []
+SCRIPT = """
+import gc, sys
+from tests.shared_replies import share_replies
+from tui.cli.entry import run
+gc.set_threshold(500_000)
+share_replies()
+for file in sys.argv[2:]:
+    run(["challenge", sys.argv[1], file, "--json"])
+"""
+
+
+def assert_seeds_agree(level, texts, folder):
+    """The runs share the simulator's replies, so it repeats a job only if the hash seed has changed it."""
+    files = [folder / f"protocol-{at}.txt" for at in range(len(texts))]
+    for file, text in zip(files, texts, strict=True):
+        file.write_text(text, encoding="utf-8")
+    command, outputs = [sys.executable, "-c", SCRIPT, level, *files], []
     for seed in ("1", "2", "3"):
         env = os.environ | {"PYTHONHASHSEED": seed, "STRATEGIKON_HOME": str(folder / seed)}
-        outputs.append(json.loads(subprocess.run(command, env=env, cwd=ROOT, capture_output=True).stdout))
-    assert outputs[0]["verdicts"]
+        env.setdefault(shared_replies.FOLDER, str(folder))
+        printed = subprocess.check_output(command, env=env, cwd=ROOT)
+        outputs.append([json.loads(line) for line in printed.splitlines()])
+    assert [bool(each["verdicts"]) for each in outputs[0]] == [True] * len(texts)
     assert outputs[0] == outputs[1] == outputs[2]
 
 
 @pytest.mark.parametrize("level", PAGES)
 def test_the_failing_runs_of_each_page(level, tmp_path):
     file = page_of(shipped().level(level)).file
-    for text in (file.page.starter, *[each.text for each in file.protocol if each.fails][-1:]):
-        assert_seeds_agree(level, text, tmp_path)
+    wrong = [each.text for each in file.protocol if each.fails]
+    assert_seeds_agree(level, [file.page.starter, *wrong[-1:]], tmp_path)
 
 
 @pytest.mark.parametrize("level", QUICK_WINS)
 def test_a_win(level, tmp_path):
-    assert_seeds_agree(level, page_of(shipped().level(level)).solutions[0], tmp_path)
+    assert_seeds_agree(level, page_of(shipped().level(level)).solutions[:1], tmp_path)
 
 
 def test_the_lies_about_a_value_that_is_sent_as_true_and_as_one(tmp_path):
@@ -52,4 +69,4 @@ def test_the_lies_about_a_value_that_is_sent_as_true_and_as_one(tmp_path):
     protocol = (
         f"visitor, on start():\n{sends}host, on RING(x, word):\n    if x == len([me, me]):\n        close()\n"
     )
-    assert_seeds_agree(str(page), protocol, tmp_path)
+    assert_seeds_agree(str(page), [protocol], tmp_path)

@@ -6,6 +6,8 @@ from levels.io.errors import LevelErrors
 from levels.page.rulings import rule
 from tests.levels.page.doorbell import doorbell, judged
 
+pytestmark = pytest.mark.usefixtures("short_attacks")
+
 
 @pytest.mark.parametrize(
     ("never", "safe", "unsafe"),

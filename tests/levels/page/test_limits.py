@@ -42,6 +42,7 @@ def test_paying_four_times_for_two_equal_bills_loses():
 
 
 @pytest.mark.parametrize("allowed", [1, 2, 7])
+@pytest.mark.usefixtures("short_attacks")
 def test_a_goal_sees_one_call_too_many(allowed):
     goals = {"never": f"len(Bruno.open) > {allowed}", "at_the_end": f"len(Bruno.open) < {allowed}"}
     rulings = [judged(opens(allowed + more), **goals) for more in (-1, 0, 1, 30)]
@@ -49,17 +50,20 @@ def test_a_goal_sees_one_call_too_many(allowed):
     assert not [text for each in rulings for text in caveats(each)]
 
 
+@pytest.mark.usefixtures("short_attacks")
 def test_a_count_is_compared_with_an_input():
     parts = {"never": "len(Bruno.open) > len(GUESTS)", "page": """inputs = { GUESTS = "(('a',) * 5,)" }"""}
     assert [judged(opens(times), **parts).verdict.holds for times in (5, 6)] == [True, False]
 
 
+@pytest.mark.usefixtures("short_attacks")
 def test_a_count_is_compared_with_a_constant():
     parts = {"never": "len(Bruno.open) > MOST", "page": 'constants = { MOST = "5" }'}
     assert [judged(opens(times), **parts).verdict.holds for times in (5, 6)] == [True, False]
 
 
 @pytest.mark.parametrize("weather", [STORM, soak("traitors = 1")])
+@pytest.mark.usefixtures("short_attacks")
 def test_a_count_that_reaches_its_limit_is_reported(weather):
     parts = {"weather": weather, "page": "" if weather == STORM else "rounds = 1"}
     ruling = judged(opens(26), never="len(Bruno.open) > 5 * 5", at_the_end="False", **parts)
@@ -146,6 +150,7 @@ host, on RING():
     ],
     ids=lambda values: values[1],
 )
+@pytest.mark.usefixtures("short_attacks")
 def test_text_and_isinstance_tell_a_boolean_from_the_number_that_it_equals(protocol, values):
     first, second, test = values
     assert judged(protocol.format(first, first, test), at_the_end="False").verdict.holds
@@ -155,6 +160,7 @@ def test_text_and_isinstance_tell_a_boolean_from_the_number_that_it_equals(proto
 
 
 @pytest.mark.parametrize("text", ["", "str(x)"])
+@pytest.mark.usefixtures("short_attacks")
 def test_a_boolean_still_equals_its_number(text):
     test = f"x == 1 and x in {{1}} and {{1: 2}}[x] == 2 and [0] * x == [0] and x + x == 2 and [{text}] != None"
     protocol = SENDS_BOTH.format("True", "1", test) + "    note(x)\n"

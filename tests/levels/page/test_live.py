@@ -82,13 +82,6 @@ def test_a_failing_run_plays_as_the_checker_ran_it_and_the_right_code_survives_i
     assert "no proof" in told(film)
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("name", [each for each in samples.NAMES if "-wrong-" in each and "road" not in each])
-def test_the_attack_on_a_wrong_sample_plays_as_the_checker_ran_it(name):
-    ruling = rule(page := samples.page_for(name), tidied(samples.text_of(name)))
-    assert_plays_as_told(page, Story(ruling.program, ruling.verdict.attack))
-
-
 def test_an_edit_that_fixes_nothing_meets_the_same_end_even_if_it_renames_a_letter():
     edited = text_of(FIGURE_8).replace("STORED", "ACK").replace("final", "committed")
     film = same_attack(PAGE, stored_story(FIGURE_8), program(edited))

@@ -11,7 +11,7 @@ from levels.format.load import loads
 from levels.format.page.page import page_of
 from levels.page.certify import problems_of
 from levels.page.live import live_clock
-from levels.page.rulings import read, rule
+from levels.page.rulings import mistake_in, read, rule
 from tests.levels.page.doorbell import RINGS, STORM, doorbell, doorbell_text, judged
 from tests.levels.page.test_calm import WATCH
 from tests.soak import soak_except
@@ -91,7 +91,6 @@ CASES = {
     "service": (IN_A_SERVICE, lambda: page_of(loads(WATCH.format(weather=STORM), "watch.toml"))),
 }
 OWN = ("saved", "unread", "held", "helper", "argument", "local", "field", "alarm", "LIMIT", "KNOCK")
-RENAMINGS = [f"{case} {own}" for case, (text, _) in CASES.items() for own in OWN if own in text]
 
 
 def outcome(ruling):
@@ -100,25 +99,40 @@ def outcome(ruling):
     return ruling.verdict.results, ruling.verdict.states, attack and (attack.moves, attack.failure.goal)
 
 
-def assert_renaming_changes_nothing(case, own, words):
+def renamed(text, words):
+    return re.sub(r"\w+", lambda found: words.get(found[0], found[0]), text)
+
+
+def is_accepted(page, text, own, word):
+    """Whether a name can be replaced by a word. If a new word is refused, the message must point to it."""
+    changed = renamed(text, {own: word})
+    refused = mistake_in(page, changed)
+    if refused and not re.search(rf"\b{word}\b", text):
+        assert word in changed.split("\n")[refused.mistake.line - 1], (word, refused.mistake)
+        assert word in str(refused.mistake)
+    return not refused
+
+
+def assert_renamings_change_nothing(case, renamings):
     text, page = CASES[case][0], CASES[case][1]()
     expected = outcome(rule(page, text))
-    for word in words:
-        is_new = not re.search(rf"\b{word}\b", text)
-        renamed = re.sub(rf"\b{own}\b", word, text)
-        ruling = rule(page, renamed)
-        if not ruling.mistake:
-            assert outcome(ruling) == expected, word
-        elif is_new:
-            assert word in renamed.split("\n")[ruling.mistake.line - 1], (word, ruling.mistake)
-            assert word in str(ruling.mistake)
+    for renaming in renamings:
+        accepted = {own: word for own, word in renaming.items() if is_accepted(page, text, own, word)}
+        assert outcome(rule(page, renamed(text, accepted))) == expected, accepted
+
+
+def rotations(names, words):
+    """Renamings of all names at once, in which each name gets each word, and no two get the same."""
+    return [dict(zip(names, words[at:] + words[:at], strict=False)) for at in range(len(words))]
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("renaming", RENAMINGS)
-def test_any_name_can_be_any_word_of_the_game(renaming):
-    case, own = renaming.split()
-    assert_renaming_changes_nothing(case, own, CAPITALS if own.isupper() else [*WORDS, "SECRET"])
+@pytest.mark.parametrize("case", CASES)
+def test_any_name_can_be_any_word_of_the_game(case):
+    names = [each for each in OWN if each in CASES[case][0]]
+    lower = rotations([each for each in names if each.islower()], [*WORDS, "SECRET"])
+    upper = rotations([each for each in names if each.isupper()], CAPITALS)
+    assert_renamings_change_nothing(case, lower + upper)
 
 
 @pytest.mark.parametrize(
@@ -126,7 +140,7 @@ def test_any_name_can_be_any_word_of_the_game(renaming):
 )
 def test_names_that_the_game_once_took_for_its_own(renaming):
     case, own, word = renaming.split()
-    assert_renaming_changes_nothing(case, own, [word])
+    assert_renamings_change_nothing(case, [{own: word}])
 
 
 def test_a_variable_called_crashes_is_the_players_own():

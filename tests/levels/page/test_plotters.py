@@ -21,7 +21,6 @@ from tests.levels.page.samples import page_for
 from tests.levels.page.sentences import assert_is_true
 from tests.levels.page.simulated import weathers_of
 from tests.levels.page.test_live import assert_plays_as_told
-from tests.levels.page.test_protocols import assert_is_real
 from tui.view.page.results import narrator_of
 
 SEALED, CRIER = page_for("sealed-orders"), page_for("town-crier")
@@ -115,17 +114,6 @@ def test_an_attack_uses_plain_lies_and_loses_no_letter():
     assert ruling.verdict.attack.world.invented == ()
     assert " lost" not in narrator_of(ruling).text
     assert_is_true(narrator_of(ruling))
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("page", [SEALED, CRIER], ids=lambda page: page.file.id)
-def test_each_wrong_protocol_is_truly_explained_and_replays_live(page):
-    for each in (each for each in page.file.protocol if each.fails):
-        ruling = rule(page, tidied(each.text))
-        assert ruling.weather.title == each.fails
-        assert_is_real(ruling.verdict.attack)
-        assert_is_true(narrator_of(ruling))
-        assert_plays_as_told(page, Story(ruling.program, ruling.verdict.attack))
 
 
 def test_the_replay_of_a_goal_that_breaks_at_the_start_blames_the_same_process():

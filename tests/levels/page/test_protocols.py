@@ -9,9 +9,11 @@ from engine.standing_orders.search.asynchronous import exact_search
 from engine.standing_orders.search.prover import Proved, Prover
 from engine.standing_orders.search.simulation.counterexample import Counterexample
 from levels.page.certify import summary
+from levels.page.explain.story import Story
 from levels.page.rulings import rule, tidied
 from tests.levels.page.samples import NAMES, page_for, text_of
 from tests.levels.page.sentences import assert_is_true
+from tests.levels.page.test_live import assert_plays_as_told
 from tests.levels.page.treaty import COUNTS_COPIES, PAGE
 from tests.soak import soak, soak_except
 from tui.view.page.results import narrator_of
@@ -58,6 +60,8 @@ def test_a_sample_gets_the_verdict_in_its_name(name):
     else:
         assert_is_real(ruling.verdict.attack)
         assert_is_true(narrator_of(ruling))
+        if "road" not in name:
+            assert_plays_as_told(ruling.page, Story(ruling.program, ruling.verdict.attack))
 
 
 @pytest.mark.parametrize("name", soak_except(SMALL, "first-page-right-textbook"))

@@ -19,6 +19,7 @@ from levels.page.explain.story import Story
 from levels.page.finale import finale_run
 from levels.page.rulings import read, rule
 from tests.levels.page.samples import NAMES, page_for, text_of
+from tests.quick_wins import quick_wins
 
 PAGE = page_for("oral")
 ORAL, SILENT = PAGE.solutions
@@ -207,6 +208,7 @@ def test_the_round_is_among_the_names():
 
 
 @pytest.mark.soak
+@quick_wins()
 def test_a_list_that_grows_with_every_lie_is_reported_early():
     found = rule(PAGE, KEEPS_A_LIST).verdict
     assert found.results[-1] == "tested"
@@ -215,6 +217,7 @@ def test_a_list_that_grows_with_every_lie_is_reported_early():
 
 
 @pytest.mark.soak
+@quick_wins()
 def test_a_search_that_uses_up_its_work_gives_no_proof(monkeypatch):
     """The list of votes grows with every lie."""
     for module in ("typed_search", "proof"):

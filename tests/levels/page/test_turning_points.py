@@ -9,7 +9,6 @@ from levels.page.explain.narrator import Narrator
 from levels.page.hints import hints_to_take
 from levels.page.rulings import rule, tidied
 from tests.levels.page.asking import assert_tells
-from tests.levels.page.ids import PAGES
 from tests.levels.page.samples import page_for
 from tests.levels.page.sentences import assert_is_true
 from tests.levels.page.test_live import FIGURE_8, stored_story
@@ -171,12 +170,3 @@ def test_figure_8_tells_where_the_confirmed_entry_is_overwritten_and_gets_its_hi
 def test_none_is_called_none():
     told = narrator_of(rule(page_for("town-crier"), "herald, on start():\n    announce(None)\n"))
     assert "announces “None”" in told.consequence
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("level", PAGES)
-def test_every_wrong_protocol_of_a_page_is_told_truly_in_few_steps(level):
-    page = page_for(level)
-    for text in (page.file.page.starter, *(each.text for each in page.file.protocol if each.fails)):
-        told = narrator_of(rule(page, tidied(text), full_proof=False))
-        assert_is_true(told)

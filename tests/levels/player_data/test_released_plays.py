@@ -26,6 +26,7 @@ from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from levels.session.opening import EARLIER, Replayed, open_match, replay, resume
 from levels.war_room import replay_war_room, resume_war_room
+from tests.quick_wins import quick_wins
 from tui.cli.commands.export import export_levels, judge
 from tui.cli.commands.replay import replay_files
 
@@ -225,6 +226,7 @@ def test_every_old_version_loads_and_is_named_after_its_play_digest() -> None:
 
 
 @pytest.mark.soak
+@quick_wins()
 def test_every_old_version_can_still_be_won() -> None:
     for file in earlier_versions.FOLDER.glob("*.*.toml"):
         match = LevelSession(load(file))

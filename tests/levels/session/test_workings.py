@@ -16,6 +16,7 @@ from levels.session.level_cache import MAX_PLAYS, SharedLevelCache
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from levels.session.opening import Replayed, replay
+from tests.quick_wins import quick_wins
 from tests.soak import SAMPLE_LEVELS, but_slow_levels, soak, times_scale
 
 
@@ -59,6 +60,7 @@ def told(replayed: Replayed) -> tuple[object, ...]:
 
 
 @pytest.mark.parametrize("draws", [1, soak(times_scale(2))])
+@quick_wins()
 def test_sharing_stages_does_not_change_results(draws: int) -> None:
     shared = SharedLevelCache()
     for level in map(shipped().level, SAMPLE_LEVELS[::4] if draws == 1 else but_slow_levels(shipped().ids)):

@@ -48,23 +48,22 @@ def attacks(night, count):
     return [attack for orders in designs if (attack := night.verdict(orders).attack)]
 
 
-@pytest.mark.sample(every=21)
-@pytest.mark.parametrize("count", [5, soak(times_scale(20))])
-@each_night
-def test_the_player_can_make_every_attack_that_ends_by_itself(night, count):
-    for attack in (each for each in attacks(night, count) if each.ending != "loop"):
-        trace = play(attack.world)
-        while not trace.failure:
-            trick = trick_towards(attack, trace)
-            assert trick in tricks(trace)
-            trace = trick.applied_to(trace)
+def assert_the_player_can_make(attack):
+    trace = play(attack.world)
+    while not trace.failure:
+        trick = trick_towards(attack, trace)
+        assert trick in tricks(trace)
+        trace = trick.applied_to(trace)
 
 
 @pytest.mark.sample(every=21)
 @pytest.mark.parametrize("count", [5, soak(times_scale(20))])
 @each_night
-def test_the_board_accounts_for_every_letter_and_step_of_a_run(night, count):
+@pytest.mark.usefixtures("shared_answers")
+def test_the_player_can_make_an_attack_and_the_board_accounts_for_every_letter_and_step(night, count):
     for attack in attacks(night, count):
+        if attack.ending != "loop":
+            assert_the_player_can_make(attack)
         told, last = Run(night, attack), attack.states[-1]
         waiting = [each.envelope for each in told.journeys if each.is_pending]
         assert sorted(waiting) == sorted(map(attack.world.envelope, (*last.road, *last.later, *last.held)))

@@ -25,7 +25,7 @@ from engine.run import Run
 from engine.timing.asynchronous import Asynchronous
 from tests.engine.oracle.armies import army
 from tests.engine.protocols.asynchronous.test_reliable_broadcast import all_behaviours
-from tests.soak import scaled, soak
+from tests.soak import scaled
 
 PROMISES = ("agreement", "totality", "validity")
 
@@ -67,11 +67,10 @@ def boldest(n: int, f: int, t: int) -> bool:
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("largest", [7, soak(8)])
-def test_agreement_against_worst_case_traitors(largest: int) -> None:
+def test_agreement_against_worst_case_traitors() -> None:
     """Where the inequalities hold there is no attack, and they always hold for n > 3f and t <= f."""
     proved = broken = 0
-    for n, f, t in product(range(2, largest + 1), range(3), range(4)):
+    for n, f, t in product(range(2, 9), range(3), range(4)):
         if t >= n:
             continue
         built = ReliableBroadcast(n, f)

@@ -18,6 +18,7 @@ from levels.page.rulings import read, tidied
 from tests.levels.page.doorbell import doorbell, judged
 from tests.levels.page.samples import page_for
 from tests.levels.page.senate.samples import text_of
+from tests.quick_wins import quick_wins
 
 G1, G2, G3, G4 = range(4)
 
@@ -154,9 +155,9 @@ host, on RING(times):
 """
 
 
-@pytest.mark.usefixtures("short_attacks")
 @pytest.mark.parametrize("links", ["reliable", "fifo"])
 @pytest.mark.parametrize(("lies", "holds"), [("twins", True), ("any", False)])
+@quick_wins()
 def test_on_an_author_s_page_twins_send_only_what_the_code_writes(links, lies, holds):
     weather = f'links = "{links}"\ntraitors = 1\nlies = "{lies}"'
     ruling = judged(RINGS_ONCE, never="any(each.close for each in hosts)", at_the_end="False", weather=weather)

@@ -4,14 +4,17 @@ import pytest
 
 from levels.page.rulings import rule, scores_if_won, tidied
 from tests.levels.page.samples import page_for
-from tests.levels.page.senate.samples import NAMES, RIGHT, text_of
+from tests.levels.page.senate.samples import NAMES, RIGHT, SOLUTIONS, text_of
 from tests.levels.page.sentences import assert_is_true
 from tests.levels.page.test_protocols import assert_is_real
 from tests.soak import soak_except
 from tui.view.page.results import narrator_of
 
+OTHERS = [name for name in NAMES if name.removesuffix("-right") not in SOLUTIONS]
+"""The level's own solutions are attacked when it is certified."""
 
-@pytest.mark.parametrize("name", soak_except(NAMES, "guarded-pbft-wrong-quorum-of-two"))
+
+@pytest.mark.parametrize("name", soak_except(OTHERS, "guarded-pbft-wrong-quorum-of-two"))
 def test_a_sample_gets_the_verdict_in_its_name(name):
     ruling = rule(page_for("senate"), tidied(text_of(name)), full_proof=False)
     assert ruling.verdict.holds is (name in RIGHT)
