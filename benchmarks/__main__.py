@@ -12,6 +12,7 @@ from benchmarks import (
     chronicle,
     class_report,
     cluster,
+    fresh_clone,
     grading,
     handlers,
     large_army,
@@ -36,6 +37,7 @@ from benchmarks import (
     solutions,
     stalls,
     standing_orders,
+    waits,
     why,
 )
 from benchmarks.compare import compared
@@ -61,6 +63,8 @@ PARTS = {
     "misses": (misses,),
     "handlers": (handlers,),
     "challenges": (challenges,),
+    "waits": (waits,),
+    "fresh-clone": (fresh_clone,),
     "reopening": (reopening,),
     "check": (check,),
     "grading": (grading,),

@@ -31,6 +31,7 @@ def compared(module: str, baseline: Path) -> Iterator[Figure]:
 
     The checkouts take turns, and each keeps its lowest value, because noise only ever adds time. If the module
     has a `BASELINE_AIM`, that is the aim for the ratio, and both checkouts run this one's copy of the module.
+    It can also be a dictionary with an aim for each title.
     """
     checkouts = baseline, Path(__file__).parents[1]
     aim = getattr(import_module(module), "BASELINE_AIM", None)
@@ -41,7 +42,8 @@ def compared(module: str, baseline: Path) -> Iterator[Figure]:
         value, old = _lowest(now, what), _lowest(before, what)
         ratio = value / old if old and value is not None else None
         shown = " against ".join("-" if each is None else f"{each:,.2f}" for each in (value, old))
-        yield Figure(what, ratio, aim or TOLERANCE, "times", f"{shown} {unit} (aim {own_aim:g})")
+        limit = aim[what] if isinstance(aim, dict) else aim or TOLERANCE
+        yield Figure(what, ratio, limit, "times", f"{shown} {unit} (aim {own_aim:g})")
 
 
 def unpacked(release: str, folder: Path) -> Path:
