@@ -1,6 +1,7 @@
 """Finds levels by their topic. It also searches texts that spoil a level, so only the titles may be shown."""
 
 import re
+from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 
 from levels.codex.entries import entries
@@ -19,16 +20,16 @@ _STEM: Final = 8
 
 def find_levels(pack: "Pack", query: str) -> "list[Card]":
     """The levels that have every word of the query, best first. Equal hits are in the order of the tracks."""
-    wanted = [(word.removesuffix("s") if len(word) > 3 else word)[:_STEM] for word in _words(query)]
+    wanted = [(word.removesuffix("s") if len(word) > 3 else word)[:_STEM] for word in _words(query).split()]
     order = [*(id for id in main_path(pack) if id not in pages_of(pack)), *listings(), *pack.ids]
     hits = []
     for card in cards(pack) if wanted else ():
-        known: list[str] = []
+        known = ""
         for rank, text in enumerate(_texts(pack, card)):
             known += _words(text)
-            if all(any(word.startswith(stem) for word in known) for stem in wanted):
+            if all(f" {stem}" in known for stem in wanted):
                 is_id = _words(query) == _words(card.id)
-                has_phrase = re.search(r"\w* ".join(wanted), " ".join(known))
+                has_phrase = re.search(r"\w* ".join(wanted), known)
                 hits.append(((not is_id, rank, not has_phrase, order.index(card.id)), card))
                 break
     return [card for _, card in sorted(hits, key=lambda hit: hit[0])]
@@ -48,5 +49,7 @@ def _texts(pack: "Pack", card: "Card") -> tuple[str, ...]:
     )
 
 
-def _words(text: str) -> list[str]:
-    return re.findall(r"\w+", text.casefold())
+@lru_cache(maxsize=2_000)
+def _words(text: str) -> str:
+    """The words in lower case, each after a space. Cached, because every key starts a new search."""
+    return "".join(f" {word}" for word in re.findall(r"\w+", text.casefold()))
