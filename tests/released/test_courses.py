@@ -9,7 +9,6 @@ import random
 import subprocess
 import sys
 from io import BytesIO
-from itertools import combinations_with_replacement
 from pathlib import Path
 from zipfile import ZipFile
 
@@ -94,34 +93,32 @@ def make_course(python, release, rng):
     python(release, "-m", "strategikon", "assign", "week.pack", *COURSE, "-o", "out")
 
 
-def marks_by_every_route(capsys, student, course):
-    """Route -> the points for each level, from `grade` and from an autograder, with each form of the pack."""
-    assert run(["pack", "week", "-o", "repacked.pack"]) == 0
+def marks_by_every_route(capsys, student, course, players):
+    """The points for each level: by the release that played it, the grader, and the form of the pack."""
     marks = {}
     for levels in ("week.pack", "week", "repacked.pack"):
-        capsys.readouterr()
-        run(["grade", student, "--levels", levels, *course, "--json"])
-        rows = map(json.loads, capsys.readouterr().out.splitlines())
-        marks["grade", levels] = [row["points"] for row in rows if row["student"] == student]
         assert run(["grade", "--autograder", "classroom50", "auto", "--levels", levels, *course]) == 0
-        scores, _ = grade_submission(Path("auto"), Path(student), [student])
-        marks["autograder", levels] = [points for _, _, _, points, _, _ in scores]
+        for player in players:
+            capsys.readouterr()
+            run(["grade", f"{player}/{student}", "--levels", levels, *course, "--json"])
+            rows = map(json.loads, capsys.readouterr().out.splitlines())
+            marks[player, "grade", levels] = [row["points"] for row in rows if row["student"] == student]
+            scores, _ = grade_submission(Path("auto"), Path(player, student), [student])
+            marks[player, "autograder", levels] = [points for _, _, _, points, _, _ in scores]
     return marks
 
 
-PAIRS = list(combinations_with_replacement(RELEASES, 2))
-
-
 @pytest.mark.soak
-@pytest.mark.parametrize("pair", soak_except(PAIRS, ("7db26e8c", "now")), ids="-".join)
-def test_an_honest_win_gets_full_marks_by_every_route(python, pair, capsys):
-    maker, player = pair
-    make_course(python, maker, random.Random(str(pair)))
+@pytest.mark.parametrize("maker", RELEASES)
+def test_an_honest_win_gets_full_marks_by_every_route(python, maker, capsys):
+    players, script = RELEASES[RELEASES.index(maker) :], str(Path(__file__).with_name("course_student.py"))
+    make_course(python, maker, random.Random(maker))
+    assert run(["pack", "week", "-o", "repacked.pack"]) == 0
     for student, file, course in (("ada", "out/ada.assignment", COURSE), ("bob", "week.pack", COURSE[:2])):
-        Path(student).mkdir()
-        script = str(Path(__file__).with_name("course_student.py"))
-        python(player, script, file, student, f"{student}/work.jsonl", home=f"home-{student}")
-        marks = marks_by_every_route(capsys, student, course)
+        for player in players:
+            (work := Path(player, student)).mkdir(parents=True)
+            python(player, script, file, student, work / "work.jsonl", home=f"{work}-home")
+        marks = marks_by_every_route(capsys, student, course, players)
         assert marks == dict.fromkeys(marks, [10] * 4)
 
 

@@ -31,16 +31,30 @@ CORRECTED = {
 SCRIPTS = [file.relative_to(HERE).as_posix() for file in sorted(HERE.glob("data-*/orders/*.script"))]
 
 
-@pytest.mark.sample(every=12)
-@pytest.mark.parametrize("file", soak_except(VERDICTS, *(each for each in VERDICTS if "-1-" in each)))
-def test_a_file_of_orders_keeps_its_verdict(file):
+def distinct(files, expected=lambda file: None):
+    """Most files are the same in several releases. Keep the first with each name, text and expected result."""
+    first = {}
+    for file in files:
+        first.setdefault((Path(file).name, (HERE / file).read_bytes(), expected(file)), file)
+    return list(first.values())
+
+
+def expected_verdict(file):
     level, holds = VERDICTS[file]
-    assert check(shipped().level(level), read_text(str(HERE / file))).verdict.holds is (
-        holds and file not in CORRECTED
-    )
+    return level, holds and file not in CORRECTED
 
 
-@pytest.mark.parametrize("file", soak_except(SCRIPTS, "data-1912e0c9/orders/urn.script"))
+ORDERS = distinct(VERDICTS, expected_verdict)
+
+
+@pytest.mark.sample(every=12)
+@pytest.mark.parametrize("file", soak_except(ORDERS, *(each for each in ORDERS if "-1-" in each)))
+def test_a_file_of_orders_keeps_its_verdict(file):
+    level, holds = expected_verdict(file)
+    assert check(shipped().level(level), read_text(str(HERE / file))).verdict.holds is holds
+
+
+@pytest.mark.parametrize("file", soak_except(distinct(SCRIPTS), "data-1912e0c9/orders/urn.script"))
 @pytest.mark.usefixtures("shared_answers")
 def test_a_script_still_wins_its_level(file, tmp_path, monkeypatch):
     script = HERE / file

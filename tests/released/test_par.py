@@ -22,6 +22,7 @@ from levels.session.opening import open_match, replay
 from tests.levels.classroom.grading.test_searches import tried
 from tests.levels.classroom.grading.tries import submission
 from tests.levels.page.samples import text_of
+from tests.quick_wins import quick_wins
 
 LEVEL = shipped().level("first-page")
 AT_PAR = text_of("first-page-right-stop-and-wait")
@@ -50,6 +51,7 @@ def test_only_a_new_pack_has_par(head, tmp_path):
 
 @pytest.mark.soak
 @pytest.mark.parametrize("head", HEADS)
+@quick_wins()
 def test_the_game_and_the_grader_give_the_stars_of_the_packs_format(head, tmp_path):
     pack = pack_in(tmp_path / "week", head)
     home = Home(tmp_path / "home")
@@ -69,6 +71,7 @@ def test_the_game_and_the_grader_give_the_stars_of_the_packs_format(head, tmp_pa
     [(AT_PAR, 1, "ok"), (AT_PAR, 2, "ok"), (AT_PAR, 3, "edited"), (ABOVE_PAR, 2, "edited")],
     ids=["before par", "par", "false record", "false par"],
 )
+@quick_wins()
 def test_a_campaign_game_keeps_its_mark_in_format_1(text, claim, verdict, tmp_path):
     pack_in(tmp_path / "week", "format = 1")
     file = submission(LEVEL, "ada", tried(text, claim))
@@ -76,12 +79,14 @@ def test_a_campaign_game_keeps_its_mark_in_format_1(text, claim, verdict, tmp_pa
 
 
 @pytest.mark.soak
+@quick_wins()
 def test_the_grader_finds_par_in_a_try_that_does_not_claim_it():
     file = submission(LEVEL, "ada", [*tried(ABOVE_PAR, 1), *tried(AT_PAR)])
     assert graded(Homework("all"), file) == ("ok", 2)
 
 
 @pytest.mark.soak
+@quick_wins()
 def test_a_saved_game_keeps_its_stars_and_its_textbook_win_gains_one():
     whole = read_transcript(Path(__file__).with_name("data-825033cb") / "games" / "council-0001.jsonl")
     first = next(at for at, move in enumerate(whole.moves) if move["move"] == "end")

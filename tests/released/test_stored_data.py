@@ -3,6 +3,7 @@
 import csv
 import json
 import shutil
+from contextlib import nullcontext
 from pathlib import Path
 
 import pytest
@@ -14,11 +15,14 @@ from levels.classroom.pack import open_pack, read_assignment
 from levels.classroom.room.saving import restore
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
+from levels.page.rulings import tidied, without_comments
+from levels.page.saved_tries import saved_tries
 from levels.player_data.backup import load_backup
 from levels.player_data.home import Home
 from levels.player_data.transcript import read_transcript
 from levels.session.opening import replay
 from levels.war_room.opening import replay_war_room
+from tests.quick_wins import quick_wins
 from tests.released.record import COURSE, PAGE_COURSE, outcome
 from tests.soak import soak, soak_except
 from tui.cli.entry import run
@@ -57,17 +61,40 @@ def page_course(request, tmp_path, monkeypatch):
     monkeypatch.chdir(shutil.copytree(FOLDERS[request.param] / "page-course", tmp_path / "course"))
 
 
+@pytest.fixture(params=["week-4.pack", "week-4"])
+def week_4(request):
+    """A course is graded at full strength only from its pack. Its folder has the same levels."""
+    if request.param.endswith(".pack"):
+        yield request.param
+    else:
+        request.getfixturevalue("short_attacks")  # For the packs that use the slower enemy.
+        with quick_wins():
+            yield request.param
+
+
 def marks(path):
     with open(path, encoding="utf-8-sig", newline="") as file:
         fields = ("student", "level", "points", "verdict", "decision", "total", "total_status", "penalty")
         return [[row[field] for field in fields] for row in csv.DictReader(file)]
 
 
+def wins_only_with_certified_code(transcript, level):
+    """Whether all its wins are among today's solutions, which `tests/campaign` attacks at full strength."""
+    if not (level.is_page and level.id in shipped().ids):
+        return False
+    page = page_of(level)
+    certified = {without_comments(tidied(text)) for text in page.solutions}
+    wins = {without_comments(each.text) for each in saved_tries(page, transcript.moves) if each.claims_win}
+    return bool(wins) and wins <= certified
+
+
 @pytest.mark.parametrize("file", GAMES)
 @pytest.mark.usefixtures("shared_answers")
 def test_a_saved_win_keeps_its_stars(file):
     transcript = read_transcript(file)
-    found = replay(transcript, shipped().level(transcript.header.level))
+    level = shipped().level(transcript.header.level)
+    with quick_wins() if wins_only_with_certified_code(transcript, level) else nullcontext():
+        found = replay(transcript, level)
     assert (found.reason, found.won, found.stars) == ("", True, transcript.moves[-1]["stars"])
 
 
@@ -92,8 +119,7 @@ def test_a_course_gets_the_same_marks_and_feedback(course, levels):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("levels", ["week-4.pack", "week-4"])
-def test_tested_wins_and_services_get_the_same_marks_and_feedback(page_course, levels):
+def test_tested_wins_and_services_get_the_same_marks_and_feedback(page_course, week_4):
     def totals():
         lines = (
             line for file in Path("feedback").glob("*.txt") for line in file.read_text("utf-8").split("\n")
@@ -101,7 +127,7 @@ def test_tested_wins_and_services_get_the_same_marks_and_feedback(page_course, l
         return sorted(line for line in lines if line.startswith("Total:"))
 
     before = totals()
-    command = ["grade", "submissions", "--levels", levels, *PAGE_COURSE[2:], "--feedback", "feedback"]
+    command = ["grade", "submissions", "--levels", week_4, *PAGE_COURSE[2:], "--feedback", "feedback"]
     assert run([*command, "--format", "csv", "-o", "new.csv"]) == 0
     assert (marks("new.csv"), totals()) == (marks("marks.csv"), before)
     assert Path("new.csv").read_text(encoding="utf-8").count("tested, not proved") == 2
@@ -109,6 +135,8 @@ def test_tested_wins_and_services_get_the_same_marks_and_feedback(page_course, l
 
 @pytest.mark.soak
 @pytest.mark.parametrize("student", ["ada", "dan"])
+@pytest.mark.usefixtures("short_attacks")
+@quick_wins()
 def test_the_autograder_of_a_page_course_gives_the_same_points(page_course, student):
     Path("upload").mkdir()
     shutil.copy(f"submissions/{student}.jsonl", "upload")
@@ -118,12 +146,11 @@ def test_the_autograder_of_a_page_course_gives_the_same_points(page_course, stud
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("levels", ["week-4.pack", "week-4"])
 @pytest.mark.parametrize("data", ["825033cb"], indirect=True)
-def test_attacks_by_hand_get_the_same_marks(data, levels, tmp_path, monkeypatch):
+def test_attacks_by_hand_get_the_same_marks(data, week_4, tmp_path, monkeypatch):
     monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
     monkeypatch.chdir(shutil.copytree(data / "attack-course", tmp_path / "course"))
-    command = ["grade", "submissions", "--levels", levels, *PAGE_COURSE[2:], "--format", "csv"]
+    command = ["grade", "submissions", "--levels", week_4, *PAGE_COURSE[2:], "--format", "csv"]
     assert run([*command, "-o", "new.csv"]) == 0
     assert marks("new.csv") == marks("marks.csv")
 
