@@ -23,7 +23,7 @@ from tui.cli.entry import run
 from tui.screens.base import GameScreen
 from tui.view.campaign.cards import cards, main_path
 
-pytestmark = pytest.mark.usefixtures("few_random_plays")
+pytestmark = pytest.mark.usefixtures("few_random_plays", "shared_answers", "short_attacks")
 
 FOLLOWED = [
     soak(page) if page.name in ("levels.md", "page-levels.md", "protocols.md") else page
@@ -65,7 +65,9 @@ def without_state_counts(output):
 
 
 @pytest.mark.parametrize("guide", FOLLOWED, ids=lambda page: page.name)
-def test_the_examples_work(guide, tmp_path, monkeypatch, capsys):
+def test_the_examples_work(guide, tmp_path, monkeypatch, capsys, request):
+    if guide.name != "levels.md":  # It quotes how often random games win.
+        request.getfixturevalue("quick_course")
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
     monkeypatch.setattr(launch, "no_terminal", lambda: False)

@@ -1,4 +1,4 @@
-"""Shared fixtures for screen tests: a neutral environment, a UI thread guard and snapshots."""
+"""Shared fixtures for screen tests: a neutral environment, a UI thread guard and shorter searches."""
 
 import asyncio
 from collections.abc import Callable, Iterator
@@ -13,7 +13,10 @@ from textual.css.stylesheet import Stylesheet
 from textual.pilot import Pilot
 from textual.widget import Widget
 
+from engine.standing_orders.search._enemy.workers import cores
+from engine.standing_orders.search.driver import _Driver
 from levels.player_data.home import Home
+from tests.quick_wins import quick_wins
 from tests.tui import ui_thread
 from tests.tui.small_pack import PACK
 
@@ -126,6 +129,36 @@ def ordered_keys(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("textual.pilot.Pilot.press", press)
 
 
+@pytest.fixture(autouse=True)
+def _one_simulator() -> Iterator[None]:
+    """Most searches here take less time than starting a second Deno process. The verdicts are the same."""
+    with cores(1):
+        yield
+
+
+@pytest.fixture
+def quick_pages(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
+    """Judge pages by a short attack, without a proof in the background. `tests/campaign` does the rest."""
+    monkeypatch.setattr("tui.screens.blank_page.awaits_proof", lambda win: False)
+    with quick_wins():
+        yield
+
+
+_FIRST_FAILURES: dict[str, Any] = {}
+
+
+@pytest.fixture
+def first_failure(monkeypatch: pytest.MonkeyPatch) -> None:
+    """End a page's search at its first failing run, instead of going back to the milder weathers."""
+
+    def unless_failed(phase: Callable[[_Driver], None]) -> Callable[[_Driver], None]:
+        return lambda driver: None if driver._failure else phase(driver)
+
+    for name in ("_prove_what_is_tested", "_attack_for_longer", "_check_edge_cases"):
+        monkeypatch.setattr(_Driver, name, unless_failed(getattr(_Driver, name)))
+    monkeypatch.setattr("levels.page.rulings._searched", _FIRST_FAILURES)
+
+
 @pytest.fixture(scope="package")
 def _watched_oracle() -> Iterator[list[str]]:
     with pytest.MonkeyPatch.context() as patch:
@@ -153,16 +186,3 @@ def small_app(tmp_path: Path) -> Callable[..., Any]:
         return app
 
     return make
-
-
-@pytest.fixture
-def snap(snap_compare: Callable[..., bool]) -> Iterator[Callable[..., None]]:
-    """Compares a picture with the one on record; a crash of the app is a failure, not a picture."""
-
-    def compare(app: Any, **given: Any) -> None:
-        same = snap_compare(app, **given)
-        if app._exception is not None:
-            raise app._exception
-        assert same
-
-    return compare

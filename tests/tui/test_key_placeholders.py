@@ -72,7 +72,8 @@ def test_no_text_hard_codes_a_key():
         "tui/**/*.py",
     )
     files = [file for pattern in patterns for file in ROOT.glob(pattern)]
-    found = {text for file in files for text in texts_in(file) if HARD_CODED.search(text)}
+    phrases = {text for file in files for text in texts_in(file) if " " in text}
+    found = set(filter(HARD_CODED.search, phrases))
     # The two extra keys of a phone vote cannot be rebound.
     assert found == {"On any page, c shows the QR code. On a vote, v clears the phone votes and asks again."}
 

@@ -13,7 +13,7 @@ from tests.soak import times_scale
 from tests.tui.stories.player import player
 from tests.tui.storm import Storm
 
-pytestmark = pytest.mark.usefixtures("unpainted")
+pytestmark = pytest.mark.usefixtures("unpainted", "quick_pages")
 
 ALONE = os.environ.get("STORM")
 
@@ -57,6 +57,7 @@ async def test_random_keys_never_crash_the_game_in_many_runs(
 
 @pytest.mark.soak
 @pytest.mark.parametrize("id", shipped().ids)
+@pytest.mark.usefixtures("no_campaign")
 async def test_random_input_never_crashes_a_level(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, id: str
 ) -> None:

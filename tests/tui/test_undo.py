@@ -1,23 +1,27 @@
 """In the app, every undo that is offered changes the screen, and undoing every move returns to the start."""
 
+from itertools import product
 from random import Random
 
 import pytest
 
-from tests.campaign.plain_player import STAGES, opened
+from levels.format.campaign import shipped
+from tests.campaign.plain_player import opened
 from tests.campaign.test_undo import seen
+from tests.levels.page.ids import ON_A_BOARD
 from tests.soak import soak_except, times_scale
 from tests.tui.stories.player import Player, keys, player
+from tests.tui.stories.reference_keys import ARROWS, routes
 from tui.screens.card_menu import BlockMenu
 from tui.screens.dialogs import Notice
 from tui.screens.lie_dialog import LieDialog
 from tui.screens.menu import Menu
 from tui.screens.play import PlayScreen
+from tui.widgets.drawer import name_of
 
-pytestmark = pytest.mark.usefixtures("unpainted", "shared_answers")
+pytestmark = pytest.mark.usefixtures("unpainted", "shared_answers", "no_campaign")
 
 KEYS = keys("enter*4 space*5 up down*3 left right*2 x c z k a r s")
-SAMPLE = (("the-pedlar", 1), ("seven-tents", 1), ("reliable", 2), ("twenty-envoys", 1), ("figure-eight", 1))
 
 
 def screen_text(someone: Player) -> str:
@@ -55,14 +59,38 @@ async def moves_and_undos(someone: Player, random: Random) -> None:
         assert seen(session) == start, pressed
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("stage", soak_except(STAGES, *SAMPLE), ids="{0[0]}-{0[1]}".format)
-async def test_every_undo_undoes_something(stage, tmp_path):
+def check_arrows_and_labels(you: Player) -> None:
+    """Arrows undo each other, and every key and page has a label of its own."""
+    assert all(you.footer.values())
+    names = [name_of(page) for page in you.board.drawer.pages.values()]
+    assert len(names) == len(set(names))
+    start, ways = you.panel.cursor, list(routes(you.panel))
+    assert {at for at, _ in ways} == set(you.panel.choices)
+    if [(choice.subject.kind, len(choice.options)) for choice in you.match.batch] == [("seat", 3)]:
+        # Among three tents, an arrow leads to the tent on its side, wherever the cursor was.
+        for move, tent in 2 * (((1, 0), 1), ((-1, 0), 2), ((0, -1), 0), ((-1, 0), 2)):
+            you.panel.move(*move)
+            assert you.panel.cursor == (tent, 0)
+        return
+    for at, way in ways[:4] + ways[-1:]:
+        for key in way:
+            you.panel.move(*ARROWS[key])
+        assert you.panel.cursor == at
+        for key in reversed(way):
+            you.panel.move(*{"left": (1, 0), "right": (-1, 0), "up": (0, 1), "down": (0, -1)}[key])
+        assert you.panel.cursor == start
+
+
+@pytest.mark.parametrize("id", soak_except(ON_A_BOARD, "retreat-to-be-safe"))
+async def test_arrows_and_moves_can_be_undone_in_every_stage(id, tmp_path):
+    level = shipped().level(id)
     async with player(tmp_path) as someone:
-        for seed in range(times_scale(1)):
-            await someone.app.push_screen(PlayScreen(opened(*stage)))
+        for number, seed in product(range(1, len(level.stages) + 1), range(times_scale(1))):
+            await someone.app.push_screen(PlayScreen(opened(id, number)))
             await someone.settled()
-            await moves_and_undos(someone, Random(f"{stage} {seed}"))
+            if id in shipped().ids and not level.has_nights:
+                check_arrows_and_labels(someone)
+            await moves_and_undos(someone, Random(f"{(id, number)} {seed}"))
             await someone.app.pop_screen()
 
 

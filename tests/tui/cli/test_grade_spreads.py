@@ -29,6 +29,7 @@ def submissions(team_size=1):
     return [Graded("", id, attempts=(Attempt("", "ok", ""),), teammates=tuple(rest)) for id, *rest in teams]
 
 
+@pytest.mark.usefixtures("quick_pages")
 def test_a_page_scores_the_best_of_its_winning_protocols():
     session = LevelSession(shipped("first-page"))
     for name in ("batch", "stop-and-wait"):

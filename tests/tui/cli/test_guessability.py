@@ -71,6 +71,7 @@ SLOW = ("two-traitors", "watchtowers", "chain-of-seals", "flight-computers", "sw
         *(exhaustive(id, id) for id in SLOW),
     ],
 )
+@pytest.mark.usefixtures("shared_answers")
 def test_the_main_path_is_hard_to_guess(id):
     found = guessability(shipped().level(id), Limits())
     assert found.share <= 0.05

@@ -34,6 +34,7 @@ def test_any_shipped_level_can_be_used_as_a_template() -> None:
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("short_attacks")
 def test_a_copy_of_a_page_has_protocols_only_on_request(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["new", "bare", "--like", "first-page"]) == 0
     assert "--with-solutions" in capsys.readouterr().out
@@ -54,6 +55,7 @@ def test_a_copy_of_a_page_has_protocols_only_on_request(capsys: pytest.CaptureFi
         ("open_door", "let_in", 1, "copy.toml:2:1: a solution of the original no longer fits"),
     ],
 )
+@pytest.mark.usefixtures("short_attacks")
 def test_check_tries_a_copy_with_the_solutions_of_its_original(capsys, old, new, code, message):
     Path("bell.toml").write_bytes((Path(__file__).parents[3] / "docs/examples/doorbell.toml").read_bytes())
     assert run(["new", "copy", "--like", "bell.toml"]) == 0

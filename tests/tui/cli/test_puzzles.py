@@ -49,6 +49,7 @@ def test_a_class_without_mistakes_gets_no_folder(strategikon):
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("first_failure")
 def test_typed_protocols_become_a_pack_that_grades(strategikon, tmp_path):
     Path("class").mkdir()
     text = f"# By Ada Lovelace\n{text_of('treaty-wrong-never-repeats')}"
@@ -65,6 +66,7 @@ def test_typed_protocols_become_a_pack_that_grades(strategikon, tmp_path):
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("first_failure")
 def test_a_wrong_service_becomes_an_attack_by_hand(strategikon, tmp_path):
     Path("class").mkdir()
     level = shipped("ticket-office")

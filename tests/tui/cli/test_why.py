@@ -24,6 +24,7 @@ def inquiry():
     return inquiry_of(narrator_of(rule(treaty.PAGE, tidied(treaty.NO_DISK))))
 
 
+@pytest.mark.usefixtures("first_failure")
 def test_plain_mode_follows_numbered_links(tmp_path, file, inquiry):
     second = inquiry.answer(inquiry.summary.links[1].question)
     dialogue = [

@@ -5,7 +5,6 @@ from contextlib import suppress
 from random import Random
 from unittest.mock import patch
 
-from levels.format.level import Level
 from levels.session import moves
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
@@ -73,11 +72,10 @@ def _fail(session: LevelSession) -> None:
     raise AssertionError(f"no try fails in {session.level.id}")
 
 
-async def moments(game: Studio, level: Level) -> AsyncIterator[str]:
-    """Put each of a level's `steps` on the play screen, and yield its name."""
-    session = LevelSession(level)
-    found, screen = list(steps(session)), None
-    for name, step in found:
+async def moments(game: Studio, session: LevelSession, found: dict[str, Step]) -> AsyncIterator[str]:
+    """Put each of the session's `steps` on the play screen, and yield its name."""
+    screen = None
+    for name, step in found.items():
         session.commit(step)
         board_of(session).scene  # noqa: B018  As in the game, it is built before the screen gets it.
         if screen is None:

@@ -19,6 +19,8 @@ from tui.screens.card_menu import CardMenu
 from tui.screens.play import PlayScreen
 from tui.view.tasks.orders import _ending
 
+pytestmark = pytest.mark.usefixtures("shared_answers")
+
 
 def opening(id, number):
     task = shipped().level(id).stages[number - 1].task

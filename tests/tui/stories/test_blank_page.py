@@ -12,6 +12,7 @@ from levels.session import moves
 from tests.levels.page.ids import PAGES
 from tests.levels.page.service_runs import ONE_SCRIBE
 from tests.levels.page.treaty import ALL_TO_ALL, DIVIDES_BY_ZERO, NO_DISK, STARTER, TWO_PHASE
+from tests.quick_wins import quick_wins
 from tests.tui.stories.player import player
 from tui.screens.blank_page import PageScreen
 from tui.screens.campaign import CampaignScreen
@@ -256,14 +257,18 @@ ALWAYS_PROVED = ("first-page", "council", "treaty", "same-page", "road", "archiv
 
 @pytest.mark.soak
 @pytest.mark.parametrize("id", PAGES)
-async def test_the_solutions_of_each_page_earn_three_stars(id, tmp_path):
+@pytest.mark.usefixtures("first_failure")
+async def test_the_solutions_of_each_page_earn_three_stars(id, tmp_path, monkeypatch):
+    if id not in ALWAYS_PROVED:
+        monkeypatch.setattr("tui.screens.blank_page.awaits_proof", lambda win: False)
     async with player(tmp_path, start=id) as you:
         await open_editor(you)
         await you.press("f2")
         assert "your protocol fails" in screen_text(you).lower()
         for text in page_of(shipped().level(id)).solutions:
             await you.press("escape")
-            await run(you, text)
+            with quick_wins():
+                await run(you, text)
             is_tested = you.screen._ruling.tested  # After the proof in the background.
             won = "passed every test" if is_tested else "survived every run" if id == "road" else "holds"
             assert f"You win! Your protocol {won}" in screen_text(you)

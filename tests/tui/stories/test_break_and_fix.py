@@ -28,6 +28,7 @@ def on_screen(you, text):
 
 
 @pytest.mark.parametrize("id", soak_except(ATTACKS, "expired-lease", "signed-update", "bad-sensor"))
+@pytest.mark.usefixtures("quick_pages")
 async def test_each_page_is_won_by_keys_and_its_texts_fit(id, tmp_path):
     table = page(id).file.attack
     async with player(tmp_path, start=id) as you:
@@ -49,6 +50,7 @@ async def test_each_page_is_won_by_keys_and_its_texts_fit(id, tmp_path):
         assert you.home.progress().stars(id) == 3
 
 
+@pytest.mark.usefixtures("quick_pages")
 async def test_the_players_own_attack_meets_the_fix_first(tmp_path):
     async with player(tmp_path, start="stale-read") as you:
         await break_it(you)
@@ -156,6 +158,7 @@ async def test_home_and_end_span_a_wrapped_line(tmp_path):
         assert you.screen.editor.text == "    \npass"
 
 
+@pytest.mark.usefixtures("quick_pages")
 async def test_the_editor_opens_at_the_lines_that_its_guide_names(tmp_path):
     async with player(tmp_path, start="bad-sensor") as you:
         await break_it(you)

@@ -51,6 +51,7 @@ async def make(you: Player, trick: Trick) -> None:
 
 
 @pytest.mark.parametrize("name", soak_except(WRONG, "first-page-wrong-no-memory"))
+@pytest.mark.usefixtures("first_failure")
 async def test_the_par_is_reached_with_the_keys(name: str, tmp_path: Path) -> None:
     try:
         file = typed_puzzle_file(shipped().level(name.partition("-wrong")[0]), text_of(name), "a test", "Test")

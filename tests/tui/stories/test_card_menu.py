@@ -10,6 +10,8 @@ from tests.tui.stories.player import player
 from tui.screens._orders_editing import _dealt
 from tui.screens.card_menu import CardMenu, Gap, card_keys
 
+pytestmark = pytest.mark.usefixtures("shared_answers")
+
 
 async def test_one_key_adds_a_card_and_w_puts_it_above_the_selected_line(tmp_path):
     async with player(tmp_path, start="paymaster") as you:

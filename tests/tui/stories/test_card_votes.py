@@ -7,6 +7,8 @@ from tests.soak import soak
 from tests.tui.stories.player import player
 from tui.screens.play import PlayScreen
 
+pytestmark = pytest.mark.usefixtures("shared_answers")
+
 
 @pytest.mark.parametrize("size", [(80, 24), soak((120, 36))])
 async def test_the_sections_are_on_screen_once_from_the_first_card_to_the_win(tmp_path, size):

@@ -14,6 +14,7 @@ RAFT = page_of(shipped().level("chronicle")).solutions[0]
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("quick_pages")
 async def test_raft_wins_and_two_deaths_stop_it(tmp_path):
     async with player(tmp_path, start="chronicle") as you:
         await you.press("enter f2")

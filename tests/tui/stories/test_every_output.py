@@ -27,6 +27,7 @@ from tui.view.page.results import narrator_of
 
 LIES = "sealed-orders", "lies"
 CASES = [(id, use) for id in PAGES for use in ("stores", "outputs", "raises")]
+pytestmark = pytest.mark.usefixtures("first_failure")
 every_case = pytest.mark.parametrize(("id", "use"), [LIES, *(soak(*each) for each in CASES)])
 
 
@@ -35,7 +36,7 @@ def wrong_protocol(id, use, is_played=True):
     page = page_of(shipped().level(id))
     text = ONE_SIGNER_TWICE if use == "lies" else odd_protocol(page, use)
     attack = page.target.solution if page.target and is_played else ()
-    told = narrator_of(with_own_attack(rule(page, tidied(text)), attack))
+    told = narrator_of(with_own_attack(rule(page, tidied(text), full_proof=False), attack))
     assert bool(told.story.mistake) is (use == "raises")
     assert told.story.trace.world.invented or use != "lies"
     assert "frozenset(" not in told.consequence

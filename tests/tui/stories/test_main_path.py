@@ -14,7 +14,7 @@ from tui.screens.lesson_end import LessonEnd
 from tui.screens.path_end import PathEnd
 from tui.view.campaign.cards import main_path
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = pytest.mark.usefixtures("shared_answers", "quick_pages")
 
 
 def level_of(you):

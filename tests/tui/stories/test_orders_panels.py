@@ -16,6 +16,8 @@ from tui.view.scenes.orders.picture import first_picture
 from tui.view.scenes.orders.run import Run
 from tui.view.scenes.orders.scene import OrdersScene
 
+pytestmark = pytest.mark.usefixtures("shared_answers")
+
 
 async def test_the_orders_have_the_whole_width_until_the_drawer_is_opened(tmp_path):
     async with player(tmp_path, (120, 36), start="granary-key") as you:

@@ -33,6 +33,7 @@ def assert_overview(you):
 
 @pytest.mark.parametrize("size", [(80, 24), soak((120, 36))], ids=str)
 @pytest.mark.parametrize("id", WINS)
+@pytest.mark.usefixtures("shared_answers")
 async def test_each_section_is_on_the_screen_once_and_whole(id, size, tmp_path):
     async with player(tmp_path, size) as you:
         await you.play(id)

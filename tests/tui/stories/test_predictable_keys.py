@@ -7,15 +7,11 @@ from tests.levels.session.test_practice import SERIES
 from tests.levels.stages import at_stage
 from tests.soak import soak_except
 from tests.tui.stories.player import player
-from tests.tui.stories.reference_keys import routes
 from tests.tui.stories.test_exam import answer
-from tests.tui.stories.test_timely_feedback import LEVELS, show
+from tests.tui.stories.test_timely_feedback import show
 from tui.view.game_board import board_of
 from tui.view.panels.body import RenderContext
 from tui.view.panels.lines import plain
-from tui.widgets.drawer import name_of
-
-STAGES = [f"{level.id} {number}" for level in LEVELS for number in range(1, len(level.stages) + 1)]
 
 
 def game_at(stage):
@@ -46,32 +42,6 @@ async def test_enter_accepts_a_repaired_law_and_goes_on_to_the_world(tmp_path):
         assert you.says("Choose the traitor.")
         await you.press("space space space enter")
         assert you.says("Not yet")
-
-
-@pytest.mark.sample(every=4)
-@pytest.mark.parametrize("stage", soak_except(STAGES, "retreat-to-be-safe 2", "instant 2", "seal-and-wax 3"))
-@pytest.mark.usefixtures("shared_answers")
-async def test_arrows_undo_each_other_and_every_key_and_page_has_a_label_of_its_own(tmp_path, stage):
-    async with player(tmp_path) as you:
-        await show(you, game_at(stage))
-        assert all(you.footer.values())
-        names = [name_of(page) for page in you.board.drawer.pages.values()]
-        assert len(names) == len(set(names))
-        start, ways = you.panel.cursor, list(routes(you.panel))
-        assert {at for at, _ in ways} == set(you.panel.choices)
-        if [(choice.subject.kind, len(choice.options)) for choice in you.match.batch] == [("seat", 3)]:
-            # Among three tents, an arrow leads to the tent on its side, wherever the cursor was.
-            for move, tent in 2 * (((1, 0), 1), ((-1, 0), 2), ((0, -1), 0), ((-1, 0), 2)):
-                you.panel.move(*move)
-                assert you.panel.cursor == (tent, 0)
-            return
-        for at, keys in ways[:4] + ways[-1:]:
-            for key in keys:
-                you.panel.move(*{"left": (-1, 0), "right": (1, 0), "up": (0, -1), "down": (0, 1)}[key])
-            assert you.panel.cursor == at
-            for key in reversed(keys):
-                you.panel.move(*{"left": (1, 0), "right": (-1, 0), "up": (0, 1), "down": (0, -1)}[key])
-            assert you.panel.cursor == start
 
 
 def test_left_and_right_stay_in_their_row_of_a_chart():

@@ -131,6 +131,7 @@ def stages(id):
 
 @pytest.mark.soak
 @pytest.mark.parametrize("id", NIGHTS)
+@pytest.mark.usefixtures("shared_answers", "no_campaign")
 async def test_every_night_keeps_its_story_and_has_two_views(tmp_path, parts, id):
     async with player(tmp_path) as you:
         for session in stages(id):
@@ -157,6 +158,7 @@ async def after_each_move(you, option):
 @pytest.mark.parametrize("option", [0, soak(-1)])
 @pytest.mark.parametrize("id", soak_except(CLASSIC, CLASSIC[0]))
 @pytest.mark.soak
+@pytest.mark.usefixtures("shared_answers", "no_campaign")
 async def test_a_classic_stage_offers_its_story_once_another_text_hides_it(tmp_path, id, option):
     async with player(tmp_path) as you:
         for number in range(1, len(shipped().level(id).stages) + 1):
@@ -192,6 +194,7 @@ def page_parts(you):
 
 
 @pytest.mark.parametrize("id", soak_except([id for id in MAIN if id in PAGES], "first-page"))
+@pytest.mark.usefixtures("first_failure")
 async def test_a_blank_page_keeps_its_task_and_shows_two_views_at_most(tmp_path, id):
     level = shipped().level(id)
     async with player(tmp_path, level=level) as you:

@@ -116,6 +116,7 @@ def test_scores_are_unchecked_until_the_search_is_made(tmp_path):
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("quick_pages")
 def test_a_win_without_a_proof_is_listed_as_tested(tmp_path):
     home, level = Home(tmp_path), PACK.level("ticket-office")
     match = opening.open_match(level, home=home)
@@ -262,6 +263,7 @@ def test_plain_mode_lists_the_pages_for_a_person_but_not_for_a_script(tmp_path):
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("quick_pages")
 async def test_a_page_that_completes_a_chapter_leads_through_its_summary(tmp_path):
     async with player(tmp_path, start="bad-sensor") as you:
         await open_editor(you)

@@ -144,6 +144,7 @@ def test_a_print_before_a_crash_shows_and_one_after_it_does_not():
     assert_is_true(told)
 
 
+@pytest.mark.usefixtures("first_failure")
 def test_the_reports_have_the_output_of_this_text_though_the_verdict_is_shared():
     def ruling(argument):
         text = treaty.NO_DISK.replace("on start():\n", f"on start():\n    print({argument})\n")

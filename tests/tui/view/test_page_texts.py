@@ -58,6 +58,7 @@ def test_tabs_are_mentioned_if_they_may_explain_a_wrong_indentation(body, is_bla
     assert ("tabs and spaces are mixed" in str(raised.value)) == is_blamed
 
 
+@pytest.mark.usefixtures("first_failure")
 def test_a_running_timer_is_mentioned_only_if_it_sends_letters():
     idle = (
         PAGE.solutions[1].replace("    cancel_timer()", "    done = True")

@@ -123,6 +123,7 @@ def test_the_number_of_a_ballot_is_no_count_of_votes():
     assert "ballot" not in quorums(page.target.starter, role, {})
 
 
+@pytest.mark.usefixtures("first_failure")
 def test_a_map_has_each_road_between_neighbours_and_marks_who_has_the_news():
     told = narrator_of(ruling_of("gives up"))
     names, links = told.story.names, told.story.trace.world.setup.links
@@ -210,6 +211,7 @@ def test_a_win_lasts_at_most_fifteen_seconds():
     assert "[1 47 owl ✓]" in text(found[-1].draw(78, 22, UNICODE))
 
 
+@pytest.mark.usefixtures("first_failure")
 def test_the_readme_opens_with_todays_figure_8():
     svg = _record_figure_8()
     is_current = svg == (Path(__file__).parents[3] / "docs" / "figure-8.svg").read_text(encoding="utf-8")

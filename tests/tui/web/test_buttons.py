@@ -4,14 +4,12 @@ from dataclasses import replace
 
 import pytest
 
-from tests.levels.page.ids import ON_A_BOARD
 from tests.soak import soak_except
 from tests.tui.stories.player import player
 from tui.input import keymap
 from tui.screens.campaign import CampaignScreen
 from tui.web.page.buttons import buttons_of, disabled_keys
 
-ARROWS = {"arrows", "↑↓", "←→", "↑↓←→"}
 WAYS_IN = (
     *("enter x enter", "enter ?", "enter h", "enter ctrl+p", "enter tab", "enter d", "enter x enter enter R"),
     *("c enter", "f4", "f", "t", "s", "l", "w f tab enter", "w f s", "w enter b"),
@@ -45,28 +43,6 @@ async def test_the_back_button_leads_to_the_list_of_levels(tmp_path, keys):
             if buttons_of(you.app).back:
                 await you.press("escape")
         assert isinstance(you.screen, CampaignScreen)
-
-
-@pytest.mark.parametrize("id", soak_except(ON_A_BOARD))
-async def test_each_key_in_a_boards_footer_has_a_button(tmp_path, id):
-    async with player(tmp_path, start=id) as you:
-        await you.begin()
-        back, actions = buttons_of(you.app)
-        wanted = {
-            # The button for tab names only the first panel.
-            label.partition("/")[0] if key == "tab" else label
-            for key, label in you.screen.footer_keys()
-            if key not in ARROWS
-        }
-        assert wanted <= {back, *enabled(you)}
-        keys = dict(actions)
-        for command in you.screen.available_commands():
-            # Where space does the same as a letter, they share a button.
-            shared = command.letter and keys.get("space") in [each.words for each in you.screen.letters()]
-            if not shared and command.id not in ("leave", "previous-panel", *you.screen.unsupported_commands()):
-                # The claim gets its button with its place in the footer, after the first failed try.
-                offered = command.id not in you.screen.unoffered_commands()
-                assert (command.keys[0] in keys) == offered, command.id
 
 
 @pytest.mark.soak
