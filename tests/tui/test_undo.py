@@ -17,6 +17,7 @@ from tui.screens.dialogs import Notice
 from tui.screens.lie_dialog import LieDialog
 from tui.screens.menu import Menu
 from tui.screens.play import PlayScreen
+from tui.view.game_board import board_of
 from tui.widgets.drawer import name_of
 
 pytestmark = pytest.mark.usefixtures("unpainted", "shared_answers", "no_campaign")
@@ -86,7 +87,9 @@ async def test_arrows_and_moves_can_be_undone_in_every_stage(id, tmp_path):
     level = shipped().level(id)
     async with player(tmp_path) as someone:
         for number, seed in product(range(1, len(level.stages) + 1), range(times_scale(1))):
-            await someone.app.push_screen(PlayScreen(opened(id, number)))
+            session = opened(id, number)
+            board_of(session)  # As in the game, it is built before the screen gets it.
+            await someone.app.push_screen(PlayScreen(session))
             await someone.settled()
             if id in shipped().ids and not level.has_nights:
                 check_arrows_and_labels(someone)

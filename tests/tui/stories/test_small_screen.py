@@ -16,6 +16,7 @@ from tests.tui.stories.player import PlayScreen, player
 from tests.tui.stories.test_blank_page import open_editor
 from tests.tui.stories.test_page_jumps import failure
 from tui.view.campaign.cards import main_path
+from tui.view.game_board import board_of
 from tui.view.panels.lines import plain
 from tui.view.scenes.orders import scene as orders_scene
 from tui.view.scenes.orders.table import table_of
@@ -162,7 +163,9 @@ async def after_each_move(you, option):
 async def test_a_classic_stage_offers_its_story_once_another_text_hides_it(tmp_path, id, option):
     async with player(tmp_path) as you:
         for number in range(1, len(shipped().level(id).stages) + 1):
-            await you.app.push_screen(PlayScreen(at_stage(id, number)))
+            session = at_stage(id, number)
+            board_of(session)  # As in the game, it is built before the screen gets it.
+            await you.app.push_screen(PlayScreen(session))
             await you.settled()
             story = you.screen.board.story
             await read_story(you, story)
