@@ -3,6 +3,7 @@
 import gc
 import os
 from collections.abc import Generator, Iterator
+from contextlib import nullcontext
 from functools import cache
 from itertools import takewhile
 from typing import Any
@@ -11,6 +12,7 @@ import pytest
 from hypothesis import settings
 from hypothesis.internal.conjecture import providers
 
+from engine.standing_orders.search._enemy.workers import cores
 from tests import shared_replies
 from tests.soak import apply_sample, attacked_level, scaled
 
@@ -81,6 +83,13 @@ def _share_replies(tmp_path_factory: pytest.TempPathFactory) -> None:
         folder.mkdir(exist_ok=True)
         os.environ[shared_replies.FOLDER] = str(folder)
         shared_replies.share_replies()
+
+
+@pytest.fixture(autouse=True)
+def _one_simulator(request: pytest.FixtureRequest) -> Iterator[None]:
+    """Give a search one Deno process, except in the simulator's own tests. Other tests fill the other cores."""
+    with nullcontext() if request.module.__name__.startswith("tests.engine.") else cores(1):
+        yield
 
 
 _TASKS: dict[int, Any] = {}
@@ -172,13 +181,9 @@ _SHORT_VERDICTS: dict[str, Any] = {}
 
 
 @pytest.fixture
-def short_attacks(monkeypatch: pytest.MonkeyPatch) -> None:
+def short_attacks() -> Iterator[None]:
     """Give the simulator far fewer steps on a blank page. Not for tests of what it finds."""
-    schedule, slower = "engine.standing_orders.search._enemy.schedule", "strategikon.released.enemy"
-    for name, steps in {"GLANCE": 2_400, "TEST": 2_000, "LONGER": 2_000, "INPUT": 50, "JOB": 4_000}.items():
-        monkeypatch.setattr(f"{schedule}.{name}_STEPS", steps)
-    for name in ("SECOND_STEPS", "FINAL_STEPS", "STEPS_AFTER_OUTAGES"):
-        monkeypatch.setattr(f"{slower}.attacker.{name}", 500)
-    monkeypatch.setattr(f"{slower}.attacker.STEPS_PER_INPUT", 50)
-    monkeypatch.setattr(f"{slower}.simulator.BATCH", 2_400)
-    monkeypatch.setattr("levels.page.rulings._searched", _SHORT_VERDICTS)
+    from tests.quick_wins import quick_wins
+
+    with quick_wins(_SHORT_VERDICTS):
+        yield

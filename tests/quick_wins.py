@@ -7,6 +7,7 @@ from unittest.mock import patch
 from engine.standing_orders.search._enemy import schedule
 from engine.standing_orders.search._enemy.workers import cores
 from levels.page import rulings
+from strategikon.released.enemy import attacker, simulator
 
 _STEPS = {
     "GLANCE_STEPS": 2_400,
@@ -18,13 +19,20 @@ _STEPS = {
     "BALLOT_STEPS": 2_000,
     "HARASSMENT_STEPS": 2_000,
 }
+_SLOWER_STEPS = {"SECOND_STEPS": 500, "FINAL_STEPS": 500, "STEPS_AFTER_OUTAGES": 500, "STEPS_PER_INPUT": 50}
 
 
 @contextmanager
-def quick_wins() -> Iterator[None]:
-    """Give each strategy of the simulator a few thousand steps, and forget the verdicts afterwards.
+def quick_wins(verdicts: dict | None = None) -> Iterator[None]:
+    """Give each strategy of both enemies a few thousand steps. The verdicts are cached only in `verdicts`.
 
-    It can decorate a test. Unlike a fixture, it also works in a script that a test starts.
+    It can decorate a test. Unlike the fixture `short_attacks`, it also works in a script that a test starts.
     """
-    with patch.multiple(schedule, **_STEPS), patch.object(rulings, "_searched", {}), cores(1):
+    with (
+        patch.multiple(schedule, **_STEPS),
+        patch.multiple(attacker, **_SLOWER_STEPS),
+        patch.object(simulator, "BATCH", _STEPS["GLANCE_STEPS"]),
+        patch.object(rulings, "_searched", {} if verdicts is None else verdicts),
+        cores(1),
+    ):
         yield

@@ -1,6 +1,6 @@
 """Two small pages, for tests that are about neither the enemy's strength nor a shipped level.
 
-Anna asks Bruno to light a lamp. The real engine judges each protocol here in under a second, because
+Anna asks Bruno to light a lamp. The real engine judges each protocol here in about a second, because
 the small exact search settles it.
 """
 

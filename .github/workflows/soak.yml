@@ -38,4 +38,4 @@ jobs:
           cache: pip
       - run: make ready STAMP=test PYTHON=python
       - run: .venv/bin/python -m pip install --upgrade textual
-      - run: .venv/bin/python -m pytest tests/tui -n 2 --dist worksteal
+      - run: .venv/bin/python -m pytest tests/tui -n auto

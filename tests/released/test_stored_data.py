@@ -64,12 +64,8 @@ def page_course(request, tmp_path, monkeypatch):
 @pytest.fixture(params=["week-4.pack", "week-4"])
 def week_4(request):
     """A course is graded at full strength only from its pack. Its folder has the same levels."""
-    if request.param.endswith(".pack"):
+    with nullcontext() if request.param.endswith(".pack") else quick_wins():
         yield request.param
-    else:
-        request.getfixturevalue("short_attacks")  # For the packs that use the slower enemy.
-        with quick_wins():
-            yield request.param
 
 
 def marks(path):
@@ -135,7 +131,6 @@ def test_tested_wins_and_services_get_the_same_marks_and_feedback(page_course, w
 
 @pytest.mark.soak
 @pytest.mark.parametrize("student", ["ada", "dan"])
-@pytest.mark.usefixtures("short_attacks")
 @quick_wins()
 def test_the_autograder_of_a_page_course_gives_the_same_points(page_course, student):
     Path("upload").mkdir()

@@ -13,7 +13,6 @@ from textual.css.stylesheet import Stylesheet
 from textual.pilot import Pilot
 from textual.widget import Widget
 
-from engine.standing_orders.search._enemy.workers import cores
 from engine.standing_orders.search.driver import _Driver
 from levels.player_data.home import Home
 from tests.quick_wins import quick_wins
@@ -127,13 +126,6 @@ def ordered_keys(monkeypatch: pytest.MonkeyPatch) -> None:
         await player.settled()
 
     monkeypatch.setattr("textual.pilot.Pilot.press", press)
-
-
-@pytest.fixture(autouse=True)
-def _one_simulator() -> Iterator[None]:
-    """Most searches here take less time than starting a second Deno process. The verdicts are the same."""
-    with cores(1):
-        yield
 
 
 @pytest.fixture
