@@ -17,6 +17,7 @@ from tui.cli import _progress
 from tui.cli.parser import commands
 
 _progress.DELAY_SECONDS = 0
+signal.signal(signal.SIGINT, signal.default_int_handler)  # A shell's background jobs ignore it.
 
 @commands.command()
 @_progress.with_status("Starting...")
@@ -57,6 +58,7 @@ def test_an_interrupt_erases_the_line(tmp_path):
     with PseudoTerminal(tmp_path, "slow", before=SLOW_COMMAND) as terminal:
         terminal.shows("Starting...")
         terminal.signal("SIGINT")
+        terminal.press(NEXT)  # A signal that comes just before the read is handled only after it.
         assert terminal.ends() == 130
     assert not any(lines_left(terminal))
 
