@@ -118,3 +118,14 @@ def test_a_changed_heading_is_shown_once_and_without_the_handler_above():
     starter = "on ASK():\n    a\non DATA(x):\n    b\n"
     lines = changes(starter, starter.replace("(x)", "(x, y)") + "    c\n", 40, 9, ASCII)
     assert list(map(plain, lines))[1:] == ["- on DATA(x):", "+ on DATA(x, y):", "      b", "+     c"]
+
+
+async def test_no_move_is_offered_once_they_are_used_up(tmp_path):
+    async with player(tmp_path, start="signed-update") as you:
+        await you.press("enter enter enter")
+        assert you.says("You have no moves left")
+        assert "enter" not in you.footer
+        await you.press("enter")
+        assert you.says("This attack has failed")
+        await you.press("u")
+        assert you.footer["enter"] == "lie"

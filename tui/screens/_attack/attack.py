@@ -70,11 +70,15 @@ class AttackScreen(AttackBoard):
     def so_far(self) -> str:
         return self._table.so_far or _UNDER_WAY * bool(self._table.opening)
 
+    @property
+    def _has_failed(self) -> bool:
+        return bool(words.defeat(self.page, self.now))
+
     def status(self) -> str:
         now, (undo, restart) = self.now, map(self.game.keyring.key, ("undo", "restart"))
         if now.is_broken:
             return self._play.score()
-        if now.is_over or len(now.decisions) == self._table.limit:
+        if self._has_failed:
             return f"This attack has failed. Undo ({undo}), or start again ({restart})."
         return words.item_words(now, self.selected)
 
@@ -82,10 +86,11 @@ class AttackScreen(AttackBoard):
         return {id for id, (own, _) in _SHORTCUTS.items() if verbs(self.now).isdisjoint(own)}
 
     def inactive_commands(self) -> set[str]:
-        now, offered = self.now, {each.verb for each in self._options(self.now, self.selected)}
+        offered = {each.verb for each in self._options(self.now, self.selected)}
         applies = {id: not offered.isdisjoint(own) for id, (own, _) in _SHORTCUTS.items()}
-        applies["attack-act"] = now.is_broken or not now.is_over
-        return {id for id, does in applies.items() if not does} | self._play.inactive_commands()
+        applies["attack-act"] = True
+        idle = {id for id, does in applies.items() if self._has_failed or not does}
+        return idle | self._play.inactive_commands()
 
     def board_keys(self) -> list[tuple[str, str]]:
         kinds = {"process": "moves", "earlier": "repeat", "in flight": "deliver", "end": "try it"}
@@ -121,7 +126,7 @@ class AttackScreen(AttackBoard):
         own = self._options(self.now, self.selected)
         if self.now.is_broken:
             self._play.finish()
-        elif self.now.is_over:
+        elif self._has_failed:
             self.announce(self.status())
         elif is_traitor(self.now, self.selected):
             self._lie()
