@@ -214,7 +214,7 @@ def score_table(ruling: Ruling, winners: Sequence[Ruling], width: int, glyphs: G
         )
         title = "An earlier version" if each.title == "Unnamed" else each.title
         yield (pad("This protocol" if each is ruling else title, room, glyphs), style), *cells
-    if par := par_of(ruling.page):
+    if (par := par_of(ruling.page)) and not any(each.records for each in (ruling, *winners)):
         yield (
             (pad("Par, for the second star", room, glyphs), "muted"),
             *((f"{par.get(name, ''):>9}", "muted") for name in best),
