@@ -4,15 +4,20 @@ import pytest
 
 from levels.format.campaign import shipped
 from levels.format.load import loads
+from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
 from levels.page.briefing import sections
-from levels.page.rulings import Ruling, _with_cost, read, tidied
+from levels.page.rulings import Ruling, _with_cost, read, rule, tidied
 from levels.session.stars import Score, stars
 from levels.tasks.page import BlankPage, PageState
 from tests.levels.page.samples import page_for, text_of
 from tests.levels.page.senate import samples as senate
 from tests.levels.page.service import samples as chronicle
+from tests.small_pages import BLANK_PAGE, RIGHT, WASTEFUL
 from tests.soak import soak_except
+from tui.view.page.results import score_table
+from tui.view.panels.glyphs import ASCII
+from tui.view.panels.lines import plain
 
 TEXTBOOK = (
     "archive-right-abd",
@@ -63,3 +68,11 @@ def test_a_par_that_could_add_no_star_is_rejected(par, error):
     text = shipped().source("council").read_bytes().decode()
     with pytest.raises(LevelErrors, match=error):
         loads(text.replace("letters = 24", par))
+
+
+@pytest.mark.usefixtures("short_attacks")
+@pytest.mark.parametrize(("text", "shows_par"), [(WASTEFUL, True), (RIGHT, False)], ids=["par", "record"])
+def test_the_scores_show_par_until_a_record_is_matched(text, shows_par):
+    win = rule(page_of(loads(f"{BLANK_PAGE}par.letters = 3\n")), tidied(text))
+    rows = map(plain, score_table(win, [win], 74, ASCII))
+    assert any(row.startswith("Par, for the second star") for row in rows) is shows_par
