@@ -50,7 +50,7 @@ class DeadEnd(NamedTuple):
     def way_back(self, undo: str) -> str:
         """`undo` says how to undo a move, as in "press u"."""
         if self.last_way is None:
-            return f"To undo a move, {undo}."
+            return f"To go back, {undo}."
         when = f"after move {self.last_way}" if self.last_way else "at the start"
         count = len(self.made) - self.last_way
         times = f" {quantity(count, 'time')}" if count > 1 else ""
