@@ -6,7 +6,6 @@ Only the campaign screen is imported at startup. The others need the engine, whi
 import gc
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from textual import events
@@ -18,6 +17,7 @@ from textual.worker import Worker
 from levels.format.exam_file import EXAM
 from levels.io.errors import LevelErrors
 from tui._startup import import_level_modules, offer_resume, open_first
+from tui._stylesheets import STYLES
 from tui.input.guard import InputGuard
 from tui.input.keymap import BY_ID
 from tui.input.order import OrderedInput
@@ -44,7 +44,6 @@ if TYPE_CHECKING:
     from tui.screens.war_room_form import FormState
     from tui.view.hall.presentation import Presentation
 
-_STYLES = Path(__file__).with_name("styles")
 
 ErrorCallback = Callable[[Exception], None]
 """Called with the error when a game cannot be loaded."""
@@ -79,7 +78,7 @@ class StrategikonApp(Preferences, OrderedInput):
         Binding(",".join(BY_ID["palette"].keys), "command_palette", show=False, id="palette"),
         Binding("ctrl+z", "suspend_process", show=False, system=True),
     ]
-    CSS_PATH = [_STYLES / "app.tcss", _STYLES / "campaign.tcss"]
+    CSS_PATH = [STYLES / "app.tcss", STYLES / "campaign.tcss"]
     HORIZONTAL_BREAKPOINTS = [(0, "-narrow"), (120, "-wide")]
     VERTICAL_BREAKPOINTS = [(0, "-short"), (34, "-tall")]
     OPENS_OWN_SCREEN = False

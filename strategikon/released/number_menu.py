@@ -1,7 +1,6 @@
 """The menu of numbers that lies had before `tui.screens.lie_dialog`."""
 
 from collections.abc import Sequence
-from pathlib import Path
 
 from textual.content import Content
 
@@ -14,7 +13,6 @@ from tui.widgets.choice_list import Choices
 class NumberMenu(menu.Menu):
     """A long list of numbers. Typing selects the nearest one."""
 
-    CSS_PATH = str(Path(menu.__file__).parents[1] / "styles" / "dialog.tcss")
     CSS = "NumberMenu .dialog VerticalScroll { max-height: 5; }"
     BINDINGS = [
         *((str(each), f"type('{each}')", "type") for each in range(10)),

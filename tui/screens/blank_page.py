@@ -45,6 +45,7 @@ from levels.stage.known_results import KnownResult, assuming
 from levels.standing_orders.text.file import text_of
 from levels.tasks.page import BlankPage, PageState
 from levels.war_room.protocol_cluster import open_protocol
+from tui._stylesheets import STYLES
 from tui.external_editor import edit_file
 from tui.input.keymap import BY_ID, bindings
 from tui.platform import IN_BROWSER
@@ -110,7 +111,7 @@ def _finale(ruling: Ruling, limits: SearchLimits) -> tuple[Trace | None, list[St
 class PageScreen(GameScreen):
     SCOPE = "page"
     BINDINGS = bindings("page")
-    CSS_PATH = "../styles/page.tcss"
+    CSS_PATH = str(STYLES / "page.tcss")
     AUTO_FOCUS = "CodeEditor"
     edits_text = True
     match: Session

@@ -4,7 +4,6 @@ import gc
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
-from pathlib import Path
 from typing import Any
 
 from textual import on
@@ -16,6 +15,7 @@ from levels.session import moves
 from levels.session.move_rules import Refused
 from levels.session.session import Session
 from levels.stage.snapshot import MoveKind
+from tui._stylesheets import STYLES
 from tui.input.keymap import BY_ID, Scope, bindings
 from tui.screens import _board_keys
 from tui.screens._films import MoveAnimations
@@ -55,7 +55,7 @@ class BoardScreen(GameScreen):
     SCOPE: Scope = "play"
     END = "This is as far as you have played."
     BINDINGS = bindings("play")
-    CSS_PATH = [Path(__file__).parents[1] / "styles" / name for name in ("panels.tcss", "play.tcss")]
+    CSS_PATH = [STYLES / name for name in ("panels.tcss", "play.tcss")]
     # The board lays itself out, and setting the app's size classes would restyle every widget.
     HORIZONTAL_BREAKPOINTS = VERTICAL_BREAKPOINTS = []
     _READ_ONLY = False

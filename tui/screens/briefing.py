@@ -10,6 +10,7 @@ from textual.widgets import Static
 
 from levels.session import moves
 from levels.session.session import Session
+from tui._stylesheets import STYLES
 from tui.input.keymap import BY_ID, bindings
 from tui.look.rich_text import prose, styled_line
 from tui.screens.base import END_DISTANCE, GameScreen
@@ -29,7 +30,7 @@ class BriefingScreen(GameScreen):
     SCOPE = "briefing"
     READS = "#text"
     BINDINGS = bindings("briefing")
-    CSS_PATH = "../styles/briefing.tcss"
+    CSS_PATH = str(STYLES / "briefing.tcss")
 
     def __init__(self, match: Session) -> None:
         super().__init__()

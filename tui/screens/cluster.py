@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
-from pathlib import Path
 from typing import cast
 
 from textual import on
@@ -18,6 +17,7 @@ from levels.session.move_rules import Refused
 from levels.session.session import Session
 from levels.war_room import cluster, cluster_moves
 from levels.war_room.setting import Setting
+from tui._stylesheets import STYLES
 from tui.input.keymap import BY_ID, bindings
 from tui.screens._board_keys import tab_labels
 from tui.screens._cluster_clock import RealTime
@@ -43,7 +43,7 @@ _ARROWS = {"up": (0, -1), "down": (0, 1), "left": (-1, 0), "right": (1, 0)}
 class ClusterScreen(GameScreen):
     SCOPE = "cluster"
     BINDINGS = bindings("cluster")
-    CSS_PATH = [Path(__file__).parents[1] / "styles" / "panels.tcss"]
+    CSS_PATH = [STYLES / "panels.tcss"]
     HORIZONTAL_BREAKPOINTS = VERTICAL_BREAKPOINTS = []
 
     def __init__(self, match: Session, large: bool = False) -> None:

@@ -12,6 +12,7 @@ from textual.widgets import Static
 from levels.codex.entries import Entry, entries, search
 from levels.codex.page import Page, level_titles, lines, page, wrapped
 from levels.io.sanitize import clean
+from tui._stylesheets import STYLES
 from tui.input.keymap import bindings
 from tui.look.rich_text import prose, styled_line
 from tui.screens.base import GameScreen
@@ -95,7 +96,7 @@ class CodexScreen(GameScreen, ClosesOnce[None]):
     SCOPE = "codex"
     takes_text = True
     BINDINGS = [*bindings("codex"), ("pageup", "page(-1)", "up"), ("pagedown", "page(1)", "down")]
-    CSS_PATH = "../styles/codex.tcss"
+    CSS_PATH = str(STYLES / "codex.tcss")
     HORIZONTAL_BREAKPOINTS = [(0, "-slim"), (76, "-narrow"), (120, "-wide")]
 
     def __init__(self, entry: str = "") -> None:

@@ -10,6 +10,7 @@ from textual.types import IgnoreReturnCallbackType
 
 from engine.grammar import upper
 from levels.key_text import fill_keys
+from tui._stylesheets import STYLES
 from tui.input.keymap import BY_ID, shown
 from tui.screens.base import GameScreen
 from tui.screens.campaign_list import NUMERALS
@@ -113,7 +114,7 @@ class Levels(Commands):
 class Palette(CommandPalette, ClosesOnce[None]):
     """Textual's palette. Unlike Textual's, it never closes another screen."""
 
-    CSS_PATH = "../styles/palette.tcss"
+    CSS_PATH = str(STYLES / "palette.tcss")
 
     def on_mount(self) -> None:
         cast("StrategikonApp", self.app).blocker = self

@@ -22,6 +22,7 @@ from levels.session.dares import dare_with, may_dare_with
 from levels.session.move_rules import Refused
 from levels.session.session import Session
 from levels.war_room.protocol_cluster import open_protocol
+from tui._stylesheets import STYLES
 from tui.input.keymap import BY_ID, bindings, shown
 from tui.screens._asking import Asking
 from tui.screens._pins import choose_pins, pins_of
@@ -59,7 +60,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
 
     SCOPE = "page-run"
     BINDINGS = [*bindings("page-run"), ("pageup", "turn(-1)"), ("pagedown", "turn(1)")]
-    CSS_PATH = "../styles/page.tcss"
+    CSS_PATH = str(STYLES / "page.tcss")
 
     def __init__(self, ruling: Ruling, trace: Trace, title: str, note: str = "") -> None:
         super().__init__()

@@ -1,10 +1,10 @@
 """Steps through slides, such as the rounds of a finished run, and animates each step."""
 
 from collections.abc import Sequence
-from pathlib import Path
 
 from textual.app import ComposeResult
 
+from tui._stylesheets import STYLES
 from tui.input.keymap import BY_ID, bindings
 from tui.screens._board_keys import tab_labels
 from tui.screens.animator import Animator
@@ -29,7 +29,7 @@ class PlaybackScreen(GameScreen):
 
     SCOPE = "play"
     BINDINGS = [each for each in bindings("play") if getattr(each, "id", "") in _COMMANDS]
-    CSS_PATH = [Path(__file__).parents[1] / "styles" / "panels.tcss"]
+    CSS_PATH = [STYLES / "panels.tcss"]
 
     def __init__(self, slides: Sequence[Slide]) -> None:
         super().__init__()

@@ -9,6 +9,7 @@ from levels.player_data.progress import Unfinished
 from levels.player_data.recorder import Busy
 from levels.player_data.transcript import TranscriptError
 from levels.session.move_rules import Refused
+from tui._stylesheets import STYLES
 from tui.screens.base import GameScreen
 
 
@@ -27,7 +28,7 @@ class Lines(Static):
 class WarRoomBase(GameScreen):
     """Offers to resume the latest war room game. Subclasses draw themselves in `redraw`."""
 
-    CSS_PATH = "../styles/war_room.tcss"
+    CSS_PATH = str(STYLES / "war_room.tcss")
     HORIZONTAL_BREAKPOINTS = [(0, "-slim"), (76, "-narrow"), (120, "-wide")]
 
     def __init__(self) -> None:

@@ -10,6 +10,8 @@ from textual.content import Content
 from textual.screen import ModalScreen, Screen
 from textual.widgets import Input, Static
 
+from tui._stylesheets import STYLES
+
 if TYPE_CHECKING:
     from tui.app import StrategikonApp
 
@@ -45,7 +47,7 @@ class ClosesOnce(Screen[Result]):
 class Dialog(ModalScreen[Result]):
     """A small modal window."""
 
-    CSS_PATH = "../styles/dialog.tcss"
+    CSS_PATH = str(STYLES / "dialog.tcss")
     BINDINGS = [Binding("ctrl+z", "app.suspend_process", show=False, system=True)]
 
     @property

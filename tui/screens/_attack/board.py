@@ -15,6 +15,7 @@ from levels.page._attack import words
 from levels.page._attack.options import Item, first_item, is_idle, items
 from levels.page.explain._highlights import highlights
 from levels.page.rulings import Ruling
+from tui._stylesheets import STYLES
 from tui.input.keymap import bindings
 from tui.screens._attack.dialogs import code_notice, story_notice
 from tui.screens._attack.inspection import Inspection
@@ -44,7 +45,7 @@ class AttackBoard(GameScreen, ClosesOnce[None]):
 
     SCOPE = "attack"
     BINDINGS = [*bindings("attack"), ("pageup", f"scroll({-_SCROLL})"), ("pagedown", f"scroll({_SCROLL})")]
-    CSS_PATH = "../../styles/page.tcss"
+    CSS_PATH = str(STYLES / "page.tcss")
     SCROLLS = True
     DEFAULT_CSS = "AttackBoard StatusLine { min-height: 2; }"
 
@@ -334,8 +335,6 @@ class AttackBoard(GameScreen, ClosesOnce[None]):
 
 class _OwnRun(RunScreen):
     """It has no verdict on the weathers, and no editor to return to."""
-
-    CSS_PATH = "../../styles/page.tcss"
 
     def _header(self, width: int, height: int) -> list[InkLine]:
         return [((self._title, "gold bold"),)]

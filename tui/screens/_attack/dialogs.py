@@ -53,14 +53,12 @@ def calm_notice(after: Position, quiet: Sequence[str]) -> Notice:
 
 
 class _Listing(Notice):
-    CSS_PATH = "../../styles/dialog.tcss"
     BINDINGS = [("space", "page(1)", "scroll"), ("C", "close", "close")]
 
 
 class AdviceNotice(Notice):
     """`follow` makes the decision that it names."""
 
-    CSS_PATH = "../../styles/dialog.tcss"
     KEYS = (("enter", "close"), ("m", "make this move"))
     BINDINGS = [("m", "follow", "follow")]
 

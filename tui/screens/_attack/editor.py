@@ -31,7 +31,6 @@ def first_screen(match: Session) -> GameScreen:
 
 
 class FixScreen(PageScreen):
-    CSS_PATH = "../../styles/page.tcss"
     _is_first_rematch = True
 
     def _begin(self) -> None:

@@ -23,7 +23,6 @@ class LieForm(Dialog[Form | None]):
     """Returns the form to send."""
 
     AUTO_FOCUS = None
-    CSS_PATH = "../../styles/dialog.tcss"
     KEYS = (
         ("space", "change"),
         ("arrows", "choose"),
@@ -133,7 +132,6 @@ class LieForm(Dialog[Form | None]):
 class TypedLie(Dialog[Form | None]):
     """For the values that the form does not offer."""
 
-    CSS_PATH = "../../styles/dialog.tcss"
     KEYS = (("enter", "accept"), ("esc", "cancel"))
     BINDINGS = [("escape", "close", "cancel")]
 
