@@ -1,7 +1,7 @@
 """Checks that every old name behaves like an ordinary attribute, and prints those that do not.
 
 `python -m tests.released.attributes CHECK...` runs in a process of its own, because a failed check leaves
-modules damaged. The names are those in the releases' lists that their module or class does not define itself.
+modules damaged. The names are those in `names.tsv` that their module or class does not define itself.
 """
 
 import gc
@@ -13,22 +13,20 @@ from collections.abc import Callable, Iterator
 from dataclasses import is_dataclass
 from functools import cache
 from importlib import import_module, reload
-from pathlib import Path
 from typing import Any
 from unittest import mock
 
 import pytest
 
 from strategikon.released.members import _Alias, _Removed
+from tests.released.describe import released_rows
 
 FIRST, SECOND = object(), object()
 
 
 @cache
 def listed() -> list[tuple[str, str]]:
-    files = Path(__file__).parent.glob("names-*.tsv")
-    lines = (line for file in files for line in file.read_text("utf-8").splitlines())
-    return sorted({tuple(line.split("\t")[:2]) for line in lines})
+    return sorted({row[:2] for row in released_rows()})
 
 
 @cache

@@ -1,6 +1,6 @@
 """Imports every name of a release, and prints those that are missing or incompatible.
 
-`python -m tests.released.compare NAMES...`, using the lists that `describe.py` wrote.
+Run it as `python -m tests.released.compare`. It reads the list that `describe.py` wrote.
 """
 
 import gc
@@ -10,12 +10,11 @@ import sys
 import warnings
 from collections.abc import Iterator
 from importlib import import_module
-from pathlib import Path
 from pkgutil import resolve_name
 from typing import Any
 
 from strategikon.released.moved import ALIASES, MOVED, OLD_CONSTRUCTORS
-from tests.released.describe import arguments_of, attributes_of, is_writable, kind_of
+from tests.released.describe import arguments_of, attributes_of, is_writable, kind_of, released_rows
 
 
 def signature(arguments: str) -> inspect.Signature:
@@ -101,10 +100,9 @@ def inherits(kind: type, base: type) -> bool:
     return base in kind.__mro__ or issubclass(kind, base)
 
 
-def complaints(lines: list[str]) -> Iterator[str]:
+def complaints(rows: list[tuple[str, ...]]) -> Iterator[str]:
     # Base classes come last, because importing one uses up its module's warning.
-    for line in sorted(lines, key=lambda line: "\tsubclass\t" in line):
-        where, name, kind, arguments = line.split("\t")
+    for where, name, kind, arguments in sorted(rows, key=lambda row: row[2] == "subclass"):
         # A module that two releases list warns only on its first import.
         first = where not in sys.modules
         try:
@@ -143,7 +141,5 @@ def complaints(lines: list[str]) -> Iterator[str]:
 
 if __name__ == "__main__":
     gc.disable()  # Modules are not garbage.
-    # Most lines are the same in several releases.
-    lines = (line for names in sys.argv[1:] for line in Path(names).read_text("utf-8").splitlines())
-    for each in complaints(list(dict.fromkeys(lines))):
+    for each in complaints(released_rows()):
         print(each)

@@ -1,9 +1,9 @@
 """Lists the public names of a release: its modules, their contents, and their signatures.
 
-In a checkout of the release: `python .../tests/released/describe.py > .../tests/released/names-VERSION.tsv`.
-Each line has a module, a name in it, its kind, and its arguments. An optional argument is marked `=0`. A line
-of kind `subclass` lists base classes instead of arguments, and one of kind `writable` lists the attributes
-that can be assigned to on an instance.
+In a checkout of the release, `python .../tests/released/describe.py COMMIT` adds what is new to `names.tsv`.
+Each line there has the first release with that line, a module, a name in it, its kind, and its arguments. An
+optional argument is marked `=0`. A line of kind `subclass` lists base classes instead of arguments, and one of
+kind `writable` lists the attributes that can be assigned to on an instance.
 """
 
 import ast
@@ -20,6 +20,13 @@ from types import MethodType, ModuleType
 from typing import Any
 
 PACKAGES = ("engine", "levels", "tui", "strategikon")
+NAMES = Path(__file__).with_name("names.tsv")
+
+
+def released_rows(*releases: str) -> list[tuple[str, ...]]:
+    """The module, name, kind and arguments of what these releases added, or all releases."""
+    lines = (line.split("\t") for line in NAMES.read_text("utf-8").splitlines())
+    return [tuple(row) for first, *row in lines if not releases or first in releases]
 
 
 def kind_of(value: Any) -> str:
@@ -176,5 +183,7 @@ def rows_of(module: ModuleType) -> Iterator[tuple[str, str, str, str]]:
 if __name__ == "__main__":
     sys.path.insert(0, "")
     warnings.simplefilter("ignore", DeprecationWarning)  # Listing a class reads its old members too.
-    for row in rows():
-        print(*row, sep="\t")
+    known = set(released_rows())
+    added = ["\t".join((sys.argv[1], *row)) + "\n" for row in rows() if row not in known]
+    with NAMES.open("a", encoding="utf-8", newline="\n") as file:
+        file.writelines(added)

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from tests.released.compare import signature
+from tests.released.describe import released_rows
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
 
@@ -26,24 +27,14 @@ GREW = {
 """The tuples that grew up to release 7be87469, with their numbers of fields. Do not add to this."""
 
 
-def named_tuples(file):
-    """(module, name) -> the fields, for each named tuple in a release's list of names."""
-    rows = [line.split("\t") for line in file.read_text(encoding="utf-8").splitlines()]
-    tuples = {(row[0], row[1]) for row in rows if row[2] == "subclass" and "builtins:tuple" in row[3].split()}
-    return {
-        (module, name): tuple(signature(arguments).parameters)
-        for module, name, kind, arguments in rows
-        if kind == "class" and (module, name) in tuples
-    }
-
-
 @pytest.fixture(scope="module")
 def released_fields():
     """Today's class -> the fields that it has had in any release."""
-    found = defaultdict(set)
-    for file in HERE.glob("names-*.tsv"):
-        for (module, name), fields in named_tuples(file).items():
-            found[getattr(import_module(module), name)].add(fields)
+    rows, found = released_rows(), defaultdict(set)
+    tuples = {row[:2] for row in rows if row[2] == "subclass" and "builtins:tuple" in row[3].split()}
+    for module, name, kind, arguments in rows:
+        if kind == "class" and (module, name) in tuples:
+            found[getattr(import_module(module), name)].add(tuple(signature(arguments).parameters))
     return found
 
 

@@ -18,7 +18,7 @@ HERE = Path(__file__).parent
 
 def test_every_released_name_still_works() -> None:
     done = subprocess.run(
-        [sys.executable, "-m", "tests.released.compare", *map(str, sorted(HERE.glob("names-*.tsv")))],
+        [sys.executable, "-m", "tests.released.compare"],
         cwd=HERE.parents[1],
         capture_output=True,
         text=True,
@@ -47,7 +47,7 @@ def test_constants_handlers_and_writable_attributes_are_listed() -> None:
     ],
 )
 def test_a_change_of_kind_is_reported(line: str, complaint: str) -> None:
-    assert list(complaints([line])) == [complaint]
+    assert list(complaints([line.split("\t")])) == [complaint]
 
 
 @pytest.mark.parametrize(

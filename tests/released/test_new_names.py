@@ -1,14 +1,16 @@
 """Every public name is a promise, so one that no release has must be listed in the API reference."""
 
 import re
+from functools import cache
 from pathlib import Path
 
 import pytest
 
-from tests.released.describe import rows
+from strategikon.released.modules import _current_name
+from strategikon.released.moved import SPLIT
+from tests.released.describe import released_rows, rows
 
-HERE = Path(__file__).parent
-ROOT = HERE.parents[1]
+ROOT = Path(__file__).parents[2]
 
 
 def promises(described):
@@ -35,6 +37,13 @@ def unreleased(described, released):
     return new - implied
 
 
+@cache
+def homes(module):
+    """The modules that have a released module's names today. Moving a name makes no new promise."""
+    current = _current_name(module)
+    return [current, *SPLIT.get(current, "").split()]
+
+
 def listed():
     """The rows of the reference's table. A row without names is for the module itself."""
     page = (ROOT / "docs/reference/api.md").read_text("utf-8")
@@ -46,8 +55,8 @@ def listed():
 @pytest.mark.filterwarnings("ignore::DeprecationWarning")  # Listing a class reads its old members too.
 def test_the_reference_lists_exactly_the_names_that_no_release_has(monkeypatch):
     monkeypatch.chdir(ROOT)
-    lines = {line for file in HERE.glob("names-*.tsv") for line in file.read_text("utf-8").splitlines()}
-    new, table = unreleased(rows(), (line.split("\t") for line in lines)), set(listed())
+    released = [(home, *rest) for module, *rest in released_rows() for home in homes(module)]
+    new, table = unreleased(rows(), released), set(listed())
     assert not new - table, f"Make these private, or list them in api.md: {sorted(new - table)}"
     assert not table - new, f"Remove these from the table in api.md: {sorted(table - new)}"
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 
@@ -16,6 +15,7 @@ from levels.stage.snapshot import MoveKind, Snapshot
 from levels.war_room.examples import example
 from levels.war_room.session import Sandbox
 from tests.earlier_levels import earlier_level
+from tests.released.describe import released_rows
 from tui.capture.screenshots import studio
 from tui.screens.play import PlayScreen
 
@@ -179,8 +179,7 @@ def test_a_subclass_can_supply_its_own_stages() -> None:
 
 @pytest.mark.parametrize("name", ["LevelSession", "Sandbox", "Advisor", "RecordedLevel"])
 def test_every_attribute_that_was_writable_keeps_its_value(name: str, session: Strict) -> None:
-    lines = Path(__file__).with_name("names-d6e8fee8.tsv").read_text(encoding="utf-8").splitlines()
-    (attributes,) = (line.split("\t")[3].split() for line in lines if f"\t{name}\twritable\t" in line)
+    (attributes,) = (row[3].split() for row in released_rows("d6e8fee8") if row[1:3] == (name, "writable"))
     make = {
         "LevelSession": lambda: LevelSession(session.level),
         "Sandbox": lambda: Sandbox(example("oral-messages").setting),
