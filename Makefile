@@ -52,7 +52,7 @@ attack: STAMP = test
 attack: ready
 	$(BIN)/python -m pytest --attack=$(or $(LEVEL),all) -m attack -n $(JOBS) --timeout 7200 $(ARGS)
 
-ENEMY := engine/standing_orders/search/_enemy/js
+ENEMY := engine/checker/_simulator/js
 DENO := DENO_NO_UPDATE_CHECK=1 $(BIN)/deno
 lint: STAMP = test
 lint: ready

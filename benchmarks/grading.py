@@ -14,8 +14,9 @@ from pathlib import Path
 from time import perf_counter
 from typing import Any, Final
 
-from benchmarks.report import Figure
 from engine.standing_orders.search._enemy.deno_host import cpu_seconds
+
+from benchmarks.report import Figure
 from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.grader import Grader
 from levels.classroom.grading.homework import Homework

@@ -11,11 +11,12 @@ from random import Random
 from time import process_time
 from typing import Final
 
-from benchmarks.report import Figure
 from engine.standing_orders.parse.program import program_of
 from engine.standing_orders.run.handler_cache import forget_handler_runs
 from engine.standing_orders.world.reactions import Cause
 from engine.standing_orders.world.transitions import World
+
+from benchmarks.report import Figure
 from levels.format.load import loads
 from levels.format.page.page import page_of
 

@@ -13,16 +13,16 @@ from pathlib import Path
 from typing import Final, Literal, NamedTuple
 
 from benchmarks.report import Figure
+from engine.checker._releases import CURRENT, Release
+from engine.checker.search.driver import Options, check
+from engine.checker.search.rounds.forgery import situations
 from engine.oracle.question import DEFAULT_LIMITS
-from engine.standing_orders._releases import CURRENT, Release
-from engine.standing_orders.search.driver import Options, check
-from engine.standing_orders.search.rounds.forgery import situations
 from levels.format.campaign import page_topics, shipped
 from levels.format.page.page import Page, page_of
 from levels.page._earlier_rules import under_release
 from levels.page.rulings import LONGER, read, tidied
-from tests.engine.enemy import deep_bugs
-from tests.engine.enemy.mutants import mutants
+from tests.engine.checker.simulator import deep_bugs
+from tests.engine.checker.simulator.mutants import mutants
 from tests.levels.page.service import samples as chronicle
 
 BASELINE: Final = Release.V0_6

@@ -6,15 +6,15 @@ from time import process_time
 from typing import Final
 
 from benchmarks.report import Figure
-from engine.standing_orders.search.asynchronous.progress import MAX_LETTERS, MAX_TIMEOUTS
-from engine.standing_orders.search.calm_runs import calm_run_from
-from engine.standing_orders.search.simulation.counterexample import simulated_world
-from engine.standing_orders.search.verdicts import gc_paused
-from engine.standing_orders.setup import Orders, Setup
+from engine.checker.replay.counterexample import simulated_world
+from engine.checker.search.asynchronous.progress import MAX_LETTERS, MAX_TIMEOUTS
+from engine.checker.search.calm_runs import calm_run_from
+from engine.checker.search.verdicts import gc_paused
+from engine.checker.setup import Orders, Setup
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.page.rulings import tidied
-from tests.levels.page.simulated import weathers_of
+from tests.engine.checker.simulated import weathers_of
 
 FACTOR: Final = 10
 _NEVER_DECIDES: Final = """

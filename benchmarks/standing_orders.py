@@ -8,10 +8,10 @@ from time import perf_counter
 from typing import Final
 
 from benchmarks.report import Figure
-from engine.standing_orders.search.asynchronous.safety import Safety
-from engine.standing_orders.search.asynchronous.steps import Steps
-from engine.standing_orders.setup import Orders
-from engine.standing_orders.world.transitions import World
+from engine.checker.search.asynchronous.safety import Safety
+from engine.checker.search.asynchronous.steps import Steps
+from engine.checker.setup import Orders
+from engine.checker.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.night import Night
 from levels.format.orders.stages import nights_of

@@ -8,8 +8,8 @@ from time import process_time
 from typing import Final
 
 from benchmarks.report import Figure
-from engine.standing_orders.world.trace import Trace, calm_move
-from engine.standing_orders.world.transitions import World
+from engine.checker.world.trace import Trace, calm_move
+from engine.checker.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.page.page import Page, page_of
 from levels.page.explain._why.answers import Question

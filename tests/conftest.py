@@ -12,7 +12,7 @@ import pytest
 from hypothesis import settings
 from hypothesis.internal.conjecture import providers
 
-from engine.standing_orders.search._enemy.workers import cores
+from engine.checker._simulator.workers import cores
 from tests import shared_replies
 from tests.soak import apply_sample, attacked_level, scaled
 

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from unittest.mock import patch
 
-from engine.standing_orders.search._enemy import schedule
-from engine.standing_orders.search._enemy.workers import cores
+from engine.checker._simulator import schedule
+from engine.checker._simulator.workers import cores
 from levels.page import rulings
 from strategikon.released.enemy import attacker, simulator
 

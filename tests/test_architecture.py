@@ -139,7 +139,7 @@ def test_only_the_compatibility_tests_use_old_names():
 
 
 READS_OUTSIDE_TEXT = (
-    "engine/standing_orders/run/call_frame.py",  # Python's own errors
+    "engine/checker/run/call_frame.py",  # Python's own errors
     "levels/classroom/challenge/",  # students' programs, and their tracebacks
     "levels/classroom/exchange.py",  # a lecturer's story
     "levels/classroom/grading/history.py",  # results that earlier releases wrote

@@ -9,11 +9,11 @@ from pathlib import Path
 from random import Random
 from typing import Final
 
-from engine.standing_orders.search.simulation._run import FailingRunError
-from engine.standing_orders.search.simulation.budget import Budget
-from engine.standing_orders.search.simulation.counterexample import simulated_world
-from engine.standing_orders.search.simulation.playbook import Play, parse_play, text_of_play
-from engine.standing_orders.world.transitions import World
+from engine.checker.replay._run import FailingRunError
+from engine.checker.replay.budget import Budget
+from engine.checker.replay.counterexample import simulated_world
+from engine.checker.replay.playbook import Play, parse_play, text_of_play
+from engine.checker.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.page.rulings import read, tidied

@@ -14,7 +14,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any, cast
 
-from engine.standing_orders.search._enemy.workers import register_host
+from engine.checker._simulator.workers import register_host
 from levels.io.errors import LevelErrors
 from levels.io.files import replace_bytes
 from levels.player_data.backup import HOMEWORK, BackupError, is_backup, load_backup, save_backup

@@ -28,7 +28,7 @@ from levels.stage.turns import Stopped
 from levels.stage.unused_lines import unused_lines
 
 if TYPE_CHECKING:
-    from engine.standing_orders.world.trace import Trace
+    from engine.checker.world.trace import Trace
 
 MAX_FINDINGS = 3
 """The maximum number of findings from a stage's random playouts. One is usually enough to find the cause."""

@@ -15,8 +15,8 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field, PlainValidator, ValidationInfo, model_validator
 
+from engine.checker._releases import Release
 from engine.machine import LEVEL_RULES
-from engine.standing_orders._releases import Release
 from levels.classroom._attack_marks import has_attack, has_fix, part_marks, weight_problems
 from levels.classroom.archive import is_archive, text_files
 from levels.classroom.clock import END_OF_DAY, ISO_TIME, deadline_text, local_deadline, zone_named

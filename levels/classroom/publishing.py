@@ -17,7 +17,7 @@ from levels.io.problems import join_words
 from levels.io.toml_text import toml_text
 
 DATA: Final = {
-    "engine": ("standing_orders/search/_enemy/js/**/*.js",),
+    "engine": ("checker/_simulator/js/**/*.js",),
     "levels": ("pages.toml", "tracks.toml", "campaign/**/*.toml", "codex/*.toml", "war_room/*/*.toml"),
     "tui": ("styles/*.tcss",),
 }

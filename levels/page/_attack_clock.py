@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from engine.standing_orders.live_protocol.clock import ProtocolClock
+from engine.checker.live.clock import ProtocolClock
 from levels.page.explain.narrator import Narrator
 
 

@@ -8,8 +8,8 @@ from contextlib import suppress
 from itertools import product
 from typing import Final
 
+from engine.checker._releases import Release
 from engine.oracle.question import SearchLimits
-from engine.standing_orders._releases import Release
 from levels.format.page.page import Page
 from levels.format.verdict_store import VerdictStore
 from levels.page._earlier_rules import earlier_pages

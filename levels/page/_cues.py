@@ -3,9 +3,9 @@
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from engine.standing_orders.live import BELL
-from engine.standing_orders.live_protocol.script import Cue
-from engine.standing_orders.setup import RESTART, START
+from engine.checker.live.cards import BELL
+from engine.checker.live.script import Cue
+from engine.checker.setup import RESTART, START
 from levels.page.explain.story import CALM, HEAL, PARTITION, ROUND, Scene, Sent, Story
 
 

@@ -7,8 +7,8 @@ the releases that count: all of them, or those that the lecturer's pack allows.
 from dataclasses import replace
 from functools import lru_cache
 
-from engine.standing_orders._releases import Release
-from engine.standing_orders.setup import Simulation
+from engine.checker._releases import Release
+from engine.checker.setup import Simulation
 from levels.format.page.page import Page, Weather
 
 

@@ -11,10 +11,10 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import TYPE_CHECKING, Final
 
-from engine.standing_orders._releases import Release
+from engine.checker._releases import Release
 
 if TYPE_CHECKING:  # Exporting homework without pages does not load the checker.
-    from engine.standing_orders.search._enemy.attacker import EnemyKind
+    from engine.checker._simulator.attacker import EnemyKind
     from levels.format.page.page import Page
 
 ON_PROGRESS: Final[ContextVar[Callable[[float], None] | None]] = ContextVar("on_progress", default=None)

@@ -4,10 +4,10 @@ from collections.abc import Iterator
 from math import prod
 from typing import Final
 
+from engine.checker._readable import readable
+from engine.checker.search._edge_cases import edge_cases
+from engine.checker.setup import Setup
 from engine.grammar import quantity
-from engine.standing_orders._readable import readable
-from engine.standing_orders.search._edge_cases import edge_cases
-from engine.standing_orders.setup import Setup
 from levels.format.page.page import Page
 
 _MAX_INLINE: Final = 320

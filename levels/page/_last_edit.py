@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from contextlib import suppress
 
-from engine.standing_orders.parse.program import Program
-from engine.standing_orders.parse.syntax import CodeError
+from engine.checker.parse.program import Program
+from engine.checker.parse.syntax import CodeError
 from levels.page._cues import cues_of
 from levels.page.explain._edits import Edit, difference, edited_lines
 from levels.page.explain._versions import SideBySide, Version

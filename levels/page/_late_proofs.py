@@ -3,9 +3,9 @@
 from contextlib import suppress
 from dataclasses import replace
 
+from engine.checker._simulator.workers import reusing_replies
+from engine.checker.search.fault_models import is_calm
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.standing_orders.search._enemy.workers import reusing_replies
-from engine.standing_orders.search.fault_models import is_calm
 from levels.format.verdict_store import VerdictStore
 from levels.page.rulings import Ruling, rule
 from levels.stage.turns import Stopped

@@ -5,7 +5,7 @@ import hashlib
 from collections.abc import Mapping
 from typing import Any, Final
 
-from engine.standing_orders.parse.program import Program
+from engine.checker.parse.program import Program
 
 _NEVER_RAN: Final = "never ran"
 

@@ -5,8 +5,8 @@
 
 from collections.abc import Collection, Iterator
 
-from engine.standing_orders.setup import CRASHES, HISTORY_NAMES
-from engine.standing_orders.world.goals import JAM, TIMER_FLOOD, UNASKED
+from engine.checker.setup import CRASHES, HISTORY_NAMES
+from engine.checker.world.goals import JAM, TIMER_FLOOD, UNASKED
 from levels.format.page.tables import PageFile
 from levels.io.problems import Problem
 from levels.io.toml_positions import Path

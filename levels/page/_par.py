@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from engine.standing_orders._releases import Release
+from engine.checker._releases import Release
 from levels.format.page.page import Page
 
 

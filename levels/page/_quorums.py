@@ -8,10 +8,10 @@ from dataclasses import replace
 from functools import partial
 from typing import Any, Final, NamedTuple
 
-from engine.standing_orders.parse._sharing.nodes import CellCall, CellTarget
-from engine.standing_orders.parse.program import Program
-from engine.standing_orders.parse.syntax import Action, Code, CodeError, Invoke
-from engine.standing_orders.run.interpreter import evaluate
+from engine.checker.parse._sharing.nodes import CellCall, CellTarget
+from engine.checker.parse.program import Program
+from engine.checker.parse.syntax import Action, Code, CodeError, Invoke
+from engine.checker.run.interpreter import evaluate
 
 _MAX_SIZE: Final = 12
 _MAX_INLINED: Final = 7

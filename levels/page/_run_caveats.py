@@ -2,14 +2,14 @@
 
 from collections.abc import Iterator
 
-from engine.standing_orders.search.asynchronous.progress import (
+from engine.checker.replay.recovery import SERVICE_HURRY
+from engine.checker.search.asynchronous.progress import (
     MAX_LETTERS,
     MAX_TIMEOUTS,
     PATIENCE,
     PATIENT_STEPS,
 )
-from engine.standing_orders.search.simulation.recovery import SERVICE_HURRY
-from engine.standing_orders.world.trace import Trace
+from engine.checker.world.trace import Trace
 
 
 def run_caveats(attack: Trace) -> Iterator[str]:

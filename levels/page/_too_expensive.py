@@ -3,13 +3,13 @@
 from collections.abc import Sequence
 from typing import Final
 
-from engine.standing_orders._releases import Release
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search._enemy.attacker import Weather
-from engine.standing_orders.search._enemy.schedule import steps_of_a_tested_win
-from engine.standing_orders.search.driver import Options
-from engine.standing_orders.search.fault_models import is_calm
-from engine.standing_orders.search.verdicts import Verdict
+from engine.checker._releases import Release
+from engine.checker._simulator.attacker import Weather
+from engine.checker._simulator.schedule import steps_of_a_tested_win
+from engine.checker.parse.syntax import CodeError
+from engine.checker.search.driver import Options
+from engine.checker.search.fault_models import is_calm
+from engine.checker.search.verdicts import Verdict
 
 MIN_SHARE: Final = 0.004
 """The part of the planned steps that a tested win must have had."""

@@ -1,7 +1,7 @@
 """What is probably a mistake in a protocol, but does not stop it from running."""
 
-from engine.standing_orders.parse._warnings import warnings_of
-from engine.standing_orders.parse.syntax import CodeError
+from engine.checker.parse._warnings import warnings_of
+from engine.checker.parse.syntax import CodeError
 from levels.format.page.page import Page
 from levels.page.rulings import Ruling, read
 

@@ -5,15 +5,15 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final, NamedTuple
 
+from engine.checker.replay._harassment import MAX_WAITS
+from engine.checker.replay._requests import MAX_WAITING, allows_bursts
+from engine.checker.replay.recovery import SERVICE_HURRY
+from engine.checker.search.asynchronous.progress import MAX_TIMEOUTS, PATIENCE
+from engine.checker.search.costs import TIMEOUT_HOURS
+from engine.checker.search.rounds.forgery import FORGERY_DETAILS
+from engine.checker.setup import Service
+from engine.checker.values import brief
 from engine.grammar import join_names, quantity, upper, with_article
-from engine.standing_orders.search.asynchronous.progress import MAX_TIMEOUTS, PATIENCE
-from engine.standing_orders.search.costs import TIMEOUT_HOURS
-from engine.standing_orders.search.rounds.forgery import FORGERY_DETAILS
-from engine.standing_orders.search.simulation._harassment import MAX_WAITS
-from engine.standing_orders.search.simulation._requests import MAX_WAITING, allows_bursts
-from engine.standing_orders.search.simulation.recovery import SERVICE_HURRY
-from engine.standing_orders.setup import Service
-from engine.standing_orders.values import brief
 from levels.format.page.page import Page, Weather
 from levels.format.page.service import TICKET
 from levels.page._attack import hidden_flaws

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator
 
+from engine.checker._origins import level_variables
+from engine.checker.run.counters import crash_limit, repeat_limit
+from engine.checker.setup import CRASHES, Setup
 from engine.grammar import join_names
-from engine.standing_orders._origins import level_variables
-from engine.standing_orders.run.counters import crash_limit, repeat_limit
-from engine.standing_orders.setup import CRASHES, Setup
 from levels.page._run_caveats import run_caveats
 from levels.page.rulings import Ruling
 

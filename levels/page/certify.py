@@ -5,14 +5,14 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from itertools import permutations
 
+from engine.checker._releases import Release
+from engine.checker.parse.program import Program
+from engine.checker.parse.syntax import CodeError
+from engine.checker.run.typed_machine import IN_PROTOCOL
+from engine.checker.seals import parts_of
+from engine.checker.search.costs import Cost, ServiceCost
+from engine.checker.world.trace import Trace
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.standing_orders._releases import Release
-from engine.standing_orders.parse.program import Program
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.run.typed_machine import IN_PROTOCOL
-from engine.standing_orders.seals import parts_of
-from engine.standing_orders.search.costs import Cost, ServiceCost
-from engine.standing_orders.world.trace import Trace
 from levels.format.orders.reader import problem_of
 from levels.format.page.page import Page
 from levels.io.problems import Problem

@@ -4,12 +4,12 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, Final, NamedTuple
 
-from engine.standing_orders.parse.program import Program
-from engine.standing_orders.run.booleans import unboxed
-from engine.standing_orders.search.calm_runs import judged_run
-from engine.standing_orders.setup import DONE, REPLY, REQUEST, START, Letter
-from engine.standing_orders.world.trace import Trace
-from engine.standing_orders.world.transitions import World
+from engine.checker.parse.program import Program
+from engine.checker.run.booleans import unboxed
+from engine.checker.search.calm_runs import judged_run
+from engine.checker.setup import DONE, REPLY, REQUEST, START, Letter
+from engine.checker.world.trace import Trace
+from engine.checker.world.transitions import World
 from levels.format.page.page import Page
 from levels.page.rulings import without_comments
 

@@ -4,8 +4,8 @@ import re
 from collections import Counter
 from typing import Final
 
-from engine.standing_orders.library import CHANGES, QUERIES
-from engine.standing_orders.parse.program import events_of, given_names
+from engine.checker.library import CHANGES, QUERIES
+from engine.checker.parse.program import events_of, given_names
 from levels.format.page.page import Page
 
 _NOT_CODE: Final = re.compile(r"""(?s)("{3}|'{3}).*?(?:\1|\Z)|#[^\n]*|"[^"\n]*"?|'[^'\n]*'?""")

@@ -3,16 +3,16 @@
 from collections.abc import Iterable, Iterator
 from functools import partial
 
+from engine.checker.parse.syntax import CodeError
+from engine.checker.run.typed_machine import IN_PROTOCOL
+from engine.checker.search.calm_runs import calm_run
+from engine.checker.search.rounds.forgery import situations
+from engine.checker.search.rounds.typed_search import verdict_in_rounds
+from engine.checker.world.state import Move
+from engine.checker.world.trace import Trace
+from engine.checker.world.transitions import World
 from engine.grammar import full_stop
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.run.typed_machine import IN_PROTOCOL
-from engine.standing_orders.search.calm_runs import calm_run
-from engine.standing_orders.search.rounds.forgery import situations
-from engine.standing_orders.search.rounds.typed_search import verdict_in_rounds
-from engine.standing_orders.world.state import Move
-from engine.standing_orders.world.trace import Trace
-from engine.standing_orders.world.transitions import World
 from levels.page.explain.story import DEATH, Story
 from levels.page.rulings import Ruling
 from levels.stage.job_limits import run_search

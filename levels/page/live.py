@@ -5,17 +5,17 @@ from dataclasses import replace
 from itertools import pairwise
 from typing import Final, NamedTuple
 
+from engine.checker.live.clock import ProtocolClock
+from engine.checker.live.machine import LiveProtocol
+from engine.checker.live.script import STEP, Cue, Performance, time_of
+from engine.checker.live.storm import calm, storm, unmet
+from engine.checker.live.surroundings import protocol_model
+from engine.checker.parse.program import Program
+from engine.checker.search.rounds.forgery import situations
+from engine.checker.setup import Setup
 from engine.cluster.moment import Caption, Moment
 from engine.grammar import quantity, upper
 from engine.owner import Owner
-from engine.standing_orders.live_protocol.clock import ProtocolClock
-from engine.standing_orders.live_protocol.machine import LiveProtocol
-from engine.standing_orders.live_protocol.script import STEP, Cue, Performance, time_of
-from engine.standing_orders.live_protocol.storm import calm, storm, unmet
-from engine.standing_orders.live_protocol.surroundings import protocol_model
-from engine.standing_orders.parse.program import Program
-from engine.standing_orders.search.rounds.forgery import situations
-from engine.standing_orders.setup import Setup
 from levels.format.page.page import Page
 from levels.page._attack_clock import AttackClock, EditedClock
 from levels.page._cues import cues_of

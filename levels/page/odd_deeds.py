@@ -9,16 +9,16 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from random import Random
 from typing import Any, Final, NamedTuple
 
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.run.counters import repeat_limit
-from engine.standing_orders.run.interpreter import fill
-from engine.standing_orders.run.machine import Variables
-from engine.standing_orders.setup import CLIENT_EVENTS, DEED_LOG, REPLY, Letter, Orders, Setup
-from engine.standing_orders.values import FrozenDict, Record, brief
-from engine.standing_orders.world.history_records import Entry
-from engine.standing_orders.world.state import Failure, State
-from engine.standing_orders.world.trace import Trace
-from engine.standing_orders.world.transitions import World
+from engine.checker.parse.syntax import CodeError
+from engine.checker.run.counters import repeat_limit
+from engine.checker.run.interpreter import fill
+from engine.checker.run.machine import Variables
+from engine.checker.setup import CLIENT_EVENTS, DEED_LOG, REPLY, Letter, Orders, Setup
+from engine.checker.values import FrozenDict, Record, brief
+from engine.checker.world.history_records import Entry
+from engine.checker.world.state import Failure, State
+from engine.checker.world.trace import Trace
+from engine.checker.world.transitions import World
 from levels.format.page.page import Page
 
 _WALKS: Final = 20

@@ -13,9 +13,9 @@ from dataclasses import replace
 from itertools import takewhile
 from typing import Final
 
-from engine.standing_orders._releases import Release
-from engine.standing_orders.search._enemy.attacker import EnemyKind
-from engine.standing_orders.search.verdicts import Result, Verdict
+from engine.checker._releases import Release
+from engine.checker._simulator.attacker import EnemyKind
+from engine.checker.search.verdicts import Result, Verdict
 from levels.format.campaign import shipped
 from levels.format.level import Level
 from levels.format.page.page import Page, PageTask, ProofRule, page_of

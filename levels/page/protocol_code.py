@@ -2,7 +2,7 @@
 
 import zlib
 
-from engine.standing_orders.parse.outline import MAX_CHARACTERS
+from engine.checker.parse.outline import MAX_CHARACTERS
 from levels.format.friend_code import MAX_PROTOCOL_BYTES, FriendCodeError, OrdersCode
 from levels.format.level import Level
 from levels.io.toml_text import toml_text

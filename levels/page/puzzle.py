@@ -4,10 +4,10 @@ import hashlib
 import re
 from typing import Any, Final
 
-from engine.standing_orders._releases import Release
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search._enemy.host import EnemyUnavailableError
-from engine.standing_orders.search.calm_runs import board_run
+from engine.checker._releases import Release
+from engine.checker._simulator.host import EnemyUnavailableError
+from engine.checker.parse.syntax import CodeError
+from engine.checker.search.calm_runs import board_run
 from levels.format.level import Level
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of

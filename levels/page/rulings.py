@@ -12,16 +12,15 @@ from itertools import chain, groupby
 from typing import Any, Final
 from unicodedata import category
 
-from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.standing_orders._releases import Release
-from engine.standing_orders.parse.outline import MAX_CHARACTERS
-from engine.standing_orders.parse.program import Program, program_of
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.run.interpreter import Record, evaluate
-from engine.standing_orders.run.typed_machine import IN_PROTOCOL
-from engine.standing_orders.search._enemy.attacker import EnemyKind
-from engine.standing_orders.search._silence import SILENT_HOURS, silent_hours
-from engine.standing_orders.search.costs import (
+from engine.checker._releases import Release
+from engine.checker._simulator.attacker import EnemyKind
+from engine.checker.parse.outline import MAX_CHARACTERS
+from engine.checker.parse.program import Program, program_of
+from engine.checker.parse.syntax import CodeError
+from engine.checker.run.interpreter import Record, evaluate
+from engine.checker.run.typed_machine import IN_PROTOCOL
+from engine.checker.search._silence import SILENT_HOURS, silent_hours
+from engine.checker.search.costs import (
     Cost,
     ServiceCost,
     cost_of,
@@ -30,14 +29,15 @@ from engine.standing_orders.search.costs import (
     scored_run,
     service_cost,
 )
-from engine.standing_orders.search.driver import Options, check
-from engine.standing_orders.search.rounds.forgery import situations
-from engine.standing_orders.search.verdict_data import from_data, to_data
-from engine.standing_orders.search.verdicts import Result, Verdict
-from engine.standing_orders.setup import Setup, Simulation
-from engine.standing_orders.values import brief
-from engine.standing_orders.world.trace import Trace
-from engine.standing_orders.world.transitions import World
+from engine.checker.search.driver import Options, check
+from engine.checker.search.rounds.forgery import situations
+from engine.checker.search.verdict_data import from_data, to_data
+from engine.checker.search.verdicts import Result, Verdict
+from engine.checker.setup import Setup, Simulation
+from engine.checker.values import brief
+from engine.checker.world.trace import Trace
+from engine.checker.world.transitions import World
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.page.page import Page, Weather
 from levels.format.page.tables import NameTable
 from levels.format.verdict_store import VerdictStore

@@ -9,11 +9,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from engine.standing_orders.search._judging import judged_from
-from engine.standing_orders.search.rounds.forgery import situations
-from engine.standing_orders.search.verdict_data import from_data, to_data
-from engine.standing_orders.search.verdicts import Verdict
-from engine.standing_orders.world.trace import Trace, calm_move
+from engine.checker.search._judging import judged_from
+from engine.checker.search.rounds.forgery import situations
+from engine.checker.search.verdict_data import from_data, to_data
+from engine.checker.search.verdicts import Verdict
+from engine.checker.world.trace import Trace, calm_move
 from levels.format.page.page import Page
 from levels.io.sanitize import clean
 from levels.page._attack.progress import is_attack

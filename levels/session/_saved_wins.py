@@ -23,7 +23,7 @@ def saved_wins(
     """
     if level is None or not level.is_page:
         return None
-    from engine.standing_orders.search._enemy.host import EnemyUnavailableError
+    from engine.checker._simulator.host import EnemyUnavailableError
     from levels.format.page.page import Page, PageTask, page_of
     from levels.page._claims import Claims, slower_win
     from levels.page._enemies import slower_enemy

@@ -3,8 +3,8 @@
 import re
 from collections.abc import Iterator
 
+from engine.checker.setup import Orders
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.standing_orders.setup import Orders
 from levels.format.level import Level
 from levels.format.orders.night import Night
 from levels.format.page.page import Page

@@ -3,11 +3,11 @@
 from collections.abc import Mapping
 from typing import Any
 
+from engine.checker._by_hand.decisions import DecisionError
 from engine.grammar import quantity
 from engine.model import Model
 from engine.oracle.question import SearchLimits
 from engine.run import Run
-from engine.standing_orders._manual.decisions import DecisionError
 from levels._rounds import round_label
 from levels.option_text import Title, option_text
 from levels.session import moves

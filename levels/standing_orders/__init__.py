@@ -1,4 +1,4 @@
 """Standing orders: the edits, attacks, explanations and checks of a night.
 
-`engine.standing_orders` lists the five steps from orders to the screen.
+`engine.checker` lists the five steps from orders to the screen.
 """

@@ -3,10 +3,10 @@
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from engine.standing_orders.search.calm_runs import board_run
-from engine.standing_orders.world.state import Envelope
-from engine.standing_orders.world.trace import Trace
-from engine.standing_orders.world.transitions import World
+from engine.checker.search.calm_runs import board_run
+from engine.checker.world.state import Envelope
+from engine.checker.world.trace import Trace
+from engine.checker.world.transitions import World
 from levels.format.orders.night import Night
 from levels.standing_orders.lie_switches import Switch, switches
 from levels.standing_orders.tricks import _lies_from, _with_lies

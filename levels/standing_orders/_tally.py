@@ -2,7 +2,7 @@
 
 from typing import Final, NamedTuple
 
-from engine.standing_orders.world.trace import Trace
+from engine.checker.world.trace import Trace
 from levels.format.orders.night import Night
 from levels.standing_orders.outcome_table import Cell, FilledTable, _filled
 

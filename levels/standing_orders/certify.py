@@ -4,13 +4,13 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cache, partial
 
+from engine.checker.parse.syntax import CodeError
+from engine.checker.search.calm_runs import board_run
+from engine.checker.search.verdicts import STATE_FACTOR, Verdict
+from engine.checker.setup import Orders
+from engine.checker.world.trace import Trace
+from engine.checker.world.transitions import World
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search.calm_runs import board_run
-from engine.standing_orders.search.verdicts import STATE_FACTOR, Verdict
-from engine.standing_orders.setup import Orders
-from engine.standing_orders.world.trace import Trace
-from engine.standing_orders.world.transitions import World
 from levels.format.orders.night import Night
 from levels.format.orders.reader import problem_of
 from levels.io.problems import Problem

@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from engine.checker.parse.program import Program
+from engine.checker.run.typed_machine import TypedMachine
+from engine.checker.world.state import ON_ROAD, Envelope, Reaction
+from engine.checker.world.trace import Trace
 from engine.events import Send
-from engine.standing_orders.parse.program import Program
-from engine.standing_orders.run.typed_machine import TypedMachine
-from engine.standing_orders.world.state import ON_ROAD, Envelope, Reaction
-from engine.standing_orders.world.trace import Trace
 
 
 @dataclass

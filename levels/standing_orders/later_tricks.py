@@ -6,7 +6,7 @@ They are moves of their own, so that a trick in a saved game keeps its meaning.
 from collections.abc import Hashable
 from typing import NamedTuple
 
-from engine.standing_orders.world.trace import Trace
+from engine.checker.world.trace import Trace
 from levels.standing_orders.tricks import Trick, kept_held, tricks
 
 

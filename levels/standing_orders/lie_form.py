@@ -4,11 +4,11 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
+from engine.checker.setup import SEALS, Letter
+from engine.checker.values import brief, text_of
+from engine.checker.world.trace import Trace, play
+from engine.checker.world.transitions import World
 from engine.grammar import upper
-from engine.standing_orders.setup import SEALS, Letter
-from engine.standing_orders.values import brief, text_of
-from engine.standing_orders.world.trace import Trace, play
-from engine.standing_orders.world.transitions import World
 from levels.format.orders.night import Night
 from levels.standing_orders.tricks import Trick
 

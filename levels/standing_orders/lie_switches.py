@@ -2,9 +2,9 @@
 
 from typing import NamedTuple
 
-from engine.standing_orders.values import Record
-from engine.standing_orders.world.state import Envelope
-from engine.standing_orders.world.trace import Trace, calm_move
+from engine.checker.values import Record
+from engine.checker.world.state import Envelope
+from engine.checker.world.trace import Trace, calm_move
 from levels.standing_orders.tricks import Trick
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from engine.standing_orders.setup import Line, Orders
+from engine.checker.setup import Line, Orders
 from levels.format import campaign
 from levels.format.earlier_versions import earlier_versions
 from levels.format.friend_code import FriendCodeError, OrdersCode

@@ -3,11 +3,11 @@
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from engine.standing_orders.parse.syntax import Code
-from engine.standing_orders.run.interpreter import Meter, evaluate, fill, items_of, text_of
-from engine.standing_orders.setup import Letter
-from engine.standing_orders.values import Record
-from engine.standing_orders.world.trace import Trace
+from engine.checker.parse.syntax import Code
+from engine.checker.run.interpreter import Meter, evaluate, fill, items_of, text_of
+from engine.checker.setup import Letter
+from engine.checker.values import Record
+from engine.checker.world.trace import Trace
 from levels.format.orders.night import Night, OutcomeRow
 from levels.standing_orders.explain.diagnosis import MAX_WORK, names_of
 from levels.standing_orders.lie_switches import Switch, switches

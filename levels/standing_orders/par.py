@@ -5,13 +5,13 @@ from functools import partial
 from math import inf
 from typing import Final
 
+from engine.checker.parse.syntax import CodeError
+from engine.checker.search.calm_runs import board_run
+from engine.checker.search.simplest_attack import SimplestSearch
+from engine.checker.setup import ANY
+from engine.checker.world.trace import Trace
+from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search.calm_runs import board_run
-from engine.standing_orders.search.simplest_attack import SimplestSearch
-from engine.standing_orders.setup import ANY
-from engine.standing_orders.world.trace import Trace
-from engine.standing_orders.world.transitions import World
 from levels.format.orders.night import Par
 from levels.stage.job_limits import run_search
 from levels.standing_orders.tricks import trick_towards, tricks

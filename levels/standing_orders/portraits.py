@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from engine.standing_orders.parse.program import Program, calls_in
-from engine.standing_orders.run.interpreter import Meter, evaluate, fill, items_of
-from engine.standing_orders.values import brief
+from engine.checker.parse.program import Program, calls_in
+from engine.checker.run.interpreter import Meter, evaluate, fill, items_of
+from engine.checker.values import brief
 from levels.format.orders.night import Figure, Night
 
 

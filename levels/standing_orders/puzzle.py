@@ -5,12 +5,12 @@ from functools import lru_cache
 from math import inf
 from typing import Any, Final
 
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search.calm_runs import board_run
-from engine.standing_orders.setup import Orders
-from engine.standing_orders.world.goals import JAM
-from engine.standing_orders.world.trace import IDLE
-from engine.standing_orders.world.transitions import World
+from engine.checker.parse.syntax import CodeError
+from engine.checker.search.calm_runs import board_run
+from engine.checker.setup import Orders
+from engine.checker.world.goals import JAM
+from engine.checker.world.trace import IDLE
+from engine.checker.world.transitions import World
 from levels.format.level import Level
 from levels.format.orders.night import Night, Par
 from levels.format.orders.reader import INHERITED

@@ -7,10 +7,10 @@ import json
 from dataclasses import dataclass, fields, replace
 from functools import lru_cache, partial
 
+from engine.checker.search.verdict_data import from_data, to_data
+from engine.checker.search.verdicts import Verdict
+from engine.checker.setup import Orders
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.standing_orders.search.verdict_data import from_data, to_data
-from engine.standing_orders.search.verdicts import Verdict
-from engine.standing_orders.setup import Orders
 from levels.format.level import Level, Stage
 from levels.format.orders.night import Night
 from levels.format.orders.stages import NightTask, stage_of

@@ -3,9 +3,9 @@
 from functools import lru_cache, partial
 from typing import Final
 
+from engine.checker.search.verdicts import Verdict
+from engine.checker.setup import Orders
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.standing_orders.search.verdicts import Verdict
-from engine.standing_orders.setup import Orders
 from levels.format.orders.night import Night
 from levels.stage.job_limits import run_search
 from levels.stage.known_results import known_result

@@ -10,18 +10,18 @@ from functools import lru_cache, partial
 from typing import Any, ClassVar, Final, Literal, NamedTuple, Self
 
 from engine.actions import Choose
+from engine.checker.parse.syntax import CodeError
+from engine.checker.search.calm_runs import board_run
+from engine.checker.search.verdicts import STATE_FACTOR
+from engine.checker.setup import Orders
+from engine.checker.world.trace import Trace
+from engine.checker.world.transitions import World
 from engine.configuration import Choice, Option, Subject
 from engine.grammar import join_names
 from engine.journal import Entry
 from engine.oracle.question import MAX_STATES, Explanation, SearchLimits, stopped_after
 from engine.owner import Owner
 from engine.run import Run
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search.calm_runs import board_run
-from engine.standing_orders.search.verdicts import STATE_FACTOR
-from engine.standing_orders.setup import Orders
-from engine.standing_orders.world.trace import Trace
-from engine.standing_orders.world.transitions import World
 from levels.format.level import Hint as AuthoredHint
 from levels.format.level import Stage, StageTables
 from levels.format.orders.faults import bounds_text

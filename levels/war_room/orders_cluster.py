@@ -2,12 +2,12 @@
 
 from dataclasses import replace
 
+from engine.checker.live.cards import LiveOrders
+from engine.checker.setup import Orders
+from engine.checker.world.goals import JAM
+from engine.checker.world.trace import Trace
 from engine.cluster.clock import Clock, without_limits
 from engine.owner import Owner
-from engine.standing_orders.live import LiveOrders
-from engine.standing_orders.setup import Orders
-from engine.standing_orders.world.goals import JAM
-from engine.standing_orders.world.trace import Trace
 from levels.format.orders.night import Night
 from levels.session.position import Position
 from levels.session.session import Session

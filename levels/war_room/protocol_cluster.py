@@ -4,11 +4,11 @@ from functools import partial
 from typing import Final
 
 from engine.actions import Expiry
+from engine.checker.live.clock import ProtocolClock
+from engine.checker.live.machine import LiveProtocol, NewRequest
+from engine.checker.world.goals import JAM
 from engine.cluster.moment import Moment, TimedPoke
 from engine.fast_replace import replace
-from engine.standing_orders.live_protocol.clock import ProtocolClock
-from engine.standing_orders.live_protocol.machine import LiveProtocol, NewRequest
-from engine.standing_orders.world.goals import JAM
 from levels.format.poke_text import parse_poke
 from levels.session import moves
 from levels.session.move_rules import Refused

@@ -2,10 +2,10 @@
 
 from collections.abc import Callable
 
-from engine.standing_orders.world._calm import CalmRun, Limits
-from engine.standing_orders.world.state import Move, State
-from engine.standing_orders.world.trace import Ending, Trace, calm_steps
-from engine.standing_orders.world.transitions import World
+from engine.checker.world._calm import CalmRun, Limits
+from engine.checker.world.state import Move, State
+from engine.checker.world.trace import Ending, Trace, calm_steps
+from engine.checker.world.transitions import World
 
 
 def follow_until_done(

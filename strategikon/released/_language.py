@@ -7,13 +7,13 @@ import ast
 from collections.abc import Iterator
 from dataclasses import replace
 
-from engine.standing_orders._releases import EARLIER_SEALING
-from engine.standing_orders.parse._calls import CallChecker
-from engine.standing_orders.parse._changes import root_of
-from engine.standing_orders.parse._level_code import LevelChecker
-from engine.standing_orders.parse.expressions import Scope, at
-from engine.standing_orders.parse.statements import Checker
-from engine.standing_orders.parse.syntax import FUNCTIONS, Vocabulary, refuse
+from engine.checker._releases import EARLIER_SEALING
+from engine.checker.parse._calls import CallChecker
+from engine.checker.parse._changes import root_of
+from engine.checker.parse._level_code import LevelChecker
+from engine.checker.parse.expressions import Scope, at
+from engine.checker.parse.statements import Checker
+from engine.checker.parse.syntax import FUNCTIONS, Vocabulary, refuse
 
 
 class _EarlierExpressions(CallChecker):

@@ -10,9 +10,9 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from itertools import permutations
 from typing import Final, NamedTuple, cast
 
-from engine.standing_orders.library import ARGUMENTS, CHANGES, NO_ORDER
-from engine.standing_orders.parse.expressions import has_star
-from engine.standing_orders.parse.syntax import Action, Invoke, refuse
+from engine.checker.library import ARGUMENTS, CHANGES, NO_ORDER
+from engine.checker.parse.expressions import has_star
+from engine.checker.parse.syntax import Action, Invoke, refuse
 from strategikon.released.guards import Guard, guards_of
 
 MAX_STEPS: Final = 2_000_000

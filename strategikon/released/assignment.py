@@ -4,9 +4,9 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from engine.standing_orders.library import COLLECTIONS, call_method, with_item
-from engine.standing_orders.parse.syntax import cannot_be_undone
-from engine.standing_orders.run.call_frame import Frame
+from engine.checker.library import COLLECTIONS, call_method, with_item
+from engine.checker.parse.syntax import cannot_be_undone
+from engine.checker.run.call_frame import Frame
 from strategikon.released.guards import Guard
 
 Value = Callable[[Frame], Any]

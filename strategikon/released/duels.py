@@ -5,9 +5,9 @@ from itertools import product
 from operator import itemgetter
 from typing import Final
 
-from engine.standing_orders.search.asynchronous import long_runs
-from engine.standing_orders.search.asynchronous.steps import Act, Locals, Steps
-from engine.standing_orders.setup import TIMER, Letter
+from engine.checker.search.asynchronous import long_runs
+from engine.checker.search.asynchronous.steps import Act, Locals, Steps
+from engine.checker.setup import TIMER, Letter
 
 DUEL: Final = 1_500
 """The steps of a duel. Rivals who raise their ballots only when refused get to about 100."""

@@ -7,8 +7,8 @@ before another overtakes it, which is rare if every step is chosen at random.
 from random import Random
 from typing import Final
 
-from engine.standing_orders.search.asynchronous.steps import Act, Event, Locals, Steps
-from engine.standing_orders.setup import TIMER
+from engine.checker.search.asynchronous.steps import Act, Event, Locals, Steps
+from engine.checker.setup import TIMER
 
 ROUND_TRIPS: Final = 14
 

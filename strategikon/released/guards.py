@@ -3,7 +3,7 @@
 import ast
 from typing import Final, NamedTuple
 
-from engine.standing_orders.parse.syntax import FUNCTIONS
+from engine.checker.parse.syntax import FUNCTIONS
 
 PAGE_FUNCTIONS: Final = FUNCTIONS | {"next": (2, 2), "range": (1, 3)}
 

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Iterator
 from itertools import chain, combinations
 from typing import Final, NamedTuple
 
-from engine.standing_orders.world.goals import JAM as JAM
+from engine.checker.world.goals import JAM as JAM
 from levels.page.explain.facts import deeds as deed_facts
 from levels.page.explain.facts import faults, steps, values
 from levels.page.explain.facts import stalls as stall_facts

@@ -3,10 +3,10 @@
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, Final
 
+from engine.checker._readable import readable
+from engine.checker.setup import RESTART, START
 from engine.events import Send
 from engine.grammar import join_names
-from engine.standing_orders._readable import readable
-from engine.standing_orders.setup import RESTART, START
 from levels.page.explain._why import interference, reversals
 from levels.page.explain._why.answers import Finding
 from levels.page.explain._why.inquiry import Inquiry, Telling

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator
 from itertools import zip_longest
 from typing import Any, Final
 
-from engine.standing_orders.values import brief
+from engine.checker.values import brief
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.servers import Servers, entries_of
 from levels.page.explain.story import DEATH, Scene

@@ -3,11 +3,11 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
+from engine.checker.run.interpreter import Record
+from engine.checker.setup import RESTART, TIMER
+from engine.checker.world.goals import JAM as JAM
 from engine.events import CancelTimer
 from engine.grammar import join_names
-from engine.standing_orders.run.interpreter import Record
-from engine.standing_orders.setup import RESTART, TIMER
-from engine.standing_orders.world.goals import JAM as JAM
 from levels.page.explain.facts.deeds import breaking_steps
 from levels.page.explain.facts.stalls import _is_waiting, _route, final_losses
 from levels.page.explain.facts.steps import Fact, request_of, words

@@ -4,9 +4,9 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 from typing import Final
 
-from engine.standing_orders._readable import has_seals, readable
-from engine.standing_orders.run.interpreter import Record
-from engine.standing_orders.run.machine import Variables
+from engine.checker._readable import has_seals, readable
+from engine.checker.run.interpreter import Record
+from engine.checker.run.machine import Variables
 from levels.page.explain._long_values import changed_entry
 from levels.page.explain.facts.steps import short
 from levels.page.explain.narrator import Narrator

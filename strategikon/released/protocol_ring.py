@@ -2,9 +2,9 @@
 
 from typing import Any, Final
 
-from engine.standing_orders._readable import has_seals, readable
-from engine.standing_orders.live import Local
-from engine.standing_orders.run.booleans import unboxed
+from engine.checker._readable import has_seals, readable
+from engine.checker.live.cards import Local
+from engine.checker.run.booleans import unboxed
 from tui.view.cluster.details import SMALL_RING, Look
 from tui.view.panels.cells import cell_len
 from tui.view.panels.lines import InkLine, Span

@@ -7,32 +7,32 @@ from itertools import count, islice
 from typing import Final
 
 from engine.cached import cached_property
-from engine.standing_orders.search.asynchronous.exact_search import LOST_ATTEMPTS as LOST_ATTEMPTS
-from engine.standing_orders.search.asynchronous.exact_search import SMALL_SEARCH as SMALL_SEARCH
-from engine.standing_orders.search.asynchronous.exact_search import WITHOUT_GRAPH as WITHOUT_GRAPH
-from engine.standing_orders.search.asynchronous.exact_search import ExactSearch
-from engine.standing_orders.search.asynchronous.failing_runs import (
+from engine.checker.search.asynchronous.exact_search import LOST_ATTEMPTS as LOST_ATTEMPTS
+from engine.checker.search.asynchronous.exact_search import SMALL_SEARCH as SMALL_SEARCH
+from engine.checker.search.asynchronous.exact_search import WITHOUT_GRAPH as WITHOUT_GRAPH
+from engine.checker.search.asynchronous.exact_search import ExactSearch
+from engine.checker.search.asynchronous.failing_runs import (
     Replay,
     performed,
     shrunk,
     with_fewer_timeouts,
 )
-from engine.standing_orders.search.asynchronous.long_runs import PHASE, long_runs
-from engine.standing_orders.search.asynchronous.progress import (
+from engine.checker.search.asynchronous.long_runs import PHASE, long_runs
+from engine.checker.search.asynchronous.progress import (
     MAX_LETTERS,
     SHOWN_TIMEOUTS,
     Outcome,
     Progress,
 )
-from engine.standing_orders.search.asynchronous.steps import (
+from engine.checker.search.asynchronous.steps import (
     Act,
     Event,
     Locals,
     Steps,
     replaced,
 )
-from engine.standing_orders.setup import TIMER
-from engine.standing_orders.world.trace import Ending, Trace
+from engine.checker.setup import TIMER
+from engine.checker.world.trace import Ending, Trace
 from strategikon.released.duels import DUEL, duels, later_attempts
 from strategikon.released.exchanges import exchange
 

@@ -4,11 +4,11 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final
 
+from engine.checker.search.driver import Options, check
+from engine.checker.search.fault_models import is_calm
+from engine.checker.search.verdicts import Verdict
+from engine.checker.setup import Orders, Setup
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.search.driver import Options, check
-from engine.standing_orders.search.fault_models import is_calm
-from engine.standing_orders.search.verdicts import Verdict
-from engine.standing_orders.setup import Orders, Setup
 
 Weather = Sequence[Setup]
 

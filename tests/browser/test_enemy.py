@@ -11,7 +11,7 @@ from tests.browser.test_blank_page import PASTE
 from tests.levels.page.senate import samples as senate
 from tests.levels.page.service.samples import WRONG, text_of
 
-STAND_IN = Path(__file__).parents[1] / "engine/enemy/stand_in.js"
+STAND_IN = Path(__file__).parents[1] / "engine/checker/simulator/stand_in.js"
 # Tasks start eagerly, and Python can pause only once the event loop has resumed it.
 RUN_PYTHON = (
     "self.runPython = (code) => python.runPythonAsync(`import asyncio; await asyncio.sleep(0)\\n${code}`);"
@@ -20,7 +20,7 @@ USE_STAND_IN = f"""
 import json, shutil
 from itertools import count
 from pathlib import Path
-from engine.standing_orders.search._enemy.workers import EnemyUnavailableError, Workers, cores
+from engine.checker._simulator.workers import EnemyUnavailableError, Workers, cores
 from tui.web.page import _enemy_host
 
 folder = Path(shutil.copytree(_enemy_host.SCRIPTS, "/tmp/js"))
@@ -38,7 +38,7 @@ def results(jobs, size=2, is_cancelled=lambda: False):
 """
 JUDGE = """
 import json
-from engine.standing_orders.search.verdict_data import to_data
+from engine.checker.search.verdict_data import to_data
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.page.rulings import rule, tidied

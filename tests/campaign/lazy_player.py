@@ -6,7 +6,7 @@ To try it on a level: `python -m tests.campaign.lazy_player LEVEL_OR_FILE [NIGHT
 import sys
 from itertools import product
 
-from engine.standing_orders.setup import Line, Orders
+from engine.checker.setup import Line, Orders
 from levels.format.campaign import file_of
 from levels.format.load import load
 from levels.format.orders.stages import nights_of

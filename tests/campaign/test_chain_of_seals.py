@@ -5,9 +5,9 @@ from itertools import product
 
 import pytest
 
-from engine.standing_orders.run.machine import machine_of
-from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import Block, Line
+from engine.checker.run.machine import machine_of
+from engine.checker.search.verdicts import verdict
+from engine.checker.setup import Block, Line
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import diagnose, steps_of

@@ -2,9 +2,9 @@
 
 from itertools import product
 
-from engine.standing_orders.search.calm_runs import board_run
-from engine.standing_orders.setup import Block, Line
-from engine.standing_orders.world.transitions import World
+from engine.checker.search.calm_runs import board_run
+from engine.checker.setup import Block, Line
+from engine.checker.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import diagnose

@@ -7,9 +7,9 @@ from random import Random
 
 import pytest
 
-from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import Block, Enemy, Line
-from engine.standing_orders.world.trace import play
+from engine.checker.search.verdicts import verdict
+from engine.checker.setup import Block, Enemy, Line
+from engine.checker.world.trace import play
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import explain

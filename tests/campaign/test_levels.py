@@ -18,8 +18,8 @@ from levels.page.rulings import rule, tidied
 from levels.session.level_session import LevelSession
 from levels.stage.playable import PlayableStage
 from tests.earlier_levels import number_claim_pack
+from tests.engine.checker.live.test_protocols import assert_plays_as_told
 from tests.levels.page.sentences import assert_is_true
-from tests.levels.page.test_live import assert_plays_as_told
 from tests.levels.page.test_protocols import assert_is_real
 from tests.quick_wins import quick_wins
 from tests.soak import exhaustive, soak, soak_except

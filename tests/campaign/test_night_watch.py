@@ -5,9 +5,9 @@ from itertools import pairwise
 
 import pytest
 
-from engine.standing_orders.world.state import Move
-from engine.standing_orders.world.trace import play
-from engine.standing_orders.world.transitions import World
+from engine.checker.world.state import Move
+from engine.checker.world.trace import play
+from engine.checker.world.transitions import World
 from levels.io.toml_source import source_of
 from levels.standing_orders.explain.diagnosis import diagnose
 from levels.standing_orders.tricks import longer_hold, tricks

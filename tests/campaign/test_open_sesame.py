@@ -5,9 +5,9 @@ from importlib.resources import files
 
 import pytest
 
-from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import Block, Line
-from engine.standing_orders.world.trace import play
+from engine.checker.search.verdicts import verdict
+from engine.checker.setup import Block, Line
+from engine.checker.world.trace import play
 from levels.io.toml_source import source_of
 from levels.standing_orders.explain.diagnosis import diagnose, steps_of
 from levels.standing_orders.explain.victory import victory_runs

@@ -5,10 +5,10 @@ from itertools import permutations
 
 import pytest
 
-from engine.standing_orders.search.calm_runs import board_run
-from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import Block, Line, Orders
-from engine.standing_orders.world.transitions import World
+from engine.checker.search.calm_runs import board_run
+from engine.checker.search.verdicts import verdict
+from engine.checker.setup import Block, Line, Orders
+from engine.checker.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import explain

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import Block, Line
+from engine.checker.search.verdicts import verdict
+from engine.checker.setup import Block, Line
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import diagnose

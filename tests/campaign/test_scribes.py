@@ -2,9 +2,9 @@
 
 import pytest
 
-from engine.standing_orders.world.state import Move
-from engine.standing_orders.world.trace import play
-from engine.standing_orders.world.transitions import World
+from engine.checker.world.state import Move
+from engine.checker.world.trace import play
+from engine.checker.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import steps_of

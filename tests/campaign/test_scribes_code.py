@@ -2,9 +2,9 @@
 
 import pytest
 
+from engine.checker.search.asynchronous.card_search import AsynchronousSearch
+from engine.checker.world.transitions import World
 from engine.oracle.question import DEFAULT_LIMITS
-from engine.standing_orders.search.asynchronous.card_search import AsynchronousSearch
-from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.text.check import check

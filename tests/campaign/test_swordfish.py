@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.standing_orders.setup import Line
+from engine.checker.setup import Line
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import diagnose

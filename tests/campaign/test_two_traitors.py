@@ -4,11 +4,11 @@ from dataclasses import replace
 
 import pytest
 
-from engine.standing_orders.run.machine import machine_of
-from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import Block, Orders
-from engine.standing_orders.world.trace import play
-from engine.standing_orders.world.transitions import World
+from engine.checker.run.machine import machine_of
+from engine.checker.search.verdicts import verdict
+from engine.checker.setup import Block, Orders
+from engine.checker.world.trace import play
+from engine.checker.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import diagnose

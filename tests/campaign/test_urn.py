@@ -5,10 +5,10 @@ from random import Random
 
 import pytest
 
-from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import Block, Enemy, Line
-from engine.standing_orders.world.trace import play
-from engine.standing_orders.world.transitions import World
+from engine.checker.search.verdicts import verdict
+from engine.checker.setup import Block, Enemy, Line
+from engine.checker.world.trace import play
+from engine.checker.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.night import Night
 from levels.format.orders.stages import nights_of

@@ -4,7 +4,7 @@ from itertools import product
 
 import pytest
 
-from engine.standing_orders.setup import Orders
+from engine.checker.setup import Orders
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of

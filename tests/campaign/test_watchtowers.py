@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 
 import levels
-from engine.standing_orders.search.calm_runs import board_run
-from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import Block, Line
-from engine.standing_orders.world.transitions import World
+from engine.checker.search.calm_runs import board_run
+from engine.checker.search.verdicts import verdict
+from engine.checker.setup import Block, Line
+from engine.checker.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of

@@ -4,15 +4,15 @@ import re
 
 import pytest
 
-from engine.standing_orders._releases import EARLIER_SEALING
-from engine.standing_orders.library import ARGUMENTS, FIND_SEALER, FUNCTIONS, MAKE_SEAL, NO_ORDER, TYPES
-from engine.standing_orders.parse.outline import MAX_CHARACTERS
-from engine.standing_orders.parse.program import MAX_VARIABLES
-from engine.standing_orders.parse.syntax import MAX_NUMBER, PROTOCOL_LIMITS
-from engine.standing_orders.run.typed_machine import TypedMachine
+from engine.checker._releases import EARLIER_SEALING
+from engine.checker.library import ARGUMENTS, FIND_SEALER, FUNCTIONS, MAKE_SEAL, NO_ORDER, TYPES
+from engine.checker.parse.outline import MAX_CHARACTERS
+from engine.checker.parse.program import MAX_VARIABLES
+from engine.checker.parse.syntax import MAX_NUMBER, PROTOCOL_LIMITS
+from engine.checker.run.typed_machine import TypedMachine
 from levels.page.rulings import rule
 from tests.docs.pages import blocks, text
-from tests.levels.page.language import in_the_game, parsed
+from tests.engine.checker.language import in_the_game, parsed
 from tests.levels.page.treaty import PAGE
 
 FILE = "docs/reference/protocol-language.md"

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from engine.standing_orders.search import driver
-from engine.standing_orders.search._enemy.host import EnemyUnavailableError
+from engine.checker._simulator.host import EnemyUnavailableError
+from engine.checker.search import driver
 from levels.classroom.pack import open_pack
 from levels.format.load import loads
 from levels.page import rulings

@@ -1,7 +1,7 @@
 """A program can run a typed protocol's handlers itself, knowing only the player's variables."""
 
-from engine.standing_orders.run.interpreter import evaluate, logged
-from tests.levels.page.language import parsed, protocol
+from engine.checker.run.interpreter import evaluate, logged
+from tests.engine.checker.language import parsed, protocol
 
 
 def test_a_handler_with_shared_values_needs_no_record_of_them():

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import Block, Enemy, Line
+from engine.checker.search.verdicts import verdict
+from engine.checker.setup import Block, Enemy, Line
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.player_data.home import Home

@@ -8,8 +8,8 @@ from unittest.mock import Mock
 
 import pytest
 
-from engine.standing_orders.search.calm_runs import board_run
-from engine.standing_orders.setup import Orders
+from engine.checker.search.calm_runs import board_run
+from engine.checker.setup import Orders
 from levels.format.campaign import shipped
 from levels.format.friend_code import FriendCodeError, parse_friend_code
 from levels.format.load import loads

@@ -35,10 +35,10 @@ def test_a_star_import_has_the_old_names():
 
 @pytest.mark.filterwarnings("error")
 def test_a_module_has_no_old_spelling_that_it_never_had():
-    from engine.standing_orders.world import goals
+    from engine.checker.world import goals
 
     names = {}
-    exec("from engine.standing_orders.world.goals import *", names)
+    exec("from engine.checker.world.goals import *", names)
     assert "MAX_TIMERS" in names
     assert "MOST_TIMERS" not in {*names, *dir(goals)}
     assert not hasattr(goals, "MOST_TIMERS")

@@ -4,16 +4,16 @@ from importlib import import_module
 
 import pytest
 
+from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.world.transitions import World
+from tests.engine.checker.simulated import weathers_of
 from tests.levels.page.doorbell import COUNTS_RINGS, RINGS, STARTER, doorbell
 from tests.levels.page.samples import page_for, text_of
-from tests.levels.page.simulated import weathers_of
 from tests.levels.page.test_protocols import assert_is_real
 from tests.soak import soak
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
-SEARCH = "engine.standing_orders.search"
+SEARCH = "engine.checker.search"
 
 
 @pytest.mark.usefixtures("short_attacks")

@@ -13,7 +13,7 @@ from textual.css.stylesheet import Stylesheet
 from textual.pilot import Pilot
 from textual.widget import Widget
 
-from engine.standing_orders.search.driver import _Driver
+from engine.checker.search.driver import _Driver
 from levels.player_data.home import Home
 from tests.quick_wins import quick_wins
 from tests.tui import ui_thread

@@ -86,7 +86,7 @@ def _run(arguments: Sequence[str] | None) -> int:
 
 def _report_error(error: Exception, as_json: bool = False) -> int:
     """Print an error, and with `as_json` also as JSON on standard output. Returns the exit code."""
-    from engine.standing_orders.search._enemy.host import EnemyUnavailableError
+    from engine.checker._simulator.host import EnemyUnavailableError
     from levels.io.errors import LevelErrors, whole_file_error
     from levels.io.sanitize import clean
 

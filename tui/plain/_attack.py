@@ -2,12 +2,12 @@
 
 from collections.abc import Callable, Sequence
 
-from engine.standing_orders._manual.decisions import USAGE, Decision, DecisionError, parse_decision
-from engine.standing_orders._manual.literals import message_text
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders._manual.rules import HarmlessCalmError, verbs
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search._enemy.host import EnemyUnavailableError
+from engine.checker._by_hand.decisions import USAGE, Decision, DecisionError, parse_decision
+from engine.checker._by_hand.literals import message_text
+from engine.checker._by_hand.position import Position
+from engine.checker._by_hand.rules import HarmlessCalmError, verbs
+from engine.checker._simulator.host import EnemyUnavailableError
+from engine.checker.parse.syntax import CodeError
 from levels.format.page.page import page_of
 from levels.page._attack import words
 from levels.page._attack.forging import blank_forms

@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from threading import Event, Thread
 from typing import Final
 
-from engine.standing_orders._manual.position import Position
+from engine.checker._by_hand.position import Position
 from levels.format.page._attack import Target
 from levels.page._attack.dead_ends import Lookout
 from levels.page._attack.hints import Attack

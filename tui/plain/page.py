@@ -5,9 +5,9 @@ from contextlib import suppress
 from functools import partial
 from typing import Final
 
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search._enemy.host import EnemyUnavailableError
-from engine.standing_orders.world.trace import Trace
+from engine.checker._simulator.host import EnemyUnavailableError
+from engine.checker.parse.syntax import CodeError
+from engine.checker.world.trace import Trace
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
 from levels.io.sanitize import clean

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from engine.standing_orders.world.trace import Trace
+from engine.checker.world.trace import Trace
 from levels.page.explain.story import DEATH, Story
 from levels.page.finale import death_runs, worse_moment
 from levels.page.rulings import Ruling

@@ -6,8 +6,8 @@ from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Final
 
+from engine.checker.parse.syntax import CodeError
 from engine.grammar import join_names
-from engine.standing_orders.parse.syntax import CodeError
 from levels.key_text import KeyText
 from levels.standing_orders.journeys import Journey
 from levels.standing_orders.later_tricks import Sequel, sequel

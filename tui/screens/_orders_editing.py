@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from itertools import groupby, takewhile
 from typing import Final
 
-from engine.standing_orders.setup import Line, Orders
+from engine.checker.setup import Line, Orders
 from levels.format.orders.night import MAX_LINES, Night
 from levels.format.orders.stages import nights_of
 from levels.key_text import KeyText

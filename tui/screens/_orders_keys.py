@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING, Final
 
 from textual.content import Content
 
+from engine.checker.world.trace import Trace
 from engine.grammar import upper
-from engine.standing_orders.world.trace import Trace
 from levels.io.errors import LevelErrors
 from levels.session import moves
 from levels.session.dares import dare, may_dare

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import TYPE_CHECKING
 
-from engine.standing_orders.setup import Block
+from engine.checker.setup import Block
 from levels.session import moves
 from levels.tasks.orders import Action, StandingOrders, label_of
 from tui.view.panels.lines import Place

@@ -6,8 +6,8 @@ from typing import Final
 
 from textual.widget import Widget
 
-from engine.standing_orders.search._enemy.host import EnemyUnavailableError
-from engine.standing_orders.search.verdicts import Result
+from engine.checker._simulator.host import EnemyUnavailableError
+from engine.checker.search.verdicts import Result
 from levels.format.page.page import Page
 from tui.screens.dialogs import Notice
 from tui.screens.worker import Wait

@@ -5,7 +5,7 @@ from typing import Final
 
 from textual.timer import Timer
 
-from engine.standing_orders.parse.syntax import CodeError, IndentError
+from engine.checker.parse.syntax import CodeError, IndentError
 from levels.format.page.page import Page
 from levels.page._warnings import warnings_in
 from levels.page.rulings import Ruling, mistake_in, tidied

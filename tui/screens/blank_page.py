@@ -11,11 +11,11 @@ from textual.containers import Horizontal, VerticalScroll
 from textual.events import Resize
 from textual.widgets import Static
 
+from engine.checker._simulator.host import EnemyUnavailableError
+from engine.checker.parse.syntax import CodeError
+from engine.checker.world.trace import Trace
 from engine.grammar import full_stop
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search._enemy.host import EnemyUnavailableError
-from engine.standing_orders.world.trace import Trace
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
 from levels.page._attack_clock import EditedClock

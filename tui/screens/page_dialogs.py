@@ -11,9 +11,9 @@ from textual.containers import VerticalScroll
 from textual.content import Content
 from textual.widgets import Static
 
+from engine.checker.search.verdicts import Result
 from engine.grammar import upper
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.search.verdicts import Result
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
 from levels.page._par import par_of

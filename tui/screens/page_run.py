@@ -6,8 +6,8 @@ from dataclasses import replace
 from textual import events
 from textual.app import ComposeResult
 
+from engine.checker.world.trace import Trace
 from engine.grammar import upper
-from engine.standing_orders.world.trace import Trace
 from levels.format.level import Level
 from levels.page._run_caveats import run_caveats
 from levels.page._warnings import warning_texts

@@ -5,8 +5,8 @@ from dataclasses import replace
 from typing import cast
 
 from engine.cached import cached_property
-from engine.standing_orders.live_protocol.clock import ProtocolClock
-from engine.standing_orders.live_protocol.machine import NewRequest
+from engine.checker.live.clock import ProtocolClock
+from engine.checker.live.machine import NewRequest
 from levels.format.page.page import Page
 from levels.page._attack_clock import EditedClock
 from levels.page.live import Film, own_film

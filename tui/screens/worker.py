@@ -202,7 +202,7 @@ class Worker:
 
         self.start(work, commit, wait, failed)
         if self._job is not None and position.level and position.level.has_nights:
-            from engine.standing_orders.search.verdicts import STATE_FACTOR
+            from engine.checker.search.verdicts import STATE_FACTOR
 
             self._job.limit *= STATE_FACTOR
 

@@ -17,7 +17,7 @@ from textual.binding import Binding
 from textual.widgets import TextArea
 from textual.widgets.text_area import Edit, EditResult, Selection
 
-from engine.standing_orders.parse.outline import HEADING
+from engine.checker.parse.outline import HEADING
 from levels.io.text_encoding import with_plain_newlines
 from tui.look.theme import ink_for
 from tui.view.page.highlight import highlighted

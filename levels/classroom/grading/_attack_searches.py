@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
 
-from engine.standing_orders._manual.decisions import Decision, DecisionError
+from engine.checker._by_hand.decisions import Decision, DecisionError
 from levels.classroom._attack_marks import has_fix
 from levels.classroom.grading.searches import PageSearches
 from levels.page._attack.rematch import with_own_attack

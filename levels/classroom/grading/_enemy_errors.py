@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from engine.standing_orders.search._enemy.host import EnemyUnavailableError
+from engine.checker._simulator.host import EnemyUnavailableError
 from levels.classroom.grading.graded import Graded
 
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from functools import cache, partial
 from typing import Final
 
-from engine.standing_orders.parse.syntax import CodeError
+from engine.checker.parse.syntax import CodeError
 from levels.classroom.grading._signatures import Signature, signatures_of, too_short
 from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.homework import Homework

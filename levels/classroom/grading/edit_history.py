@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Final
 
-from engine.standing_orders.setup import Orders
+from engine.checker.setup import Orders
 from levels.classroom.grading._signatures import Signature as Signature
 from levels.classroom.grading._signatures import signatures_of, too_short
 from levels.classroom.grading.failed_tries import MAX_TRIES

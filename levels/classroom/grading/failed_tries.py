@@ -5,11 +5,11 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Final
 
+from engine.checker.search.verdict_data import to_data
+from engine.checker.search.verdicts import Verdict
+from engine.checker.setup import Orders
+from engine.checker.world.trace import Trace
 from engine.grammar import full_stop
-from engine.standing_orders.search.verdict_data import to_data
-from engine.standing_orders.search.verdicts import Verdict
-from engine.standing_orders.setup import Orders
-from engine.standing_orders.world.trace import Trace
 from levels.classroom.grading.analysis_errors import AnalysisErrors
 from levels.format.orders.night import Night
 from levels.format.page.page import Page

@@ -9,8 +9,8 @@ from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final
 
+from engine.checker._simulator.host import EnemyUnavailableError
 from engine.machine import CARD_RULES
-from engine.standing_orders.search._enemy.host import EnemyUnavailableError
 from levels.classroom._attack_marks import has_attack
 from levels.classroom.grading._attack_searches import FixSearches
 from levels.classroom.grading._downloads import parse_path

@@ -4,9 +4,9 @@ import json
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
-from engine.standing_orders.search.verdict_data import to_data
-from engine.standing_orders.search.verdicts import Verdict
-from engine.standing_orders.setup import Orders
+from engine.checker.search.verdict_data import to_data
+from engine.checker.search.verdicts import Verdict
+from engine.checker.setup import Orders
 from levels.format.orders.night import Night
 from levels.io.sanitize import clean
 from levels.page.explain.narrator import Narrator

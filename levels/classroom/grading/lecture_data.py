@@ -9,7 +9,7 @@ from base64 import b64decode, b64encode
 from collections.abc import Sequence
 from typing import Any, Final
 
-from engine.standing_orders.setup import Block, Line, Orders
+from engine.checker.setup import Block, Line, Orders
 from levels.classroom.grading.failed_tries import FailedTry
 from levels.classroom.grading.misconceptions import Mistake, NightMistakes, most_common
 from levels.format.level import Level

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import Final, NamedTuple
 
-from engine.standing_orders.setup import Orders
+from engine.checker.setup import Orders
 from levels.classroom.grading.failed_tries import UNDECIDED, FailedTry
 from levels.classroom.grading.graded import Attempt, Graded
 from levels.classroom.grading.homework import Homework

@@ -7,8 +7,8 @@ from hashlib import sha256
 from itertools import count
 from typing import Final, NamedTuple
 
-from engine.standing_orders.parse.outline import Outline, outline_of
-from engine.standing_orders.parse.program import events_of
+from engine.checker.parse.outline import Outline, outline_of
+from engine.checker.parse.program import events_of
 from levels.format.page.page import Page
 
 _ROUNDS: Final = 3

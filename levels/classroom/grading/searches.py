@@ -13,9 +13,9 @@ from dataclasses import dataclass
 from functools import cache, partial
 from typing import TYPE_CHECKING, Final, TypeVar
 
-from engine.standing_orders.search._enemy.host import EnemyUnavailableError
-from engine.standing_orders.search.verdicts import Verdict
-from engine.standing_orders.setup import Orders
+from engine.checker._simulator.host import EnemyUnavailableError
+from engine.checker.search.verdicts import Verdict
+from engine.checker.setup import Orders
 from levels.classroom.grading._recent_results import RecentResults
 from levels.classroom.grading.guard import Guard, Interrupted
 from levels.classroom.grading.last_try import LastTry, last_orders, last_protocol

@@ -24,10 +24,10 @@ from time import monotonic, sleep
 from typing import Any, Final
 
 from engine._resources import processes_that_fit
-from engine.standing_orders.run.handler_cache import forget_handler_runs
-from engine.standing_orders.search._enemy.deno_host import cpu_seconds
-from engine.standing_orders.search._enemy.host import JUDGE_BYTES, EnemyUnavailableError
-from engine.standing_orders.search._enemy.workers import cores as enemy_cores
+from engine.checker._simulator.deno_host import cpu_seconds
+from engine.checker._simulator.host import JUDGE_BYTES, EnemyUnavailableError
+from engine.checker._simulator.workers import cores as enemy_cores
+from engine.checker.run.handler_cache import forget_handler_runs
 from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.grader import NOT_GRADED, Grader, _as_clause
 from levels.classroom.grading.guard import Guard, Interrupted

@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from hashlib import sha256
 from typing import Final, Literal
 
-from engine.standing_orders.search.verdicts import Verdict
-from engine.standing_orders.setup import Block, Orders
+from engine.checker.search.verdicts import Verdict
+from engine.checker.setup import Block, Orders
 from levels.classroom.hall.ballot import Ballot, Option
 from levels.format.orders.night import Night
 from levels.standing_orders.edits import Edit

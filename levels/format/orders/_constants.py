@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from typing import Any
 
-from engine.standing_orders.parse._level_code import PageVocabulary
-from engine.standing_orders.parse.syntax import Vocabulary, parse_expression
-from engine.standing_orders.run.interpreter import evaluate
+from engine.checker.parse._level_code import PageVocabulary
+from engine.checker.parse.syntax import Vocabulary, parse_expression
+from engine.checker.run.interpreter import evaluate
 from levels.format.orders.mistakes import parsed
 from levels.io.toml_positions import Path
 

@@ -4,7 +4,7 @@ import keyword
 from collections.abc import Iterator
 from typing import Final
 
-from engine.standing_orders.parse.syntax import (
+from engine.checker.parse.syntax import (
     Code,
     Template,
     Vocabulary,
@@ -12,9 +12,9 @@ from engine.standing_orders.parse.syntax import (
     parse_statements,
     parse_template,
 )
-from engine.standing_orders.setup import EVENTS, SEALS, Block, Goal, Role
-from engine.standing_orders.world.goals import JAM
-from engine.standing_orders.world.trace import IDLE
+from engine.checker.setup import EVENTS, SEALS, Block, Goal, Role
+from engine.checker.world.goals import JAM
+from engine.checker.world.trace import IDLE
 from levels.format.orders.mistakes import known, parsed, refuse
 from levels.format.orders.night import (
     NEAR_MISS,

@@ -2,11 +2,11 @@
 
 from collections.abc import Iterator, Sequence
 
+from engine.checker.run.interpreter import evaluate, items_of, text_of
+from engine.checker.search import random_runs
+from engine.checker.search.asynchronous import long_runs
+from engine.checker.setup import ANY, DAWN, RESTART, SEALS, START, TIMER, Orders, Setup
 from engine.grammar import join_names, quantity, upper
-from engine.standing_orders.run.interpreter import evaluate, items_of, text_of
-from engine.standing_orders.search import random_runs
-from engine.standing_orders.search.asynchronous import long_runs
-from engine.standing_orders.setup import ANY, DAWN, RESTART, SEALS, START, TIMER, Orders, Setup
 from levels.format.orders.night import Night
 from levels.format.orders.tables import FaultsTable, Words
 from levels.io.problems import join_words

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from difflib import get_close_matches
 from typing import NoReturn, TypeVar
 
-from engine.standing_orders.parse.syntax import CodeError, Vocabulary
+from engine.checker.parse.syntax import CodeError, Vocabulary
 from levels.io.toml_positions import Path
 
 T = TypeVar("T")

@@ -4,12 +4,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 
+from engine.checker.parse.program import Program
+from engine.checker.parse.syntax import Code, Template
+from engine.checker.search.driver import Options, check
+from engine.checker.search.verdicts import Verdict, verdict
+from engine.checker.setup import Block, Goal, Line, Orders, Setup
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.standing_orders.parse.program import Program
-from engine.standing_orders.parse.syntax import Code, Template
-from engine.standing_orders.search.driver import Options, check
-from engine.standing_orders.search.verdicts import Verdict, verdict
-from engine.standing_orders.setup import Block, Goal, Line, Orders, Setup
 from levels.format.orders.tables import FaultsTable, Words
 from levels.format.page.page import Page
 

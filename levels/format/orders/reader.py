@@ -4,11 +4,11 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from typing import Any, Final
 
-from engine.standing_orders.parse.syntax import (
+from engine.checker.parse.syntax import (
     CodeError,
 )
-from engine.standing_orders.setup import Block, Enemy, Line, Orders, Setup
-from engine.standing_orders.world.transitions import World
+from engine.checker.setup import Block, Enemy, Line, Orders, Setup
+from engine.checker.world.transitions import World
 from levels.format.orders.definitions import Definitions
 from levels.format.orders.faults import rule_of
 from levels.format.orders.mistakes import known, refuse

@@ -6,8 +6,8 @@ from itertools import combinations, product
 from math import comb, prod
 from typing import Any, Final
 
-from engine.standing_orders.parse.syntax import Code, Vocabulary, parse_expression
-from engine.standing_orders.setup import ANY, Clock, Enemy, Narrow, Setup
+from engine.checker.parse.syntax import Code, Vocabulary, parse_expression
+from engine.checker.setup import ANY, Clock, Enemy, Narrow, Setup
 from levels.format.orders._constants import constants_of
 from levels.format.orders.mistakes import known, parsed, refuse
 from levels.format.orders.tables import CaseTable, EnemyTable, FaultsTable, NightTable

@@ -5,7 +5,7 @@ from typing import Literal
 
 from pydantic import PrivateAttr
 
-from engine.standing_orders.setup import Orders
+from engine.checker.setup import Orders
 from levels.format.level import Level, Stage, level_with
 from levels.format.orders.night import Night, Par
 from levels.format.orders.reader import nights_in

@@ -6,13 +6,13 @@ from typing import Annotated, Any, Final
 
 from pydantic import Field
 
+from engine.checker._by_hand.decisions import USAGE, Decision, DecisionError, parse_script
+from engine.checker._by_hand.position import Position
+from engine.checker._by_hand.rules import decide, follow, readers
+from engine.checker.parse.program import Program
+from engine.checker.search.rounds.forgery import situations
+from engine.checker.setup import Setup
 from engine.grammar import quantity
-from engine.standing_orders._manual.decisions import USAGE, Decision, DecisionError, parse_script
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders._manual.rules import decide, follow, readers
-from engine.standing_orders.parse.program import Program
-from engine.standing_orders.search.rounds.forgery import situations
-from engine.standing_orders.setup import Setup
 from levels.format.field_types import Prose, Sentence, Table, Title
 from levels.format.orders.mistakes import known, refuse
 from levels.format.orders.tables import Names

@@ -4,9 +4,9 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import cycle
 
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.setup import Letter, Orders, Service, Setup
-from engine.standing_orders.world.transitions import World
+from engine.checker.parse.syntax import CodeError
+from engine.checker.setup import Letter, Orders, Service, Setup
+from engine.checker.world.transitions import World
 from levels.format.orders._constants import constants_of
 from levels.format.orders.mistakes import known, refuse
 from levels.format.page._edge_case_table import EdgeCaseTable

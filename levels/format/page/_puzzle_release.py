@@ -4,12 +4,12 @@ from collections.abc import Collection
 from contextlib import suppress
 from dataclasses import replace
 
-from engine.standing_orders._releases import Release
-from engine.standing_orders.parse.program import program_of
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search.calm_runs import judged_run
-from engine.standing_orders.setup import Setup
-from engine.standing_orders.world.transitions import World
+from engine.checker._releases import Release
+from engine.checker.parse.program import program_of
+from engine.checker.parse.syntax import CodeError
+from engine.checker.search.calm_runs import judged_run
+from engine.checker.setup import Setup
+from engine.checker.world.transitions import World
 
 
 def puzzle_release(text: str, calm: Setup, public: Collection[str]) -> Release:

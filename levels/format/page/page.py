@@ -6,10 +6,10 @@ from typing import TYPE_CHECKING, Literal, get_args
 
 from pydantic import PrivateAttr
 
-from engine.standing_orders._releases import Release
-from engine.standing_orders.parse.syntax import Code, Template
-from engine.standing_orders.search._enemy.attacker import EnemyKind
-from engine.standing_orders.setup import Setup
+from engine.checker._releases import Release
+from engine.checker._simulator.attacker import EnemyKind
+from engine.checker.parse.syntax import Code, Template
+from engine.checker.setup import Setup
 from levels.format.page._attack import Target
 from levels.format.page.tables import Measure, NameTable, PageFile
 from levels.format.task_tables import TaskTables

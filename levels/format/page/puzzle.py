@@ -2,9 +2,9 @@
 
 from dataclasses import replace
 
-from engine.standing_orders.parse.program import program_of
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search.rounds.forgery import situations
+from engine.checker.parse.program import program_of
+from engine.checker.parse.syntax import CodeError
+from engine.checker.search.rounds.forgery import situations
 from levels.format.orders.mistakes import known, refuse
 from levels.format.orders.night import Card, Night, Par, Typed
 from levels.format.page._puzzle_release import puzzle_release

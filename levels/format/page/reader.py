@@ -4,10 +4,10 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final, Literal, get_args
 
-from engine.standing_orders._origins import IN_PROTOCOL
-from engine.standing_orders.parse._level_code import PageVocabulary
-from engine.standing_orders.parse.program import program_of
-from engine.standing_orders.parse.syntax import (
+from engine.checker._origins import IN_PROTOCOL
+from engine.checker.parse._level_code import PageVocabulary
+from engine.checker.parse.program import program_of
+from engine.checker.parse.syntax import (
     PROTOCOL_LIMITS,
     Code,
     CodeError,
@@ -15,10 +15,10 @@ from engine.standing_orders.parse.syntax import (
     parse_expression,
     parse_template,
 )
-from engine.standing_orders.run.interpreter import evaluate
-from engine.standing_orders.search._edge_cases import edge_setups
-from engine.standing_orders.search._silence import SILENT_HOURS
-from engine.standing_orders.setup import (
+from engine.checker.run.interpreter import evaluate
+from engine.checker.search._edge_cases import edge_setups
+from engine.checker.search._silence import SILENT_HOURS
+from engine.checker.setup import (
     ANY,
     CRASHES,
     DEED_LOG,
@@ -31,8 +31,8 @@ from engine.standing_orders.setup import (
     Role,
     Setup,
 )
-from engine.standing_orders.values import brief, items_of
-from engine.standing_orders.world.transitions import World
+from engine.checker.values import brief, items_of
+from engine.checker.world.transitions import World
 from levels.format.level import Level, level_with
 from levels.format.orders._constants import constants_of
 from levels.format.orders.definitions import goal_of

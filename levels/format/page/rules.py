@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from engine.standing_orders.search.rounds.forgery import FORGERY_RULE
-from engine.standing_orders.setup import Enemy, Setup
+from engine.checker.search.rounds.forgery import FORGERY_RULE
+from engine.checker.setup import Enemy, Setup
 from levels.format.orders.faults import rule_of
 from levels.format.orders.tables import FaultsTable, Words
 

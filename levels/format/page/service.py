@@ -5,15 +5,15 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any, Final
 
-from engine.standing_orders._releases import Release
-from engine.standing_orders.parse._level_code import PageVocabulary
-from engine.standing_orders.parse.program import program_of
-from engine.standing_orders.parse.syntax import CodeError, parse_expression
-from engine.standing_orders.run.interpreter import evaluate
-from engine.standing_orders.run.model import model_of
-from engine.standing_orders.run.typed_machine import TypedMachine
-from engine.standing_orders.search.simulation.playbook import INSTRUCTIONS
-from engine.standing_orders.setup import DONE, READ, REPLY, REQUEST, Enemy, Letter, Model, Service, Setup
+from engine.checker._releases import Release
+from engine.checker.parse._level_code import PageVocabulary
+from engine.checker.parse.program import program_of
+from engine.checker.parse.syntax import CodeError, parse_expression
+from engine.checker.replay.playbook import INSTRUCTIONS
+from engine.checker.run.interpreter import evaluate
+from engine.checker.run.model import model_of
+from engine.checker.run.typed_machine import TypedMachine
+from engine.checker.setup import DONE, READ, REPLY, REQUEST, Enemy, Letter, Model, Service, Setup
 from levels.format.orders.mistakes import known, parsed, refuse
 from levels.format.page.tables import ServiceTable
 from levels.io.toml_positions import Path

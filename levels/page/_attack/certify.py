@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from random import Random
 from typing import Final
 
-from engine.standing_orders._manual.decisions import Decision
-from engine.standing_orders.parse.syntax import CodeError
+from engine.checker._by_hand.decisions import Decision
+from engine.checker.parse.syntax import CodeError
 from levels.format.orders.reader import problem_of
 from levels.format.page._attack import Target, played
 from levels.format.page.page import Page

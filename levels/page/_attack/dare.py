@@ -5,14 +5,14 @@ from contextlib import suppress
 from textwrap import shorten
 from typing import Any, Final, NamedTuple
 
-from engine.standing_orders._manual.decisions import Decision, script_of
-from engine.standing_orders._manual.lines import MAX_MOVES, win_like
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search._edge_cases import EdgeSetup, edge_setups
-from engine.standing_orders.search._enemy.host import EnemyUnavailableError
-from engine.standing_orders.search.fault_models import is_calm
-from engine.standing_orders.setup import Setup
+from engine.checker._by_hand.decisions import Decision, script_of
+from engine.checker._by_hand.lines import MAX_MOVES, win_like
+from engine.checker._by_hand.position import Position
+from engine.checker._simulator.host import EnemyUnavailableError
+from engine.checker.parse.syntax import CodeError
+from engine.checker.search._edge_cases import EdgeSetup, edge_setups
+from engine.checker.search.fault_models import is_calm
+from engine.checker.setup import Setup
 from levels.format.level import Level
 from levels.format.load import loads
 from levels.format.page.page import Page, page_of

@@ -6,7 +6,7 @@ The code includes the known attack. So opening it needs no search, and its par n
 import zlib
 from typing import Final
 
-from engine.standing_orders._manual.decisions import DecisionError, parse_script, script_of
+from engine.checker._by_hand.decisions import DecisionError, parse_script, script_of
 from levels.format.friend_code import MAX_PROTOCOL_BYTES, FriendCodeError, OrdersCode
 from levels.format.level import Level
 from levels.format.load import loads

@@ -5,16 +5,16 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
+from engine.checker._by_hand.exhaustive import can_crash, is_enumerable, safe_states, win_within
+from engine.checker._by_hand.position import Position
+from engine.checker._by_hand.rules import follow, verbs
+from engine.checker._by_hand.search import rests_of, simulated_wins
+from engine.checker._simulator.workers import EnemyUnavailableError, cores
+from engine.checker.parse.program import calls_in
+from engine.checker.parse.syntax import CodeError
+from engine.checker.replay.budget import Budget, OutOfStepsError
+from engine.checker.world.state import State
 from engine.grammar import join_names, quantity
-from engine.standing_orders._manual.exhaustive import can_crash, is_enumerable, safe_states, win_within
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders._manual.rules import follow, verbs
-from engine.standing_orders._manual.search import rests_of, simulated_wins
-from engine.standing_orders.parse.program import calls_in
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search._enemy.workers import EnemyUnavailableError, cores
-from engine.standing_orders.search.simulation.budget import Budget, OutOfStepsError
-from engine.standing_orders.world.state import State
 from levels.format.page._attack import Target
 from levels.page._attack.hints import Attack
 from levels.page._attack.progress import position_after

@@ -2,11 +2,11 @@
 
 from collections.abc import Mapping
 
-from engine.standing_orders._manual import naming
-from engine.standing_orders._manual.decisions import Decision
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders._manual.rules import follow
-from engine.standing_orders.setup import Letter
+from engine.checker._by_hand import naming
+from engine.checker._by_hand.decisions import Decision
+from engine.checker._by_hand.position import Position
+from engine.checker._by_hand.rules import follow
+from engine.checker.setup import Letter
 
 
 def lies_in(now: Position, kind: str) -> dict[int, int]:

@@ -4,15 +4,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 
-from engine.standing_orders._manual import naming
-from engine.standing_orders._manual.decisions import Decision, DecisionError
-from engine.standing_orders._manual.lies import Forge, with_seal
-from engine.standing_orders._manual.literals import MAX_NUMBER
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders._manual.rules import checked_lie, readers
-from engine.standing_orders._readable import readable, statement
-from engine.standing_orders.seals import Seal, seals_in
-from engine.standing_orders.setup import Letter
+from engine.checker._by_hand import naming
+from engine.checker._by_hand.decisions import Decision, DecisionError
+from engine.checker._by_hand.lies import Forge, with_seal
+from engine.checker._by_hand.literals import MAX_NUMBER
+from engine.checker._by_hand.position import Position
+from engine.checker._by_hand.rules import checked_lie, readers
+from engine.checker._readable import readable, statement
+from engine.checker.seals import Seal, seals_in
+from engine.checker.setup import Letter
 from levels.format.page.page import Page
 
 

@@ -8,7 +8,7 @@ from collections.abc import Collection
 from math import prod
 from typing import Final
 
-from engine.standing_orders.parse.syntax import CodeError
+from engine.checker.parse.syntax import CodeError
 
 _FAR: Final = 50
 _MAY_BE_LIMIT: Final = re.compile(r"[<>]|[=!]=|^\s*\w+ = [\d\s*_]+$")

@@ -4,10 +4,10 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
-from engine.standing_orders._manual.decisions import Decision
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders._manual.search import known_wins, searched_wins
-from engine.standing_orders.search._enemy.host import EnemyUnavailableError
+from engine.checker._by_hand.decisions import Decision
+from engine.checker._by_hand.position import Position
+from engine.checker._by_hand.search import known_wins, searched_wins
+from engine.checker._simulator.host import EnemyUnavailableError
 from levels.format.page._attack import Target
 from levels.page._attack.progress import position_after
 

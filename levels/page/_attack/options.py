@@ -4,12 +4,12 @@ from collections.abc import Collection, Iterator
 from itertools import combinations
 from typing import Final, Literal, NamedTuple
 
-from engine.standing_orders._manual import naming
-from engine.standing_orders._manual.decisions import Decision
-from engine.standing_orders._manual.lies import inbox
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders._manual.rules import attempt, crash_points, verbs
-from engine.standing_orders.world.state import Envelope
+from engine.checker._by_hand import naming
+from engine.checker._by_hand.decisions import Decision
+from engine.checker._by_hand.lies import inbox
+from engine.checker._by_hand.position import Position
+from engine.checker._by_hand.rules import attempt, crash_points, verbs
+from engine.checker.world.state import Envelope
 
 _SMALL_CAST: Final = 5
 """In a larger one, only pairs are offered a talk, and only single processes a cut."""

@@ -4,9 +4,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from engine.standing_orders._manual.decisions import Decision, DecisionError, parse_script, script_of
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders._manual.rules import decide
+from engine.checker._by_hand.decisions import Decision, DecisionError, parse_script, script_of
+from engine.checker._by_hand.position import Position
+from engine.checker._by_hand.rules import decide
 from levels.format.page._attack import Target
 
 _UNAIDED, _HINTED = "[attack]\n", "[attack, hinted]\n"

@@ -3,10 +3,10 @@
 from random import Random
 from typing import Final
 
-from engine.standing_orders._manual import naming
-from engine.standing_orders._manual.decisions import Decision
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders._manual.rules import attempt, follow, verbs
+from engine.checker._by_hand import naming
+from engine.checker._by_hand.decisions import Decision
+from engine.checker._by_hand.position import Position
+from engine.checker._by_hand.rules import attempt, follow, verbs
 from levels.format.page.page import Page
 from levels.page._attack.forging import blank_forms
 

@@ -5,14 +5,14 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import NamedTuple
 
-from engine.standing_orders._manual.decisions import Decision, DecisionError
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders._manual.rules import attempt, calmed, follow
-from engine.standing_orders.live_protocol.script import Cue
-from engine.standing_orders.parse.program import Program
-from engine.standing_orders.search.verdicts import Verdict
-from engine.standing_orders.setup import TIMER
-from engine.standing_orders.world.acts import BELL, HEAL, PARTITION
+from engine.checker._by_hand.decisions import Decision, DecisionError
+from engine.checker._by_hand.position import Position
+from engine.checker._by_hand.rules import attempt, calmed, follow
+from engine.checker.live.script import Cue
+from engine.checker.parse.program import Program
+from engine.checker.search.verdicts import Verdict
+from engine.checker.setup import TIMER
+from engine.checker.world.acts import BELL, HEAL, PARTITION
 from levels.format.page._attack import Target
 from levels.page.explain._edits import Difference, difference
 from levels.page.explain._versions import SideBySide, Version

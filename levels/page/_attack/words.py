@@ -4,18 +4,18 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from itertools import groupby
 from typing import Final
 
+from engine.checker._abbreviations import abbreviated
+from engine.checker._by_hand import naming
+from engine.checker._by_hand.decisions import Decision, DecisionError
+from engine.checker._by_hand.literals import parse_message
+from engine.checker._by_hand.position import Position, Step
+from engine.checker._readable import field_texts, readable
+from engine.checker.parse.program import Program, calls_in
+from engine.checker.run.typed_machine import Effect, TypedMachine
+from engine.checker.setup import CLIENT, DAWN, RESTART, START, TIMER, Letter
+from engine.checker.world.acts import BELL, DEATH, HEAL, PARTITION
 from engine.events import Send
 from engine.grammar import full_stop, join_names, quantity, upper, with_verb
-from engine.standing_orders._abbreviations import abbreviated
-from engine.standing_orders._manual import naming
-from engine.standing_orders._manual.decisions import Decision, DecisionError
-from engine.standing_orders._manual.literals import parse_message
-from engine.standing_orders._manual.position import Position, Step
-from engine.standing_orders._readable import field_texts, readable
-from engine.standing_orders.parse.program import Program, calls_in
-from engine.standing_orders.run.typed_machine import Effect, TypedMachine
-from engine.standing_orders.setup import CLIENT, DAWN, RESTART, START, TIMER, Letter
-from engine.standing_orders.world.acts import BELL, DEATH, HEAL, PARTITION
 from levels.format._nudges import is_nudge
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of

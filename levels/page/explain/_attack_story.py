@@ -4,11 +4,11 @@ from collections import Counter
 from collections.abc import Collection
 from typing import Final
 
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders.parse.program import Program
-from engine.standing_orders.world.acts import move_for
-from engine.standing_orders.world.state import Move, Reaction, State
-from engine.standing_orders.world.trace import Ending, Trace
+from engine.checker._by_hand.position import Position
+from engine.checker.parse.program import Program
+from engine.checker.world.acts import move_for
+from engine.checker.world.state import Move, Reaction, State
+from engine.checker.world.trace import Ending, Trace
 from levels.page.explain._why.record import is_idle
 from levels.page.explain.story import CALM, Scene, Story
 

@@ -6,14 +6,14 @@ from difflib import SequenceMatcher
 from itertools import groupby
 from typing import Final, NamedTuple
 
+from engine.checker._readable import field_texts, has_seals, readable
+from engine.checker.live.script import Cue
+from engine.checker.run._recording.control import deciding
+from engine.checker.run._recording.executions import Execution
+from engine.checker.run._recording.recorder import recorder_of
+from engine.checker.setup import DAWN, RESTART, START, TIMER, Letter
+from engine.checker.world.state import Envelope
 from engine.grammar import join_names
-from engine.standing_orders._readable import field_texts, has_seals, readable
-from engine.standing_orders.live_protocol.script import Cue
-from engine.standing_orders.run._recording.control import deciding
-from engine.standing_orders.run._recording.executions import Execution
-from engine.standing_orders.run._recording.recorder import recorder_of
-from engine.standing_orders.setup import DAWN, RESTART, START, TIMER, Letter
-from engine.standing_orders.world.state import Envelope
 from levels.page.explain._long_values import changed_part
 from levels.page.explain._versions import Pair, Response, SideBySide, Version
 from levels.page.explain._why.quotes import Quotes

@@ -4,9 +4,9 @@ from contextlib import suppress
 from typing import Any, NamedTuple
 
 from engine.cached import cache_by_identity
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.run.interpreter import Record
-from engine.standing_orders.seals import words_in
+from engine.checker.parse.syntax import CodeError
+from engine.checker.run.interpreter import Record
+from engine.checker.seals import words_in
 from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.explain._why.questions import Value
 from levels.page.explain.facts import deeds

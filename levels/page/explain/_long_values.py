@@ -2,7 +2,7 @@
 
 from typing import Any, Final
 
-from engine.standing_orders._readable import certificates, readable
+from engine.checker._readable import certificates, readable
 
 _MAX_WHOLE: Final = 60
 """A dictionary of up to this many characters is shown whole."""

@@ -9,16 +9,16 @@ from itertools import count
 from typing import Any, NamedTuple
 
 from engine.cached import cached_property
+from engine.checker.live.cards import BELL
+from engine.checker.live.script import Cue
+from engine.checker.parse.program import Program, calls_in
+from engine.checker.run.machine import Variables
+from engine.checker.run.typed_machine import Effect, TypedMachine
+from engine.checker.setup import CLIENT, ERROR, TIMER, Letter, Role, Setup
+from engine.checker.world.acts import DEATH
+from engine.checker.world.lies import overheard, writable
+from engine.checker.world.state import Envelope
 from engine.events import CancelTimer, RestartTimer, Send
-from engine.standing_orders.live import BELL
-from engine.standing_orders.live_protocol.script import Cue
-from engine.standing_orders.parse.program import Program, calls_in
-from engine.standing_orders.run.machine import Variables
-from engine.standing_orders.run.typed_machine import Effect, TypedMachine
-from engine.standing_orders.setup import CLIENT, ERROR, TIMER, Letter, Role, Setup
-from engine.standing_orders.world.acts import DEATH
-from engine.standing_orders.world.lies import overheard, writable
-from engine.standing_orders.world.state import Envelope
 from levels.page.explain.story import as_call
 
 

@@ -5,14 +5,14 @@ from collections.abc import Iterator, Sequence
 from functools import reduce
 from typing import Any, Final, NamedTuple
 
-from engine.standing_orders._abbreviations import shortened_together
-from engine.standing_orders._readable import readable
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.run.booleans import unboxed
-from engine.standing_orders.setup import CLIENT_EVENTS, REPLY, REQUEST, Letter, Model
-from engine.standing_orders.world.history import History
-from engine.standing_orders.world.history_records import Entry
-from engine.standing_orders.world.linearizability import Operation
+from engine.checker._abbreviations import shortened_together
+from engine.checker._readable import readable
+from engine.checker.parse.syntax import CodeError
+from engine.checker.run.booleans import unboxed
+from engine.checker.setup import CLIENT_EVENTS, REPLY, REQUEST, Letter, Model
+from engine.checker.world.history import History
+from engine.checker.world.history_records import Entry
+from engine.checker.world.linearizability import Operation
 from levels.page.explain.story import Scene, Story
 
 _MAX_NODES: Final = 5_000

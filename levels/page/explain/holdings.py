@@ -3,8 +3,8 @@
 from collections.abc import Collection, Iterator
 from typing import NamedTuple
 
-from engine.standing_orders._readable import readable
-from engine.standing_orders.run.machine import Variables
+from engine.checker._readable import readable
+from engine.checker.run.machine import Variables
 from levels.page.explain.story import DEATH, Story
 
 

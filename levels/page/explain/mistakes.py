@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator
 
+from engine.checker.seals import seals_in
+from engine.checker.setup import TIMER
+from engine.checker.world.goals import JAM, TIMER_FLOOD, UNASKED
 from engine.grammar import upper, with_article
-from engine.standing_orders.seals import seals_in
-from engine.standing_orders.setup import TIMER
-from engine.standing_orders.world.goals import JAM, TIMER_FLOOD, UNASKED
 from levels.page.explain._why.phrases import Phrases
 from levels.page.explain._why.record import Record, is_idle, is_lie
 from levels.page.explain._why.reversals import lost_entry

@@ -5,16 +5,16 @@ from collections.abc import Iterator
 from itertools import groupby
 
 from engine.cached import cached_property
+from engine.checker._readable import readable
+from engine.checker.parse._sharing.nodes import SHARING
+from engine.checker.parse.syntax import CodeError
+from engine.checker.replay._harassment import MAX_WAITS
+from engine.checker.run.interpreter import Record, fill
+from engine.checker.setup import CLIENT, DAWN, RESTART, START, TIMER, Block
+from engine.checker.world._calm import relapses
+from engine.checker.world.goals import JAM, MAX_TIMERS, TIMER_FLOOD, UNASKED
 from engine.events import CancelTimer, RestartTimer, Send
 from engine.grammar import full_stop, join_names, quantity, upper, with_article
-from engine.standing_orders._readable import readable
-from engine.standing_orders.parse._sharing.nodes import SHARING
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.run.interpreter import Record, fill
-from engine.standing_orders.search.simulation._harassment import MAX_WAITS
-from engine.standing_orders.setup import CLIENT, DAWN, RESTART, START, TIMER, Block
-from engine.standing_orders.world._calm import relapses
-from engine.standing_orders.world.goals import JAM, MAX_TIMERS, TIMER_FLOOD, UNASKED
 from levels.format.page.page import Page
 from levels.page.explain._attack_story import WAIT
 from levels.page.explain._focus import cited_steps, hidden_steps

@@ -6,9 +6,9 @@ Variables are judged by what they hold during the run, and never by their names.
 from collections.abc import Collection
 from typing import Any, Final
 
-from engine.standing_orders._readable import readable
-from engine.standing_orders.setup import RESTART
-from engine.standing_orders.values import items_of
+from engine.checker._readable import readable
+from engine.checker.setup import RESTART
+from engine.checker.values import items_of
 from levels.page.explain.story import CALM, DEATH, Scene, Story
 
 _MAX_SHORT: Final = 15

@@ -9,14 +9,13 @@ from dataclasses import dataclass, field
 from itertools import takewhile
 from typing import Any, Final
 
-from engine.events import Send
-from engine.standing_orders._readable import field_texts, readable
-from engine.standing_orders.parse.program import Program, calls_in
-from engine.standing_orders.run.machine import Variables
-from engine.standing_orders.run.prints import Output, printed
-from engine.standing_orders.run.typed_machine import Effect, TypedMachine
-from engine.standing_orders.seals import seals_in
-from engine.standing_orders.setup import (
+from engine.checker._readable import field_texts, readable
+from engine.checker.parse.program import Program, calls_in
+from engine.checker.run.machine import Variables
+from engine.checker.run.prints import Output, printed
+from engine.checker.run.typed_machine import Effect, TypedMachine
+from engine.checker.seals import seals_in
+from engine.checker.setup import (
     CLIENT,
     CLIENT_EVENTS,
     ERROR,
@@ -27,9 +26,10 @@ from engine.standing_orders.setup import (
     Letter,
     Role,
 )
-from engine.standing_orders.world.goals import JAM, TIMER_FLOOD
-from engine.standing_orders.world.state import Envelope, Move, Reaction, State
-from engine.standing_orders.world.trace import Trace
+from engine.checker.world.goals import JAM, TIMER_FLOOD
+from engine.checker.world.state import Envelope, Move, Reaction, State
+from engine.checker.world.trace import Trace
+from engine.events import Send
 
 DEATH: Final = "death"
 ROUND: Final = "round"

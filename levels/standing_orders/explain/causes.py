@@ -4,12 +4,12 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
+from engine.checker.search.asynchronous.steps import replaced
+from engine.checker.setup import DAWN, RESTART, START, TIMER, Block
+from engine.checker.world.state import Cut
+from engine.checker.world.trace import Trace
 from engine.events import Send
 from engine.grammar import join_names, upper
-from engine.standing_orders.search.asynchronous.steps import replaced
-from engine.standing_orders.setup import DAWN, RESTART, START, TIMER, Block
-from engine.standing_orders.world.state import Cut
-from engine.standing_orders.world.trace import Trace
 from levels.format.orders.night import Night
 from levels.phrases import number_word
 from levels.standing_orders.journeys import Journey, journeys_of, reactions_of, statements_of

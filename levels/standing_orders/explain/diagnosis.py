@@ -7,15 +7,15 @@ from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import Any, Final
 
+from engine.checker.parse.syntax import Code, CodeError
+from engine.checker.run.interpreter import Meter, Record, evaluate, fill
+from engine.checker.run.machine import machine_of
+from engine.checker.setup import ERROR, START, Block, Line
+from engine.checker.world.goals import JAM
+from engine.checker.world.trace import IDLE, Trace, play
+from engine.checker.world.transitions import World
 from engine.events import Send
 from engine.grammar import full_stop
-from engine.standing_orders.parse.syntax import Code, CodeError
-from engine.standing_orders.run.interpreter import Meter, Record, evaluate, fill
-from engine.standing_orders.run.machine import machine_of
-from engine.standing_orders.setup import ERROR, START, Block, Line
-from engine.standing_orders.world.goals import JAM
-from engine.standing_orders.world.trace import IDLE, Trace, play
-from engine.standing_orders.world.transitions import World
 from levels.format.orders.night import NEAR_MISS, Diagnosis, Night
 from levels.standing_orders.explain.causes import facts_of
 from levels.standing_orders.journeys import journeys_of, reactions_of

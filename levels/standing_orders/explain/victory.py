@@ -4,12 +4,12 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
+from engine.checker.parse.syntax import CodeError
+from engine.checker.search.verdicts import verdict
+from engine.checker.setup import SEALS, Goal, Orders
+from engine.checker.world.trace import Trace, play
+from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import SEALS, Goal, Orders
-from engine.standing_orders.world.trace import Trace, play
-from engine.standing_orders.world.transitions import World
 from levels.format.orders.night import Night
 from levels.stage.job_limits import run_search
 from levels.standing_orders.journeys import journeys_of, reactions_of

@@ -4,10 +4,10 @@ import ast
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from engine.standing_orders.parse.syntax import Code
-from engine.standing_orders.setup import DAWN, RESTART, START, TIMER, Block, Setup
-from engine.standing_orders.world.goals import JAM
-from engine.standing_orders.world.trace import IDLE
+from engine.checker.parse.syntax import Code
+from engine.checker.setup import DAWN, RESTART, START, TIMER, Block, Setup
+from engine.checker.world.goals import JAM
+from engine.checker.world.trace import IDLE
 from levels.format.orders.night import NEAR_MISS, Diagnosis, Night
 from levels.io.problems import Problem
 from levels.standing_orders.lint.names import literals

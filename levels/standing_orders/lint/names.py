@@ -10,8 +10,8 @@ from difflib import get_close_matches
 from itertools import pairwise
 from typing import Final, NamedTuple
 
-from engine.standing_orders.parse.syntax import Code, Template
-from engine.standing_orders.setup import EVENTS, SEALS
+from engine.checker.parse.syntax import Code, Template
+from engine.checker.setup import EVENTS, SEALS
 from levels.format.orders.night import STEP_ATTRIBUTES, Night
 from levels.io.problems import Problem
 

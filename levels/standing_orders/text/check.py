@@ -3,10 +3,10 @@
 from dataclasses import dataclass, replace
 from typing import Final
 
+from engine.checker.parse.syntax import CodeError
+from engine.checker.search.verdicts import Verdict
+from engine.checker.world.trace import Trace
 from engine.oracle.question import MAX_STATES, SearchLimits
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search.verdicts import Verdict
-from engine.standing_orders.world.trace import Trace
 from levels.format.earlier_versions import earlier_design
 from levels.format.level import Level
 from levels.format.orders.stages import nights_of

@@ -4,8 +4,8 @@ import re
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
-from engine.standing_orders.parse.spelling import straightened
-from engine.standing_orders.parse.syntax import CodeError, IndentError
+from engine.checker.parse.spelling import straightened
+from engine.checker.parse.syntax import CodeError, IndentError
 from levels.io.errors import LevelErrors, error_at_line
 from levels.io.file_errors import file_error, read_file
 from levels.io.files import as_utf8

@@ -8,8 +8,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from typing import Final
 
-from engine.standing_orders.parse.syntax import Code, CodeError, Vocabulary, parse_expression, parse_statements
-from engine.standing_orders.setup import Block, Line, Orders
+from engine.checker.parse.syntax import Code, CodeError, Vocabulary, parse_expression, parse_statements
+from engine.checker.setup import Block, Line, Orders
 from levels.format.orders.night import Card, Night
 from levels.io.sanitize import clean
 from levels.standing_orders.text.access import Access, assignments

@@ -7,8 +7,8 @@ import ast
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from engine.standing_orders.parse.syntax import Code
-from engine.standing_orders.setup import Line
+from engine.checker.parse.syntax import Code
+from engine.checker.setup import Line
 
 
 class Step(NamedTuple):

@@ -6,9 +6,9 @@ from pathlib import Path
 from textwrap import wrap
 from typing import Final
 
-from engine.standing_orders.parse.syntax import FUNCTIONS
-from engine.standing_orders.run.interpreter import items_of
-from engine.standing_orders.setup import Block, Line, Orders, Setup
+from engine.checker.parse.syntax import FUNCTIONS
+from engine.checker.run.interpreter import items_of
+from engine.checker.setup import Block, Line, Orders, Setup
 from levels.format.campaign import shipped
 from levels.format.level import Level
 from levels.format.orders.faults import details_of

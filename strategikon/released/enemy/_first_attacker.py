@@ -3,12 +3,12 @@
 from collections.abc import Callable, Iterator
 from functools import cache, partial
 
+from engine.checker._simulator.attacker import Weather
+from engine.checker.replay.counterexample import Counterexample
+from engine.checker.setup import Orders
+from engine.checker.world.acts import Act
+from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.search._enemy.attacker import Weather
-from engine.standing_orders.search.simulation.counterexample import Counterexample
-from engine.standing_orders.setup import Orders
-from engine.standing_orders.world.acts import Act
-from engine.standing_orders.world.transitions import World
 from strategikon.released.enemy.attacker import PythonAttacker
 from strategikon.released.storm import Storm
 from strategikon.released.weathers import LONG_RUNS, QUICK_RUNS, SHORT_RUNS

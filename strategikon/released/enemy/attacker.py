@@ -3,10 +3,10 @@
 from collections.abc import Callable
 from typing import Final
 
-from engine.standing_orders.search._enemy.attacker import Weather
-from engine.standing_orders.search.fault_models import is_timely
-from engine.standing_orders.search.simulation.counterexample import Counterexample, simulated_world
-from engine.standing_orders.setup import Orders, Setup
+from engine.checker._simulator.attacker import Weather
+from engine.checker.replay.counterexample import Counterexample, simulated_world
+from engine.checker.search.fault_models import is_timely
+from engine.checker.setup import Orders, Setup
 from strategikon.released.enemy.shrinking import replayed, shrunk
 from strategikon.released.enemy.simulator import Simulator
 

@@ -3,10 +3,10 @@
 from random import Random
 from typing import Final
 
-from engine.standing_orders.search.simulation._requests import MAX_WAITING as MAX_WAITING
-from engine.standing_orders.search.simulation._requests import new_request as new_request
-from engine.standing_orders.setup import Letter
-from engine.standing_orders.world.acts import DEATH, HEAL, PARTITION, Act
+from engine.checker.replay._requests import MAX_WAITING as MAX_WAITING
+from engine.checker.replay._requests import new_request as new_request
+from engine.checker.setup import Letter
+from engine.checker.world.acts import DEATH, HEAL, PARTITION, Act
 from strategikon.released.enemy.run import Run
 
 TIMELY_STEPS: Final = (20, 60, 150)

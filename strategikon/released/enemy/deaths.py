@@ -2,7 +2,7 @@
 
 from random import Random
 
-from engine.standing_orders.world.transitions import World
+from engine.checker.world.transitions import World
 
 
 def random_deaths(world: World, rng: Random) -> frozenset[int]:

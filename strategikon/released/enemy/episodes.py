@@ -8,7 +8,7 @@ from collections.abc import Callable
 from random import Random
 from typing import Final
 
-from engine.standing_orders.setup import Letter
+from engine.checker.setup import Letter
 from strategikon.released.enemy.clients import ask, random_request
 from strategikon.released.enemy.instructions import ATTEMPTS, improvise
 from strategikon.released.enemy.run import Run

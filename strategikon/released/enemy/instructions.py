@@ -7,7 +7,7 @@ from collections.abc import Collection
 from random import Random
 from typing import Final
 
-from engine.standing_orders.search.simulation._instructions import Instruction as Instruction
+from engine.checker.replay._instructions import Instruction as Instruction
 from strategikon.released.enemy.clients import ask, new_request
 from strategikon.released.enemy.run import Run
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection, Iterator
 from typing import Final, NamedTuple
 
-from engine.standing_orders.world.transitions import World
+from engine.checker.world.transitions import World
 from strategikon.released.enemy.run import Run
 
 BURST: Final = 60

@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from random import Random
 
-from engine.standing_orders.search.simulation._instructions import Instruction
-from engine.standing_orders.search.simulation.playbook import Play
+from engine.checker.replay._instructions import Instruction
+from engine.checker.replay.playbook import Play
 
 
 def renamed(play: Play, roles: Sequence[str], rng: Random) -> Play:

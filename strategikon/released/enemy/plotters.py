@@ -10,11 +10,11 @@ from collections.abc import Sequence
 from random import Random
 from typing import Any, Final
 
-from engine.standing_orders.seals import Seal, resealed, seals_in, substituted, words_in
-from engine.standing_orders.setup import Letter
-from engine.standing_orders.values import items_of
-from engine.standing_orders.world.state import Envelope
-from engine.standing_orders.world.transitions import World
+from engine.checker.seals import Seal, resealed, seals_in, substituted, words_in
+from engine.checker.setup import Letter
+from engine.checker.values import items_of
+from engine.checker.world.state import Envelope
+from engine.checker.world.transitions import World
 from strategikon.released.enemy.run import Run
 from strategikon.released.enemy.traitors import MAX_LIES_AT_ONCE, TRIES, Traitors, mutated
 

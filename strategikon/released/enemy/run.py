@@ -3,16 +3,16 @@
 from random import Random
 from typing import Final, Self
 
+from engine.checker.replay import _run
+from engine.checker.replay._run import LONG_RUN as LONG_RUN
+from engine.checker.replay._run import AbandonedRunError as AbandonedRunError
+from engine.checker.replay._run import FailingRunError as FailingRunError
+from engine.checker.replay.budget import Budget
+from engine.checker.setup import CLIENT, REPLY
+from engine.checker.world.acts import Act, Event
+from engine.checker.world.state import State
+from engine.checker.world.transitions import World
 from engine.events import Send
-from engine.standing_orders.search.simulation import _run
-from engine.standing_orders.search.simulation._run import LONG_RUN as LONG_RUN
-from engine.standing_orders.search.simulation._run import AbandonedRunError as AbandonedRunError
-from engine.standing_orders.search.simulation._run import FailingRunError as FailingRunError
-from engine.standing_orders.search.simulation.budget import Budget
-from engine.standing_orders.setup import CLIENT, REPLY
-from engine.standing_orders.world.acts import Act, Event
-from engine.standing_orders.world.state import State
-from engine.standing_orders.world.transitions import World
 from strategikon.released.enemy.network import Network
 
 TICKS: Final = 25

@@ -8,7 +8,7 @@ from collections import defaultdict
 from random import Random
 from typing import Final
 
-from engine.standing_orders.world.acts import DEATH, Act
+from engine.checker.world.acts import DEATH, Act
 from strategikon.released.enemy.clients import MAX_WAITING, ask, new_request
 from strategikon.released.enemy.run import Run
 from strategikon.released.enemy.traitors import Traitors

@@ -8,15 +8,15 @@ from itertools import chain, combinations, islice, product, takewhile
 from operator import ne
 from typing import Final
 
-from engine.standing_orders.search.simulation._replay import outcome_of, recovery_of
-from engine.standing_orders.search.simulation._run import RunEnd
-from engine.standing_orders.search.simulation.budget import Budget, OutOfStepsError
-from engine.standing_orders.search.simulation.plans import Plan, PlannedStep, plan_of
-from engine.standing_orders.search.simulation.recovery import Recovery
-from engine.standing_orders.setup import START, TIMER, Letter
-from engine.standing_orders.world.acts import BELL
-from engine.standing_orders.world.state import Envelope
-from engine.standing_orders.world.transitions import World
+from engine.checker.replay._replay import outcome_of, recovery_of
+from engine.checker.replay._run import RunEnd
+from engine.checker.replay.budget import Budget, OutOfStepsError
+from engine.checker.replay.plans import Plan, PlannedStep, plan_of
+from engine.checker.replay.recovery import Recovery
+from engine.checker.setup import START, TIMER, Letter
+from engine.checker.world.acts import BELL
+from engine.checker.world.state import Envelope
+from engine.checker.world.transitions import World
 from strategikon.released.enemy.plotters import changed, words_of
 from strategikon.released.enemy.run import Run
 

@@ -7,10 +7,10 @@ from itertools import count
 from random import Random
 from typing import Final
 
-from engine.standing_orders.search.simulation.budget import Budget, OutOfStepsError
-from engine.standing_orders.search.simulation.counterexample import Counterexample, simulated_world
-from engine.standing_orders.search.simulation.plans import plan_of
-from engine.standing_orders.setup import Orders, Setup
+from engine.checker.replay.budget import Budget, OutOfStepsError
+from engine.checker.replay.counterexample import Counterexample, simulated_world
+from engine.checker.replay.plans import plan_of
+from engine.checker.setup import Orders, Setup
 from strategikon.released.enemy.run import FailingRunError
 from strategikon.released.enemy.strategies import Strategies
 

@@ -9,9 +9,9 @@ from functools import cache, partial
 from random import Random
 from typing import Any, Final
 
-from engine.standing_orders._origins import level_variables
-from engine.standing_orders.setup import Role
-from engine.standing_orders.world.transitions import World
+from engine.checker._origins import level_variables
+from engine.checker.setup import Role
+from engine.checker.world.transitions import World
 from strategikon.released.enemy.run import Run
 
 CANDIDATES: Final = 4

@@ -6,12 +6,12 @@ from itertools import count, product
 from random import Random
 from typing import Final
 
-from engine.standing_orders.search.asynchronous.progress import MAX_LETTERS, PATIENCE
-from engine.standing_orders.search.simulation.budget import Budget
-from engine.standing_orders.search.simulation.playbook import Play, parse_play
-from engine.standing_orders.search.simulation.recovery import Recovery
-from engine.standing_orders.world.acts import PARTITION, Act
-from engine.standing_orders.world.transitions import World
+from engine.checker.replay.budget import Budget
+from engine.checker.replay.playbook import Play, parse_play
+from engine.checker.replay.recovery import Recovery
+from engine.checker.search.asynchronous.progress import MAX_LETTERS, PATIENCE
+from engine.checker.world.acts import PARTITION, Act
+from engine.checker.world.transitions import World
 from strategikon.released.enemy.clients import ask, new_request, timely_run
 from strategikon.released.enemy.deaths import random_deaths
 from strategikon.released.enemy.episodes import Episodes

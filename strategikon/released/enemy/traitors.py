@@ -8,13 +8,13 @@ from collections.abc import Sequence
 from random import Random
 from typing import Any, Final
 
-from engine.standing_orders.run.booleans import unboxed
-from engine.standing_orders.run.typed_machine import TypedMachine
-from engine.standing_orders.setup import Letter
-from engine.standing_orders.values import FrozenDict, items_of
-from engine.standing_orders.world.acts import BELL
-from engine.standing_orders.world.state import Envelope
-from engine.standing_orders.world.transitions import World
+from engine.checker.run.booleans import unboxed
+from engine.checker.run.typed_machine import TypedMachine
+from engine.checker.setup import Letter
+from engine.checker.values import FrozenDict, items_of
+from engine.checker.world.acts import BELL
+from engine.checker.world.state import Envelope
+from engine.checker.world.transitions import World
 from strategikon.released.enemy.run import Run
 
 TRIES: Final = 6

@@ -8,9 +8,9 @@ from random import Random
 
 import pytest
 
-from engine.standing_orders._manual.decisions import parse_script
-from engine.standing_orders._manual.rules import attempt
-from engine.standing_orders.search.verdicts import Verdict
+from engine.checker._by_hand.decisions import parse_script
+from engine.checker._by_hand.rules import attempt
+from engine.checker.search.verdicts import Verdict
 from levels.classroom.assignment import assignment_of
 from levels.classroom.grading.grader import Grader
 from levels.classroom.grading.homework import homework_of

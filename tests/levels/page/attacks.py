@@ -1,7 +1,7 @@
 """Attacks by hand on the protocols of any shipped page."""
 
-from engine.standing_orders._manual.decisions import parse_script
-from engine.standing_orders._manual.rules import decide
+from engine.checker._by_hand.decisions import parse_script
+from engine.checker._by_hand.rules import decide
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.page.page import page_of

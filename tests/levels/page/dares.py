@@ -2,8 +2,8 @@
 
 from random import Random
 
-from engine.standing_orders.search.verdict_data import from_data, to_data
-from engine.standing_orders.search.verdicts import Verdict
+from engine.checker.search.verdict_data import from_data, to_data
+from engine.checker.search.verdicts import Verdict
 from levels.format.level import Level
 from levels.format.page._attack import Target
 from levels.format.page.page import page_of

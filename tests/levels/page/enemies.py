@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from engine.standing_orders.search._enemy.host import EnemyUnavailableError
-from engine.standing_orders.search.driver import check
-from engine.standing_orders.search.verdicts import Verdict
+from engine.checker._simulator.host import EnemyUnavailableError
+from engine.checker.search.driver import check
+from engine.checker.search.verdicts import Verdict
 from levels.classroom.pack import open_pack
 from levels.format.load import loads
 from levels.page import rulings

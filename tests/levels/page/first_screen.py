@@ -6,7 +6,7 @@
 import re
 from itertools import pairwise
 
-from engine.standing_orders._readable import readable
+from engine.checker._readable import readable
 
 _NAMES = r"(\w+(?:, \w+)*(?: and \w+)?)"
 _STEPS = r"(steps? \d+(?:, \d+)*(?: and \d+)?)"

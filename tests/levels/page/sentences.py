@@ -11,10 +11,10 @@ from itertools import permutations
 
 import pytest
 
+from engine.checker._readable import readable
+from engine.checker.parse.program import calls_in
+from engine.checker.setup import CLIENT
 from engine.events import Send
-from engine.standing_orders._readable import readable
-from engine.standing_orders.parse.program import calls_in
-from engine.standing_orders.setup import CLIENT
 from levels.page.explain._why.inquiry import inquiry_of
 from tests.levels.page.first_screen import FirstScreen, call, listed, same
 from tests.levels.page.why.truth import Checker

@@ -2,9 +2,9 @@
 
 from functools import cache
 
-from engine.standing_orders.world.state import Move
-from engine.standing_orders.world.trace import Trace
-from engine.standing_orders.world.transitions import World
+from engine.checker.world.state import Move
+from engine.checker.world.trace import Trace
+from engine.checker.world.transitions import World
 from levels.format.load import loads
 from levels.format.page.page import page_of
 from levels.page.explain.narrator import Narrator

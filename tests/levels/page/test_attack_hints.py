@@ -5,7 +5,7 @@ Each route and fix is a literal reading of a page's last hint. If you reword one
 
 import pytest
 
-from engine.standing_orders._manual.decisions import parse_script
+from engine.checker._by_hand.decisions import parse_script
 from levels.format.campaign import shipped
 from levels.page._attack.options import items, options
 from levels.page._attack.progress import attack_text, position_after

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from engine.standing_orders._manual.decisions import parse_script
-from engine.standing_orders.search._enemy import schedule
-from engine.standing_orders.search.verdicts import Verdict
+from engine.checker._by_hand.decisions import parse_script
+from engine.checker._simulator import schedule
+from engine.checker.search.verdicts import Verdict
 from levels.certification.certificate import warnings_of
 from levels.format.campaign import shipped
 from levels.format.load import loads

@@ -8,14 +8,14 @@ from functools import cache
 
 import pytest
 
-from engine.standing_orders._readable import field_texts, readable
-from engine.standing_orders.seals import Seal
-from engine.standing_orders.setup import Letter
-from engine.standing_orders.values import FrozenDict, brief
-from engine.standing_orders.world.acts import Act, Replay
-from engine.standing_orders.world.state import Envelope
-from engine.standing_orders.world.trace import Trace
-from engine.standing_orders.world.transitions import World
+from engine.checker._readable import field_texts, readable
+from engine.checker.seals import Seal
+from engine.checker.setup import Letter
+from engine.checker.values import FrozenDict, brief
+from engine.checker.world.acts import Act, Replay
+from engine.checker.world.state import Envelope
+from engine.checker.world.trace import Trace
+from engine.checker.world.transitions import World
 from levels.page.explain.mistakes import kind_of_mistake
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story

@@ -12,7 +12,7 @@ from levels.page.certify import _cheat_problems, summary
 from levels.page.cheats import calm_runs, cheats
 from levels.page.rulings import mistake_in, read, rule, tidied
 from tests.docs.pages import blocks, text
-from tests.levels.page.test_fault_models import CALM, HEAD, LOCK, QUEUE, TWO
+from tests.engine.checker.world.test_fault_models import CALM, HEAD, LOCK, QUEUE, TWO
 from tui.cli.entry import run
 
 pytestmark = pytest.mark.usefixtures("short_attacks")

@@ -5,10 +5,10 @@ from random import Random
 
 import pytest
 
-from engine.standing_orders._manual.decisions import parse_script
-from engine.standing_orders._manual.exhaustive import safe_states, win_within
-from engine.standing_orders._manual.rules import attempt, follow
-from engine.standing_orders.search.simulation._run import FailingRunError
+from engine.checker._by_hand.decisions import parse_script
+from engine.checker._by_hand.exhaustive import safe_states, win_within
+from engine.checker._by_hand.rules import attempt, follow
+from engine.checker.replay._run import FailingRunError
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.page._attack.dead_ends import Lookout

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from engine.standing_orders._releases import Release
+from engine.checker._releases import Release
 from levels.format.campaign import shipped
 from levels.io.errors import LevelErrors
 from levels.page._attack.dare_code import dare_code

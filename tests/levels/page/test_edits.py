@@ -12,12 +12,12 @@ from levels.page.explain._edits import difference, edited_lines
 from levels.page.explain.story import Story
 from levels.page.live import same_attack
 from levels.page.rulings import Ruling, read, rule, tidied
+from tests.engine.checker.live.test_protocols import RAFT, program, stored_story
 from tests.levels.page import samples, treaty
 from tests.levels.page.ids import ATTACKS
 from tests.levels.page.samples import page_for
 from tests.levels.page.service.samples import text_of
 from tests.levels.page.test_commands import play  # noqa: F401
-from tests.levels.page.test_live import RAFT, program, stored_story
 
 UNCHANGED = "your edit adds or removes no message, output or timer."
 LEASE = page_for("expired-lease")

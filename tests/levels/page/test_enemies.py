@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from engine.standing_orders.search._enemy import schedule
+from engine.checker._simulator import schedule
 from levels.classroom.homework import open_homework, select_homework
 from levels.format.page.page import page_of
 from levels.page import rulings

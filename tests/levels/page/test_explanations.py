@@ -4,9 +4,9 @@ import re
 
 import pytest
 
+from engine.checker.world.trace import play
+from engine.checker.world.transitions import World
 from engine.events import Send
-from engine.standing_orders.world.trace import play
-from engine.standing_orders.world.transitions import World
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.finale import blocking_runs, finale_run, with_death, worse_moment

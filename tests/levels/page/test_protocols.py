@@ -4,16 +4,16 @@ import re
 
 import pytest
 
+from engine.checker.replay.counterexample import Counterexample
+from engine.checker.search.asynchronous import exact_search
+from engine.checker.search.prover import Proved, Prover
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.standing_orders.search.asynchronous import exact_search
-from engine.standing_orders.search.prover import Proved, Prover
-from engine.standing_orders.search.simulation.counterexample import Counterexample
 from levels.page.certify import summary
 from levels.page.explain.story import Story
 from levels.page.rulings import rule, tidied
+from tests.engine.checker.live.test_protocols import assert_plays_as_told
 from tests.levels.page.samples import NAMES, page_for, text_of
 from tests.levels.page.sentences import assert_is_true
-from tests.levels.page.test_live import assert_plays_as_told
 from tests.levels.page.treaty import COUNTS_COPIES, PAGE
 from tests.soak import soak, soak_except
 from tui.view.page.results import narrator_of

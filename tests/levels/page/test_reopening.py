@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from engine.standing_orders._releases import Release
-from engine.standing_orders.search import driver
+from engine.checker._releases import Release
+from engine.checker.search import driver
 from levels.classroom.export import best_attempt
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of

@@ -5,8 +5,8 @@ import shutil
 
 import pytest
 
-from engine.standing_orders.search.verdict_data import from_data
-from engine.standing_orders.world.transitions import World
+from engine.checker.search.verdict_data import from_data
+from engine.checker.world.transitions import World
 from levels.classroom.export import best_attempt
 from levels.page import rulings
 from levels.page.rulings import rule, tidied

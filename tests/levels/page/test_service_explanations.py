@@ -5,9 +5,9 @@ import re
 
 import pytest
 
-from engine.standing_orders.search.calm_runs import judged_run
-from engine.standing_orders.search.verdicts import Verdict
-from engine.standing_orders.world.transitions import World
+from engine.checker.search.calm_runs import judged_run
+from engine.checker.search.verdicts import Verdict
+from engine.checker.world.transitions import World
 from levels.page.explain.facts.values import setbacks
 from levels.page.explain.mistakes import kind_of_mistake
 from levels.page.explain.narrator import Narrator

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from engine.standing_orders.search.costs import TIMEOUT_HOURS, scored_run, service_cost
-from engine.standing_orders.world.transitions import World
+from engine.checker.search.costs import TIMEOUT_HOURS, scored_run, service_cost
+from engine.checker.world.transitions import World
 from levels.classroom.export import write_submission
 from levels.classroom.homework import select_homework
 from levels.classroom.pack import open_pack

@@ -8,10 +8,10 @@ from levels.page.explain._highlights import highlights
 from levels.page.explain.narrator import Narrator
 from levels.page.hints import hints_to_take
 from levels.page.rulings import rule, tidied
+from tests.engine.checker.live.test_protocols import FIGURE_8, stored_story
 from tests.levels.page.asking import assert_tells
 from tests.levels.page.samples import page_for
 from tests.levels.page.sentences import assert_is_true
-from tests.levels.page.test_live import FIGURE_8, stored_story
 from tests.soak import soak_except
 from tui.view.page.report import as_object, paragraphs
 from tui.view.page.results import narrator_of

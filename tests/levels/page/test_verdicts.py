@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from engine.standing_orders.search.verdicts import Verdict
+from engine.checker.search.verdicts import Verdict
 from levels.classroom.export import write_submission
 from levels.classroom.grading.grader import ONLY_TESTED, Grader
 from levels.classroom.grading.homework import homework_of

@@ -7,9 +7,9 @@ from itertools import islice
 
 import pytest
 
+from engine.checker.run.machine import OrdersMachine
+from engine.checker.setup import DAWN, RESTART, TIMER, Block, Orders
 from engine.events import Send
-from engine.standing_orders.run.machine import OrdersMachine
-from engine.standing_orders.setup import DAWN, RESTART, TIMER, Block, Orders
 
 
 def promote(items, matches, start=0, stop=None):

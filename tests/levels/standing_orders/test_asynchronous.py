@@ -7,14 +7,14 @@ from random import Random
 
 import pytest
 
+from engine.checker.search.asynchronous.card_search import AsynchronousSearch
+from engine.checker.search.asynchronous.failing_runs import performed
+from engine.checker.search.asynchronous.safety import ALL, Safety
+from engine.checker.search.asynchronous.steps import Act, Steps
+from engine.checker.setup import Block, Line
+from engine.checker.world.goals import JAM
+from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.search.asynchronous.card_search import AsynchronousSearch
-from engine.standing_orders.search.asynchronous.failing_runs import performed
-from engine.standing_orders.search.asynchronous.safety import ALL, Safety
-from engine.standing_orders.search.asynchronous.steps import Act, Steps
-from engine.standing_orders.setup import Block, Line
-from engine.standing_orders.world.goals import JAM
-from engine.standing_orders.world.transitions import World
 from levels.format.load import load, loads
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.text.check import check

@@ -2,13 +2,13 @@
 
 import pytest
 
-from engine.standing_orders.parse.syntax import Vocabulary, parse_expression, parse_statements
-from engine.standing_orders.search.graph import Graph
-from engine.standing_orders.search.rounds.tallies import only_tallies
-from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import ANY, Block, Enemy, Goal, Line, Orders, Role, Setup
-from engine.standing_orders.world import trace
-from engine.standing_orders.world.transitions import World
+from engine.checker.parse.syntax import Vocabulary, parse_expression, parse_statements
+from engine.checker.search.graph import Graph
+from engine.checker.search.rounds.tallies import only_tallies
+from engine.checker.search.verdicts import verdict
+from engine.checker.setup import ANY, Block, Enemy, Goal, Line, Orders, Role, Setup
+from engine.checker.world import trace
+from engine.checker.world.transitions import World
 from tests.soak import soak
 
 WORDS = Vocabulary({"Anna", "VALUES", "value"}, {"urn"}, {"urn"}, letters={"NOTE": ("value",)})

@@ -6,9 +6,9 @@ from random import Random
 
 import pytest
 
-from engine.standing_orders.setup import Block, Line
-from engine.standing_orders.world.trace import play
-from engine.standing_orders.world.transitions import World
+from engine.checker.setup import Block, Line
+from engine.checker.world.trace import play
+from engine.checker.world.transitions import World
 from levels.standing_orders.edits import edits
 from levels.standing_orders.explain.causes import facts_of
 from levels.standing_orders.explain.diagnosis import alters_run, explain

@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from engine.standing_orders.setup import Block, Line
+from engine.checker.setup import Block, Line
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of

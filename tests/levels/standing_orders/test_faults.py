@@ -5,9 +5,9 @@ from itertools import pairwise
 
 import pytest
 
-from engine.standing_orders.world.state import Cut
-from engine.standing_orders.world.trace import play
-from engine.standing_orders.world.transitions import World
+from engine.checker.world.state import Cut
+from engine.checker.world.trace import play
+from engine.checker.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.orders.faults import details_of

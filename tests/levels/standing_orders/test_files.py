@@ -5,8 +5,8 @@ from random import Random
 
 import pytest
 
+from engine.checker.setup import Block, Line, Orders
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.setup import Block, Line, Orders
 from levels.format.load import level_in
 from levels.format.orders.stages import nights_of
 from levels.io.errors import LevelErrors

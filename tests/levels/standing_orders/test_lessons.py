@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.standing_orders.setup import Block, Line, Orders
+from engine.checker.setup import Block, Line, Orders
 from levels.certification.reference_play import _stage
 from levels.classroom.assignment import without_solution
 from levels.format.load import level_in

@@ -2,8 +2,8 @@
 
 import pytest
 
-from engine.standing_orders.world.trace import play
-from engine.standing_orders.world.transitions import World
+from engine.checker.world.trace import play
+from engine.checker.world.transitions import World
 from levels.format.campaign import shipped
 from levels.standing_orders.lie_form import LieForm
 from levels.standing_orders.tricks import tricks

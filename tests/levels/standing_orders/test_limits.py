@@ -6,15 +6,15 @@ from pathlib import Path
 
 import pytest
 
-from engine.standing_orders.parse.syntax import (
+from engine.checker.parse.syntax import (
     CodeError,
     Vocabulary,
     parse_expression,
     parse_statements,
     parse_template,
 )
-from engine.standing_orders.run.interpreter import Meter, evaluate, execute, fill
-from engine.standing_orders.setup import Orders
+from engine.checker.run.interpreter import Meter, evaluate, execute, fill
+from engine.checker.setup import Orders
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.io.errors import LevelErrors

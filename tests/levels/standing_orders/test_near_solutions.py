@@ -9,19 +9,19 @@ from random import Random
 
 import pytest
 
-from engine.oracle.question import SearchLimits
-from engine.standing_orders.search.asynchronous.card_search import (
+from engine.checker.search.asynchronous.card_search import (
     STEPS_PER_STATE,
     AsynchronousSearch,
     LimitError,
 )
-from engine.standing_orders.search.asynchronous.safety import ALL, Safety
-from engine.standing_orders.search.asynchronous.steps import Steps
-from engine.standing_orders.search.random_runs import random_attack
-from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.world.goals import JAM
-from engine.standing_orders.world.trace import play
-from engine.standing_orders.world.transitions import World
+from engine.checker.search.asynchronous.safety import ALL, Safety
+from engine.checker.search.asynchronous.steps import Steps
+from engine.checker.search.random_runs import random_attack
+from engine.checker.search.verdicts import verdict
+from engine.checker.world.goals import JAM
+from engine.checker.world.trace import play
+from engine.checker.world.transitions import World
+from engine.oracle.question import SearchLimits
 from levels.standing_orders.edits import edits
 from levels.standing_orders.tricks import possible_part
 from tests.levels.standing_orders.equivalence import Trial, asynchronous_effects, promote, sliced
@@ -175,7 +175,7 @@ class Siege:
 
 
 def besiege(name, near, monkeypatch, searches=True):
-    monkeypatch.setattr("engine.standing_orders.run.machine.MAX_TOTAL_WORK", 3 * 10**7)
+    monkeypatch.setattr("engine.checker.run.machine.MAX_TOTAL_WORK", 3 * 10**7)
     night = NIGHTS[name]
     siege = Siege(name, night, searches)
     siege.attack(night.solution)

@@ -8,10 +8,10 @@ from random import Random
 
 import pytest
 
+from engine.checker.search.verdicts import verdict
+from engine.checker.setup import Block, Line
+from engine.checker.world.trace import play
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import Block, Line
-from engine.standing_orders.world.trace import play
 from levels.format.load import level_in
 from levels.format.orders.night import Night
 from levels.io.errors import LevelErrors

@@ -5,7 +5,7 @@ from functools import cache
 
 import pytest
 
-from engine.standing_orders.setup import Orders
+from engine.checker.setup import Orders
 from levels.classroom.level_finder import LevelFinder
 from levels.format.campaign import shipped
 from levels.format.earlier_versions import earlier_versions

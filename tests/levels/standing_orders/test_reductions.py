@@ -5,11 +5,11 @@ from random import Random
 
 import pytest
 
-from engine.standing_orders.search import graph
-from engine.standing_orders.search.reductions import clients, crashes_can_wait, twins
-from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import Block, Line
-from engine.standing_orders.world.transitions import World
+from engine.checker.search import graph
+from engine.checker.search.reductions import clients, crashes_can_wait, twins
+from engine.checker.search.verdicts import verdict
+from engine.checker.setup import Block, Line
+from engine.checker.world.transitions import World
 from levels.format.orders.stages import nights_of
 from levels.io.toml_source import source_of
 from tests.levels.standing_orders.examples import nights_in, random_orders

@@ -9,10 +9,10 @@ from types import SimpleNamespace
 
 import pytest
 
+from engine.checker.parse.syntax import CodeError
+from engine.checker.search.verdict_data import from_data, to_data
+from engine.checker.search.verdicts import Verdict
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search.verdict_data import from_data, to_data
-from engine.standing_orders.search.verdicts import Verdict
 from levels.classroom.export import best_attempt
 from levels.classroom.grading import workers
 from levels.classroom.grading.graded import Graded

@@ -5,14 +5,14 @@ from random import Random
 
 import pytest
 
+from engine.checker.parse.syntax import Vocabulary, parse_statements
+from engine.checker.search.rounds.tallies import TallySearch, only_tallies
+from engine.checker.search.simplest_attack import SimplestSearch
+from engine.checker.search.verdicts import verdict
+from engine.checker.setup import Block, Line
+from engine.checker.world.goals import JAM
+from engine.checker.world.transitions import World
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.standing_orders.parse.syntax import Vocabulary, parse_statements
-from engine.standing_orders.search.rounds.tallies import TallySearch, only_tallies
-from engine.standing_orders.search.simplest_attack import SimplestSearch
-from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import Block, Line
-from engine.standing_orders.world.goals import JAM
-from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from tests.levels.standing_orders.examples import random_orders

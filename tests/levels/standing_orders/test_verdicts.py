@@ -5,14 +5,14 @@ from random import Random
 
 import pytest
 
+from engine.checker.run.interpreter import text_of
+from engine.checker.search.verdicts import verdict
+from engine.checker.setup import Block, Enemy, Line, Orders
+from engine.checker.world.state import Move
+from engine.checker.world.trace import IDLE, play
+from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
 from engine.run import Run
-from engine.standing_orders.run.interpreter import text_of
-from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import Block, Enemy, Line, Orders
-from engine.standing_orders.world.state import Move
-from engine.standing_orders.world.trace import IDLE, play
-from engine.standing_orders.world.transitions import World
 from engine.timing.asynchronous import Asynchronous
 from engine.timing.synchronous import Rounds
 from levels.format.orders.stages import nights_of

@@ -7,14 +7,14 @@ from random import Random
 
 import pytest
 
+from engine.checker.search import graph
+from engine.checker.search.random_runs import random_attack
+from engine.checker.search.verdicts import verdict
+from engine.checker.setup import Enemy
+from engine.checker.world.goals import JAM
+from engine.checker.world.trace import IDLE
+from engine.checker.world.transitions import World
 from engine.oracle.question import DEFAULT_LIMITS
-from engine.standing_orders.search import graph
-from engine.standing_orders.search.random_runs import random_attack
-from engine.standing_orders.search.verdicts import verdict
-from engine.standing_orders.setup import Enemy
-from engine.standing_orders.world.goals import JAM
-from engine.standing_orders.world.trace import IDLE
-from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import explain

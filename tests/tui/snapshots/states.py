@@ -6,7 +6,7 @@ from unittest.mock import patch
 
 import pytest
 
-from engine.standing_orders.search.verdicts import Verdict
+from engine.checker.search.verdicts import Verdict
 from levels.certification.reference_play import _stage, follow
 from levels.classroom.assignment import assignment_of
 from levels.classroom.pack import open_pack

@@ -1,8 +1,8 @@
 """Makes the decisions of an attack with keys alone. It reads the screen's objects only to find the keys."""
 
-from engine.standing_orders._manual.literals import parse_message
-from engine.standing_orders._manual.rules import attempt, decide
-from engine.standing_orders.seals import seals_in
+from engine.checker._by_hand.literals import parse_message
+from engine.checker._by_hand.rules import attempt, decide
+from engine.checker.seals import seals_in
 from levels.page._attack import words
 from levels.page._attack.options import Item, items, options
 from tui.screens._attack.forecast import ForecastScreen

@@ -4,9 +4,9 @@ from dataclasses import replace
 
 import pytest
 
-from engine.standing_orders.search.calm_runs import board_run
-from engine.standing_orders.world.state import Failure
-from engine.standing_orders.world.transitions import World
+from engine.checker.search.calm_runs import board_run
+from engine.checker.world.state import Failure
+from engine.checker.world.transitions import World
 from levels.format.campaign import shipped
 from levels.standing_orders.later_tricks import sequel
 from levels.standing_orders.lie_form import LieForm

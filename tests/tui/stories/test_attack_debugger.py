@@ -1,6 +1,6 @@
 """An attack shows what each move has done, and answers questions about it."""
 
-from engine.standing_orders._manual.decisions import Decision
+from engine.checker._by_hand.decisions import Decision
 from tests.tui.stories.attacker import make
 from tests.tui.stories.player import player
 from tui.view.page._board.frame import TIMERS

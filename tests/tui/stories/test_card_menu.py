@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.standing_orders.setup import Block
+from engine.checker.setup import Block
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from tests.levels.standing_orders.test_whole_enemy import LEVELS

@@ -4,13 +4,13 @@ import xml.etree.ElementTree as ET
 
 import pytest
 
-from engine.standing_orders.search.verdicts import Verdict
+from engine.checker.search.verdicts import Verdict
 from levels.format.campaign import shipped
 from levels.page.rulings import Ruling
+from tests.engine.checker.live.test_protocols import FIGURE_8, RAFT, stored_story
 from tests.levels.page import treaty
 from tests.levels.page.service.samples import text_of
 from tests.levels.page.service.worlds import PAGE
-from tests.levels.page.test_live import FIGURE_8, RAFT, stored_story
 from tests.tui.stories.player import player
 from tests.tui.stories.test_blank_page import paste, run, screen_text
 from tests.tui.stories.test_plain import typed

@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.standing_orders.search.verdicts import Verdict
+from engine.checker.search.verdicts import Verdict
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.page.rulings import Ruling

@@ -6,7 +6,7 @@ from threading import Event
 import pytest
 from textual import events
 
-from engine.standing_orders.search.verdicts import Verdict
+from engine.checker.search.verdicts import Verdict
 from levels.format.load import loads
 from levels.format.page.page import page_of
 from levels.page import rulings

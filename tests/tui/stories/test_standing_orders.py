@@ -5,7 +5,7 @@ from threading import Event
 import pytest
 from textual import events
 
-from engine.standing_orders.setup import Block
+from engine.checker.setup import Block
 from levels.format.orders.night import Night
 from levels.player_data.transcript import read_transcript
 from levels.session import moves

@@ -1,6 +1,6 @@
 """Asking a failing run "why?", with keys and with the mouse."""
 
-from engine.standing_orders.search.verdicts import Verdict
+from engine.checker.search.verdicts import Verdict
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.page.explain._edits import Edit

@@ -5,9 +5,9 @@ import re
 
 import pytest
 
-from engine.standing_orders.parse.outline import HEADING
-from engine.standing_orders.world.trace import play
-from engine.standing_orders.world.transitions import World
+from engine.checker.parse.outline import HEADING
+from engine.checker.world.trace import play
+from engine.checker.world.transitions import World
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.rulings import read, rule, tidied

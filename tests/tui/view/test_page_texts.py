@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.standing_orders.values import FrozenDict, brief
+from engine.checker.values import FrozenDict, brief
 from levels.io.errors import LevelErrors
 from levels.page.rulings import Ruling, rule, rule_file
 from tests.levels.page.samples import page_for

@@ -13,10 +13,10 @@ from levels.page.explain._highlights import highlights
 from levels.page.explain.narrator import Narrator
 from levels.page.live import attack_film, storm_film
 from levels.page.rulings import read, tidied
+from tests.engine.checker.live.test_protocols import FIGURE_8, RAFT, stored_story
 from tests.levels.page import treaty
 from tests.levels.page.samples import page_for
 from tests.levels.page.service_runs import OVERWRITE, USURPERS, scripted
-from tests.levels.page.test_live import FIGURE_8, RAFT, stored_story
 from tests.levels.page.test_turning_points import ruling_of
 from tests.soak import soak_except
 from tests.tui.view.test_page_debugger import calm

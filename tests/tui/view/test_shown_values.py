@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.standing_orders.seals import Seal
+from engine.checker.seals import Seal
 from tests.tui.view.test_page_debugger import calm
 from tests.tui.view.test_protocol_board import last_picture, text, voting
 from tui.view.page._board.columns import Painter

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from engine.standing_orders.search._enemy.host import SCRIPTS, EnemyUnavailableError
+from engine.checker._simulator.host import SCRIPTS, EnemyUnavailableError
 from tui.web.page._enemy_host import link
 
 

@@ -5,8 +5,8 @@ from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
-from engine.standing_orders._releases import CURRENT
-from engine.standing_orders.search._enemy.host import EnemyUnavailableError
+from engine.checker._releases import CURRENT
+from engine.checker._simulator.host import EnemyUnavailableError
 from levels.certification.certificate import Certificate, Finding
 from levels.classroom.archive import is_archive
 from levels.classroom.pack import PACK_FILE, open_pack

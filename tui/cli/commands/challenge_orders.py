@@ -6,7 +6,7 @@ from pathlib import Path
 from textwrap import fill
 from typing import TextIO
 
-from engine.standing_orders.setup import Orders
+from engine.checker.setup import Orders
 from levels.classroom.archive import is_archive
 from levels.classroom.pack import open_pack
 from levels.format.campaign import file_of

@@ -7,8 +7,8 @@ from pathlib import Path
 from textwrap import fill
 from typing import Final, TextIO
 
-from engine.standing_orders.search._enemy.host import EnemyUnavailableError
-from engine.standing_orders.search._enemy.workers import reusing_replies
+from engine.checker._simulator.host import EnemyUnavailableError
+from engine.checker._simulator.workers import reusing_replies
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
 from levels.io.file_errors import file_error

@@ -10,8 +10,8 @@ from pathlib import Path
 from typing import TextIO
 
 from engine._resources import processes_that_fit
-from engine.standing_orders.search._enemy.host import JUDGE_BYTES, EnemyUnavailableError
-from engine.standing_orders.search._enemy.workers import cores
+from engine.checker._simulator.host import JUDGE_BYTES, EnemyUnavailableError
+from engine.checker._simulator.workers import cores
 from levels.certification._borrowed import in_copy, with_solutions
 from levels.certification.certificate import Certificate, Finding, warnings_of
 from levels.certification.limits import Limits

@@ -6,8 +6,8 @@ from typing import Final
 
 from textual import events, on
 
-from engine.standing_orders._manual.decisions import Decision
-from engine.standing_orders._manual.rules import verbs
+from engine.checker._by_hand.decisions import Decision
+from engine.checker._by_hand.rules import verbs
 from levels.page._attack import words
 from levels.page._attack.forging import Form, blank_forms
 from levels.page._attack.options import is_traitor, options, process_options

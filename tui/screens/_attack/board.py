@@ -7,9 +7,9 @@ from typing import Final
 from textual import events
 from textual.app import ComposeResult
 
-from engine.standing_orders._abbreviations import shortened
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders.parse.program import Program
+from engine.checker._abbreviations import shortened
+from engine.checker._by_hand.position import Position
+from engine.checker.parse.program import Program
 from levels.format.page.page import Page
 from levels.page._attack import words
 from levels.page._attack.options import Item, first_item, is_idle, items

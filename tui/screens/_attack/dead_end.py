@@ -10,7 +10,7 @@ from textual.content import Content
 from textual.widgets import Static
 from textual.worker import get_current_worker
 
-from engine.standing_orders._manual.position import Position
+from engine.checker._by_hand.position import Position
 from levels.format.page._attack import Target
 from levels.page._attack.dead_ends import DeadEnd, Lookout
 from levels.page._attack.hints import Attack

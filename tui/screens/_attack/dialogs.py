@@ -4,9 +4,9 @@ from collections.abc import Callable, Sequence
 
 from textual.content import Content
 
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders._manual.rules import verbs
-from engine.standing_orders.parse.program import Program
+from engine.checker._by_hand.position import Position
+from engine.checker._by_hand.rules import verbs
+from engine.checker.parse.program import Program
 from levels.format.page.page import Page
 from levels.page._attack import words
 from levels.page.briefing import sections

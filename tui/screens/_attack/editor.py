@@ -3,7 +3,7 @@
 from contextlib import suppress
 from functools import partial
 
-from engine.standing_orders.parse.syntax import CodeError
+from engine.checker.parse.syntax import CodeError
 from levels.format.page.page import page_of
 from levels.page._attack.rematch import Rematch, rematch, what_changed
 from levels.page._attack.words import may_show

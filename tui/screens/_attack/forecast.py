@@ -3,9 +3,9 @@
 from functools import partial
 from typing import Final
 
-from engine.standing_orders._manual.decisions import Decision
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders._manual.rules import readers
+from engine.checker._by_hand.decisions import Decision
+from engine.checker._by_hand.position import Position
+from engine.checker._by_hand.rules import readers
 from levels.format.page._attack import MAX_LIE
 from levels.page._attack.forecast import lies_in, played_out, with_lies
 from levels.page._attack.options import Item

@@ -3,8 +3,8 @@
 from collections.abc import Callable
 from dataclasses import replace
 
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders.parse.program import Program
+from engine.checker._by_hand.position import Position
+from engine.checker.parse.program import Program
 from levels.format.page.page import Page
 from levels.page.explain._attack_story import AttackStory
 from levels.page.explain._why.inquiry import inquiry_of

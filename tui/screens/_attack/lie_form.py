@@ -9,8 +9,8 @@ from textual.content import Content
 from textual.geometry import Region
 from textual.widgets import Input, Static
 
-from engine.standing_orders._manual.decisions import DecisionError
-from engine.standing_orders._manual.literals import MAX_LENGTH
+from engine.checker._by_hand.decisions import DecisionError
+from engine.checker._by_hand.literals import MAX_LENGTH
 from levels.page._attack import words
 from levels.page._attack.forging import Form, Row
 from tui.look.rich_text import keys_line

@@ -3,14 +3,14 @@
 from collections.abc import Callable, Sequence
 from functools import partial
 
+from engine.checker._by_hand.decisions import Decision, DecisionError
+from engine.checker._by_hand.position import Position
+from engine.checker._by_hand.rules import HarmlessCalmError
+from engine.checker._simulator.host import EnemyUnavailableError
+from engine.checker.parse.program import Program
+from engine.checker.parse.syntax import CodeError
 from engine.grammar import upper
 from engine.oracle.question import SearchLimits
-from engine.standing_orders._manual.decisions import Decision, DecisionError
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders._manual.rules import HarmlessCalmError
-from engine.standing_orders.parse.program import Program
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search._enemy.host import EnemyUnavailableError
 from levels.format.page.page import Page, page_of
 from levels.page._attack import words
 from levels.page._attack.hints import Advice, Adviser

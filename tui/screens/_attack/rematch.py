@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from typing import Final
 
-from engine.standing_orders._manual.position import Position
+from engine.checker._by_hand.position import Position
 from levels.format.page.page import Page
 from levels.page._attack import words
 from levels.page._attack.rematch import Rematch

@@ -4,9 +4,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
+from engine.checker._abbreviations import shortened_together
+from engine.checker.live.machine import LiveProtocol
 from engine.events import Message
-from engine.standing_orders._abbreviations import shortened_together
-from engine.standing_orders.live_protocol.machine import LiveProtocol
 from levels.phrases import format_sentence, shown
 from levels.stage.snapshot import PropertyStatus
 from tui.view.board import Panel

@@ -5,9 +5,9 @@ from dataclasses import replace
 from itertools import pairwise
 from textwrap import wrap
 
+from engine.checker.setup import Block, Orders
+from engine.checker.world.trace import Trace
 from engine.grammar import upper
-from engine.standing_orders.setup import Block, Orders
-from engine.standing_orders.world.trace import Trace
 from levels.classroom.hall.missing_line import missing_line
 from levels.format.orders.night import Night
 from levels.phrases import format_sentence

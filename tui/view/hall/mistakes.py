@@ -6,9 +6,9 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from textwrap import wrap
 
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.search.rounds.forgery import situations
-from engine.standing_orders.search.verdict_data import from_data
+from engine.checker.parse.syntax import CodeError
+from engine.checker.search.rounds.forgery import situations
+from engine.checker.search.verdict_data import from_data
 from levels.classroom.grading._pictures import Illustrated
 from levels.classroom.grading.failed_tries import FailedTry
 from levels.classroom.grading.last_try import LastTry

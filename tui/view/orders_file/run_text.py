@@ -2,9 +2,9 @@
 
 from collections.abc import Callable, Iterator, Mapping
 
+from engine.checker.world.state import Envelope
 from engine.events import RestartTimer, Send
 from engine.grammar import join_names, upper
-from engine.standing_orders.world.state import Envelope
 from levels.standing_orders.explain.diagnosis import dropped_to_self
 from levels.standing_orders.text.writing import literal
 from tui.view.scenes.orders.run import Run

@@ -5,8 +5,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from typing import Final
 
-from engine.standing_orders.search._enemy.host import EnemyUnavailableError
-from engine.standing_orders.search.verdicts import Result
+from engine.checker._simulator.host import EnemyUnavailableError
+from engine.checker.search.verdicts import Result
 from levels.format.page.page import Page
 from levels.io.sanitize import clean
 from levels.page._enemies import enemy_of, reporting_progress, slower_warning

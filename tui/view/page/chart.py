@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from itertools import accumulate, cycle, groupby
 from typing import Final, NamedTuple
 
+from engine.checker._abbreviations import shortened
+from engine.checker.setup import RESTART
 from engine.grammar import quantity
-from engine.standing_orders._abbreviations import shortened
-from engine.standing_orders.setup import RESTART
 from levels.page._attack.words import message_words
 from levels.page.explain._attack_story import WAIT, AttackStory
 from levels.page.explain.narrator import Narrator

@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterator
 from typing import Final
 
-from engine.standing_orders.parse.outline import HEADING
+from engine.checker.parse.outline import HEADING
 from tui.view.panels.lines import InkLine, Span
 
 _TOKEN: Final = re.compile(

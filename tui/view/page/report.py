@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from engine.standing_orders._readable import readable
+from engine.checker._readable import readable
 from levels.page._inputs import proved_inputs
 from levels.page._warnings import warning_texts
 from levels.page.briefing import proof

@@ -3,9 +3,9 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
+from engine.checker.search.costs import ServiceCost, sends_after_end
+from engine.checker.search.verdicts import Result
 from engine.grammar import full_stop, join_names, quantity, upper
-from engine.standing_orders.search.costs import ServiceCost, sends_after_end
-from engine.standing_orders.search.verdicts import Result
 from levels.format.page.page import Page, Weather
 from levels.io.sanitize import clean
 from levels.page._par import par_of

@@ -5,8 +5,8 @@ from dataclasses import replace
 from functools import partial
 from typing import Final, NamedTuple
 
+from engine.checker._abbreviations import abbreviated
 from engine.grammar import upper
-from engine.standing_orders._abbreviations import abbreviated
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Scene, Story
 from tui.view.page._board.debugger import Debugger, failure_caption

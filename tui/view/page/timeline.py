@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
-from engine.standing_orders._abbreviations import shortened, shortened_together
+from engine.checker._abbreviations import shortened, shortened_together
 from levels.page.explain.clients import Client, ClientView
 from levels.page.explain.story import DEATH, Story
 from tui.view.panels.canvas import Canvas

@@ -3,9 +3,9 @@
 from dataclasses import dataclass
 from typing import Any
 
+from engine.checker.live.cards import BELL, WAKE, LiveOrders
+from engine.checker.setup import Letter
 from engine.journal import Entry
-from engine.standing_orders.live import BELL, WAKE, LiveOrders
-from engine.standing_orders.setup import Letter
 from tui.view.cluster.details import Details, Look
 from tui.view.panels.lines import InkLine, Span
 from tui.view.protocols.base import Presenter

@@ -5,14 +5,14 @@ from dataclasses import dataclass
 from itertools import chain
 from typing import Any, Final
 
+from engine.checker._abbreviations import abbreviated, shortened, shortened_together
+from engine.checker._readable import has_seals, readable
+from engine.checker.live.cards import BELL, Local
+from engine.checker.live.machine import LiveProtocol
+from engine.checker.setup import CLIENT, DONE, READ, Letter
 from engine.cluster.moment import Caption, Change, Violation
 from engine.events import Message, Receive, Restart, Start, Timeout
 from engine.grammar import upper
-from engine.standing_orders._abbreviations import abbreviated, shortened, shortened_together
-from engine.standing_orders._readable import has_seals, readable
-from engine.standing_orders.live import BELL, Local
-from engine.standing_orders.live_protocol.machine import LiveProtocol
-from engine.standing_orders.setup import CLIENT, DONE, READ, Letter
 from levels.page.explain._long_values import changed_entry
 from levels.page.explain.story import as_call
 from tui.view.cluster.details import NEWS, STORY_LENGTH, WRITES, Write

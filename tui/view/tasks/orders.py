@@ -7,8 +7,8 @@ from functools import lru_cache
 from string import ascii_lowercase
 from typing import Final
 
+from engine.checker.setup import ANY, TIMER, Block, Enemy, Orders
 from engine.grammar import join_names, upper
-from engine.standing_orders.setup import ANY, TIMER, Block, Enemy, Orders
 from levels.format.orders.faults import details_of
 from levels.format.orders.night import MAX_LINES, Night
 from levels.key_text import KeyText, template

@@ -8,7 +8,7 @@ from itertools import count
 from pathlib import Path
 from typing import Any, Final
 
-from engine.standing_orders.search._enemy.host import (
+from engine.checker._simulator.host import (
     SCRIPTS,
     EnemyUnavailableError,
     Reply,

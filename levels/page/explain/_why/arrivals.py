@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
-from engine.standing_orders.setup import TIMER
+from engine.checker.setup import TIMER
 from levels.page.explain._why.answers import Answer, Finding, Part, Question
 from levels.page.explain._why.omissions import afterwards, handled_events, more_events, not_run
 from levels.page.explain._why.phrases import Phrase, Phrases, finding, indented, joined, step_links, steps_named

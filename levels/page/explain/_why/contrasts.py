@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final, NamedTuple
 
-from engine.standing_orders.run._recording.executions import ABSENT
-from engine.standing_orders.run._recording.sites import is_local
+from engine.checker.run._recording.executions import ABSENT
+from engine.checker.run._recording.sites import is_local
 from levels.page.explain._why.answers import Answer, Finding, Part
 from levels.page.explain._why.copies import trail
 from levels.page.explain._why.dataflow import all_inputs, producer, source

@@ -6,9 +6,9 @@ from dataclasses import replace
 from itertools import islice
 from typing import Any, Final, NamedTuple
 
-from engine.standing_orders.library import CHANGES
-from engine.standing_orders.parse._sharing.nodes import CellCall
-from engine.standing_orders.run._recording.executions import ABSENT, Evaluation, Execution
+from engine.checker.library import CHANGES
+from engine.checker.parse._sharing.nodes import CellCall
+from engine.checker.run._recording.executions import ABSENT, Evaluation, Execution
 from levels.page.explain._why.dataflow import access, ending, is_field, source, written_from
 from levels.page.explain._why.paths import Member, is_collection, paths_to
 from levels.page.explain._why.questions import Value

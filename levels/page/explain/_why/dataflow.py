@@ -9,10 +9,10 @@ from itertools import takewhile
 from operator import attrgetter
 from typing import NamedTuple
 
-from engine.standing_orders.parse._sharing.nodes import CellCall
-from engine.standing_orders.run._recording.control import guards, obstacles
-from engine.standing_orders.run._recording.executions import ABSENT, Evaluation, Execution, Guard, Recording
-from engine.standing_orders.run._recording.sites import is_local
+from engine.checker.parse._sharing.nodes import CellCall
+from engine.checker.run._recording.control import guards, obstacles
+from engine.checker.run._recording.executions import ABSENT, Evaluation, Execution, Guard, Recording
+from engine.checker.run._recording.sites import is_local
 from levels.page.explain._why.paths import Member, is_collection
 from levels.page.explain._why.questions import Value
 from levels.page.explain._why.record import Change, Record

@@ -4,14 +4,14 @@ from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any, NamedTuple
 
+from engine.checker.parse.syntax import Code, CodeError, Template
+from engine.checker.run._recording.executions import Execution
+from engine.checker.run.interpreter import Record as Process
+from engine.checker.run.interpreter import evaluate
+from engine.checker.run.machine import Variables
+from engine.checker.seals import words_in
+from engine.checker.setup import CLIENT, REPLY, Letter
 from engine.events import Send
-from engine.standing_orders.parse.syntax import Code, CodeError, Template
-from engine.standing_orders.run._recording.executions import Execution
-from engine.standing_orders.run.interpreter import Record as Process
-from engine.standing_orders.run.interpreter import evaluate
-from engine.standing_orders.run.machine import Variables
-from engine.standing_orders.seals import words_in
-from engine.standing_orders.setup import CLIENT, REPLY, Letter
 from levels.page.explain._why.record import Record
 from levels.page.explain.clients import ClientView
 from levels.page.explain.facts.deeds import breaks_goal

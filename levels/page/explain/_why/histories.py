@@ -6,9 +6,9 @@ from dataclasses import replace
 from itertools import islice
 from typing import Any, Final
 
-from engine.standing_orders._origins import level_variables
-from engine.standing_orders.run._recording.executions import ABSENT
-from engine.standing_orders.run._recording.sites import is_local
+from engine.checker._origins import level_variables
+from engine.checker.run._recording.executions import ABSENT
+from engine.checker.run._recording.sites import is_local
 from levels.page.explain._why.answers import Answer, Finding, Part
 from levels.page.explain._why.copies import Trail, trail
 from levels.page.explain._why.dataflow import is_field, source

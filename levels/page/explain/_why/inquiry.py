@@ -4,9 +4,9 @@ from collections.abc import Callable, Iterator
 from typing import NamedTuple, Protocol
 
 from engine.cached import cached_property
-from engine.standing_orders.parse.syntax import Template
-from engine.standing_orders.run._recording.sites import Site, is_local
-from engine.standing_orders.setup import TIMER
+from engine.checker.parse.syntax import Template
+from engine.checker.run._recording.sites import Site, is_local
+from engine.checker.setup import TIMER
 from levels.page.explain._why.answers import Answer, Finding, Part, Question
 from levels.page.explain._why.arrivals import why_awaited
 from levels.page.explain._why.contrasts import why_differ

@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection, Iterator
 from dataclasses import replace
 from typing import Any, Final
 
-from engine.standing_orders.seals import words_in
+from engine.checker.seals import words_in
 from levels.page.explain._why.answers import Finding, Part, Question
 from levels.page.explain._why.arrivals import loss, sent_in
 from levels.page.explain._why.omissions import deaths

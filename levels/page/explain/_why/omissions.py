@@ -5,10 +5,10 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from operator import attrgetter
 
-from engine.standing_orders.run._recording.control import deciding, has_run, obstacles
-from engine.standing_orders.run._recording.executions import ABSENT, Execution
-from engine.standing_orders.run._recording.sites import Site
-from engine.standing_orders.setup import DAWN, RESTART, START, TIMER
+from engine.checker.run._recording.control import deciding, has_run, obstacles
+from engine.checker.run._recording.executions import ABSENT, Execution
+from engine.checker.run._recording.sites import Site
+from engine.checker.setup import DAWN, RESTART, START, TIMER
 from levels.page.explain._why.answers import Answer, Finding, Part
 from levels.page.explain._why.dataflow import inputs, reads, resolved
 from levels.page.explain._why.phrases import (

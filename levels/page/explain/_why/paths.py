@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from engine.standing_orders.run._recording.executions import ABSENT
-from engine.standing_orders.values import items_of
+from engine.checker.run._recording.executions import ABSENT
+from engine.checker.values import items_of
 
 Path = tuple[Any, ...]
 """Keys, indices and `Member`s."""

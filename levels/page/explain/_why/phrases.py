@@ -6,11 +6,11 @@ from dataclasses import replace
 from itertools import takewhile
 from typing import Any, Final
 
-from engine.standing_orders._abbreviations import abbreviated, message_text
-from engine.standing_orders.library import FIND_SEALER
-from engine.standing_orders.run._recording.executions import ABSENT, Evaluation, Execution
-from engine.standing_orders.run._recording.sites import is_local
-from engine.standing_orders.setup import DAWN, RESTART, START, TIMER
+from engine.checker._abbreviations import abbreviated, message_text
+from engine.checker.library import FIND_SEALER
+from engine.checker.run._recording.executions import ABSENT, Evaluation, Execution
+from engine.checker.run._recording.sites import is_local
+from engine.checker.setup import DAWN, RESTART, START, TIMER
 from levels.page.explain._attack_story import WAIT
 from levels.page.explain._why.answers import Finding, Part, Question
 from levels.page.explain._why.dataflow import access, ending, reads, resolved

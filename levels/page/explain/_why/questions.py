@@ -4,8 +4,8 @@ import sys
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from engine.standing_orders.run._recording.executions import Execution
-from engine.standing_orders.run._recording.sites import Site
+from engine.checker.run._recording.executions import Execution
+from engine.checker.run._recording.sites import Site
 from levels.page.explain._why.answers import Question
 from levels.page.explain._why.paths import Path
 

@@ -6,9 +6,9 @@ from functools import cache
 from textwrap import dedent
 from typing import Final
 
-from engine.standing_orders.parse.outline import HEADING
-from engine.standing_orders.parse.spelling import straightened
-from engine.standing_orders.run._recording.sites import Site
+from engine.checker.parse.outline import HEADING
+from engine.checker.parse.spelling import straightened
+from engine.checker.run._recording.sites import Site
 
 _COMMENT: Final = re.compile(r"""("[^"]*"|'[^']*')|\s*#.*|\\$""")
 _F_STRING: Final = re.compile(r"""\b(?:f|fr|rf)["']""", re.IGNORECASE)

@@ -9,16 +9,16 @@ from operator import itemgetter
 from typing import Any, NamedTuple
 
 from engine.cached import cache_by_identity, cached_property
+from engine.checker.run._recording.executions import ABSENT, Execution, Recording, Write
+from engine.checker.run._recording.recorder import recorder_of
+from engine.checker.run._recording.sites import Site, is_local
+from engine.checker.run.booleans import boxed, unboxed
+from engine.checker.run.machine import Variables
+from engine.checker.run.typed_machine import TypedMachine
+from engine.checker.seals import seals_in
+from engine.checker.setup import CLIENT, ERROR, TIMER, Block
+from engine.checker.world.transitions import World
 from engine.events import Send
-from engine.standing_orders.run._recording.executions import ABSENT, Execution, Recording, Write
-from engine.standing_orders.run._recording.recorder import recorder_of
-from engine.standing_orders.run._recording.sites import Site, is_local
-from engine.standing_orders.run.booleans import boxed, unboxed
-from engine.standing_orders.run.machine import Variables
-from engine.standing_orders.run.typed_machine import TypedMachine
-from engine.standing_orders.seals import seals_in
-from engine.standing_orders.setup import CLIENT, ERROR, TIMER, Block
-from engine.standing_orders.world.transitions import World
 from levels.page.explain._why.paths import Path, lookup
 from levels.page.explain._why.questions import END, Value
 from levels.page.explain.story import Scene, Sent, Story

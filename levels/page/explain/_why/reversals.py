@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
-from engine.standing_orders.run._recording.executions import ABSENT
-from engine.standing_orders.seals import words_in
+from engine.checker.run._recording.executions import ABSENT
+from engine.checker.seals import words_in
 from levels.page.explain._why.answers import Finding, Part
 from levels.page.explain._why.copies import copied_from
 from levels.page.explain._why.dataflow import Slice, all_inputs, is_field, source, written_from

@@ -4,10 +4,10 @@ import ast
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
-from engine.standing_orders.run._recording.control import deciding, guards, has_run
-from engine.standing_orders.run._recording.executions import Evaluation, Execution
-from engine.standing_orders.seals import seals_in
-from engine.standing_orders.setup import TIMER
+from engine.checker.run._recording.control import deciding, guards, has_run
+from engine.checker.run._recording.executions import Evaluation, Execution
+from engine.checker.seals import seals_in
+from engine.checker.setup import TIMER
 from levels.page.explain._why.answers import Answer, Finding, Part
 from levels.page.explain._why.dataflow import inputs, operands_of
 from levels.page.explain._why.phrases import Phrase, Phrases, code, finding, indented, joined, steps_named

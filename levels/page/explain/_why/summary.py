@@ -5,10 +5,10 @@ from dataclasses import dataclass, field, replace
 from itertools import product
 from typing import Any, Final
 
-from engine.standing_orders.parse.syntax import Template
-from engine.standing_orders.run._recording.executions import Execution
-from engine.standing_orders.setup import REPLY
-from engine.standing_orders.world.goals import JAM, TIMER_FLOOD
+from engine.checker.parse.syntax import Template
+from engine.checker.run._recording.executions import Execution
+from engine.checker.setup import REPLY
+from engine.checker.world.goals import JAM, TIMER_FLOOD
 from levels.page.explain._why import interference
 from levels.page.explain._why.answers import Finding, Part
 from levels.page.explain._why.contrasts import contrast, differing_inputs, origins, parting_step

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from typing import Any
 
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.run.machine import Variables
+from engine.checker.parse.syntax import CodeError
+from engine.checker.run.machine import Variables
 from levels.page.explain.facts.steps import tallies
 from levels.page.explain.story import Scene, Sent, Story
 

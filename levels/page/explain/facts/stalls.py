@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from engine.standing_orders.run.interpreter import Record
+from engine.checker.run.interpreter import Record
 from levels.page.explain.facts.faults import is_captured
 from levels.page.explain.facts.steps import Fact, words
 from levels.page.explain.story import Sent, Story

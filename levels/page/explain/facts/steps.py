@@ -5,9 +5,9 @@ from collections.abc import Iterator
 from functools import lru_cache
 from typing import Any, Final, Literal, NamedTuple
 
-from engine.standing_orders._abbreviations import shortened
-from engine.standing_orders.parse.syntax import Code
-from engine.standing_orders.setup import CLIENT_EVENTS, DAWN, RESTART, START, TIMER, Block
+from engine.checker._abbreviations import shortened
+from engine.checker.parse.syntax import Code
+from engine.checker.setup import CLIENT_EVENTS, DAWN, RESTART, START, TIMER, Block
 from levels.page.explain.story import Scene, Sent, Story, as_call
 
 _MAX_VALUE: Final = 70

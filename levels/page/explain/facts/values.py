@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 from typing import Any
 
-from engine.standing_orders._readable import has_seals, readable
-from engine.standing_orders.seals import parts_of
-from engine.standing_orders.values import items_of
+from engine.checker._readable import has_seals, readable
+from engine.checker.seals import parts_of
+from engine.checker.values import items_of
 from levels.page.explain._long_values import changed_part
 from levels.page.explain.facts import deeds
 from levels.page.explain.facts.steps import Fact, opening, request_of, short, tallies, words

@@ -6,16 +6,16 @@ from pathlib import Path
 
 import pytest
 
-from engine.standing_orders.search._enemy import deno_host
-from engine.standing_orders.search._enemy.host import SCRIPTS
-from engine.standing_orders.search._enemy.workers import EnemyUnavailableError, Workers
-from engine.standing_orders.search.driver import check
+from engine.checker._simulator import deno_host
+from engine.checker._simulator.host import SCRIPTS
+from engine.checker._simulator.workers import EnemyUnavailableError, Workers
+from engine.checker.search.driver import check
 from levels.classroom.grading.autograders import write_autograder
 from levels.classroom.grading.homework import homework_of
 from levels.classroom.grading.platform_runs import PACK, grade_submission
 from levels.classroom.publishing import public_pack
 from levels.page import rulings
-from tests.engine.enemy.conftest import scripts as scripts
+from tests.engine.checker.simulator.conftest import scripts as scripts
 from tests.levels.classroom.grading.test_misconceptions import cards
 from tests.levels.classroom.grading.test_searches import attempts, file, forks, tried, wrong_cards
 from tests.levels.classroom.grading.test_searches import grade as grade

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from engine.standing_orders.search.verdicts import Verdict
+from engine.checker.search.verdicts import Verdict
 from levels.classroom.grading.lecture_data import read_mistakes
 from levels.classroom.grading.mistake_report import percent
 from levels.format.orders.stages import nights_of

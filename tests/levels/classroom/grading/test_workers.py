@@ -8,7 +8,7 @@ import sys
 
 import pytest
 
-from engine.standing_orders.parse.syntax import Code
+from engine.checker.parse.syntax import Code
 from levels.classroom.grading import workers
 from levels.classroom.grading.assigned_variants import ByKey
 from levels.classroom.grading.graded import Graded

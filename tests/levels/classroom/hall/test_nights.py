@@ -6,7 +6,7 @@ from functools import cache
 
 import pytest
 
-from engine.standing_orders.setup import Line, Orders
+from engine.checker.setup import Line, Orders
 from levels.classroom.room.room import Room
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import explain

@@ -4,15 +4,15 @@ from dataclasses import replace
 
 import pytest
 
-from engine.standing_orders.seals import Seal
-from engine.standing_orders.search._enemy.candidates import candidates
-from engine.standing_orders.search.simulation._harassment import MAX_WAITS, harassed
-from engine.standing_orders.search.simulation._replay import replayed
-from engine.standing_orders.search.simulation._run import RunEnd
-from engine.standing_orders.search.simulation.counterexample import simulated_world
-from engine.standing_orders.search.simulation.plans import PlannedStep
-from engine.standing_orders.setup import TIMER, Letter
-from engine.standing_orders.world.state import Envelope
+from engine.checker._simulator.candidates import candidates
+from engine.checker.replay._harassment import MAX_WAITS, harassed
+from engine.checker.replay._replay import replayed
+from engine.checker.replay._run import RunEnd
+from engine.checker.replay.counterexample import simulated_world
+from engine.checker.replay.plans import PlannedStep
+from engine.checker.seals import Seal
+from engine.checker.setup import TIMER, Letter
+from engine.checker.world.state import Envelope
 from levels.io.errors import LevelErrors
 from levels.page.rulings import read, tidied
 from tests.levels.page.doorbell import doorbell, judged

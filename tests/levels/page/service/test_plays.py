@@ -4,15 +4,15 @@ from dataclasses import replace
 
 import pytest
 
-from engine.standing_orders.search.simulation.counterexample import simulated_world
-from engine.standing_orders.search.simulation.plans import follow, plan_of
-from engine.standing_orders.search.simulation.playbook import parse_play
+from engine.checker.replay.counterexample import simulated_world
+from engine.checker.replay.plans import follow, plan_of
+from engine.checker.replay.playbook import parse_play
 from strategikon.released.enemy.clients import MAX_WAITING
 from strategikon.released.enemy.instructions import perform
 from strategikon.released.enemy.run import Run
+from tests.engine.checker.simulated import with_playbook
 from tests.levels.page.service.samples import text_of
 from tests.levels.page.service.worlds import FAILS_IN, PAGE, setup_in, words
-from tests.levels.page.simulated import with_playbook
 from tools import learn_plays
 
 NAMES = ("S1", "S2", "S3")

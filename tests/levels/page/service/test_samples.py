@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.standing_orders.world.trace import Trace, calm_move
+from engine.checker.world.trace import Trace, calm_move
 from levels.page.certify import summary
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story

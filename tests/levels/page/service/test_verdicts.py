@@ -9,11 +9,11 @@ from random import Random
 
 import pytest
 
-from engine.standing_orders.search._enemy.schedule import GLANCE_STEPS
-from engine.standing_orders.search.simulation.counterexample import simulated_world, translated
-from engine.standing_orders.search.verdict_data import from_data, to_data
-from engine.standing_orders.world.acts import Replay
-from engine.standing_orders.world.transitions import World
+from engine.checker._simulator.schedule import GLANCE_STEPS
+from engine.checker.replay.counterexample import simulated_world, translated
+from engine.checker.search.verdict_data import from_data, to_data
+from engine.checker.world.acts import Replay
+from engine.checker.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.page.page import page_of
@@ -123,7 +123,7 @@ def test_a_run_can_be_saved(weather, text, kind):
 
 
 _PRINT_VERDICTS = """
-from engine.standing_orders.search.verdict_data import to_data
+from engine.checker.search.verdict_data import to_data
 from tests.levels.page.service.samples import text_of
 from tests.levels.page.service.worlds import FAILS_IN, verdict_in
 for weather, text in (("Flood", FAILS_IN["Flood"]), ("Fever", text_of("raft-wrong-counts-an-old-vote"))):

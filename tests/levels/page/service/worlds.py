@@ -1,10 +1,10 @@
 """Helpers that put a protocol in a weather of a service, and make moves by name."""
 
+from engine.checker.search.driver import Options, check
+from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.search.driver import Options, check
-from engine.standing_orders.world.transitions import World
+from tests.engine.checker.simulated import weathers_of
 from tests.levels.page.samples import page_for
-from tests.levels.page.simulated import weathers_of
 
 PAGE = page_for("chronicle")
 FAILS_IN = {each.fails: each.text for each in PAGE.file.protocol if each.fails}

@@ -4,8 +4,8 @@ import re
 from random import Random
 from textwrap import indent
 
-from tests.levels.page import programs, student_programs
-from tests.levels.page.language import protocol
+from tests.engine.checker import programs, student_programs
+from tests.engine.checker.language import protocol
 
 _PROTOCOL = """\
 city, disk:

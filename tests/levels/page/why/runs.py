@@ -4,9 +4,9 @@ from dataclasses import replace
 from random import Random
 from textwrap import indent
 
-from engine.standing_orders.search.rounds.forgery import situations
-from engine.standing_orders.world.trace import Trace, play
-from engine.standing_orders.world.transitions import World
+from engine.checker.search.rounds.forgery import situations
+from engine.checker.world.trace import Trace, play
+from engine.checker.world.transitions import World
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.rulings import read, tidied

@@ -6,9 +6,9 @@ from functools import cache, partial
 
 import pytest
 
-from engine.standing_orders.run._recording.control import obstacles
-from engine.standing_orders.run._recording.recorder import recorder_of
-from engine.standing_orders.values import FrozenDict
+from engine.checker.run._recording.control import obstacles
+from engine.checker.run._recording.recorder import recorder_of
+from engine.checker.values import FrozenDict
 from levels.page.explain._why.copies import trail
 from levels.page.explain._why.dataflow import all_inputs
 from levels.page.explain._why.paths import Member, lookup

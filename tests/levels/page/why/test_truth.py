@@ -6,17 +6,17 @@ from random import Random
 
 import pytest
 
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.seals import seals_in
+from engine.checker.parse.syntax import CodeError
+from engine.checker.seals import seals_in
 from levels.page.explain._why.answers import Answer, Finding, Part
 from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.rulings import rule, tidied
+from tests.engine.checker.live.test_protocols import stored_story
 from tests.levels.page import samples
 from tests.levels.page.odd_protocols import odd_protocol
 from tests.levels.page.service.samples import WRONG
-from tests.levels.page.test_live import stored_story
 from tests.levels.page.why.handlers import any_protocol, with_handler
 from tests.levels.page.why.runs import Run, with_lie
 from tests.levels.page.why.truth import Checker

@@ -5,8 +5,8 @@ import re
 from collections import Counter
 from contextlib import suppress
 
-from engine.standing_orders._readable import readable
-from engine.standing_orders.setup import ERROR
+from engine.checker._readable import readable
+from engine.checker.setup import ERROR
 
 _SHORTHANDS = {
     "STEPS": r"(steps? \d+(?:, \d+)*(?: and \d+)?)(?: \(the last \d+ of \d+\))?",

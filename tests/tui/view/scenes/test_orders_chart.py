@@ -7,10 +7,10 @@ from random import Random
 
 import pytest
 
+from engine.checker.setup import Block, Line
+from engine.checker.world.trace import play
+from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
-from engine.standing_orders.setup import Block, Line
-from engine.standing_orders.world.trace import play
-from engine.standing_orders.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.explain.diagnosis import explain

@@ -4,10 +4,10 @@ from functools import cache
 
 import pytest
 
-from engine.standing_orders.setup import Enemy
-from engine.standing_orders.world.state import Cut, Move
-from engine.standing_orders.world.trace import play
-from engine.standing_orders.world.transitions import World
+from engine.checker.setup import Enemy
+from engine.checker.world.state import Cut, Move
+from engine.checker.world.trace import play
+from engine.checker.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.standing_orders.tricks import powers_used, tricks

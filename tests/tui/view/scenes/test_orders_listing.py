@@ -1,6 +1,6 @@
 """The player's own blocks come first, and the fixed ones give way."""
 
-from engine.standing_orders.setup import Block
+from engine.checker.setup import Block
 from levels.format.campaign import shipped
 from levels.tasks.orders import OrdersState
 from tui.view.panels.body import RenderContext

@@ -6,8 +6,8 @@ from functools import partial
 from sys import maxsize
 from typing import Final, NamedTuple
 
+from engine.checker.live.clock import moment_at
 from engine.cluster.moment import Moment
-from engine.standing_orders.live_protocol.clock import moment_at
 from levels.format.page.page import Page
 from levels.page._attack_clock import AttackClock
 from levels.page.explain._highlights import summary_without_code

@@ -5,11 +5,11 @@ from dataclasses import dataclass, replace
 from functools import lru_cache, partial
 from typing import Final
 
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders.parse.program import Program
-from engine.standing_orders.search.simulation._run import Run
-from engine.standing_orders.setup import DAWN, Block
-from engine.standing_orders.world.state import State
+from engine.checker._by_hand.position import Position
+from engine.checker.parse.program import Program
+from engine.checker.replay._run import Run
+from engine.checker.setup import DAWN, Block
+from engine.checker.world.state import State
 from levels.page._attack import words
 from levels.page._attack.options import Item
 from levels.page.explain.story import Scene

@@ -8,10 +8,10 @@ from io import StringIO
 from textwrap import dedent
 from typing import Final, NamedTuple
 
-from engine.standing_orders._abbreviations import abbreviated
-from engine.standing_orders.parse.outline import HEADING
-from engine.standing_orders.parse.spelling import straightened
-from engine.standing_orders.setup import ERROR, Block
+from engine.checker._abbreviations import abbreviated
+from engine.checker.parse.outline import HEADING
+from engine.checker.parse.spelling import straightened
+from engine.checker.setup import ERROR, Block
 from levels.page.explain._long_values import changed_part
 from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.explain.narrator import Narrator

@@ -7,11 +7,11 @@ from itertools import islice, zip_longest
 from typing import Any, Final
 
 from engine.cached import cached_property
-from engine.standing_orders._abbreviations import shortened, side_by_side
-from engine.standing_orders._readable import readable
-from engine.standing_orders.run.booleans import unboxed
-from engine.standing_orders.seals import parts_of
-from engine.standing_orders.values import items_of
+from engine.checker._abbreviations import shortened, side_by_side
+from engine.checker._readable import readable
+from engine.checker.run.booleans import unboxed
+from engine.checker.seals import parts_of
+from engine.checker.values import items_of
 from tui.view.page._board.frame import TIMERS, Frame, Process, is_deed
 from tui.view.page._board.labels import entry_labels, vote_labels
 from tui.view.page._board.shapes import (

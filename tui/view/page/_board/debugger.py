@@ -6,8 +6,8 @@ from functools import partial
 from itertools import groupby, islice
 from typing import Final
 
+from engine.checker._abbreviations import shortened_together
 from engine.grammar import upper
-from engine.standing_orders._abbreviations import shortened_together
 from levels.page.explain._highlights import highlights
 from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.explain.narrator import Narrator

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Final
 
-from engine.standing_orders._abbreviations import shortened
+from engine.checker._abbreviations import shortened
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Scene
 from tui.view.page.chart import _MARGIN, Chart, Row, _is_crowded

@@ -5,10 +5,10 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from engine.cached import cached_property
-from engine.standing_orders._manual.position import Position
-from engine.standing_orders._manual.rules import readers
-from engine.standing_orders._readable import readable
-from engine.standing_orders.parse.program import Program
+from engine.checker._by_hand.position import Position
+from engine.checker._by_hand.rules import readers
+from engine.checker._readable import readable
+from engine.checker.parse.program import Program
 from levels.format.page._attack import ForecastTable
 from levels.page._attack.forecast import lies_in
 from tui.view.page._board.attack import frame_of

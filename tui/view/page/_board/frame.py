@@ -4,13 +4,13 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Final, Literal, NamedTuple
 
-from engine.standing_orders.parse.program import Program
-from engine.standing_orders.run.booleans import unboxed
-from engine.standing_orders.run.machine import Variables
-from engine.standing_orders.setup import Letter
-from engine.standing_orders.world.history import History
-from engine.standing_orders.world.state import State
-from engine.standing_orders.world.transitions import World
+from engine.checker.parse.program import Program
+from engine.checker.run.booleans import unboxed
+from engine.checker.run.machine import Variables
+from engine.checker.setup import Letter
+from engine.checker.world.history import History
+from engine.checker.world.state import State
+from engine.checker.world.transitions import World
 
 Status = Literal["", "traitor", "dead", "crashed", "cut off"]
 Values = Mapping[str, Any]

@@ -3,9 +3,9 @@
 from collections.abc import Collection, Iterable
 from typing import Any
 
-from engine.standing_orders._abbreviations import are_told_apart, shortened_together, side_by_side
-from engine.standing_orders._readable import readable
-from engine.standing_orders.seals import Seal, words_in
+from engine.checker._abbreviations import are_told_apart, shortened_together, side_by_side
+from engine.checker._readable import readable
+from engine.checker.seals import Seal, words_in
 from tui.view.page._board.shapes import Vote, compact
 
 

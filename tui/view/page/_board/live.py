@@ -6,14 +6,14 @@ from functools import partial
 from typing import Final
 
 from engine.cached import cache_by_identity
+from engine.checker.live.cards import SO_FAR
+from engine.checker.live.clock import ProtocolClock
+from engine.checker.live.machine import LiveProtocol
+from engine.checker.live.storm import storm
+from engine.checker.setup import CLIENT
 from engine.cluster.moment import Moment
 from engine.model import Model
 from engine.owner import Owner
-from engine.standing_orders.live import SO_FAR
-from engine.standing_orders.live_protocol.clock import ProtocolClock
-from engine.standing_orders.live_protocol.machine import LiveProtocol
-from engine.standing_orders.live_protocol.storm import storm
-from engine.standing_orders.setup import CLIENT
 from levels.page._attack_clock import AttackClock
 from tui.view.cluster import panels
 from tui.view.cluster.details import Details

@@ -4,8 +4,8 @@ from collections.abc import Callable, Iterator
 from math import cos, sin, tau
 from typing import Any, Final
 
-from engine.standing_orders._abbreviations import shortened
-from engine.standing_orders.setup import Letter
+from engine.checker._abbreviations import shortened
+from engine.checker.setup import Letter
 from levels.page.explain.facts.values import contains
 from tui.view.page._board.columns import block
 from tui.view.page._board.frame import Flight, Frame, Process

@@ -4,9 +4,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final
 
+from engine.checker._abbreviations import message_text
+from engine.checker._by_hand.position import Position
 from engine.grammar import quantity
-from engine.standing_orders._abbreviations import message_text
-from engine.standing_orders._manual.position import Position
 from levels.page._attack import words
 from levels.page._attack.options import Item, is_idle, options
 from tui.view.page._board.boxes import Box

@@ -5,9 +5,9 @@ from operator import attrgetter
 from typing import Final
 
 from engine.cached import cache_by_identity, cached_property
-from engine.standing_orders.run.machine import Variables
-from engine.standing_orders.world.history import History
-from engine.standing_orders.world.state import State
+from engine.checker.run.machine import Variables
+from engine.checker.world.history import History
+from engine.checker.world.state import State
 from levels.page.explain._highlights import highlights
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Scene

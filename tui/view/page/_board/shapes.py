@@ -4,9 +4,9 @@ from collections.abc import Collection, Iterable
 from enum import Enum, auto
 from typing import Any, Final, NamedTuple
 
-from engine.standing_orders._readable import has_seals, readable
-from engine.standing_orders.seals import Seal
-from engine.standing_orders.values import items_of
+from engine.checker._readable import has_seals, readable
+from engine.checker.seals import Seal
+from engine.checker.values import items_of
 
 _MAX_COUNTED: Final = 12
 

@@ -6,13 +6,13 @@ from itertools import pairwise
 from typing import Any, Final
 from zlib import crc32
 
-from engine.standing_orders._readable import has_seals, readable
-from engine.standing_orders.parse.program import Program
-from engine.standing_orders.run.booleans import unboxed
-from engine.standing_orders.run.machine import Variables
-from engine.standing_orders.seals import Seal
-from engine.standing_orders.setup import Setup
-from engine.standing_orders.values import FrozenDict, size_of
+from engine.checker._readable import has_seals, readable
+from engine.checker.parse.program import Program
+from engine.checker.run.booleans import unboxed
+from engine.checker.run.machine import Variables
+from engine.checker.seals import Seal
+from engine.checker.setup import Setup
+from engine.checker.values import FrozenDict, size_of
 from levels.page._quorums import Quorum, quorums
 from tui.view.page._board.frame import TIMERS, Frame, Values, is_deed
 from tui.view.page._board.shapes import Shape, entries_by_key, is_collection, shape_of, word_in

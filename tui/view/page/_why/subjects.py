@@ -1,7 +1,7 @@
 """Finds the answer for something that the player has pointed at on the board."""
 
+from engine.checker.setup import TIMER
 from engine.grammar import upper
-from engine.standing_orders.setup import TIMER
 from levels.page.explain._why.answers import Answer, Finding, Part, Question
 from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.explain._why.questions import Awaited

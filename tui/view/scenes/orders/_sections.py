@@ -5,7 +5,7 @@ from functools import lru_cache
 from itertools import groupby
 from typing import Literal, get_args
 
-from engine.standing_orders.parse.syntax import CodeError
+from engine.checker.parse.syntax import CodeError
 from levels.format.orders.night import Night
 from levels.standing_orders._tally import Tally, tally
 from levels.standing_orders.outcome_table import Cell

@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 from typing import Final
 
+from engine.checker.setup import Block
+from engine.checker.world.state import Cut
 from engine.events import Send
 from engine.grammar import join_names, upper
-from engine.standing_orders.setup import Block
-from engine.standing_orders.world.state import Cut
 from levels.standing_orders.journeys import Journey
 from levels.standing_orders.tricks import Trick
 from tui.view.scenes.orders.run import Run

@@ -10,7 +10,7 @@ from functools import lru_cache
 from itertools import cycle, groupby
 from typing import Final, NamedTuple
 
-from engine.standing_orders.setup import START
+from engine.checker.setup import START
 from levels.standing_orders.journeys import Journey
 from tui.view.scenes.orders.chart import RunChart
 from tui.view.scenes.orders.focus import copied_letters, essential_steps, helpful_steps, letters_under_way

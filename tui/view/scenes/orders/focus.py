@@ -8,7 +8,7 @@ import re
 from functools import lru_cache
 from typing import Final
 
-from engine.standing_orders.setup import SEALS, START, TIMER
+from engine.checker.setup import SEALS, START, TIMER
 from tui.view.scenes.orders.run import Run
 
 MAX_PINNED: Final = 3

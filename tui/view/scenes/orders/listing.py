@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Final, NamedTuple
 
-from engine.standing_orders.setup import Block, Orders
+from engine.checker.setup import Block, Orders
 from levels.format.orders.night import MAX_LINES, Night
 from levels.key_text import KeyText
 from levels.phrases import count

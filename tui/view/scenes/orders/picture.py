@@ -5,11 +5,11 @@ from functools import lru_cache
 from itertools import accumulate, pairwise
 from typing import Final
 
-from engine.standing_orders.parse.syntax import CodeError
-from engine.standing_orders.run.interpreter import Record
-from engine.standing_orders.setup import Enemy, Orders
-from engine.standing_orders.world.state import Envelope, Failure, State
-from engine.standing_orders.world.transitions import World
+from engine.checker.parse.syntax import CodeError
+from engine.checker.run.interpreter import Record
+from engine.checker.setup import Enemy, Orders
+from engine.checker.world.state import Envelope, Failure, State
+from engine.checker.world.transitions import World
 from levels.format.orders.night import Night
 from levels.phrases import count
 from levels.standing_orders.portraits import Portrait, portraits

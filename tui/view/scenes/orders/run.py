@@ -7,12 +7,12 @@ from dataclasses import dataclass, replace
 from typing import Final, NamedTuple
 
 from engine.cached import cached_property
+from engine.checker.parse.syntax import CodeError, Template
+from engine.checker.run.interpreter import fill
+from engine.checker.setup import DAWN, RESTART, START, TIMER, Block
+from engine.checker.world.state import Envelope, Reaction
+from engine.checker.world.trace import Trace
 from engine.grammar import join_names, upper
-from engine.standing_orders.parse.syntax import CodeError, Template
-from engine.standing_orders.run.interpreter import fill
-from engine.standing_orders.setup import DAWN, RESTART, START, TIMER, Block
-from engine.standing_orders.world.state import Envelope, Reaction
-from engine.standing_orders.world.trace import Trace
 from levels.format.orders.night import Card, Night
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Scene, Story

@@ -6,7 +6,7 @@ from itertools import chain, product
 from typing import ClassVar, Final, Literal, get_args
 
 from engine.cached import cached_property
-from engine.standing_orders.setup import Block
+from engine.checker.setup import Block
 from levels.format.orders.night import Night
 from levels.phrases import count
 from levels.standing_orders.outcome_table import Box

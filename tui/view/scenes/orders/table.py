@@ -4,7 +4,7 @@ from contextlib import suppress
 from functools import lru_cache
 from typing import Final, NamedTuple
 
-from engine.standing_orders.parse.syntax import CodeError
+from engine.checker.parse.syntax import CodeError
 from levels.standing_orders._tally import tally
 from levels.standing_orders.outcome_table import Cell, FilledTable
 from tui.view.panels.body import RenderContext

@@ -1,0 +1,45 @@
+"""What the driver needs from a simulator."""
+
+from collections.abc import Sequence
+from typing import Literal, Protocol
+
+from engine.checker.replay.counterexample import Counterexample
+from engine.checker.setup import Setup
+
+EnemyKind = Literal["compiled", "python"]
+Weather = Sequence[Setup]
+"""One fault model: a setup for each input."""
+
+
+class Attacker(Protocol):
+    """Attacks one protocol with seeded runs. Each call tries new ones, and returns any that fails."""
+
+    @property
+    def steps(self) -> int:
+        """The total so far."""
+
+    @property
+    def saturated(self) -> set[str]:
+        """The counted deeds that have reached their limit."""
+
+    @property
+    def never_ran(self) -> tuple[int, ...]:
+        """The lines of the protocol that no run has reached, if that is known."""
+
+    def glance(self, weather: Weather) -> Counterexample | None:
+        """A few runs, which find most mistakes."""
+
+    def test(self, weather: Weather) -> Counterexample | None:
+        """The attack that each weather gets, unless a small exact search has proved it."""
+
+    def test_inputs(self, generated: Weather, effort: int) -> Counterexample | None:
+        """An attack with the inputs that a level generates."""
+
+    def test_longer(self, weather: Weather, effort: int, has_failed: bool) -> Counterexample | None:
+        """The attack on the hardest weathers that pass without a proof, even if a harder one `has_failed`."""
+
+    def shortened(self, found: Counterexample) -> Counterexample:
+        """A failing run without needless steps."""
+
+    def in_setup(self, found: Counterexample, setup: Setup) -> Counterexample | None:
+        """The same run with milder faults, shortened, if it still fails."""

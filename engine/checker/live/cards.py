@@ -1,0 +1,194 @@
+"""Standing orders as a machine that a clock can run (`engine.cluster`)."""
+
+from collections.abc import Iterator, Mapping
+from functools import partial
+from typing import Any, Final, NamedTuple
+
+from engine.checker.parse.syntax import CodeError, Template
+from engine.checker.run.interpreter import fill
+from engine.checker.run.machine import LineResult, Variables
+from engine.checker.setup import DAWN, RESTART, START, TIMER, Goal, Letter, Orders, Setup
+from engine.checker.world.goals import JAM
+from engine.checker.world.transitions import World
+from engine.configuration import Configuration
+from engine.events import Command, Event, Receive, Restart, RestartTimer, Send, Start, Timeout
+from engine.machine import Machine, Timing
+from engine.model import Faults, Model
+from engine.properties import Property, PropertyKind, Verdict
+from engine.timing.asynchronous import Asynchronous
+
+BELL: Final = "bell"
+ROUND: Final = 200
+"""The timer that ends a process's round, and its duration in milliseconds."""
+WAKE: Final = "wake"
+LATE: Final = 300
+"""The timer that starts a latecomer, and the time between two of them."""
+MAX_IN_FLIGHT: Final = 100
+"""Orders that answer each letter with two would soon fill the memory."""
+SO_FAR: Final = "If the run ends like this: "
+
+_KINDS: Final[Mapping[str, PropertyKind]] = {"never": "always", "at-the-end": "eventually"}
+
+
+class Step(NamedTuple):
+    """The latest step of a typed protocol's process: its event, its replies and deeds, and what it prints."""
+
+    cause: Event
+    outputs: tuple[Letter, ...] = ()
+    printed: tuple[str, ...] = ()
+
+
+class Local(NamedTuple):
+    """A process. `held` has its letters for the next round. After an `error` in its code it does nothing.
+
+    The clock checks the properties only when a state changes, so `sent` makes it notice a jam. Only a typed
+    protocol has a `step`, and `stop_after`: the number of lines of its next handler that run, if not all.
+    Its traitors have the seals that they have `seen`.
+    """
+
+    variables: Variables
+    round: int = 0
+    asleep: bool = False
+    sent: int = 0
+    held: tuple[Send, ...] = ()
+    error: str = ""
+    step: Step | None = None
+    stop_after: int | None = None
+    seen: frozenset[Letter] = frozenset()
+
+
+class LiveOrders(Machine):
+    """If there are rounds, each process times its own. Traitors send only what the player injects."""
+
+    id = "standing-orders"
+    timing = Timing.ASYNC
+    verdicts = ()
+    rounds = 0
+
+    def __init__(self, setup: Setup, orders: Orders, says: Mapping[str, Template], broken: str = "") -> None:
+        """`says` has the sentence for the failure of each goal, and `broken` that of a known attack."""
+        self.broken = broken
+        self.setup, self._says, self._world = setup, says, World(setup, orders)
+        self._orders = self._world.machine
+        self.names, self.processes = self._orders.names, self._orders.processes
+
+    def model(self) -> Model:
+        faults = Faults(traitors=self._world.traitors, fifo=not self.setup.enemy.reorders)
+        return Asynchronous(self, (None,) * self.processes, faults)
+
+    def begin(self, process: int) -> Local:
+        asleep = self.names[process] in self.setup.latecomers
+        return Local(self._orders.begin(process), min(1, self.setup.rounds), asleep)
+
+    def step(self, process: int, state: Any, event: Event) -> tuple[Local, tuple[Command, ...]]:
+        if state.error or process in self._world.traitors:
+            return state, ()
+        self._orders.meter.used = 0  # The limit is meant for one search, and this run may never end.
+        try:
+            return self._step(process, state, event)
+        except CodeError as error:
+            return state._replace(error=str(error)), ()
+
+    def _step(self, process: int, state: Local, event: Event) -> tuple[Local, tuple[Command, ...]]:
+        rounds, given = self.setup.rounds, {"round": min(state.round, self.setup.rounds)}
+        bell = (RestartTimer(BELL),) * (0 < state.round <= rounds)
+        match event:
+            case Start() | Restart() if state.asleep:
+                return state, (RestartTimer(WAKE),)
+            case Timeout(key) if key == WAKE:
+                return self._run(process, state._replace(asleep=False), START, given)
+            case Start():
+                return self._run(process, state, START, given, bell)
+            case Restart():
+                woken = state._replace(variables=self._orders.after_crash(process, state.variables))
+                return self._run(process, woken, RESTART, given, bell)
+            case Timeout(key) if key == BELL and state.round < rounds:
+                return state._replace(round=state.round + 1, held=()), (*state.held, *bell)
+            case Timeout(key) if key == BELL:
+                return self._run(process, state._replace(round=rounds + 1), DAWN, given)
+            case Receive(_) if state.round > rounds:
+                return state, ()
+            case Receive(message):
+                fields = self._orders.fields_of(message.sender, message.payload)
+                return self._run(process, state, message.payload.kind, given | fields)
+        return self._run(process, state, TIMER, given)
+
+    def _lines(self, process: int, state: Local, event: str, given: dict[str, Any]) -> tuple[LineResult, ...]:
+        return self._orders.run_block(process, state.variables, event, given)
+
+    def _run(
+        self, process: int, state: Local, event: str, given: dict[str, Any], more: tuple[Command, ...] = ()
+    ) -> tuple[Local, tuple[Command, ...]]:
+        lines = self._lines(process, state, event, given)
+        commands = [command for line in lines for command in line.commands]
+        held = tuple(each for each in commands if isinstance(each, Send) and state.round and event != START)
+        after = state._replace(
+            variables=lines[-1].variables if lines else state.variables,
+            sent=state.sent + sum(isinstance(each, Send) for each in commands),
+            held=state.held + held,
+        )
+        return after, (*(each for each in commands if each not in held), *more)
+
+    def timer_duration(self, process: int, key: Any) -> tuple[int, int] | None:
+        if key == WAKE:
+            wait = LATE * (1 + self.setup.latecomers.index(self.names[process]))
+            return wait, wait
+        return (ROUND, ROUND) if key == BELL else (100, 200)
+
+    def injectable_messages(self, process: int) -> tuple[tuple[int, Any], ...]:
+        """The lies that need no loyal general's seal."""
+        lies = map(self._world.envelope, self._world.lies(self._world.initial()))
+        return tuple((each.receiver, each.letter) for each in lies if each.sender == process)
+
+    # Goals.
+
+    def view(self, now: Configuration) -> dict[str, Any]:
+        """The names that a goal can read."""
+        return self._orders.view(
+            [each.variables for each in now.states], now.crashed, len(now.crashed) + now.restarts
+        )
+
+    def properties(self) -> tuple[Property, ...]:
+        kept = "this run has not broken the goal “{}” so far"
+        goals = (
+            Property(each.id, _KINDS[each.when], partial(self._judge, each), kept.format(each.id))
+            for each in self.setup.goals
+        )
+        return (
+            *goals,
+            Property(JAM, "always", self._fits, "the letters fit on the road"),
+            Property("code", "always", self._runs, "the orders run without an error"),
+        )
+
+    def final_verdicts(self, model: Model, now: Configuration) -> Iterator[Verdict]:
+        """The verdicts on the goals, worded for a run that has ended."""
+        return (self._judge(each, model, now, ended=True) for each in self.setup.goals)
+
+    def _judge(self, goal: Goal, model: Model, now: Configuration, ended: bool = False) -> Verdict:
+        self._orders.meter.used, view = 0, self.view(now)
+        try:
+            for item in self._orders.failing_items(goal, view):
+                says = fill(self._says[goal.id], {**view, "it": item})
+                return Verdict(False, says if ended or goal.when == "never" else SO_FAR + says)
+        except CodeError as error:
+            return Verdict(False, f"The level's code fails: {error}.")
+        return Verdict(True, "")
+
+    def _fits(self, model: Model, now: Configuration) -> Verdict:
+        most = max(MAX_IN_FLIGHT, self.setup.road)
+        return Verdict(len(now.wire) <= most, f"Over {most} letters are on the road.")
+
+    def _runs(self, model: Model, now: Configuration) -> Verdict:
+        states = now.states
+        failed = (
+            f"{name}'s orders fail: {s.error}." for name, s in zip(self.names, states, strict=True) if s.error
+        )
+        return Verdict(not (why := next(failed, "")), why)
+
+    # Display.
+
+    def words(self, payload: Letter) -> str:
+        return self._orders.words(payload)
+
+    def facts(self, process: int, state: Any) -> tuple[tuple[str, str], ...]:
+        return self._orders.facts(process, state.variables)

@@ -1,0 +1,128 @@
+"""A counterexample, and its conversion to a `Trace`."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import groupby
+from operator import itemgetter
+from sys import maxsize
+from typing import NamedTuple
+
+from engine.checker.replay._harassment import harassed
+from engine.checker.replay._replay import replayed, replayed_once
+from engine.checker.replay._run import RunEnd
+from engine.checker.replay.plans import Plan, PlannedStep
+from engine.checker.replay.recovery import calm_rest, possible_deaths
+from engine.checker.search.asynchronous.progress import PATIENCE
+from engine.checker.search.calm_runs import abridged
+from engine.checker.setup import Letter, Orders, Setup
+from engine.checker.world.acts import BELL, DEATH, Act, Replay, act_of
+from engine.checker.world.replay import carried_out
+from engine.checker.world.state import Move
+from engine.checker.world.trace import Trace, play
+from engine.checker.world.transitions import World
+
+
+class Counterexample(NamedTuple):
+    """A plan that fails in a setup: at once, or when the faults stop after its last step."""
+
+    setup: Setup
+    plan: Plan
+
+
+def simulated_world(setup: Setup, orders: Orders) -> World:
+    """The world for simulation. Without rounds its network is unbounded, since the enemy could fill any."""
+    road = setup.road if setup.rounds else maxsize
+    world = World(replace(setup, road=road, provable=False), orders)
+    world.machine.meter.limit = maxsize  # A `Budget` limits the work. This limit would be an error in a goal.
+    return world
+
+
+def with_deaths(world: World, plan: Plan) -> Plan | None:
+    """A plan with the deaths that make it fail, if any do. It prefers a deadlock to a run that is cut."""
+    endless = None
+    for dead in possible_deaths(world):
+        longer = [*plan, *(PlannedStep(-1 - process, process, DEATH, None) for process in sorted(dead))]
+        outcome = replayed(world, longer)[1]
+        if outcome > RunEnd.ENDLESS:
+            return longer
+        if outcome and endless is None:
+            endless = longer
+    return endless
+
+
+def trace_of(found: Counterexample, orders: Orders) -> Trace:
+    """Replays it in the `World`, which must agree that every move is possible and that the run fails."""
+    run, outcome = replayed_once(simulated_world(found.setup, orders), found.plan)
+    simulated, world = run.world, World(found.setup, orders)
+    harassment = outcome is RunEnd.ENDLESS and harassed(run)
+    acts = translated(harassment or run.acts, simulated, world)
+    if found.setup.rounds:
+        return _trace_in_rounds(world, acts)
+    letters = (world.envelope(each.event) for each in acts if isinstance(each.event, int))
+    _invent(world, [each.letter for each in letters if each.sender in world.traitors])
+    if harassment:
+        replay = _replay(world, acts, is_violation=False)
+        return Trace(
+            world, tuple(replay.moves), tuple(replay.states), "harassed", world.unmet(replay.states[-1])
+        )
+    rest = calm_rest(run)
+    rest = abridged(rest if rest.failure else calm_rest(run, PATIENCE))
+    calm = [act_of(simulated, *each) for each in zip(rest.states, rest.moves, strict=False)]
+    replay = _replay(world, acts, is_violation=outcome is RunEnd.VIOLATION)
+    replay.continue_calmly(translated(calm, simulated, world))
+    if rest.ending == "loop" and replay.states[-1] not in replay.states[:-1]:
+        # The first time round, the timers were still in the enemy's order.
+        replay.continue_calmly(translated(calm[rest.states.index(rest.states[-1]) :], simulated, world))
+    last = replay.states[-1]
+    violation = world.violation(last)
+    ending = "violation" if violation else rest.ending
+    return Trace(world, tuple(replay.moves), tuple(replay.states), ending, violation or world.unmet(last))
+
+
+def _replay(world: World, acts: list[Act], is_violation: bool) -> Replay:
+    """The steps of different processes are reordered if that saves delays, and no goal can tell."""
+    replay = Replay(world, in_order=world.setup.service is not None)
+    if not world.enemy.asynchronous:
+        replay.continue_calmly(acts)
+    elif is_violation:
+        replay.moves_for(acts)
+        if not replay.breaks_a_goal:
+            replay = Replay(world, in_order=True)
+            replay.moves_for(acts)
+    else:
+        replay.moves_for([each for each in acts if each.event != DEATH])
+        replay.lose_the_rest()
+        replay.continue_calmly([each for each in acts if each.event == DEATH])
+    return replay
+
+
+def translated(acts: Sequence[Act], source: World, target: World) -> list[Act]:
+    """Renumbers the messages for another world. Each world numbers them as it meets them."""
+    return [
+        act._replace(event=target.envelope_number(source.envelope(act.event)))
+        if isinstance(act.event, int)
+        else act
+        for act in acts
+    ]
+
+
+def _trace_in_rounds(world: World, acts: list[Act]) -> Trace:
+    """Within a round the processes cannot affect each other, so each reads all of its messages in one go."""
+    moves, lies = [], []
+    groups = groupby(acts, key=lambda act: isinstance(act.event, int))
+    for _, event, _ in (
+        act for reads, own in groups for act in (sorted(own, key=itemgetter(0)) if reads else own)
+    ):
+        if isinstance(event, str):
+            moves.append(Move("bell" if event == BELL else "event"))
+        elif world.envelope(event).sender in world.traitors:
+            moves.append(Move("lie", event))
+            lies.append(world.envelope(event).letter)
+        else:
+            moves.append(Move("deliver", event))
+    _invent(world, lies)
+    return play(world, carried_out(world, moves))
+
+
+def _invent(world: World, lies: list[Letter]) -> None:
+    world.invented = tuple(each for each in dict.fromkeys(lies) if each not in world.setup.forged)

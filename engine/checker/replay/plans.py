@@ -1,0 +1,171 @@
+"""A plan is a run that can be edited, and replayed in another world.
+
+Each step names its message by the step that sent it, as in DEMi (Scott et al. 2016). So the plan survives
+when an early attempt is cut out, and the number of every later attempt changes.
+"""
+
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from typing import Any, NamedTuple
+
+from engine.checker.replay._requests import allows_bursts, new_request
+from engine.checker.replay._run import FailingRunError, Run
+from engine.checker.search.asynchronous.progress import MAX_LETTERS
+from engine.checker.search.fault_models import is_timely
+from engine.checker.setup import CLIENT, DONE, TIMER, Letter
+from engine.checker.world.acts import BELL, DEATH, HEAL, PARTITION, Act, Event
+from engine.checker.world.state import Envelope
+from engine.checker.world.transitions import World
+
+
+class PlannedStep(NamedTuple):
+    """An act, with an `id` that stays the same when the plan is edited.
+
+    `origin` is the id of the step that sent its message, and the message's place among those of the same kind
+    that this step sent to the same process.
+    """
+
+    id: int
+    process: int
+    event: str | Envelope
+    crash: int | None
+    origin: tuple[int, int] | None = None
+
+    @property
+    def kind(self) -> str:
+        return self.event if isinstance(self.event, str) else self.event.letter.kind
+
+
+Plan = list[PlannedStep]
+
+
+def plan_of(world: World, acts: Iterable[Act]) -> Plan:
+    run, plan, origins = Run(world), Plan(), dict[Event, tuple[int, int]]()
+    with suppress(FailingRunError):
+        for id_, act in enumerate(acts):
+            event = world.envelope(act.event) if isinstance(act.event, int) else act.event
+            plan.append(PlannedStep(id_, act.process, event, act.crash, origins.get(act.event)))
+            sent = run.do(act)
+            origins.update(
+                {each: (id_, _alike(world, sent, world.envelope(each)).index(each)) for each in sent}
+            )
+    return plan
+
+
+def _alike(world: World, messages: Sequence[int], wanted: Envelope) -> list[int]:
+    envelopes = zip(messages, map(world.envelope, messages), strict=True)
+    return [
+        message
+        for message, each in envelopes
+        if each.receiver == wanted.receiver and each.letter.kind == wanted.letter.kind
+    ]
+
+
+def follow(run: Run, plan: Plan, taken: Plan) -> None:
+    """Take each step that is possible when its turn comes, and append it to `taken`."""
+    world, sent, tickets = run.world, dict[int, tuple[int, ...]](), dict[Any, Letter]()
+    for step in plan:
+        while run.state.agenda and run.state.agenda[0] != (step.process, step.event):
+            run.do(Act(*run.state.agenda[0]))
+        act = _next_act(run, step, sent, tickets)
+        if act is None:
+            continue
+        process, event, _ = act
+        crash = step.crash if step.crash is not None and run.may_crash(process) else None
+        if crash:  # Without the steps before it, the handler may stop sooner.
+            crash = min(crash, world.line_count(run.cause(process, event)))
+        taken.append(step)
+        sent[step.id] = run.do(Act(process, event, crash))
+    run.catch_up()
+
+
+def _next_act(
+    run: Run, step: PlannedStep, sent: dict[int, tuple[int, ...]], tickets: dict[Any, Letter]
+) -> Act | None:
+    """What a step stands for in this run, if anything. Messages that must arrive before it are delivered."""
+    world, process, event = run.world, step.process, step.event
+    if isinstance(event, str):
+        if event == BELL:
+            _deliver_all(run)
+        return Act(process, event) if _is_possible(run, process, event) else None
+    if process in run.state.down:
+        return None
+    if event.sender == CLIENT:
+        return _client_act(run, process, event.letter, tickets)
+    if is_timely(world.setup):
+        return _next_in_order(run, is_timeout=event.letter.kind == TIMER)
+    message = _message(run, step, event, sent)
+    return None if message is None else Act(process, message)
+
+
+def _client_act(run: Run, server: int, letter: Letter, tickets: dict[Any, Letter]) -> Act | None:
+    """`tickets` has the request that each of the plan's tickets stands for in this run."""
+    ticket = letter.values[0]
+    request = tickets.get(ticket)
+    if letter.kind == DONE:
+        request = request and Letter(DONE, request.values[:1])
+    elif request is None:
+        request = _renumbered(run, letter)
+    if request is None or server not in run.world.servers_for(run.world.history(run.state), request):
+        return None
+    tickets.setdefault(ticket, request)
+    return Act(server, run.world.request(server, request))
+
+
+def _renumbered(run: Run, request: Letter) -> Letter | None:
+    """The same operation, asked by the next client. Earlier clients may have been left out."""
+    operation = next(row.index(request) for row in run.world.service.requests if request in row)
+    return new_request(run, operation, allows_bursts(run.world.setup))
+
+
+def _next_in_order(run: Run, is_timeout: bool) -> Act | None:
+    """In a timely weather, the enemy has no choice of message or timer."""
+    if is_timeout:
+        _deliver_all(run)
+        if run.network.in_flight or not run.state.timers:
+            return None
+        return Act(run.world.owner_of(run.state.timers[0]), run.state.timers[0])
+    if not run.network.in_flight:
+        return None
+    message = run.network.in_flight.pop(0)
+    return Act(run.world.envelope(message).receiver, message)
+
+
+def _deliver_all(run: Run) -> None:
+    for _ in range(MAX_LETTERS):
+        if not run.network.in_flight:
+            return
+        run.deliver(run.network.in_flight.pop(0))
+
+
+def _message(run: Run, step: PlannedStep, envelope: Envelope, sent: dict[int, tuple[int, ...]]) -> int | None:
+    """The message that its origin has sent this time, or else an equal one from any other step."""
+    world, message = run.world, run.world.envelope_number(envelope)
+    if envelope.sender in world.traitors:
+        return message if world.can_write(run.state, envelope.letter) else None
+    if envelope.letter.kind == TIMER:
+        return message if message in run.state.timers else None
+    if step.origin and step.origin[0] in sent:
+        alike = _alike(world, sent[step.origin[0]], envelope)
+        if message not in alike and alike:
+            message = alike[min(step.origin[1], len(alike) - 1)]
+    if world.enemy.asynchronous:
+        return message if message in run.network.sent and world.readable(run.state, (message,)) else None
+    in_flight = tuple(run.network.in_flight)
+    if message not in in_flight or in_flight.index(message) not in world.places(in_flight):
+        return None
+    run.network.in_flight.remove(message)
+    return message
+
+
+def _is_possible(run: Run, process: int, event: str) -> bool:
+    world, state = run.world, run.state
+    if event == BELL:
+        return state.round <= world.setup.rounds
+    if event == DEATH:
+        return process in world.mortals(state.down)
+    if event == PARTITION:
+        return process in world.isolable(state)
+    if event == HEAL:
+        return bool(state.cut_off)
+    return process in state.timers if event == TIMER else (process, event) in state.agenda[:1]

@@ -1,0 +1,113 @@
+"""Checks that the work gets done once the faults stop (liveness).
+
+The enemy's last act may be to kill some processes. Messages that are under way then are lost, if the network
+can lose them, and the rest of the run is calm. Asking for more would be asking for what FLP proves impossible.
+"""
+
+from collections.abc import Iterator
+from itertools import combinations
+from typing import Final
+
+from engine.checker.replay._run import LONG_RUN, FailingRunError, Run, RunEnd
+from engine.checker.search.asynchronous.progress import (
+    MAX_LETTERS,
+    MAX_TIMEOUTS,
+    PATIENCE,
+    PATIENT_STEPS,
+)
+from engine.checker.world._calm import WATCHED_STEPS, CalmRun, Limits, follow
+from engine.checker.world.acts import DEATH, Act, act_of
+from engine.checker.world.goals import MAX_TIMERS
+from engine.checker.world.state import State
+from engine.checker.world.trace import Trace
+from engine.checker.world.transitions import World
+
+TIMEOUTS_PER_STEP: Final = 2
+"""A recovery gets at least so many timeouts, and as many messages in a row, for each step before it. A process
+may have that far to catch up. This too is multiplied by `PATIENCE` before it counts against a protocol."""
+SERVICE_HURRY: Final = 4
+"""A service gets this many times fewer timeouts, since its clients ask again after each."""
+_WATCHED_SHARE: Final = 0.15
+"""A recovery is watched, to see that its work stays done, unless that has already added this to the steps."""
+
+
+def calm_rest(run: Run, patience: int = 1) -> Trace:
+    """What happens if the faults stop now."""
+    return _followed(run, patience, WATCHED_STEPS).trace
+
+
+def _followed(run: Run, patience: int, watched: int) -> CalmRun:
+    earned = TIMEOUTS_PER_STEP * len(run.acts)
+    timeouts, letters = patience * max(MAX_TIMEOUTS, earned), patience * max(MAX_LETTERS, earned)
+    is_service = run.state.history is not None
+    if is_service:
+        timeouts //= SERVICE_HURRY
+    limits = Limits(timeouts, letters, PATIENT_STEPS, watched)
+    return follow(run.world, _start(run), limits, not is_service, run.budget.stop_if_cancelled)
+
+
+def _start(run: Run) -> State:
+    if not run.world.enemy.asynchronous:
+        return run.state.with_road(tuple(run.network.in_flight))
+    if run.state.history:
+        return run.state
+    return run.state._replace(timers=tuple(sorted(run.state.timers)), crashes=0)  # So that more are equal.
+
+
+def _runs_out_of_room(run: Run, rest: Trace) -> bool:
+    """Whether a short fault leaves work undone for so long that a log fills up. The enemy has not filled it."""
+    if not len(run.acts) <= LONG_RUN < len(run.acts) + len(rest.moves):
+        return False
+    world, (before, last) = run.world, rest.states[-2:]
+    is_full = any(world.machine.is_out_of_room(*each) for each in enumerate(world.variables(last)))
+    return (is_full or len(last.timers) > MAX_TIMERS) and world.unmet(before) is not None
+
+
+class Recovery:
+    """Judges the runs of one world, and remembers the states that recover."""
+
+    def __init__(self) -> None:
+        self._finishing, self.steps, self._watched = set[State](), 0, 0
+
+    def outcome(self, run: Run, patience: int = PATIENCE) -> RunEnd:
+        """If the calm run breaks a goal, its steps are taken in `run`, which raises `FailingRunError`."""
+        if _start(run) in self._finishing:
+            return RunEnd.FINISHES
+        may_watch = self._watched <= _WATCHED_SHARE * run.budget.steps
+        rest, _, watched, late_violation = _followed(run, patience, WATCHED_STEPS * may_watch)
+        rest = late_violation or rest
+        self.steps, self._watched = self.steps + len(rest.moves), self._watched + watched
+        if not rest.failure:
+            self._finishing.add(rest.states[0])
+            run.budget.spend(len(rest.moves))
+            return RunEnd.FINISHES
+        if _runs_out_of_room(run, rest):
+            return RunEnd.ENDLESS
+        if rest.ending == "violation":
+            for state, move in zip(rest.states, rest.moves, strict=False):
+                run.do(act_of(run.world, state, move))
+        if rest.ending != "cut":
+            return RunEnd.STUCK
+        if len(rest.moves) > PATIENT_STEPS and TIMEOUTS_PER_STEP * len(run.acts) > MAX_TIMEOUTS:
+            run.budget.spend(len(rest.moves))
+            return RunEnd.FINISHES  # Inconclusive: the limit in steps came first.
+        return RunEnd.ENDLESS
+
+    def check(self, run: Run, dead: frozenset[int]) -> None:
+        """Raises `FailingRunError` if a copy of the run does not recover without these processes."""
+        run = run.fork()
+        for process in sorted(dead):
+            if process in run.world.mortals(run.state.down):
+                run.do(Act(process, DEATH))
+        if self.outcome(run):
+            raise FailingRunError(run)
+
+
+def possible_deaths(world: World) -> Iterator[frozenset[int]]:
+    """Each set of processes that the enemy can kill, the smallest first."""
+    away = world.initial().down
+    mortals, most = world.mortals(away), sum(count for _, count in world.enemy.deaths)
+    for size in range(most + 1):
+        for dead in combinations(mortals, size):
+            if all(each in world.mortals(away.union(dead[:at])) for at, each in enumerate(dead)):
+                yield frozenset(dead)

@@ -1,0 +1,32 @@
+"""Runs the few lines in which a level describes its service on one machine."""
+
+from functools import lru_cache
+from typing import Any, Final
+
+from engine.checker.parse.syntax import CodeError
+from engine.checker.run._model_function import ModelFunction
+from engine.checker.run.booleans import unboxed
+from engine.checker.run.machine import Variables
+from engine.checker.run.typed_machine import TypedMachine
+from engine.checker.setup import CLIENT, ERROR, REQUEST, Letter, Model
+from engine.events import Send
+
+CACHED_OPERATIONS: Final = 20_000
+_ORIGIN: Final = ("service", "model")
+
+
+def model_of(machine: TypedMachine, process: int) -> Model:
+    """`machine` runs the model's text. The model raises `CodeError` for a mistake in it."""
+    names = list(machine.setup.roles[machine.role_ids[process]].variables)
+
+    @lru_cache(maxsize=CACHED_OPERATIONS)
+    def apply(state: Variables, request: Letter) -> tuple[Variables, Any]:
+        after, commands = machine.outcome(process, state, REQUEST, machine.fields_of(CLIENT, request))
+        if error := after[names.index(ERROR)]:
+            raise CodeError(error[1], error[0], _ORIGIN)
+        replies = [each.payload for each in commands if isinstance(each, Send) and each.receiver == CLIENT]
+        if len(commands) != 1 or not replies or replies[0].values[0] != request.values[0]:
+            raise CodeError("the model must reply to each request once, and do nothing else", 1, _ORIGIN)
+        return after, unboxed(replies[0].values[1:])
+
+    return Model(machine.begin(process), ModelFunction(machine, process, apply))

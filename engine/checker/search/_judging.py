@@ -1,0 +1,29 @@
+"""Judges a calm run within the limits of a verdict."""
+
+from engine.checker._releases import Release
+from engine.checker.search.asynchronous.progress import (
+    MAX_LETTERS,
+    MAX_TIMEOUTS,
+    PATIENCE,
+    PATIENT_STEPS,
+)
+from engine.checker.world._calm import WATCHED_STEPS, CalmRun, Limits, follow
+from engine.checker.world.state import State
+from engine.checker.world.transitions import World
+
+
+def judged_from(world: World, start: State, effort: int = 1) -> CalmRun:
+    """A run that is cut gets more time. If it then fails without ending, the shorter one is returned.
+
+    `effort` multiplies the steps for which finished work is watched.
+    """
+    limits = Limits(MAX_TIMEOUTS, MAX_LETTERS, PATIENT_STEPS, effort * WATCHED_STEPS)
+    run = follow(world, start, limits)
+    if run.trace.ending != "cut":
+        return run
+    patient = limits._replace(timeouts=PATIENCE * MAX_TIMEOUTS, letters=PATIENCE * MAX_LETTERS)
+    longer = follow(world, start, patient)
+    if world.setup.release < Release.V0_6:
+        return run if longer.trace.failure else longer
+    fails_either_way = run.trace.failure and longer.trace.failure
+    return run if fails_either_way and longer.trace.ending != "quiet" else longer

@@ -1,0 +1,110 @@
+"""Puts the parts of the search together, from the quickest to the most thorough."""
+
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from dataclasses import replace
+from functools import cache
+from typing import Final
+
+from engine.cached import cached_property
+from engine.checker.search.asynchronous.failing_runs import unfinished_run, unsafe_run
+from engine.checker.search.asynchronous.long_runs import PHASE, long_runs
+from engine.checker.search.asynchronous.progress import Outcome, Progress
+from engine.checker.search.asynchronous.safety import ALL, Reduction, Safety
+from engine.checker.search.asynchronous.steps import Locals, Steps
+from engine.checker.search.giving_up import is_exhausted, largest_variable
+from engine.checker.search.simplest_attack import SimplestSearch
+from engine.checker.world.goals import JAM
+from engine.checker.world.trace import Trace, play
+from engine.checker.world.transitions import World
+from engine.oracle.question import SearchLimits
+
+NARROW_STATES: Final = 4_000
+"""How long a narrow enemy looks for a simple run. It never grants a win."""
+STEPS_PER_STATE: Final = 32
+"""A step is looked up in a table, so this many count as one state of the limits."""
+
+
+class LimitError(Exception):
+    """Ends a search that has used up its limits, or is cancelled."""
+
+
+class AsynchronousSearch:
+    def __init__(self, world: World, limits: SearchLimits, earlier: int) -> None:
+        """`earlier` is the number of states that other searches have used of the same limits."""
+        self._world, self._limits, self._earlier, self._steps_taken = world, limits, earlier, 0
+        self.visited, self.stopped, self.grew = 0, False, ""
+
+    @cached_property
+    def _free(self) -> Steps:
+        return Steps(self._world, {})
+
+    @cached_property
+    def _bounded(self) -> Steps:
+        return Steps(self._world, self._world.setup.bounds)
+
+    @cached_property
+    def _progress(self) -> Progress:
+        return Progress(self._free, self._spend)
+
+    def run(self) -> Trace | None:
+        try:
+            return self.simple_attack() or self.long_attack() or self.attack_within_bounds()
+        except LimitError:
+            self.stopped, self.grew = True, largest_variable(self._world)
+            return None
+
+    def _spend(self, steps: int) -> None:
+        self._steps_taken += steps
+        while self._steps_taken >= STEPS_PER_STATE:
+            self._steps_taken, self.visited = self._steps_taken - STEPS_PER_STATE, self.visited + 1
+            if self._limits.should_stop(self._earlier + self.visited) or is_exhausted(self._world):
+                raise LimitError
+
+    def simple_attack(self) -> Trace | None:
+        """The run with the fewest tricks, if it needs no held letter and at most two early timers."""
+        world = self._world
+        narrow = replace(world.setup, enemy=replace(world.enemy, asynchronous=False, any_time=False, delays=2))
+        limits = replace(self._limits, states=min(NARROW_STATES, self._limits.states))
+        search = SimplestSearch(World(narrow, world.orders), limits, self._earlier)
+        attack = search.run()
+        self.visited += search.visited
+        if self._limits.stopped:
+            raise LimitError
+        # This enemy can always jam the road, or keep two processes duelling, so neither is a failure.
+        if not attack or (attack.tricks and attack.failure and attack.failure.goal == JAM):
+            return None
+        with suppress(ValueError):
+            return trace if (trace := play(world, attack.moves)).failure else None
+        return None
+
+    def attack_within_bounds(self, reductions: frozenset[Reduction] = ALL) -> Trace | None:
+        safety, bounded = Safety(self._bounded, self._spend, reductions), self._bounded
+        if broken := safety.violation():
+            return unsafe_run(self._free, broken.run())
+        free = self._unbounded(bounded)
+        for locals, acts in safety.stops():
+            if self._is_stuck(free(locals)):
+                return unfinished_run(self._free, self._progress, acts())
+        return None
+
+    def _unbounded(self, steps: Steps) -> Callable[[Iterable[int]], Locals]:
+        """Translates the states of other steps into those without bounds."""
+        free = cache(lambda local: self._free.number(steps.locals[local]._replace(written=0, spare=0)))
+        return lambda locals: tuple(map(free, locals))
+
+    def long_attack(self, *runs_and_seed: int) -> Trace | None:
+        for acts, locals in long_runs(self._free, *runs_and_seed):
+            self._spend(PHASE)
+            if self._free.violation(locals):
+                return unsafe_run(self._free, acts)
+            if self._is_stuck(locals):
+                return unfinished_run(self._free, self._progress, acts)
+        return None
+
+    def _is_stuck(self, locals: Locals) -> bool:
+        """Whether a calm run from here fails. One that goes on and on leaves the orders undecided."""
+        found = self._progress.failure(locals)
+        if found and found[1] is Outcome.ENDLESS and not self.stopped:
+            self.stopped, self.grew = True, "after the enemy stops, the run neither ends nor gets the work done"
+        return bool(found and found[1] is Outcome.FAILS)

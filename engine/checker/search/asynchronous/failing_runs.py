@@ -1,0 +1,123 @@
+"""Shortens a failing list of acts, and turns it into a run of the `World`."""
+
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterator, Sequence
+from itertools import chain, combinations, product
+from typing import Final
+
+from engine.checker.search.asynchronous.progress import Outcome, Progress
+from engine.checker.search.asynchronous.steps import Act, Event, Locals, Steps
+from engine.checker.setup import TIMER
+from engine.checker.world.acts import Replay as Replay
+from engine.checker.world.trace import Trace, play
+
+MAX_WORK: Final = 300_000
+"""The most acts to perform while shrinking a run."""
+MAX_RENUMBERED: Final = 20_000
+"""The most acts to renumber. They lead to new states, so the code must run for each."""
+
+
+def performed(steps: Steps, acts: Sequence[Act]) -> tuple[list[Act], Locals]:
+    """Those of the acts that are possible in turn, up to the first violation, and the state after them."""
+    locals, road, done = steps.initial, 0, []
+    for act in acts:
+        process, event, crash = act
+        if steps.violation(locals):
+            break
+        if steps.urgent(locals) in (None, process) and event in steps.events(locals[process], road):
+            if crash is not None:  # Without the acts before it, its block may stop sooner.
+                cause = process, steps.locals[locals[process]].variables, event, 0
+                act = act._replace(crash=min(crash, steps.world.line_count(cause)))
+            step = steps.step(locals[process], event, act.crash)
+            locals, road = steps.taken(locals, step), road | step.bits
+            done.append(act)
+    return done, locals
+
+
+def shrunk(
+    steps: Steps, acts: Sequence[Act], fails: Callable[[Locals], object], limit: int = 0
+) -> tuple[list[Act], Locals]:
+    """A failing run in which each act and crash is needed (delta debugging), unless that takes long."""
+    acts, locals = performed(steps, acts)
+    size, work = max(1, len(acts) // 2), 0
+    while size:
+        before = len(acts)
+        for start in reversed(range(0, len(acts), size)):
+            if (work := work + len(acts)) > (limit or MAX_WORK):
+                return acts, locals
+            fewer, end = performed(steps, acts[:start] + acts[start + size :])
+            if len(fewer) < len(acts) and fails(end):
+                acts, locals = fewer, end
+        for at in [at for at, act in enumerate(acts) if act.crash is not None and size == 1][::-1]:
+            calmer, end = performed(steps, [*acts[:at], acts[at]._replace(crash=None), *acts[at + 1 :]])
+            if len(calmer) > at and fails(end):
+                acts, locals = calmer, end
+        size = size // 2 or int(len(acts) < before)
+    return acts, locals
+
+
+def with_fewer_timeouts(steps: Steps, acts: list[Act], fails: Callable[[Locals], object]) -> list[Act]:
+    """Leaving out a timeout renumbers the later ballots. Each letter is replaced by the one in its place."""
+    work = 0
+    while True:
+        for left_out in _timeouts_to_leave_out(acts):
+            if (work := work + len(acts)) > MAX_RENUMBERED:
+                return acts
+            fewer, end = performed(steps, _renumbered(steps, acts, left_out))
+            if fails(end):
+                acts = fewer
+                break
+        else:
+            return acts
+
+
+def _timeouts_to_leave_out(acts: Sequence[Act]) -> Iterator[list[int]]:
+    """Many before few. Rivals may have to lose equally many, so that their ballots stay in the same order."""
+    timeouts = defaultdict[int, list[int]](list)
+    for at, act in enumerate(acts):
+        timeouts[act.process] += [at] * (act.event == TIMER)
+    size = max(map(len, timeouts.values()), default=0)
+    while size:
+        chunks = [[own[at : at + size] for at in range(0, len(own), size)] for own in timeouts.values()]
+        yield from chain(*chunks)
+        yield from (one + other for pair in combinations(chunks, 2) for one, other in product(*pair))
+        size //= 2
+
+
+def _renumbered(steps: Steps, acts: Sequence[Act], left_out: Collection[int]) -> list[Act]:
+    old, new, renamed, kept = list(steps.initial), list(steps.initial), dict[Event, Event](), []
+    for at, (process, event, crash) in enumerate(acts):
+        _, old[process], before, _ = steps.step(old[process], event, crash)
+        if at not in left_out:
+            act, new[process], after, _ = steps.step(new[process], renamed.get(event, event), crash)
+            pairs = zip(before, after, strict=False)
+            renamed.update((a, b) for a, b in pairs if steps.receivers[a] == steps.receivers[b])
+            kept.append(act)
+    return kept
+
+
+def unsafe_run(steps: Steps, acts: Sequence[Act]) -> Trace:
+    """The run for acts that break a "never" goal."""
+    return play(steps.world, Replay(steps.world).moves_for(shrunk(steps, acts, steps.violation)[0]))
+
+
+def unfinished_run(steps: Steps, progress: Progress, acts: Sequence[Act]) -> Trace:
+    """The run for acts after which a calm run fails."""
+
+    def fails(locals: Locals) -> bool:
+        found = steps.urgent(locals) is None and progress.failure(locals)
+        return bool(found and found[1] is Outcome.FAILS)
+
+    acts, locals = shrunk(steps, acts, fails)
+    found, replay, calm = progress.failure(locals), Replay(world := steps.world), list[Act]()
+    assert found is not None
+    progress.outcome(locals, found[0], calm)
+    replay.moves_for(acts)
+    replay.lose_the_rest()
+    if not found[0] and (trace := play(world, replay.moves)).failure:
+        return trace
+    if (trace := play(world, replay.moves_for(calm))).failure:
+        return trace
+    # The timers have come round in another order, which escapes. The enemy can keep to its own for ever.
+    undone = next(filter(None, map(world.unmet, reversed(replay.states))))
+    return Trace(world, tuple(replay.moves), tuple(replay.states), "loop", undone)

@@ -1,0 +1,275 @@
+"""Visits every state that an asynchronous enemy can reach within the bounds, to find a broken "never" goal.
+
+A state is each process's own, and the set of letters sent so far. Six reductions keep their number small.
+None of them knows the protocol, and each can be switched off to test it.
+"""
+
+from collections import defaultdict, deque
+from collections.abc import Callable, Hashable, Iterator
+from functools import cache, partial, reduce
+from itertools import chain, product
+from operator import or_
+from typing import Final, Literal, NamedTuple, get_args
+
+from engine.checker.search.asynchronous.covering import Cover
+from engine.checker.search.asynchronous.failing_runs import performed
+from engine.checker.search.asynchronous.relevance import local_graph, relevant_letters
+from engine.checker.search.asynchronous.steps import Act, Locals, Options, Step, Steps, replaced
+from engine.checker.search.asynchronous.symmetry import Symmetry, symmetries
+from engine.checker.setup import RESTART, START
+
+Reduction = Literal["relevance", "postponing", "subsumption", "symmetry", "hurrying", "merging"]
+"""
+- relevance: a letter is dropped once its receiver will never react to it again.
+- postponing: a step that nobody can notice waits until its process takes one that somebody can.
+- subsumption: a state is skipped if another has all of its letters, and can reach it by postponed steps.
+- symmetry: of two states that differ only in which of some equal processes is which, one is enough.
+- hurrying: a step that only adds letters, such as sending one again, is taken before any other.
+- merging: of the states of a process that behave alike within the bounds, one is enough.
+"""
+ALL: Final = frozenset[Reduction](get_args(Reduction)) - {"merging"}
+"""Those that keep every state that a process can reach, as a calm run beyond the bounds needs."""
+
+Acts = tuple[Act, ...]
+Finishes = Callable[[Options], bool]
+
+
+class Reached(NamedTuple):
+    """A state, and the last acts on the way to it."""
+
+    locals: Locals
+    road: int
+    acts: Acts = ()
+    before: "Reached | None" = None
+
+    def run(self) -> list[Act]:
+        return _with_prompt_restarts(self.acts_so_far())
+
+    def acts_so_far(self) -> list[Act]:
+        parts, state = list[Acts](), self
+        while state.before:
+            parts.append(state.acts)
+            state = state.before
+        return [act for part in reversed(parts) for act in part]
+
+
+def _with_prompt_restarts(acts: list[Act]) -> list[Act]:
+    """Moves each restart to just after its crash. It reads no letter, so that changes nothing else."""
+    for at, act in enumerate(acts):
+        later = (place for place in range(at + 1, len(acts)) if acts[place].process == act.process)
+        if act.crash is not None and (place := next(later, None)) is None:
+            acts.insert(at + 1, Act(act.process, RESTART))  # It is skipped if the process has none.
+        elif act.crash is not None and place and acts[place].event == RESTART:
+            acts.insert(at + 1, acts.pop(place))
+    return acts
+
+
+class Reach(NamedTuple):
+    """What a process can do with a set of letters.
+
+    Attributes:
+        silent: the states that it can reach without anybody noticing, each with its acts.
+        loud: (next state, letters sent) -> acts that are silent but for the last.
+    """
+
+    silent: dict[int, Acts]
+    loud: dict[tuple[int, int], Acts]
+
+
+class _Reach(Reach):
+    midway: dict[tuple[int, int], Acts]
+    """(A state between two deeds of a loud step, the state after that step) -> the acts."""
+
+
+class Safety:
+    def __init__(
+        self, steps: Steps, spend: Callable[[int], None], reductions: frozenset[Reduction] = ALL
+    ) -> None:
+        """`spend` is told of all work, in steps. It raises an exception to end the search."""
+        self._steps, self._spend, self._reductions = steps, spend, reductions
+        merges = "merging" in reductions
+        graph = local_graph(steps, spend, merges) if merges or reductions & {"relevance", "symmetry"} else {}
+        self._merged, self.has_graph = graph if merges else {}, bool(graph)
+        self._urgent = (RESTART, START) if steps.counts_crashes else (START,)
+        """The events that come before any other. Unlimited restarts may wait, which `run` puts right."""
+        self._relevant = relevant_letters(graph) if "relevance" in reductions else {}
+        self._symmetries = symmetries(steps, graph) if "symmetry" in reductions else []
+        self.visited = 0
+        self._start_afresh()
+
+    def _start_afresh(self) -> None:
+        self._reach, self._images_of = cache(self._reach_of), cache(self._mirrored)
+        self._masks = cache(self._masks_of)
+        self._seen = set[tuple[Locals, int]]()
+        self._covers = defaultdict[Hashable, Cover](Cover)
+        """By what the goals see, which postponed steps never change."""
+        self._states: list[Reached] = []
+
+    def stops(self, finishes: Finishes | None = None) -> Iterator[tuple[Locals, Callable[[], list[Act]]]]:
+        """After a search, all that the processes can reach, each with a function that gives the way there.
+
+        `finishes` gets each process's options. If it returns True, their combinations are left out.
+        """
+        seen = set[Locals]()
+        for images, (state, options, symmetry) in self.options().items():
+            for locals in () if finishes and finishes(images) else product(*map(sorted, options)):
+                self._spend(1)
+                if (image := symmetry.locals(locals) if symmetry else locals) not in seen:
+                    seen.add(image)
+                    yield image, partial(self._run_to, state, locals, symmetry)
+
+    def options(self) -> dict[Options, tuple[Reached, Options, Symmetry | None]]:
+        """The `stops` as combinations. Each is the mirror image of the options of a state, under a symmetry."""
+        found: dict[Options, tuple[Reached, Options, Symmetry | None]] = {}
+        for state in (each for each in self._states if self._due(each.locals) is None):
+            silent = (each.silent for each in self._reaches(state))
+            options = tuple([frozenset([s for s in own if not self._steps.locals[s].due]) for own in silent])
+            for each in () if options in found else (None, *self._symmetries):
+                found.setdefault(each.options(options) if each else options, (state, options, each))
+        return found
+
+    def samples(self, real: Steps) -> Iterator[tuple[Locals, Callable[[], list[Act]]]]:
+        """Like `stops`, but only what the way to each state leads to in `real`, where nothing is merged."""
+        known: dict[int, Locals] = {}
+
+        def locals_of(state: Reached) -> Locals:
+            if id(state) not in known:
+                locals = locals_of(state.before) if state.before else real.initial
+                for process, event, crash in state.acts:
+                    locals = replaced(locals, process, real.step(locals[process], event, crash).after)
+                known[id(state)] = locals
+            return known[id(state)]
+
+        return ((locals, each.run) for each in self._states if real.urgent(locals := locals_of(each)) is None)
+
+    def _run_to(self, state: Reached, locals: Locals, symmetry: Symmetry | None) -> list[Act]:
+        pairs = zip(self._reaches(state), locals, strict=True)
+        acts = _with_prompt_restarts(
+            [*state.acts_so_far(), *(act for reach, end in pairs for act in reach.silent[end])]
+        )
+        return list(map(symmetry.act, acts)) if symmetry else acts
+
+    def _reaches(self, state: Reached) -> list[_Reach]:
+        """One for each process."""
+        steps, road = self._steps, state.road
+        old = road | ~self._masks(state.locals)[0]
+        boxes = zip(state.locals, steps.inboxes, steps.outboxes, strict=True)
+        return [self._reach(local, road & inbox, old & outbox) for local, inbox, outbox in boxes]
+
+    def _masks_of(self, locals: Locals) -> tuple[int, list[tuple[int, int]]]:
+        """The relevant letters, and each process that may act, with those that are relevant to the others."""
+        relevant, urgent = [self._relevant.get(each, -1) for each in locals], self._due(locals)
+        actors = range(len(locals)) if urgent is None else [urgent]
+        return reduce(or_, relevant), [(p, reduce(or_, relevant[:p] + relevant[p + 1 :], 0)) for p in actors]
+
+    def _reach_of(self, local: int, road: int, old: int) -> _Reach:
+        """Sending one of the `old` letters changes nothing."""
+        steps, found, postponing = self._steps, _Reach({local: ()}, {}), "postponing" in self._reductions
+        found.midway = {}
+        for here in (queue := [local]):
+            self._spend(len(found.silent[here]))
+            is_loud = steps.locals[here].due in self._urgent or not postponing
+            for step in self._steps_from(here, road):
+                if step.bits & ~old or is_loud or steps.visible(step.after) != steps.visible(local):
+                    found.loud.setdefault((step.after, step.bits), (*found.silent[here], step.act))
+                    for between in steps.midway(here, step):
+                        found.midway.setdefault((between, step.after), (*found.silent[here], step.act))
+                elif step.after not in found.silent:
+                    found.silent[step.after] = (*found.silent[here], step.act)
+                    queue.append(step.after)
+        return found
+
+    def _steps_from(self, local: int, road: int) -> list[Step]:
+        if self._merged:
+            self._spend(len(events := self._merged[local]) // 4)
+            due = [(e, own) for e, own in events.items() if isinstance(e, str) or road >> e & 1]
+            return [step for event, own in due for step in own or self._steps.choices(local, event)]
+        self._spend(len(possible := self._steps.useful_events(local, road)))
+        return [step for event in possible for step in self._steps.choices(local, event)]
+
+    def _due(self, locals: Locals) -> int | None:
+        """The process that must act next."""
+        due = [self._steps.locals[each].due for each in locals]
+        return next((due.index(event) for event in self._urgent if event in due), None)
+
+    def violation(self) -> Reached | None:
+        """The first state that breaks a goal, in breadth-first order."""
+        broken, steps = self._first_violation(), self._steps
+        if broken and RESTART not in self._urgent and not steps.violation(performed(steps, broken.run())[1]):
+            # It needs a restart to wait, such as one that undoes a deed. In a real run, none does.
+            self._urgent = (RESTART, START)
+            self._start_afresh()
+            return self._first_violation()
+        return broken
+
+    def _first_violation(self) -> Reached | None:
+        queue = deque(self._new([Reached(self._steps.initial, 0)]))
+        while queue:
+            state, later = queue.popleft()
+            if self._is_covered(state, later):
+                continue
+            self.visited += 1
+            if self._steps.violation(state.locals):
+                return state
+            reaches = self._reaches(state)
+            if broken := self._broken_midway(state, reaches):
+                return broken
+            self._states.append(state)
+            queue.extend(self._new(self._successors(state, reaches)))
+        return None
+
+    def _broken_midway(self, state: Reached, reaches: list[_Reach]) -> Reached | None:
+        """A next step that breaks a goal with one deed, and repairs it with another."""
+        violation = self._steps.violation
+        for process, _ in self._masks(state.locals)[1]:
+            for (between, after), acts in reaches[process].midway.items():
+                locals = replaced(state.locals, process, between)
+                if violation(locals) and not violation(replaced(locals, process, after)):
+                    return Reached(locals, state.road, acts, state)
+        return None
+
+    def _successors(self, state: Reached, reaches: list[_Reach]) -> list[Reached]:
+        """Without those that were seen before."""
+        steps, (locals, road, _, _), found = self._steps, state, []
+        may_crash = not steps.counts_crashes or steps.crashes(locals) < steps.world.enemy.crashes
+        relevant, hurries = self._relevant.get, "hurrying" in self._reductions
+        for process, others in self._masks(locals)[1]:
+            self._spend(len(loud := reaches[process].loud))
+            for (after, sent), acts in loud.items():
+                if may_crash or acts[-1].crash is None:
+                    moved, letters = (
+                        replaced(locals, process, after),
+                        (road | sent) & (others | relevant(after, -1)),
+                    )
+                    if hurries and after == locals[process] and letters & ~road:
+                        return [Reached(moved, letters, acts, state)]
+                    if (moved, letters) not in self._seen:
+                        found.append(Reached(moved, letters, acts, state))
+        return found
+
+    def _new(self, states: list[Reached]) -> Iterator[tuple[Reached, int]]:
+        """Records and yields those that are new, each with the number of the next entry in its `Cover`."""
+        for state in states:
+            if (key := (state.locals, state.road)) not in self._seen:
+                self._seen.add(key)
+                if not self._is_covered(state, 0):
+                    cover = self._images_of(state.locals)[0][2]
+                    self._seen.update((each.locals(key[0]), each.road(key[1])) for each in self._symmetries)
+                    if "subsumption" in self._reductions:
+                        options = list(chain.from_iterable(each.silent for each in self._reaches(state)))
+                        self._spend(len(options) * (1 + cover.size // 4096) // 16)
+                        cover.add(options, state.road)
+                    yield state, cover.size
+
+    def _is_covered(self, state: Reached, first: int) -> bool:
+        """`first` is the first entry that counts. Mirror images in another `Cover` count only if it is 0."""
+        images = self._images_of(state.locals)
+        for symmetry, locals, cover in images:
+            road = symmetry.road(state.road) if symmetry else state.road
+            if (not first or cover is images[0][2]) and cover.covers(locals, road, first):
+                return True
+        return False
+
+    def _mirrored(self, locals: Locals) -> list[tuple[Symmetry | None, Locals, Cover]]:
+        images = [(None, locals), *((each, each.locals(locals)) for each in self._symmetries)]
+        return [(each, image, self._covers[tuple(map(self._steps.visible, image))]) for each, image in images]

@@ -1,0 +1,222 @@
+"""Measures what a typed protocol costs in its scored run."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import chain, islice, pairwise
+from typing import Any, Final, NamedTuple
+
+from engine.checker.search.asynchronous.progress import MAX_LETTERS, PATIENCE
+from engine.checker.search.calm_runs import calm_run, judged_run
+from engine.checker.setup import CLIENT, CLIENT_EVENTS, REPLY, REQUEST, TIMER, Letter
+from engine.checker.values import FrozenDict
+from engine.checker.world.state import Envelope, Move, State
+from engine.checker.world.trace import Trace, calm_steps
+from engine.checker.world.transitions import World
+from engine.events import Send
+
+TIMEOUT_HOURS: Final = 10
+"""What a timeout costs in a service, whatever the length of its timer."""
+
+
+class Journey(NamedTuple):
+    """A letter of a calm run. It arrives in this `hour`."""
+
+    sender: str
+    receiver: str
+    hour: int
+
+
+class Cost(NamedTuple):
+    """The letters between different processes, the hour of the last deed, and who changes a disk, each time."""
+
+    letters: tuple[Journey, ...]
+    hours: int
+    writers: tuple[str, ...]
+
+    @property
+    def scores(self) -> dict[str, int]:
+        return {"letters": len(self.letters), "hours": self.hours, "writes": len(self.writers)}
+
+
+class ServiceCost(NamedTuple):
+    """Each is the most that one request costs in the second half of the script. The first half is a warm-up.
+
+    Attributes:
+        letters, hours, writers: as in `Cost`, from the hour in which the client first asks.
+        size: the number of values in a letter.
+        growth: how much larger that is for the last of these requests than for the first.
+        failover: the hours of one more request, after a death. 0 if the level has no deaths.
+        failover_letters, failover_size: the number of letters for that request, and the size of the largest.
+        all_letters: the letters of the whole run, including the warm-up.
+    """
+
+    letters: tuple[Journey, ...] = ()
+    hours: int = 0
+    writers: tuple[str, ...] = ()
+    size: int = 0
+    growth: int = 0
+    failover: int = 0
+    failover_letters: int = 0
+    failover_size: int = 0
+    all_letters: tuple[Journey, ...] = ()
+
+    @property
+    def scores(self) -> dict[str, int]:
+        return Cost(self.letters, self.hours, self.writers).scores | {
+            "size": self.size,
+            "failover": self.failover,
+        }
+
+
+class _Step(NamedTuple):
+    """What a handler does in this `hour`. `outputs` are its replies and deeds, in a service."""
+
+    hour: int
+    event: str
+    letter: Letter | None
+    letters: list[tuple[Journey, Letter]]
+    outputs: list[Letter]
+    writers: list[str]
+    has_deed: bool
+
+
+def scored_run(world: World) -> Trace:
+    """The calm run. If a service can lose a server, the one that replied last dies before the last request."""
+    run = judged_run(world)
+    if run.failure or not (world.setup.service and world.enemy.deaths):
+        return run
+    last = world.service.script[-1].values[0]
+    at = sum(last not in world.history(each).requests for each in run.states) - 1
+    victim = world.history(run.states[at]).replier
+    death = Move("kill", world.servers[0] if victim is None else victim)
+    return calm_run(world, [*run.moves[:at], death], PATIENCE)
+
+
+def keeps_sending(run: Trace) -> bool:
+    """Whether letters still go out long after the end of a calm run, if it is left to go on."""
+    states = _afterwards(run, 2 * MAX_LETTERS)
+    if run.world.violation(states[-1]):
+        return bool(states[-1].road)  # A flood jams it.
+    return any(each.road for each in states[MAX_LETTERS + 2 :])
+
+
+def sends_after_end(run: Trace) -> bool:
+    """Whether a timer makes one process write to another after the end of a calm run."""
+    letters = (run.world.envelope(each) for state in _afterwards(run, MAX_LETTERS)[1:] for each in state.road)
+    return any(each.sender != each.receiver for each in letters)
+
+
+def _afterwards(run: Trace, steps: int) -> list[State]:
+    """The last state of a calm run, and those that follow if it is left to go on, up to any violation."""
+    states = []
+    for state, _ in islice(calm_steps(run.world, run.states[-1]), steps + 1):
+        states.append(state)
+        if run.world.violation(state):
+            break
+    return states
+
+
+def cost_of(run: Trace) -> Cost | None:
+    """A letter takes an hour, or none if it is to oneself. None if the run needs a timer, or never ends."""
+    if run.failure or run.ending != "quiet":
+        return None
+    steps = list(_steps(run))
+    if any(each.event == TIMER for each in steps):
+        return None
+    letters = tuple(journey for each in steps for journey, _ in each.letters)
+    hours = max((each.hour for each in steps if each.has_deed), default=0)
+    return Cost(letters, hours, tuple(name for each in steps for name in each.writers))
+
+
+def last_round(run: Trace) -> int:
+    """The round of a calm run's last deed, where dawn counts as the last round. 0 without rounds."""
+    world, pairs = run.world, pairwise(run.states)
+    rounds = (old.round for old, new in pairs if world.as_goals_see(old) != world.as_goals_see(new))
+    return min(max(rounds, default=0), world.setup.rounds)
+
+
+def service_cost(run: Trace) -> ServiceCost | None:
+    """For the `scored_run` of a service. None if it never ends, or leaves a request without a reply."""
+    script, history = run.world.service.script, run.world.history(run.states[-1])
+    if run.failure or run.ending != "quiet" or len(history.replies) < len(script):
+        return None
+    by_request: dict[Letter | None, list[_Step]] = {None: []}
+    current = None
+    for step in _steps(run):
+        if step.event == REQUEST:
+            current = step.letter
+        by_request.setdefault(current, []).append(step)
+    costs = [_request_cost(each, by_request[each]) for each in script]
+    after_death = costs.pop() if run.world.enemy.deaths else ServiceCost()
+    costs = costs[len(costs) // 2 :]
+    return ServiceCost(
+        letters=max((each.letters for each in costs), key=len),
+        hours=max(each.hours for each in costs),
+        writers=max((each.writers for each in costs), key=len),
+        size=max(each.size for each in costs),
+        growth=costs[-1].size - costs[0].size,
+        failover=after_death.hours,
+        failover_letters=len(after_death.letters),
+        failover_size=after_death.size,
+        all_letters=tuple(journey for step in chain(*by_request.values()) for journey, _ in step.letters),
+    )
+
+
+def _request_cost(request: Letter, steps: Sequence[_Step]) -> ServiceCost:
+    """The steps go from the client's first try to that of the next client."""
+    start, ticket = steps[0].hour, request.values[0]
+    replied = (e.hour for e in steps for kind, values in e.outputs if kind == REPLY and values[0] == ticket)
+    sent = [letter for each in steps for letter in each.letters]
+    return ServiceCost(
+        letters=tuple(journey._replace(hour=journey.hour - start) for journey, _ in sent),
+        hours=min(replied) - start,
+        writers=tuple(name for each in steps for name in each.writers),
+        size=max((_count(letter.values) for _, letter in sent), default=0),
+    )
+
+
+def _count(values: Iterable[Any]) -> int:
+    """The simple values among these, and inside them."""
+    count = 0
+    for value in values:
+        if isinstance(value, FrozenDict):
+            count += _count(value.items())
+        elif isinstance(value, tuple | frozenset):
+            count += _count(value)
+        else:
+            count += 1
+    return count
+
+
+def _steps(run: Trace) -> Iterator[_Step]:
+    """A request or a timeout comes when the road is empty, and so after all earlier steps."""
+    world, machine = run.world, run.world.machine
+    clocks, due = [0] * machine.processes, dict[Envelope, list[int]]()
+    for state, move in zip(run.states, run.moves, strict=False):
+        if (reaction := world.reaction(state, move)) is None:
+            continue
+        process, event, envelope, lines = reaction
+        if event in (*CLIENT_EVENTS, TIMER):
+            clocks[process] = max(clocks) + (TIMEOUT_HOURS if event == TIMER else 0)
+        elif envelope:
+            clocks[process] = max(clocks[process], due[envelope].pop(0))
+        now, name = clocks[process], machine.names[process]
+        role, before = world.setup.roles[machine.role_ids[process]], world.variables(state)[process]
+        letters, outputs, writers, has_deed = [], [], [], False
+        for line in lines:
+            changed = {
+                n for n, old, new in zip(role.variables, before, line.variables, strict=True) if old != new
+            }
+            before = line.variables
+            if not changed.isdisjoint(role.deeds):
+                has_deed = True
+            elif changed & role.kept:
+                writers.append(name)
+            for sent in (each for each in line.commands if isinstance(each, Send)):
+                if sent.receiver == CLIENT:
+                    outputs.append(sent.payload)
+                    continue
+                arrival = now if sent.receiver == process else now + 1
+                due.setdefault(Envelope(process, sent.receiver, sent.payload), []).append(arrival)
+                if sent.receiver != process:
+                    letters.append((Journey(name, machine.names[sent.receiver], arrival), sent.payload))
+        yield _Step(now, event, envelope.letter if envelope else None, letters, outputs, writers, has_deed)

@@ -1,0 +1,45 @@
+"""Tells when a proof is plainly out of reach, because repeating one event gives a process ever new states."""
+
+from typing import Final
+
+from engine.checker._releases import Release
+from engine.checker.search.asynchronous.steps import Steps
+from engine.checker.search.calm_runs import calm_run
+from engine.checker.search.giving_up import is_exhausted
+from engine.checker.setup import TIMER
+from engine.checker.world.acts import Event, act_of
+from engine.checker.world.transitions import World
+
+REPEATS: Final = 2_000
+"""A counter that gets this far is taken to have no end. The simulator's longest outage goes beyond it."""
+
+
+def has_endless_states(world: World) -> bool:
+    """Whether the state space looks infinite. It repeats each message and timeout that a calm run offers."""
+    steps, calm = Steps(world, world.setup.bounds), calm_run(world)
+    locals = list(steps.initial)
+    for state, move in zip(calm.states, calm.moves, strict=False):
+        process, event, _ = act_of(world, state, move)
+        locals[process] = steps.step(locals[process], event, None).after
+        events: list[Event] = [event, TIMER] if isinstance(event, int) else [TIMER]
+        if any(_never_repeats(steps, locals[process], each) for each in events):
+            return True
+    return False
+
+
+def _never_repeats(steps: Steps, local: int, event: Event) -> bool:
+    seen = set[int]()
+    while local not in seen and len(seen) < REPEATS:
+        if steps.world.setup.release >= Release.V0_7 and is_exhausted(steps.world):
+            return True  # A search would run out of work too.
+        seen.add(local)
+        if event == TIMER and not steps.locals[local].timer:
+            return False
+        choices = [each for each in steps.choices(local, event) if each.act.crash is None]
+        if not choices:  # It changes nothing, or goes beyond the bounds.
+            return False
+        local = choices[0].after
+        own = steps.locals[local]
+        if steps.world.machine.is_out_of_room(own.process, steps.world.values_of(own.variables)):
+            return True
+    return len(seen) == REPEATS

@@ -1,0 +1,282 @@
+"""The states of a `World` as integers, with its transitions cached. Only the search uses this.
+
+A move changes the variables of one process, and adds letters to the end of the road. So its result does not
+depend on the other processes or letters, and what `World` computes for one state holds for many.
+"""
+
+from collections.abc import Hashable, Sequence
+from dataclasses import dataclass
+from functools import cache, reduce
+from itertools import product
+from operator import or_
+from typing import Final
+
+from engine.checker.search.reductions import clients, crashes_can_wait, take_turns, twins
+from engine.checker.setup import ANY
+from engine.checker.world.state import ON_ROAD, Envelope, Move, Numbering, State
+from engine.checker.world.transitions import World
+
+_BITS: Final = 30
+"""The width of a field. Memory runs out long before a search has numbered so many values."""
+_MASK: Final = (1 << _BITS) - 1
+_COUNT_BITS: Final = 7
+"""The least width of the field that counts an envelope's copies."""
+
+Road = tuple[int, ...]
+Node = int
+"""A state without the order of its road. Its fields are, from the lowest bits: the number of its control part
+(everything but `locals` and `road`), each of its `locals`, and, if the enemy reorders, how often each
+envelope is on the road."""
+Served = tuple[str, int]
+"""Whose turn a step is, for fairness: the kind of its move, and the envelope or the process."""
+
+
+def served(state: State, move: Move) -> Served:
+    letters = {"deliver": state.road, "release": state.held}.get(move.kind)
+    return move.kind, letters[move.subject] if letters else move.subject
+
+
+@dataclass(slots=True)
+class Step:
+    """A move, from any state in which it has the same cause. A move for a letter leaves out its position.
+
+    Attributes:
+        change: what it adds to the node.
+        silences: whether a process stops reading, so that letters may leave the road.
+        notable: whether it changes anything that a goal can see.
+    """
+
+    tricks: int
+    change: int
+    silences: bool
+    notable: bool
+    move: Move
+    served: Served
+    sent: Road
+
+
+class Graph:
+    def __init__(self, world: World) -> None:
+        self._world, self._reorders = world, world.enemy.reorders
+        self.postpones_crashes = crashes_can_wait(world)
+        """Whether most crashes wait until all letters on the road are for one process."""
+        self.takes_turns = take_turns(world)
+        """Whether only the receiver of the oldest letter may act."""
+        self.runs_out_of_lies = False
+        """Whether a step has used the last of `ANY` lies. A further one might have broken a goal."""
+        # A step can add `road + 1` copies of a letter to a full road.
+        self._count_bits = max(_COUNT_BITS, (2 * world.setup.road + 1).bit_length())
+        self._count_mask = (1 << self._count_bits) - 1
+        self._controls = Numbering[State]()
+        *self._shifts, self._road_shift = (_BITS * (1 + at) for at in range(world.machine.processes + 1))
+        self._masks: dict[int, int] = {}
+        """Envelope -> the part of a node on which its arrival depends."""
+        self._offers: dict[tuple[int, Hashable], list[tuple[list[Move], int]]] = {}
+        """(control part, traffic) -> groups of moves that concern no letter on the road, with masks."""
+        self._steps: dict[Hashable, tuple[Step, ...]] = {}
+        self._unread: dict[int, tuple[frozenset[int], int]] = {}
+        """Control part -> the envelopes that nobody reads, and a mask without their fields."""
+        self._clients, self._twins = clients(world), twins(world)
+        self._fields = Numbering[tuple[Envelope, Hashable]]()
+        """Numbers the road's fields. Equal letters from different twins share one."""
+        self._parts = [self._mask(each) for each in self._twins]
+        """For each twin, the part of a node with the control part, its variables and the letters to it."""
+        self._twin_part = reduce(or_, self._parts, _MASK)
+        self._client_part = reduce(or_, map(self._mask, self._clients), _MASK)
+        self._unit, self._refunds = cache(self._unit_of), cache(self._refunds_for)
+        self._forgotten, self._anonymous = cache(self._without_finished), cache(self._anonymous_part)
+        self._sorting, self._by_channel = cache(self._sorting_of), cache(self._sorted_road)
+        self._anonymous_parts = Numbering[Hashable]()
+        self._representative, self._representatives = cache(self._first_like), dict[Hashable, Node]()
+
+    def node(self, state: State, road: Road) -> Node:
+        """The order of the timers never limits the enemy, so it is left out."""
+        control = self._controls(State((), (), tuple(sorted(state.timers)), *state[3:]))
+        fields = (local << shift for local, shift in zip(state.locals, self._shifts, strict=True))
+        return control + sum(fields) + sum(map(self._unit, road))
+
+    def state(self, node: Node, road: Road) -> State:
+        locals = tuple([node >> shift & _MASK for shift in self._shifts])
+        return State(locals, road, *self._controls.values[node & _MASK][2:])
+
+    def steps(self, node: Node, road: Road) -> list[tuple[int, tuple[Step, ...]]]:
+        """The steps from a state, in groups, each with the position of its letter or else 0."""
+        known, masks, found = self._steps, self._masks, []
+        postpone = self.postpones_crashes and len(set(map(masks.get, road))) > 1
+        turn = self.takes_turns and road and not self._controls.values[node & _MASK].agenda and masks[road[0]]
+        for at in self._world.places(road):
+            envelope = road[at]
+            if (at and road.index(envelope) < at) or (turn and masks[envelope] != turn):
+                continue  # An equal letter has the same steps, and another process's must wait.
+            if (steps := known.get(cause := (node & masks[envelope], envelope, postpone))) is None:
+                steps = known[cause] = self._letter_steps(node, envelope, postpone)
+            found.append((at, steps))
+        traffic = self._world.traffic(road)
+        if (offers := self._offers.get((node & _MASK, traffic))) is None:
+            offers = self._offers[node & _MASK, traffic] = self._other_moves(self.state(node, road))
+        for moves, mask in offers:
+            if turn and mask != turn:
+                continue
+            if (steps := known.get(other := (node & mask, traffic, moves[0]))) is None:
+                steps = known[other] = self._learn(node, self.state(node, road), moves)
+            found.append((0, steps))
+        return found
+
+    def _letter_steps(self, node: Node, envelope: int, postpone: bool) -> tuple[Step, ...]:
+        """With `postpone`, the only crashes are those between two letters that the receiver sends."""
+        state = self.state(node, (envelope,))
+        steps = self._learn(node, state, self._world.letter_moves(state, 0))
+        if not postpone:
+            return steps
+        return tuple(each for each in steps if each.move.crash is None or each.sent not in ((), steps[0].sent))
+
+    def silenced(self, node: Node) -> Node:
+        """A node without the letters that nobody reads."""
+        return node & (self._unread.get(node & _MASK) or self._find_unread(node))[1]
+
+    def without_finished_clients(self, node: Node) -> Node:
+        """In a node with an empty road, forget the variables that will never be used again."""
+        part = node & self._client_part
+        return node - part + self._forgotten(part)
+
+    def _without_finished(self, part: Node) -> Node:
+        state, envelope = self.state(part, ()), self._world.envelope
+        active = {*state.timers, *state.asleep, *(process for process, _ in state.agenda)}
+        active.update(process for each in state.held for process in envelope(each)[:2])
+        return self.node(self._world.forgetting(state, set(self._clients) - active), ())
+
+    def refunds(self, node: Node) -> list[int]:
+        """What to add to a node to give back some of the delays, holds and lies that the enemy has used."""
+        return self._refunds(node & _MASK)
+
+    def _refunds_for(self, control: int) -> list[int]:
+        used = self._controls.values[control]
+        fewer = product(range(used.delays + 1), range(len(used.held), used.holds + 1), range(used.lies + 1))
+        others = {self._controls(used._replace(delays=d, holds=h, lies=lies)) for d, h, lies in fewer}
+        return [other - control for other in others - {control}]
+
+    def key(self, node: Node, road: Road) -> Hashable:
+        """The same value for states that the search need not tell apart.
+
+        It leaves out the order of letters as far as the enemy can change it, and which twin is which.
+        """
+        node += self._sorting(node & _MASK)
+        if not self._reorders:
+            road = self._by_channel(road) if self._world.enemy.channels else road
+            return (node, road) if road else self.without_finished_clients(node)
+        if not self._twins:
+            return node
+        part = node & self._twin_part
+        return node - part + self._representative(part)
+
+    def _sorted_road(self, road: Road) -> Road:
+        return tuple(sorted(road, key=None if self._reorders else lambda each: self._world.envelope(each)[:2]))
+
+    def _sorting_of(self, control: int) -> int:
+        """What to add to a node to sort the letters for the next round, if their order does not matter."""
+        if not (self._world.setup.whole and (self._reorders or self._world.enemy.channels)):
+            return 0
+        state = self._controls.values[control]
+        return self._controls(state._replace(later=self._sorted_road(state.later))) - control
+
+    def _first_like(self, part: Node) -> Node:
+        """The first part of a node that differs from this one only in which twin is which."""
+        twins = map(self._anonymous, (part & mask for mask in self._parts), self._twins)
+        return self._representatives.setdefault(tuple(sorted(twins)), part)
+
+    def _anonymous_part(self, part: Node, twin: int) -> int:
+        """A number for a twin's part of a node, which does not say who any of the twins is."""
+        state = self.state(part, ())
+
+        def called(process: int) -> int:
+            return -1 if process == twin else -2 if process in self._twins else process
+
+        inbox = frozenset(
+            (sender, letter, copies)
+            for at, ((sender, _, letter), _) in enumerate(self._fields.values)
+            if (copies := (part >> (self._road_shift + self._count_bits * at)) & self._count_mask)
+        )
+        control = state._replace(
+            locals=(state.locals[twin],),
+            timers=tuple(sorted(map(called, state.timers))),
+            agenda=tuple((called(process), event) for process, event in state.agenda),
+            down=frozenset(map(called, state.down)),
+            deaf=frozenset((called(process), kind) for process, kind in state.deaf),
+        )
+        return self._anonymous_parts((control, inbox))
+
+    def road_after(self, road: Road, at: int, step: Step, after: Node) -> Road:
+        if step.move.kind in ON_ROAD:
+            road = road[:at] + road[at + 1 :]
+        if step.silences:
+            unread, _ = self._unread.get(after & _MASK) or self._find_unread(after)
+            road = tuple([each for each in road if each not in unread])
+        return road + step.sent
+
+    def _unit_of(self, envelope: int) -> int:
+        if not self._reorders:
+            return 0
+        letter = self._world.envelope(envelope)
+        letter = letter._replace(sender=self._twins[0]) if letter.sender in self._twins else letter
+        field = self._fields((letter, self._world.traffic((envelope,))))
+        return 1 << self._road_shift + self._count_bits * field
+
+    def _field(self, envelope: int) -> int:
+        """The mask of an envelope's count."""
+        return self._unit(envelope) * self._count_mask
+
+    def _meet(self, envelope: int) -> None:
+        receiver = self._world.envelope(envelope).receiver
+        self._masks[envelope] = self._mask(receiver)
+        self._unread.clear()
+        if receiver in self._twins:
+            self._parts[self._twins.index(receiver)] |= self._field(envelope)
+            self._twin_part |= self._field(envelope)
+
+    def _mask(self, process: int | None) -> int:
+        return _MASK if process is None else _MASK | _MASK << self._shifts[process]
+
+    def _find_unread(self, node: Node) -> tuple[frozenset[int], int]:
+        known = tuple(self._masks)
+        unread = frozenset(known).difference(self._world.readable(self.state(node, ()), known))
+        mask = ~reduce(or_, map(self._field, unread), 0)
+        return self._unread.setdefault(node & _MASK, (unread, mask))
+
+    def _other_moves(self, state: State) -> list[tuple[list[Move], int]]:
+        """A whole enemy has many lies, and most have the same result. Those to one process form a group."""
+        world, groups = self._world, dict[Hashable, tuple[list[Move], int]]()
+        for move in world.other_moves(state):
+            mask = self._mask(world.actor(state, move))
+            group = mask if move.kind == "lie" and world.setup.whole else move
+            groups.setdefault(group, ([], mask))[0].append(move)
+        return list(groups.values())
+
+    def _learn(self, node: Node, state: State, moves: Sequence[Move]) -> tuple[Step, ...]:
+        """These moves and their crashes, without those that have the same result as an earlier one.
+
+        The earlier one never has more tricks. For example, a letter that changes nothing need not be captured.
+        """
+        world, steps = self._world, dict[Hashable, Step]()
+        seen, before = world.as_goals_see(state), node % (1 << self._road_shift)
+        unchanged = state._replace(road=())
+        for move in (*moves, *world.crashes(state, moves)):
+            after = world.change(state, move)
+            if move.kind == "lie" and after._replace(lies=state.lies, lied_to=state.lied_to) == unchanged:
+                continue
+            self.runs_out_of_lies |= after.lies == ANY
+            sent = after.road[: world.setup.road + 1]  # This jams the road, and more could overflow a field.
+            for envelope in sent:
+                if envelope not in self._masks:
+                    self._meet(envelope)
+            taken = self._unit(state.road[0]) if move.kind in ON_ROAD else 0
+            step = Step(
+                world.tricks(state, move),
+                self.node(after, sent) - before - taken,
+                after.down != state.down or not after.deaf <= state.deaf,
+                move.crash is not None or world.as_goals_see(after) != seen,
+                move,
+                served(state, move),
+                sent,
+            )
+            steps.setdefault((step.change, sent), step)
+        return tuple(steps.values())

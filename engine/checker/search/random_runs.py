@@ -1,0 +1,72 @@
+"""Seeded random runs with far more lies and delays than the search tries. A failing one is shrunk."""
+
+from collections.abc import Iterator
+from random import Random
+from typing import Final
+
+from engine.checker.world.goals import JAM
+from engine.checker.world.replay import carried_out, planned
+from engine.checker.world.state import ON_ROAD, Move
+from engine.checker.world.trace import Trace, play
+from engine.checker.world.transitions import World
+from engine.oracle.question import SearchLimits
+
+RUNS: Final = 16
+TRICKS: Final = 12
+MAX_STEPS: Final = 120
+"""The number of runs, and the most tricks and steps in each."""
+
+
+def random_attack(world: World, limits: SearchLimits, runs: int = RUNS, seed: int = 0) -> Trace | None:
+    for number in range(runs):
+        if limits.stopped:
+            break
+        if _fails(trace := play(world, moves := list(_random_moves(world, Random(seed + number))))):
+            return _shrunk(world, [planned(world, *each) for each in zip(trace.states, moves, strict=False)])
+    return None
+
+
+def _fails(trace: Trace) -> bool:
+    """An enemy without limits can always jam the road."""
+    return trace.failure is not None and trace.failure.goal != JAM
+
+
+def _random_moves(world: World, rng: Random) -> Iterator[Move]:
+    """The enemy likes to repeat its last trick, which finds the limit of any counter."""
+    state, eagerness, habit = world.initial(), rng.choice((0.2, 0.5, 0.9)), rng.random()
+    last, left = None, TRICKS
+    # Some tricks hide what others would find. For example, a dead process never runs out of retries.
+    unused = rng.sample(("crash", "capture", "hold"), rng.randint(0, 3))
+    for _ in range(MAX_STEPS):
+        moves = world.moves(state)
+        if world.violation(state) or not moves:
+            return
+        tricks = [each for each in moves if world.tricks(state, each) and _kind(each) not in unused]
+        free = [each for each in moves if not world.tricks(state, each)]
+        if left and tricks and (not free or rng.random() < eagerness):
+            again = [each for each in tricks if planned(world, state, each) == last]
+            kind = rng.choice(sorted(set(map(_kind, tricks))))
+            alike = [each for each in tricks if _kind(each) == kind]
+            move = rng.choice(again if again and rng.random() < habit else alike)
+            last, left = planned(world, state, move), left - 1
+        elif free:
+            move = rng.choice(free)
+        else:
+            return
+        yield move
+        state = world.after(state, move)
+
+
+def _kind(trick: Move) -> str:
+    return trick.kind if trick.crash is None else "crash"
+
+
+def _shrunk(world: World, plan: list[Move]) -> Trace:
+    """Leaves out each step that the failure does not need, or else its trick."""
+    for at in reversed(range(len(plan))):
+        plain = Move("deliver" if plan[at].kind in ON_ROAD else plan[at].kind, plan[at].subject)
+        for shorter in (plan[:at], plan[:at] + plan[at + 1 :], [*plan[:at], plain, *plan[at + 1 :]]):
+            if shorter != plan and _fails(play(world, carried_out(world, shorter))):
+                plan = shorter
+                break
+    return play(world, carried_out(world, plan))

@@ -1,0 +1,179 @@
+"""Finds the letters that a traitor can send against a typed protocol, as `FORGERY_DETAILS` describes them.
+
+At its limits it finds too few. That never grants a win, because `typed_search` checks `is_complete`.
+"""
+
+import ast
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
+from itertools import chain, count, islice, product
+from typing import Any, Final, NamedTuple
+
+from engine.checker._releases import Release
+from engine.checker.parse.program import Program
+from engine.checker.run.machine import Variables
+from engine.checker.run.typed_machine import TypedMachine
+from engine.checker.seals import resealed
+from engine.checker.search.calm_runs import calm_run
+from engine.checker.setup import DAWN, START, Block, Enemy, Letter, Orders, Setup
+from engine.checker.values import items_of, size_of
+from engine.checker.world.transitions import World
+from engine.events import Send
+
+FORGERY_RULE: Final = "A lie is a letter with any values, of any type."
+FORGERY_DETAILS: Final = (
+    "A lie can be a letter of any kind. For each value in it, the enemy tries whatever your code could send "
+    "there, None, and a nonsense word. Where you send a name, a truth value or a round's number, it tries the "
+    "others too, and it tries them all in a letter that nobody sends. It also tries the quoted words in the "
+    "code of each role that reads letters, and the numbers that this code compares with anything but a count "
+    "or the round. It varies the items of a list, set or dictionary in the same way. A proof covers "
+    "only these values. Random runs also change the length, shape and type of a value."
+)
+_MAX_LIES: Final = 400
+MAX_STATES: Final = 12
+"""The most different letters, and the most states of each process in which they are tried."""
+MAX_SEALED_LETTERS: Final = 120
+_LONGEST_CHAIN: Final = 3
+"""With seals: the most letters without odd values, and the most relays in a row if there are no rounds."""
+_VARIED: Final = 3
+
+_TRUSTED: Final = frozenset(("len", "count", "sum"))
+"""A comparison that calls one of these, or reads `round`, is about a number that no traitor writes."""
+
+
+def situations(program: Program, setups: tuple[Setup, ...]) -> list[Setup]:
+    """The setups of a weather, with a program and the lies that it can be told."""
+    found = list(map(program.within, setups))
+    can_forge = any(each.enemy.traitors and each.enemy.lies and not each.enemy.twins for each in found)
+    forged = possible_letters(found, program.orders) if can_forge else ()
+    return [replace(each, forged=forged) for each in found]
+
+
+def possible_letters(setups: Sequence[Setup], orders: Orders) -> tuple[Letter, ...]:
+    """Those without odd values come first. Raises `CodeError`."""
+    machines = [TypedMachine(setup, orders) for setup in setups]
+    # A process knows its inputs only through its first variables.
+    starts = {(p, each.begin(p)): each for each in machines for p in range(each.processes)}
+    setup, sent, letters = setups[0], set[Letter](), dict[Letter, None]()
+    stored = machines[0].stored
+    families = tuple(setup.cast), stored((False, True)), range(setup.rounds + 1)
+    odd_mixer = _Mixer(_odd_values(setup, stored), families)
+    calm = frozenset(_sent_in_calm_runs(setups, orders) if setup.has_open_lies else ())
+    if setup.has_seals:  # Few mixtures of seals fit their values, so the simulator varies these itself.
+        for _ in range(setup.rounds or _LONGEST_CHAIN):
+            sent.update(*(_sent(machine, p, first, letters) for (p, first), machine in starts.items()))
+            letters = dict.fromkeys(_shortest(sent))
+        plain = _shortest(sent | calm)
+        return tuple(dict.fromkeys((*plain, *_odd_letters(setup, plain, odd_mixer))))[:_MAX_LIES]
+    sent |= calm
+    for mixer in (_Mixer(), odd_mixer):
+        known = -1
+        while known < (known := len(letters)) < _MAX_LIES:
+            sent.update(*(_sent(machine, p, first, letters) for (p, first), machine in starts.items()))
+            for kind, fields in setup.letters.items():
+                rows = mixer.rows(
+                    [each.values for each in items_of(frozenset(sent)) if each.kind == kind], len(fields)
+                )
+                letters |= dict.fromkeys(Letter(kind, row) for row in rows)
+    return tuple(letters)[:_MAX_LIES]
+
+
+def _shortest(letters: Iterable[Letter]) -> list[Letter]:
+    return sorted(items_of(frozenset(letters)), key=lambda each: size_of(each.values))[:MAX_SEALED_LETTERS]
+
+
+def _sent_in_calm_runs(setups: Sequence[Setup], orders: Orders) -> Iterator[Letter]:
+    """These include the letters that wait for a quorum, which `_sent` may not reach."""
+    for setup in {tuple(each.constants.values()): each for each in setups}.values():
+        run = calm_run(World(replace(setup, enemy=Enemy()), orders))
+        yield from (run.world.envelope(each).letter for state in run.states for each in state.road)
+
+
+def _odd_letters(setup: Setup, letters: Sequence[Letter], mixer: "_Mixer") -> Iterator[Letter]:
+    """The first letters of each kind with the wrong signer or one wrong value, or any if none is sent."""
+    for kind, fields in setup.letters.items():
+        rows = [each.values for each in letters if each.kind == kind][:_VARIED]
+        if not rows:
+            yield from (Letter(kind, row) for row in islice(mixer.rows([], len(fields)), MAX_SEALED_LETTERS))
+            continue
+        for row, signer in product(rows, setup.cast):
+            yield Letter(kind, resealed(row, signer, lambda _: False))
+        for at in range(len(fields)):
+            for odd in (*(row[at] for row in rows), *mixer.odd):
+                yield Letter(kind, (*rows[0][:at], odd, *rows[0][at + 1 :]))
+
+
+def is_complete(forged: Collection[Letter], sent: Iterable[Letter]) -> bool:
+    """Whether the traitor has had every lie, if these are all the letters that loyal processes have sent."""
+    return len(forged) < _MAX_LIES and set(sent) <= set(forged)
+
+
+def _odd_values(setup: Setup, stored: Callable[[Any], Any]) -> tuple[Any, ...]:
+    """A word that the code does not know, None, and each literal that a reader of letters looks for."""
+    readers = [
+        id_ for id_ in setup.roles if any(str(Block(id_, kind)) in setup.cards for kind in setup.letters)
+    ]
+    blocks = (Block(id_, event) for id_ in readers for event in (START, DAWN, *setup.letters))
+    codes = [code for block in blocks for code in setup.cards.get(str(block), ())]
+    for role in (setup.roles[id_] for id_ in readers):
+        codes += (code for name, code in role.variables.items() if name not in role.knows)
+    nodes = [node for code in codes for node in code.nodes]
+    literals = {each.value for each in nodes if isinstance(each, ast.Constant)}
+    nonsense = next(word for n in count() if (word := f"banana{n or ''}") not in literals)
+    wanted: set[object] = {each for each in literals if isinstance(each, str) and each not in setup.letters}
+    for parts in (list(ast.walk(each)) for each in nodes if isinstance(each, ast.Compare)):
+        if not any(_is_trusted(each, setup.release) for each in parts):
+            wanted.update(stored(each.value) for each in parts if isinstance(each, ast.Constant))
+    return nonsense, *items_of(frozenset({None, *wanted}))
+
+
+def _is_trusted(node: ast.AST, release: Release) -> bool:
+    match node:
+        case ast.Call(ast.Name(name) | ast.Attribute(_, name)):
+            return name in _TRUSTED
+        case ast.Name(name) if name in _TRUSTED:
+            return release < Release.V0_6
+    return isinstance(node, ast.Name) and node.id == "round"
+
+
+class _Mixer(NamedTuple):
+    """`odd` values are tried everywhere. `families` are tried where a member, or nothing, is sent."""
+
+    odd: Sequence[Any] = ()
+    families: Sequence[Sequence[Any]] = ()
+
+    def rows(self, rows: Sequence[tuple[Any, ...]], length: int) -> Iterator[tuple[Any, ...]]:
+        """Each combination of values for the columns of these rows."""
+        columns = (items_of(frozenset(row[at] for row in rows)) for at in range(length))
+        return islice(product(*(dict.fromkeys(self._values(each)) for each in columns)), _MAX_LIES)
+
+    def _values(self, sent: Sequence[Any]) -> Iterator[Any]:
+        yield from (*sent, *self.odd)
+        for family in self.families:
+            if not sent or any(type(each) is type(family[0]) and each in family for each in sent):
+                yield from family
+        shapes: dict[tuple[type, int], list[tuple[Any, ...]]] = {}
+        for each in (each for each in sent if isinstance(each, tuple | frozenset | dict)):
+            items = tuple(chain(*each.items())) if isinstance(each, dict) else items_of(each)
+            shapes.setdefault((type(each), len(items)), []).append(items)
+        for (kind, length), rows in shapes.items():
+            for row in self.rows(rows, length):
+                yield kind(zip(row[::2], row[1::2], strict=True) if issubclass(kind, dict) else row)
+
+
+def _sent(machine: TypedMachine, process: int, first: Variables, letters: Iterable[Letter]) -> Iterator[Letter]:
+    """What a process sends if it is given these letters, by anybody, while an answer can still arrive."""
+    role = machine.role_ids[process]
+    arrivals = [
+        (letter.kind, {**machine.fields_of(sender, letter), "round": round_})
+        for round_, sender, letter in product(range(1, machine.rounds or 2), range(machine.processes), letters)
+        if machine.orders[Block(role, letter.kind)]
+    ]
+    results = list(machine.run_block(process, first, START, {"round": 1}))
+    states = [results[-1].variables if results else first]
+    for state in states:
+        for kind, given in arrivals:
+            results += (lines := machine.run_block(process, state, kind, given))
+            if lines and len(states) < MAX_STATES and lines[-1].variables not in states:
+                states.append(lines[-1].variables)
+    return (each.payload for line in results for each in line.commands if isinstance(each, Send))

@@ -1,0 +1,144 @@
+"""An act says what a process reacts to, and leaves out how the enemy arranges that.
+
+The searches work with acts, because the enemy would have to copy or hold back a letter long before it knows
+that it needs it. `Replay` adds those moves afterwards.
+"""
+
+from collections.abc import Sequence
+from typing import Final, NamedTuple
+
+from engine.checker.setup import CLIENT, TIMER
+from engine.checker.world.goals import JAM
+from engine.checker.world.state import Kind, Move, State
+from engine.checker.world.transitions import World
+
+Event = int | str
+"""The number of an envelope, or the name of any other event."""
+
+DEATH: Final = "death"
+"""The event that stops a process for good, by the enemy's `deaths`."""
+BELL: Final = "bell"
+"""The event that ends a round for everybody."""
+PARTITION: Final = "partition"
+HEAL: Final = "heal"
+"""The events that cut a process off, and that end a partition for everybody."""
+
+_MOVES: Final[dict[str, Kind]] = {
+    TIMER: "timeout",
+    DEATH: "kill",
+    BELL: "bell",
+    PARTITION: "partition",
+    HEAL: "heal",
+}
+
+
+class Act(NamedTuple):
+    """A process reacts to an event. `crash` is as in `Move`."""
+
+    process: int
+    event: Event
+    crash: int | None = None
+
+
+def act_of(world: World, state: State, move: Move) -> Act:
+    """The act in a move. Losing, holding or copying a letter is none."""
+    if letters := world.letters_for(state, move):
+        letter = letters[move.subject]
+        return Act(world.envelope(letter).receiver, letter)
+    if move.kind == "event":
+        return Act(*state.agenda[0])
+    return Act(move.subject, next(event for event, kind in _MOVES.items() if kind == move.kind))
+
+
+def move_for(world: World, state: State, act: Act) -> Move | None:
+    """The move for an act, unless it is the arrival of a letter, which depends on where that is."""
+    process, event, crash = act
+    if isinstance(event, str):
+        return Move(_MOVES[event], process, crash) if event in _MOVES else Move("event", 0, crash)
+    if state.history and event in state.timers:
+        return Move("timeout", state.timers.index(event), crash)
+    if state.history and world.envelope(event).sender == CLIENT:
+        return Move("request", world.requests(state).index(event), crash)
+    return None
+
+
+class Replay:
+    """Makes the moves for acts. The last state depends only on each process's order, so few need a delay.
+
+    The moments on the way depend on the order of all the acts, which is kept if `in_order` is set.
+    """
+
+    def __init__(self, world: World, in_order: bool = False) -> None:
+        self._world, self.moves, self.states = world, list[Move](), [world.initial()]
+        self._left: list[Act] = []
+        self._in_order = in_order
+
+    @property
+    def breaks_a_goal(self) -> bool:
+        failure = self._world.violation(self._now)
+        return failure is not None and failure.goal != JAM
+
+    @property
+    def _now(self) -> State:
+        return self.states[-1]
+
+    def _make(self, move: Move) -> None:
+        self.moves.append(move)
+        self.states.append(self._world.after(self._now, move))
+
+    def moves_for(self, acts: Sequence[Act]) -> list[Move]:
+        """Stops early if a goal is broken."""
+        self._left = list(acts)
+        while self._left and not self.breaks_a_goal:
+            candidates = self._left[:1] if self._in_order else self._left
+            due = list({act.process: act for act in reversed(candidates)}.values())
+            if self._now.agenda:
+                self._perform(next(act for act in due if act[:2] == self._now.agenda[0]), Move("event"))
+            elif self._now.road:
+                self._use_road(due)
+            else:
+                act = self._left[0]
+                move = move_for(self._world, self._now, act)
+                self._perform(act, move or Move("release", self._now.held.index(act.event)))
+        return self.moves
+
+    def _perform(self, act: Act, move: Move) -> None:
+        self._left.remove(act)
+        self._make(move._replace(crash=act.crash))
+
+    def _use_road(self, due: Sequence[Act]) -> None:
+        """Capture the first letter if no act needs it. Else deliver the first that is due, or hold one back."""
+        road, wanted = self._now.road, {act.event: act for act in due}
+        at = next((at for at, letter in enumerate(road) if letter in wanted), 0)
+        if self._shortage(road[0]) < 0:
+            self._make(Move("capture"))
+        elif self._shortage(road[at]) > 0:
+            self._make(Move("copy", at))
+        elif road[at] in wanted:
+            self._perform(wanted[road[at]], Move("deliver", at))
+        else:
+            self._make(Move("hold"))
+
+    def _shortage(self, letter: int) -> int:
+        """How many more copies of a letter the remaining acts need than there are."""
+        return sum(act.event == letter for act in self._left) - (*self._now.road, *self._now.held).count(letter)
+
+    def continue_calmly(self, acts: Sequence[Act]) -> None:
+        """Make the moves for acts in which each letter arrives once, up to any violation."""
+        for act in acts:
+            if self._world.violation(self._now):
+                return
+            self._make(move_for(self._world, self._now, act) or self._arrival(act))
+
+    def _arrival(self, act: Act) -> Move:
+        """On reliable links, it need not be the oldest letter that arrives."""
+        world, now = self._world, self._now
+        if not world.enemy.reliable:
+            return Move("deliver", 0, act.crash)
+        if act.event in now.road:
+            return Move("deliver", now.road.index(act.event))
+        return Move("lie", world.lies(now).index(act.event))
+
+    def lose_the_rest(self) -> None:
+        while self._now.road:
+            self._make(Move("capture"))

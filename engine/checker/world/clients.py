@@ -1,0 +1,190 @@
+"""The part of `World` that only a service has: its clients, their history, and timers with names.
+
+Requests, replies and timers are numbered like letters, as envelopes from or to `CLIENT`, and from a process to
+itself. They never go on the road.
+"""
+
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Sequence
+from functools import cache
+from typing import NamedTuple
+
+from engine.cached import cached_property
+from engine.checker.run.machine import OrdersMachine
+from engine.checker.setup import (
+    CANCEL,
+    CLIENT,
+    DONE,
+    TIMER,
+    Enemy,
+    Letter,
+    Service,
+    Setup,
+)
+from engine.checker.world.history import History
+from engine.checker.world.history_records import Entry
+from engine.checker.world.state import Envelope, Move, State
+
+
+class _Outputs(NamedTuple):
+    """What a handler has sent: letters; (timer, whether it now runs) pairs; and replies and deeds."""
+
+    letters: tuple[int, ...]
+    timers: tuple[tuple[int, bool], ...]
+    entries: tuple[Entry, ...]
+
+
+def _changed(timers: tuple[int, ...], changes: tuple[tuple[int, bool], ...]) -> tuple[int, ...]:
+    """A timer that is started again becomes the newest."""
+    running = dict.fromkeys(timers)
+    for timer, runs in changes:
+        running.pop(timer, None)
+        if runs:
+            running[timer] = None
+    return tuple(running)
+
+
+class Clients(ABC):
+    """`Reactions` provides the attributes and the abstract methods."""
+
+    setup: Setup
+    enemy: Enemy
+    machine: OrdersMachine
+
+    @abstractmethod
+    def envelope(self, number: int) -> Envelope: ...
+
+    @abstractmethod
+    def envelope_number(self, envelope: Envelope) -> int: ...
+
+    @cached_property
+    def servers(self) -> list[int]:
+        role = self.setup.service and self.setup.service.role
+        return [process for process, own in enumerate(self.machine.role_ids) if own == role]
+
+    @cached_property
+    def _outputs(self) -> Callable[[tuple[int, ...]], _Outputs]:
+        return cache(self._sorted_outputs)
+
+    @cached_property
+    def _requests(self) -> Callable[[History, frozenset[int]], tuple[int, ...]]:
+        return cache(self._possible_requests)
+
+    @property
+    def service(self) -> Service:
+        assert self.setup.service is not None
+        return self.setup.service
+
+    def history(self, state: State) -> History:
+        assert state.history is not None
+        return state.history
+
+    # Requests.
+
+    def request(self, server: int, letter: Letter) -> int:
+        return self.envelope_number(Envelope(CLIENT, server, letter))
+
+    def new_requests(self, history: History) -> tuple[Letter, ...]:
+        """What the next client may ask: any operation, or else the next in the script of a calm run."""
+        number, service = len(history.requests), self.service
+        if self.enemy.clients:
+            return service.requests[number] if number < len(service.requests) else ()
+        return service.script[number : number + 1]
+
+    def requests(self, state: State) -> tuple[int, ...]:
+        """All that clients can do now. One may ask again after its reply, which may have been lost."""
+        return self._requests(self.history(state), state.down)
+
+    def _possible_requests(self, history: History, down: frozenset[int]) -> tuple[int, ...]:
+        letters = (*history.requests.values(), *self.new_requests(history), *history.holding)
+        pairs = ((server, each) for each in letters for server in self.servers_for(history, each))
+        return tuple(self.request(server, each) for server, each in pairs if server not in down)
+
+    def servers_for(self, history: History, letter: Letter) -> Sequence[int]:
+        """Where a client can say this, dead servers included."""
+        ticket, service = letter.values[0], self.service
+        if service.asks == "anywhere":
+            return self.servers
+        if letter.kind == DONE:
+            return [history.servers[ticket]] if letter in history.holding else []
+        if ticket in history.servers:
+            return [] if service.asks == "once" else [history.servers[ticket]]
+        if not self.enemy.clients:
+            return [service.script_at[len(history.requests) % len(service.script_at)]]
+        return [each for each in self.servers if each not in history.busy]
+
+    def calm_service_move(self, state: State) -> Move | None:
+        """What happens next in a calm run, once the road is empty.
+
+        A client that has its reply is done. Each waiting client asks each living server that it can, beginning
+        with the one that replied last. Then the oldest timer runs out, and they ask again. The script goes on
+        whenever nobody is waiting.
+        """
+        history = self.history(state)
+        if state.cut_off and not self._is_stranded(state):
+            return Move("heal")
+        if departure := self.departure(state):
+            return departure
+        requests = []
+        for letter in history.waiting or (() if self.enemy.clients else self.new_requests(history)):
+            alive = set(self.servers_for(history, letter)) - state.down
+            servers = sorted(alive, key=lambda each: (each != history.replier, each))
+            requests += [self.request(server, letter) for server in servers]
+        untried = [each for each in requests if each not in state.asked]
+        if state.timers and not untried:
+            return Move("timeout")
+        return Move("request", self.requests(state).index((untried or requests)[0])) if requests else None
+
+    def departure(self, state: State) -> Move | None:
+        """The move in which a client that has its reply is done, if there is one."""
+        history = self.history(state)
+        for letter in history.holding:
+            if (server := history.servers[letter.values[0]]) not in state.down:
+                return Move("request", self.requests(state).index(self.request(server, letter)))
+        return None
+
+    def _is_stranded(self, state: State) -> bool:
+        """Whether the partition lasts, because a client is waiting behind it."""
+        history, cut_off = self.history(state), state.cut_off - state.down
+        return self.enemy.outlasts and any(
+            history.servers[each.values[0]] in cut_off for each in history.waiting
+        )
+
+    # Reactions.
+
+    def served(self, before: State, move: Move, event: int | str, after: State, process: int) -> State:
+        """Completes the state `after` a handler, whose road still has all that the handler has sent."""
+        letters, changes, entries = self._outputs(after.road)
+        history, timers, asked = self.history(before), before.timers, before.asked
+        if move.kind == "request" and isinstance(event, int):
+            history = history.after(Entry(process, self.envelope(event).letter))
+            asked = (event,) if event in asked else (*asked, event)
+        elif move.kind == "timeout":
+            changes, asked = ((before.timers[move.subject], False), *changes), ()
+        if changes:
+            timers = _changed(timers, changes)
+        if move.crash is not None:
+            timers = self.without_timers_of(process, timers)
+        for entry in entries:
+            history = history.after(entry)
+        return after._replace(road=letters, timers=timers, history=history, asked=asked)
+
+    def without_timers_of(self, process: int, timers: tuple[int, ...]) -> tuple[int, ...]:
+        return tuple(each for each in timers if self.owner_of(each) != process)
+
+    def owner_of(self, timer: int) -> int:
+        """The process of an item of `State.timers`."""
+        return self.envelope(timer).receiver if self.setup.service else timer
+
+    def _sorted_outputs(self, sent: tuple[int, ...]) -> _Outputs:
+        letters, timers, entries = [], [], []
+        for number in sent:
+            sender, receiver, letter = envelope = self.envelope(number)
+            if receiver == CLIENT:
+                entries.append(Entry(sender, letter))
+            elif letter.kind in (TIMER, CANCEL):
+                timer = self.envelope_number(envelope._replace(letter=Letter(TIMER, letter.values)))
+                timers.append((timer, letter.kind == TIMER))
+            else:
+                letters.append(number)
+        return _Outputs(tuple(letters), tuple(timers), tuple(entries))

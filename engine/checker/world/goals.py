@@ -1,0 +1,274 @@
+"""Checks the states of a world against its goals."""
+
+from collections.abc import Collection, Hashable, Iterator
+from functools import cache
+from itertools import count
+from typing import Any, Final
+
+from engine.cached import cached_property
+from engine.checker._origins import level_variables
+from engine.checker._releases import Release
+from engine.checker.parse.program import calls_in
+from engine.checker.parse.syntax import CodeError
+from engine.checker.run.machine import Variables
+from engine.checker.run.typed_machine import TypedMachine
+from engine.checker.setup import (
+    CRASHES,
+    DEED_LOG,
+    ERROR,
+    HISTORY_NAMES,
+    Orders,
+    Setup,
+)
+from engine.checker.world.clients import Clients
+from engine.checker.world.history import History
+from engine.checker.world.moments import moments
+from engine.checker.world.reactions import Reactions
+from engine.checker.world.state import (
+    Failure,
+    State,
+)
+
+JAM: Final = "jam"
+"""The failure in which more letters are sent than fit on the road."""
+UNASKED: Final = "unasked"
+"""The failure in which a service replies to a ticket that no client has."""
+TIMER_FLOOD: Final = "timer-flood"
+MAX_TIMERS: Final = 1_000
+"""The failure in which more timers than this are running. Only those with names can multiply."""
+CACHED_GOALS: Final = 20_000
+_SHOWN_CALLS: Final = 10
+
+_met: dict[Hashable, int] = {}
+"""What the goals of a typed protocol see of a state in which they are met -> the work of checking them."""
+
+
+def _listed(calls: list[str]) -> str:
+    shown = ", ".join(calls[:_SHOWN_CALLS])
+    return f"{shown} and {len(calls) - _SHOWN_CALLS} more" if len(calls) > _SHOWN_CALLS else shown
+
+
+class Goals(Reactions, Clients):
+    """The part of `World` that finds failures. States that look the same to the goals are checked once."""
+
+    def __init__(self, setup: Setup, orders: Orders, whole: Reactions | None) -> None:
+        super().__init__(setup, orders, whole)
+        self.judged: dict[tuple[str, tuple[int, ...], frozenset[int], int, int], Failure | None] = {}
+        """The results of `failure_of` so far."""
+        self._judged_histories: dict[tuple[Hashable, History], Failure | None] = {}
+        self._process_views: dict[Hashable, dict[str, Any]] = {}
+        self.visible_part, self.visible_places = cache(self._visible_part), cache(self._visible_places)
+        self._all_visible = cache(self._visible_parts)
+        codes = [code for goal in setup.goals for code in (goal.fails, goal.each) if code]
+        self._read_by_goals = frozenset([ERROR, DEED_LOG]).union(*(code.attributes for code in codes))
+        self._reads_crashes = any(CRASHES in code.reads for code in codes)
+        self._names_read = frozenset[str]().union(*(code.reads for code in codes))
+        self.saturated_deeds = set[str]()
+        """The deeds whose count has reached its limit while no goal was broken. A later call may be missed."""
+        self.goal_work = 0
+        """The part of the machine's work that has gone into goals."""
+        self._like: dict[tuple[int, Variables], int] = {}
+        self._is_safe = cache(self._is_safe_alone)
+
+    def violation(self, state: State) -> Failure | None:
+        """What has gone wrong for good."""
+        if self._has_local_goals and all(map(self._is_safe, count(), self.as_goals_see(state))):
+            failure = None
+        else:
+            failure = self._judged("never", state)
+        if not failure and len(state.timers) > MAX_TIMERS:
+            return Failure(TIMER_FLOOD)
+        return failure or (Failure(JAM) if len(state.road) + len(state.later) > self.setup.road else None)
+
+    @cached_property
+    def _has_local_goals(self) -> bool:
+        """Whether each "never" goal looks at one process at a time.
+
+        A simulation then checks each process's deeds once, and not again in every combination with the others'.
+        """
+        setup = self.setup
+        if not setup.typed or setup.provable or setup.rounds or setup.service:
+            return False
+        groups = {f"{role}s" for role in setup.roles}
+        names = {"it", *setup.constants} - setup.cast.keys()
+        return all(
+            goal.each is not None
+            and goal.each.source in groups
+            and goal.fails.reads <= names
+            and "alive" not in goal.fails.attributes
+            for goal in setup.goals
+            if goal.when == "never"
+        )
+
+    def _is_safe_alone(self, process: int, local: int) -> bool:
+        """False if the whole state must be judged."""
+        machine, values = self.machine, self.values_of(local)
+        assert isinstance(machine, TypedMachine)
+        if machine.has_failed(process, values) or machine.saturated_deeds(process, values):
+            return False
+        name, before = machine.names[process], machine.meter.used
+        view = {**self.setup.constants, **{f"{role}s": () for role in self.setup.roles}}
+        if name not in self.setup.enemy.traitors:
+            view[f"{self.setup.cast[name]}s"] = (machine.record(process, values),)
+        try:
+            goals = (goal for goal in self.setup.goals if goal.when == "never")
+            return not any(tuple(machine.failing_items(goal, view)) for goal in goals)
+        except CodeError:
+            return False
+        finally:
+            self.goal_work += machine.meter.used - before
+
+    def unmet(self, state: State) -> Failure | None:
+        """What would be wrong if the run ended here."""
+        return self._judged("at-the-end", state)
+
+    def _judged(self, when: str, state: State) -> Failure | None:
+        time = state.round if self._timeline else 0
+        crashes = state.crashes if self._reads_crashes else 0
+        key = when, self.as_goals_see(state), state.down, crashes, time
+        if state.history:
+            if (key, state.history) not in self._judged_histories:
+                self._judged_histories[key, state.history] = self.failure_of(*key, state.history)
+            return self._judged_histories[key, state.history]
+        if key not in self.judged:
+            self.judged[key] = self.failure_of(*key)
+        return self.judged[key]
+
+    def failure_of(
+        self,
+        when: str,
+        locals: tuple[int, ...],
+        down: frozenset[int],
+        crashes: int,
+        time: int,
+        history: History | None = None,
+    ) -> Failure | None:
+        for process, local in enumerate(locals):
+            if self.machine.has_failed(process, self.values_of(local)):
+                return Failure(ERROR, self.machine.names[process])
+        if history and not history.replies.keys() <= history.requests.keys():
+            return Failure(UNASKED, next(each for each in history.replies if each not in history.requests))
+        state = State(locals, down=down, crashes=crashes, round=time, history=history)
+        if history:
+            return self._service_failure(when, state, history)
+        if failure := self._first_failure(when, state):
+            return failure
+        if when == "never":
+            self.saturated_deeds.update(self._saturated_in(state))
+        return None
+
+    def _service_failure(self, when: str, state: State, history: History) -> Failure | None:
+        """Almost every history is new, but what the goals see of the processes rarely changes."""
+        key, before = (state.locals, state.down, state.crashes), self.machine.meter.used
+        if key not in self._process_views:
+            self._process_views[key] = self.machine.view(
+                self.variables(state), tuple(state.down), state.crashes
+            )
+        view = self._process_views[key] | history.names(self._names_read)
+        failure = self._failure_in(when, view)
+        self.goal_work += self.machine.meter.used - before
+        return failure
+
+    def _first_failure(self, when: str, state: State) -> Failure | None:
+        """States that meet the goals are cached for all worlds, and charged as if they were checked again."""
+        meter, before = self.machine.meter, self.machine.meter.used
+        seen = (
+            tuple([own[at] for at in self.visible_places(p)]) for p, own in enumerate(self.variables(state))
+        )
+        key = self._situation, when, *seen, state.down, state.crashes, state.round
+        is_shared = self.setup.typed
+        work = _met.get(key) if is_shared else None  # Another thread may clear it at any time.
+        if work is not None:
+            meter.used += work
+            failure = None
+        else:
+            failure = next(
+                filter(None, (self._failure_in(when, each) for each in self._views(when, state))), None
+            )
+        if is_shared and not failure:
+            if len(_met) >= CACHED_GOALS:
+                _met.clear()
+            _met[key] = meter.used - before
+        self.goal_work += meter.used - before
+        return failure
+
+    @cached_property
+    def _situation(self) -> Hashable:
+        """All that the goals depend on besides a state."""
+        setup = self.setup
+        return setup.goals, setup.release, setup.enemy.traitors, *setup.cast.items(), *setup.constants.items()
+
+    def _saturated_in(self, state: State) -> Iterator[str]:
+        if isinstance(self.machine, TypedMachine):
+            for process, values in enumerate(self.variables(state)):
+                yield from self._read_by_goals.intersection(self.machine.saturated_deeds(process, values))
+
+    def _views(self, when: str, state: State) -> Iterator[dict[str, Any]]:
+        """The state itself, and for the "never" goals of a typed protocol in rounds, each earlier moment."""
+        yield self._view(state, self._names_read)
+        if when == "never" and self.setup.typed and self.setup.rounds and self.setup.release > Release.V0_4:
+            for moment in moments(self.setup, self.variables(state)):
+                yield self.machine.view(moment, tuple(state.down), state.crashes)
+
+    def _failure_in(self, when: str, view: dict[str, Any]) -> Failure | None:
+        goals = (goal for goal in self.setup.goals if goal.when == when)
+        failures = (Failure(goal.id, item) for goal in goals for item in self.machine.failing_items(goal, view))
+        try:
+            return next(failures, None)
+        except CodeError as error:
+            if not self.setup.typed:
+                raise
+            raise self.with_deeds(error, view) from None
+
+    def with_deeds(self, error: CodeError, view: dict[str, Any]) -> CodeError:
+        """An error in a goal, with the deeds that it could not handle. A service has them in its history."""
+        if self.setup.service:
+            return error
+        calls = {
+            name: calls_in(self.setup.roles[role], view[name].fields) for name, role in self.setup.cast.items()
+        }
+        done = [f"{name} has called {_listed(own)}" for name, own in calls.items() if own]
+        when = f"once {' and '.join(done)}" if done else "before any deed"
+        return CodeError(f"{when}, {error}", error.line, error.origin)
+
+    def failing_view(self, state: State) -> dict[str, Any]:
+        """The `view` of the moment at which a "never" goal is broken, or else of the state itself."""
+        views = self._views("never", state)
+        return self.view(state) | next((each for each in views if self._failure_in("never", each)), {})
+
+    def view(self, state: State) -> dict[str, Any]:
+        """The names that a goal can read."""
+        return self._view(state, HISTORY_NAMES)
+
+    def _view(self, state: State, wanted: frozenset[str]) -> dict[str, Any]:
+        names = self.machine.view(self.variables(state), tuple(state.down), state.crashes)
+        if state.history:
+            names |= state.history.names(wanted)
+        return names | {"now": state.round} if self._timeline else names
+
+    def as_goals_see(self, state: State) -> tuple[int, ...]:
+        return self._all_visible(state.locals)
+
+    def _visible_parts(self, locals: tuple[int, ...]) -> tuple[int, ...]:
+        return tuple(map(self.visible_part, range(len(locals)), locals))
+
+    def forgetting(self, state: State, processes: Collection[int]) -> State:
+        """A state in which only what the goals can see is left of these processes."""
+        locals = tuple(
+            self.visible_part(at, own) if at in processes else own for at, own in enumerate(state.locals)
+        )
+        deaf = frozenset(each for each in state.deaf if each[0] not in processes)
+        return state._replace(locals=locals, deaf=deaf)
+
+    def _visible_part(self, process: int, local: int) -> int:
+        """The first variables of this process that look the same to the goals, so that few are ever judged."""
+        values = self._variables.values[local]
+        return self._like.setdefault(
+            (process, tuple([values[at] for at in self.visible_places(process)])), local
+        )
+
+    def _visible_places(self, process: int) -> tuple[int, ...]:
+        """The places of the variables that the goals read."""
+        role = self.setup.roles[self.machine.role_ids[process]]
+        read = self._read_by_goals & level_variables(role)
+        return tuple(at for at, name in enumerate(role.variables) if name in read)

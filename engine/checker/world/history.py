@@ -1,0 +1,154 @@
+"""What the clients of a service have seen: each request, reply and deed, in order."""
+
+from typing import Any
+
+from engine.cached import cached_property
+from engine.checker.run.booleans import unboxed
+from engine.checker.setup import DONE, REPLY, REQUEST, Letter, Setup
+from engine.checker.values import Record
+from engine.checker.world.history_records import Entry, HistoryRecords
+from engine.checker.world.linearizability import Operation, conflict, is_linearizable
+
+
+class History:
+    """It never changes. Equal histories of one world are the same object, so they are quick to compare.
+
+    A search makes one for almost every step, so a longer history shares all that it can with the shorter one.
+
+    Attributes:
+        events: the record of each entry, for the goals.
+        requests: ticket -> its request, oldest first.
+        request_records: ticket -> its record, for the goals.
+        replies: ticket -> its different replies, without the ticket.
+        servers: ticket -> the process at which it first arrived.
+        done: the tickets whose clients have said so.
+        replier: the process that gave the latest reply.
+    """
+
+    def __init__(self, setup: Setup) -> None:
+        """An empty one."""
+        self._records = HistoryRecords(setup)
+        self._service, self._next = self._records.service, dict[Entry, History]()
+        self.entries: tuple[Entry, ...] = ()
+        self.events: tuple[Record, ...] = ()
+        self.requests: dict[Any, Letter] = {}
+        self.request_records: dict[Any, Record] = {}
+        self.replies: dict[Any, tuple[tuple[Any, ...], ...]] = {}
+        self.servers: dict[Any, int] = {}
+        self.done = frozenset[Any]()
+        self.replier: int | None = None
+
+    def after(self, entry: Entry) -> "History":
+        """A request, a reply or an uncounted deed that only repeats an earlier one adds nothing."""
+        kind, values = entry.letter
+        if kind == REQUEST:
+            is_old = values[0] in self.requests
+        elif kind == REPLY:
+            is_old = values[1:] in self.replies.get(values[0], ())
+        else:
+            is_old = self._repeats_deed(entry)
+        if is_old:
+            return self
+        return self._next.get(entry) or self._next.setdefault(entry, self.longer(entry))
+
+    def longer(self, entry: Entry) -> "History":
+        """A new history with this entry, even if it only repeats an earlier one."""
+        new, records, (process, letter) = object.__new__(History), self._records, entry
+        event = records.event(len(self.entries), entry)
+        new._records, new._service, new._next = records, self._service, {}
+        new.entries, new.events = (*self.entries, entry), (*self.events, event)
+        new.requests, new.request_records, new.replies = self.requests, self.request_records, self.replies
+        new.servers, new.done, new.replier = self.servers, self.done, self.replier
+        if letter.kind not in (REQUEST, REPLY, DONE):
+            return new
+        ticket = letter.values[0]
+        if letter.kind == REQUEST:
+            new.requests, new.servers = self.requests | {ticket: letter}, self.servers | {ticket: process}
+        elif letter.kind == REPLY:
+            new.replies = self.replies | {ticket: (*self.replies.get(ticket, ()), letter.values[1:])}
+            new.replier = process
+        else:
+            new.done = self.done | {ticket}
+        if ticket in new.requests:
+            record = records.request(self.request_records.get(ticket), event)
+            new.request_records = self.request_records | {ticket: record}
+        return new
+
+    def _repeats_deed(self, entry: Entry) -> bool:
+        """Whether it equals the latest deed of its process."""
+        if entry.letter.kind == DONE or entry.letter.kind in self._service.counted:
+            return False
+        for process, letter in reversed(self.entries):
+            if process == entry.process and letter.kind not in (REQUEST, REPLY, DONE):
+                return bool(letter == entry.letter)
+        return False
+
+    def names(self, wanted: frozenset[str]) -> dict[str, Any]:
+        """What the goals can read of it. Linearizability is slow, and so only there if it is wanted."""
+        names: dict[str, Any] = {
+            "requests": tuple(self.request_records.values()),
+            "history": self.events,
+            "recent": self.events[self._recent_start() :],
+        }
+        if "linearizable" in wanted:
+            names["linearizable"] = self.is_linearizable
+        return names
+
+    def _recent_start(self) -> int:
+        """Where the last entries by one process begin. They include all that the latest handler has added."""
+        start = len(self.entries)
+        while start and self.entries[start - 1].process == self.entries[-1].process:
+            start -= 1
+            if self.entries[start].letter.kind in (REQUEST, DONE):
+                break
+        return start
+
+    @cached_property
+    def holding(self) -> list[Letter]:
+        """What each client that has its reply will say, if it is not done yet."""
+        tickets = (each for each in self.replies if each in self.requests and each not in self.done)
+        return [Letter(DONE, (each,)) for each in tickets] if self._service.holds else []
+
+    @cached_property
+    def busy(self) -> set[int]:
+        """The servers to which no new client comes."""
+        return {at for ticket, at in self.servers.items() if self._service.holds and ticket not in self.done}
+
+    @cached_property
+    def waiting(self) -> list[Letter]:
+        """The requests without a reply."""
+        return [request for ticket, request in self.requests.items() if ticket not in self.replies]
+
+    @cached_property
+    def outputs(self) -> int:
+        """The number of replies and deeds."""
+        return len(self.entries) - len(self.requests) - len(self.done)
+
+    @cached_property
+    def operations(self) -> tuple[Operation, ...]:
+        """Each request with its first reply. Times are places in `entries`.
+
+        A read that is asked again may see a later state, so each further reply to one is an operation too.
+        """
+        found, rereads = dict[Any, Operation](), list[Operation]()
+        for time, (_, letter) in enumerate(self.entries):
+            if letter.kind == REQUEST:
+                found[letter.values[0]] = Operation(letter, time)
+            elif letter.kind == REPLY and (own := found.get(letter.values[0])):
+                answered = own._replace(answered=time, reply=unboxed(letter.values[1:]))
+                if own.answered is None:
+                    found[letter.values[0]] = answered
+                elif self._service.is_read(own.request):
+                    rereads.append(answered)
+        return *found.values(), *rereads
+
+    @cached_property
+    def is_linearizable(self) -> bool:
+        """Raises `CodeError` if the model does."""
+        model = self._service.model
+        return model is None or is_linearizable(self.operations, model.initial, model.apply)
+
+    def conflict(self) -> list[Operation]:
+        """The replies that cannot all be true."""
+        model = self._service.model
+        return conflict(self.operations, model.initial, model.apply) if model else []

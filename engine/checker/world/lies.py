@@ -1,0 +1,105 @@
+"""The letters that traitors can write. They choose the contents, but cannot forge a loyal process's seal."""
+
+from collections.abc import Iterator, Sequence
+from itertools import permutations, product
+from typing import Any, Final
+
+from engine.checker.parse.syntax import CodeError
+from engine.checker.run.interpreter import evaluate, items_of
+from engine.checker.run.machine import OrdersMachine
+from engine.checker.seals import can_make, seals_in
+from engine.checker.setup import SEALS, Block, Letter, Setup
+from engine.checker.world.state import Envelope
+
+MAX_LIES: Final = 500
+"""The most letters that the traitors may have to choose from."""
+
+Chain = tuple[str, ...]
+"""The seals of a letter."""
+
+
+def possible_lies(
+    machine: OrdersMachine,
+    seen: frozenset[Letter],
+    down: frozenset[int],
+    round_: int,
+    invented: tuple[Letter, ...] = (),
+) -> list[Envelope]:
+    """Those that some process has orders for. The arguments are as in `State`."""
+    setup, plain, odd = machine.setup, list[Envelope](), list[Envelope]()
+    traitors = tuple(map(machine.names.index, setup.enemy.traitors))
+    receivers = [p for p in range(machine.processes) if p not in (*traitors, *down)]
+    typed = writable(setup, (*setup.forged, *invented), seen, round_)
+    for traitor in traitors:
+        role, own = machine.role_ids[traitor], machine.names[traitor]
+        for letter in typed:
+            readers = [p for p in receivers if machine.orders[Block(machine.role_ids[p], letter.kind)]]
+            plain += (Envelope(traitor, to, letter) for to in readers)
+        for kind in setup.roles[role].lies:
+            readers = [p for p in receivers if machine.orders[Block(machine.role_ids[p], kind)]]
+            for content in _contents(machine, role, kind, seen) if readers else ():
+                chains = _chains(setup, kind, content, own, seen)
+                for found, seals in ((plain, chains), (odd, _odd_chains(setup, chains, round_))):
+                    for chain in seals:
+                        values = (chain if name == SEALS else content[name] for name in setup.letters[kind])
+                        letter = Letter(kind, tuple(values))
+                        found += (Envelope(traitor, to, letter) for to in readers)
+                if len(plain) + len(odd) > MAX_LIES:
+                    message = f"the traitors have over {MAX_LIES} lies to choose from: give them fewer"
+                    raise CodeError(message, origin=("roles", role, "lies"))
+    return plain + odd
+
+
+def overheard(letter: Letter, round_: int) -> Iterator[Letter]:
+    """What `State.seen` keeps of a typed protocol's letter that reaches a traitor in this round."""
+    return (Letter(SEALS, (round_, seal)) for seal in seals_in(letter.values))
+
+
+def writable(setup: Setup, letters: Sequence[Letter], seen: frozenset[Letter], round_: int) -> Sequence[Letter]:
+    """Those of a typed protocol for which the traitors have all the seals."""
+    if not setup.has_seals:
+        return letters
+    known = {seal for _, (arrival, seal) in seen if arrival <= round_}
+    return [each for each in letters if can_make(each.values, setup.enemy.traitors, known)]
+
+
+def _contents(
+    machine: OrdersMachine, role: str, kind: str, seen: frozenset[Letter]
+) -> Iterator[dict[str, Any]]:
+    """The role's own values. A whole enemy can also copy those of any letter that it has seen."""
+    setup, fields = machine.setup, machine.setup.letters[kind]
+    names = [name for name in fields if name != SEALS]
+    codes = (setup.roles[role].lies[kind][name] for name in names)
+    choices = (items_of(evaluate(code, setup.constants, machine.meter)) for code in codes)
+    copies = frozenset(
+        tuple(value for name, value in zip(fields, letter.values, strict=True) if name != SEALS)
+        for letter in seen
+        if letter.kind == kind and setup.whole
+    )
+    for values in product(*(each if isinstance(each, tuple) else (each,) for each in choices)):
+        copies -= {values}
+        yield dict(zip(names, values, strict=True))
+    yield from (dict(zip(names, values, strict=True)) for values in items_of(copies))
+
+
+def _chains(setup: Setup, kind: str, content: dict[str, Any], own: str, seen: frozenset[Letter]) -> list[Chain]:
+    """Traitors can add their seals to any initial part of a chain that they have seen on this content."""
+    if not setup.sealed or SEALS not in setup.letters[kind]:
+        return [()]
+    known: set[Chain] = {()}
+    for letter in seen:
+        values = dict(zip(setup.letters[letter.kind], letter.values, strict=True))
+        if isinstance(chain := values.pop(SEALS), tuple) and values == content:
+            known |= {chain[:end] for end in range(len(chain) + 1) if own not in chain[:end]}
+    sealed: set[Chain] = set()
+    for chain in known:
+        others = [name for name in setup.enemy.traitors if name not in (*chain, own)]
+        sealed |= {(*chain, *more, own) for n in range(len(others) + 1) for more in permutations(others, n)}
+    return list(items_of(frozenset(sealed)))
+
+
+def _odd_chains(setup: Setup, chains: list[Chain], round_: int) -> list[Chain]:
+    """A whole enemy can repeat his seal up to the round's number. Some may also leave it off."""
+    sealed = [each for each in chains if each and setup.whole]
+    padded = [each + each[-1:] * (round_ - len(each)) for each in sealed if len(each) < round_]
+    return padded + [each[:-1] for each in sealed if setup.anonymous or setup.unsealed]

@@ -1,0 +1,112 @@
+"""Plays one run of standing orders to its end, and says whether it fails."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from itertools import takewhile
+from typing import Final, Literal
+
+from engine.checker.world.state import Failure, Move, State
+from engine.checker.world.transitions import World
+
+MAX_STEPS: Final = 300
+"""After this many steps beyond the given moves, a run is cut off without a result."""
+IDLE: Final = "idle"
+"""The failure in which the orders wait for a timer although the enemy has done nothing, with an item undone."""
+
+Ending = Literal["violation", "quiet", "loop", "cut", "harassed"]
+
+
+@dataclass(frozen=True, eq=False)
+class Trace:
+    """A finished run. `states` has one more item than `moves`.
+
+    It ends at a violation, when all is quiet, when it has begun to repeat itself, or where it was cut off.
+    One that is "harassed" is the beginning of a long run in clear weather, in which lies put off the work.
+    """
+
+    world: World
+    moves: tuple[Move, ...]
+    states: tuple[State, ...]
+    ending: Ending
+    failure: Failure | None
+
+    @property
+    def tricks(self) -> int:
+        return sum(map(self.world.tricks, self.states, self.moves))
+
+
+def calm_move(world: World, state: State) -> Move | None:
+    """The next move without an enemy: the oldest letter arrives, or else the oldest timer runs out."""
+    if state.road and not state.agenda:
+        # Servers that poll for a lock never leave the road empty, so its holder must not wait for that.
+        departure = world.departure(state) if state.history and world.enemy.clients else None
+        return departure or Move("deliver")
+    if state.history and not state.agenda:
+        return world.calm_service_move(state)
+    return next((move for move in world.plain_moves(state)[:1] if not world.tricks(state, move)), None)
+
+
+def calm_steps(world: World, state: State, in_turn: bool = False) -> Iterator[tuple[State, Move | None]]:
+    """Each state of a run without an enemy, with its next move. That is None once nothing more happens.
+
+    With `in_turn`, the timers run out in the order of their processes, however long ago they were started.
+    """
+    last = -1
+    while move := calm_move(world, state):
+        if in_turn and move.kind == "timeout":
+            last = min((each for each in state.timers if each > last), default=min(state.timers))
+            move = Move("timeout", last)
+        yield state, move
+        state = world.after(state, move)
+    yield state, None
+
+
+def is_idle(world: World, state: State, move: Move) -> bool:
+    """Whether a move waits for a timer with work left to do, which is a failure before the first trick."""
+    waits = move.kind == "timeout" and not state.road and not state.asleep
+    return waits and world.setup.prompt and world.unmet(state) is not None
+
+
+def play(world: World, given: Sequence[Move] = ()) -> Trace:
+    """Make these moves, and then let the run go on calmly. Raises `ValueError` if one is impossible."""
+    states, moves = [world.initial()], list[Move]()
+    ending, failure = _run(world, given, states, moves)
+    # Waiting for a timer is the lesser fault, so it is reported only if nothing else goes wrong.
+    calm = takewhile(lambda at: not world.tricks(states[at], moves[at]), range(len(moves)))
+    idle = None if failure else next((at for at in calm if is_idle(world, states[at], moves[at])), None)
+    if idle is not None and (undone := world.unmet(states[idle])):
+        failure = Failure(IDLE, undone.item)
+        return Trace(world, tuple(moves[: idle + 1]), tuple(states[: idle + 2]), "violation", failure)
+    # A timer that runs out after all is done, and changes nothing, is not worth showing.
+    while not failure and moves[len(given) :] and moves[-1].kind == "timeout":
+        if states[-1][:2] != states[-2][:2]:
+            break
+        del moves[-1], states[-1]
+    return Trace(world, tuple(moves), tuple(states), ending, failure)
+
+
+def _run(
+    world: World, given: Sequence[Move], states: list[State], moves: list[Move]
+) -> tuple[Ending, Failure | None]:
+    """Append to `states` and `moves` until the run ends."""
+    for move in given:
+        if violation := world.violation(states[-1]):
+            return "violation", violation
+        if move not in world.moves(states[-1]):
+            raise ValueError(f"“{move.label}” is impossible in step {len(moves) + 1}")
+        moves.append(move)
+        states.append(world.after(states[-1], move))
+    calm_since: dict[State, int] = {}
+    for state, calm in calm_steps(world, states.pop()):
+        states.append(state)
+        if violation := world.violation(state):
+            return "violation", violation
+        if calm is None:
+            break
+        if state in calm_since:
+            return "loop", next(filter(None, map(world.unmet, states[calm_since[state] :])), None)
+        if len(moves) >= len(given) + MAX_STEPS:
+            return "cut", None
+        calm_since[state] = len(moves)
+        moves.append(calm)
+    return "quiet", world.unmet(states[-1])

@@ -1,0 +1,106 @@
+"""Standing orders in the war room's cluster."""
+
+import pytest
+
+from engine.checker.setup import Block, Line
+from levels.format.orders.stages import nights_of
+from levels.session import moves
+from levels.war_room.cluster import moment_of, next_time
+from levels.war_room.orders_cluster import open_cluster
+from tests.levels.standing_orders.test_text import BUILT_IN, level
+from tui.view.game_board import board_of
+
+
+def run(session, *pokes, until=5_000):
+    """Make the pokes, and let time pass until the cluster is idle or stops."""
+    for poke in pokes:
+        session.play(moves.Interfere(poke))
+    while next_time(session.step.position) is not None and not session.refusal("clock"):
+        if moment_of(session.play(moves.RunTo(until)).position).time >= until:
+            break
+    return moment_of(session.step.position)
+
+
+def urn(session, process):
+    return dict(session.turns.model.machine.facts(process, session.run.now.states[process]))["urn"]
+
+
+def night(id, number):
+    return nights_of(level(id))[number - 1]
+
+
+@pytest.mark.sample(every=3)
+@pytest.mark.parametrize("id", BUILT_IN)
+def test_every_solution_meets_its_goals_when_it_is_left_alone(id):
+    for each in (each for each in nights_of(level(id)) if not each.impossible):
+        run(session := open_cluster(each, each.solution))
+        assert board_of(session).status == "Nothing is left to happen. This one run has met every goal.", (
+            each.number
+        )
+
+
+def test_a_lost_answer_makes_a_clerk_without_a_check_pay_twice():
+    first = night("paymaster", 1)
+    for orders, broken in ((first.wrong["a repeat is paid again"], ["twice"]), (first.solution, [])):
+        session = open_cluster(first, orders)
+        session.play(moves.RunTo(next_time(session.step.position)))
+        assert [each.name for each in run(session, "drop 2").violations] == broken
+
+
+def test_a_held_answer_arrives_after_the_timer_and_the_clerk_pays_twice():
+    first = night("paymaster", 1)
+    session = open_cluster(first, first.wrong["a repeat is paid again"])
+    session.play(moves.RunTo(next_time(session.step.position)))
+    moment = run(session, "hold 2")
+    assert [each.name for each in moment.violations] == ["twice"]
+    assert moment.now.taken == 0
+
+
+def test_a_run_that_ends_without_meeting_a_goal_says_so_in_its_header():
+    first = night("paymaster", 1)
+    run(session := open_cluster(first, first.solution | {Block("client", "timer"): ()}), "drop 1")
+    assert board_of(session).header.par == "× goal missed"
+
+
+def test_a_restart_erases_memory_but_not_what_is_kept():
+    for number, broken in ((3, ["twice"]), (6, [])):
+        session = open_cluster(each := night("paymaster", number), each.solution)
+        session.play(moves.RunTo(next_time(session.step.position)))
+        assert [v.name for v in run(session, "drop 2", "crash Clerk", "restart Clerk").violations] == broken
+
+
+def test_a_letter_that_is_passed_on_waits_for_the_next_round():
+    session = open_cluster(first := night("urn", 1), first.solution)
+    run(session, until=199)
+    assert [urn(session, 1), urn(session, 2)] == ["attack"] * 2
+    run(session, until=399)
+    assert [urn(session, 1), urn(session, 2)] == ["attack, attack"] * 2
+
+
+def test_the_player_can_lie_as_the_traitor():
+    session = open_cluster(first := night("urn", 1), first.solution)
+    [label] = [
+        each.label for each in session.batch[0].options if "retreat" in each.label and "Primus" in each.label
+    ]
+    session.play(moves.Draft(0, label))
+    session.play(moves.Dispatch())
+    run(session)
+    assert urn(session, 1) == "attack, attack, retreat"
+
+
+def test_orders_that_multiply_their_letters_stop_the_clock():
+    first = night("paymaster", 1)
+    echo = {Block("client", "DONE"): (Line("ask"),) * 4, Block("server", "PAY"): (Line("done"),) * 4}
+    session = open_cluster(first, first.solution | echo)
+    assert "jam" in [each.name for each in run(session).violations]
+    assert "the clock has stopped" in session.refusal("clock")
+
+
+def test_code_that_fails_is_reported_and_not_raised():
+    first = night("paymaster", 1)
+    endless = {
+        Block("client", "DONE"): (Line("ask"),),
+        Block("server", "PAY"): (Line("pay"),) * 9 + (Line("done"),),
+    }
+    moment = run(open_cluster(first, first.solution | endless))
+    assert "Clerk's orders fail: a value grows beyond 200 items" in moment.violations[-1].why
