@@ -12,10 +12,10 @@ from engine.checker.search.asynchronous.safety import Safety
 from engine.checker.search.asynchronous.steps import Steps
 from engine.checker.setup import Orders
 from engine.checker.world.transitions import World
+from levels.cards.edits import edits
 from levels.format.campaign import shipped
 from levels.format.orders.night import Night
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.edits import edits
 
 VARIATIONS: Final = 20
 

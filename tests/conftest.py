@@ -136,7 +136,7 @@ def shared_answers(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.fixture
 def few_shortcuts(monkeypatch: pytest.MonkeyPatch) -> None:
     """Check that no line of a night's solution can be deleted, but skip the thousands of pairs of edits."""
-    from levels.standing_orders import certify
+    from levels.cards import certify
 
     shorter = certify._shorter
     monkeypatch.setattr(certify, "_shorter", lambda night: takewhile(lambda it: not it[0][1:], shorter(night)))

@@ -118,8 +118,8 @@ def check_rules(
 
 
 def _night_findings(level: Level, limits: Limits) -> Iterator[Finding]:
+    from levels.cards.certify import Refutation, lint, problems_of
     from levels.format.orders.stages import NightTask, nights_of
-    from levels.standing_orders.certify import Refutation, lint, problems_of
 
     if level.data["format"] > 1:
         yield from (Finding(each.path, each.message) for each in lint(nights_of(level))[0])
@@ -165,8 +165,8 @@ def warnings_of(level: Level) -> list[Finding]:
         return [Finding(each.path, each.message) for each in attack_warnings(page_of(level))]
     if not level.has_nights:
         return []
+    from levels.cards.certify import lint
     from levels.format.orders.stages import nights_of
-    from levels.standing_orders.certify import lint
 
     names, dead = lint(nights_of(level))
     return [Finding(each.path, each.message) for each in names * (level.data["format"] == 1) + dead]

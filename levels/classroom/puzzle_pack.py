@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 from typing import Any
 
+from levels.cards.puzzle import NoPuzzleError, puzzle_file
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.misconceptions import WrongOrders
 from levels.classroom.pack import PACK_FILE
@@ -11,7 +12,6 @@ from levels.format.orders.stages import nights_of
 from levels.io.toml_text import toml_text
 from levels.page._attack.dare import dare_file, dare_of, ruling_on
 from levels.page.puzzle import typed_puzzle_file
-from levels.standing_orders.puzzle import NoPuzzleError, puzzle_file
 
 
 def puzzles_of(wrong: Iterable[WrongOrders], most: int) -> list[tuple[WrongOrders, dict[str, Any]]]:

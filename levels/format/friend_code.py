@@ -97,7 +97,7 @@ class Reply:
 
 @dataclass(frozen=True, slots=True)
 class OrdersCode:
-    """Orders for a night of a built-in level. `levels.standing_orders.orders_code` packs their `lines`.
+    """Orders for a night of a built-in level. `levels.cards.orders_code` packs their `lines`.
 
     For a typed protocol, `night` tells the formats apart; see `levels.page.protocol_code`.
     """

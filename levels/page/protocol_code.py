@@ -3,13 +3,13 @@
 import zlib
 
 from engine.checker.parse.outline import MAX_CHARACTERS
+from levels.cards import orders_code
+from levels.cards.puzzle import NoPuzzleError
 from levels.format.friend_code import MAX_PROTOCOL_BYTES, FriendCodeError, OrdersCode
 from levels.format.level import Level
 from levels.io.toml_text import toml_text
 from levels.page._attack import dare_code
 from levels.page.puzzle import typed_puzzle_file
-from levels.standing_orders import orders_code
-from levels.standing_orders.puzzle import NoPuzzleError
 
 
 def puzzle_text(code: OrdersCode) -> str:

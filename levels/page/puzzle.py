@@ -8,6 +8,7 @@ from engine.checker._releases import Release
 from engine.checker._simulator.host import EnemyUnavailableError
 from engine.checker.parse.syntax import CodeError
 from engine.checker.search.calm_runs import board_run
+from levels.cards.puzzle import NoPuzzleError, attack_par, puzzle_head
 from levels.format.level import Level
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
@@ -19,7 +20,6 @@ from levels.page._enemies import slower_enemy
 from levels.page._par import without_par
 from levels.page.certify import level_mistake
 from levels.page.rulings import Ruling, rule, tidied, without_comments
-from levels.standing_orders.puzzle import NoPuzzleError, attack_par, puzzle_head
 
 MAX_PAR: Final = 50
 """Nobody wants to lose the same letter a hundred times by hand."""

@@ -38,6 +38,7 @@ from engine.checker.values import brief
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from levels.cards.text.file import OrdersText, read_text, text_of
 from levels.format.page.page import Page, Weather
 from levels.format.page.tables import NameTable
 from levels.format.verdict_store import VerdictStore
@@ -51,7 +52,6 @@ from levels.page.explain.story import Story
 from levels.page.proofs import under_rule, weathers_earned
 from levels.stage.job_limits import run_search
 from levels.stage.turns import Stopped
-from levels.standing_orders.text.file import OrdersText, read_text, text_of
 
 MAX_CACHED: Final = 256
 LONGER: Final = 10

@@ -1,5 +1,7 @@
 """Dares a friend to break the orders on the board, or a typed protocol."""
 
+from levels.cards.orders_code import code_of, is_built_in
+from levels.cards.puzzle import NoPuzzleError, survive_calm
 from levels.format.level import Level
 from levels.page._attack.dare import ruling_on, why_no_dare
 from levels.page._attack.dare_code import dare_code
@@ -7,8 +9,6 @@ from levels.page.rulings import Ruling
 from levels.session.fooled import FriendMessage
 from levels.session.move_rules import Refused
 from levels.session.position import Position
-from levels.standing_orders.orders_code import code_of, is_built_in
-from levels.standing_orders.puzzle import NoPuzzleError, survive_calm
 from levels.tasks.orders import StandingOrders
 
 

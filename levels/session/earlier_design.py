@@ -10,6 +10,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Final
 
+from levels.cards.verdicts import verdicts_of
 from levels.format.earlier_versions import earlier_design
 from levels.format.level import Level
 from levels.format.orders.stages import nights_of
@@ -17,7 +18,6 @@ from levels.session import moves
 from levels.session.level_game import LevelGame
 from levels.session.move_rules import Refused
 from levels.session.position import History, Position, Step
-from levels.standing_orders.verdicts import verdicts_of
 
 _WRONG_WIN: Final = "These orders held in an earlier release, but they do not hold against today's enemy."
 

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 from engine.checker.setup import Orders
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from levels.cards.text.writing import heading
 from levels.format.level import Level
 from levels.format.orders.night import Night
 from levels.format.page.page import Page
@@ -16,7 +17,6 @@ from levels.session.move_rules import Refused
 from levels.session.opening import level_for_transcript, with_verdicts
 from levels.session.saved_runs import saved_runs
 from levels.stage.job_limits import job_limits
-from levels.standing_orders.text.writing import heading
 from levels.tasks.orders import StandingOrders
 
 

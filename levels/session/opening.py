@@ -104,7 +104,7 @@ def with_verdicts(level: Level, store: "VerdictStore | None", rough: bool = Fals
         return replace(level, stages=(level.stages[0].model_copy(update={"task": task}),))
     if store is None or not level.has_nights:
         return level
-    from levels.standing_orders.stored_verdicts import with_store
+    from levels.cards.stored_verdicts import with_store
 
     return with_store(level, store)
 

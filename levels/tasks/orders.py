@@ -22,6 +22,12 @@ from engine.journal import Entry
 from engine.oracle.question import MAX_STATES, Explanation, SearchLimits, stopped_after
 from engine.owner import Owner
 from engine.run import Run
+from levels.cards._drafts import Toggle, drafted, first_draft, starts_drafted, toggles
+from levels.cards.edits import Edit, edit_towards, edits, next_edit
+from levels.cards.explain.diagnosis import explain
+from levels.cards.outcome_table import box_towards
+from levels.cards.tricks import Trick, runs_text, trick_towards, tricks
+from levels.cards.verdicts import Verdicts, verdicts_of
 from levels.format.level import Hint as AuthoredHint
 from levels.format.level import Stage, StageTables
 from levels.format.orders.faults import bounds_text
@@ -36,12 +42,6 @@ from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Pick, Solution
 from levels.stage.task import TIERS, Hint, Judgement, PendingJudgement, Task, Tier
 from levels.stage.turns import Turns
-from levels.standing_orders._drafts import Toggle, drafted, first_draft, starts_drafted, toggles
-from levels.standing_orders.edits import Edit, edit_towards, edits, next_edit
-from levels.standing_orders.explain.diagnosis import explain
-from levels.standing_orders.outcome_table import box_towards
-from levels.standing_orders.tricks import Trick, runs_text, trick_towards, tricks
-from levels.standing_orders.verdicts import Verdicts, verdicts_of
 
 RUN: Final = "run"
 """The first option: the enemy searches every run. An attacking player gives up with it, and sees how.

@@ -8,10 +8,10 @@ from engine.checker.world.goals import JAM
 from engine.checker.world.trace import Trace
 from engine.cluster.clock import Clock, without_limits
 from engine.owner import Owner
+from levels.cards.explain.diagnosis import explain
 from levels.format.orders.night import Night
 from levels.session.position import Position
 from levels.session.session import Session
-from levels.standing_orders.explain.diagnosis import explain
 from levels.war_room.cluster import ClusterGame, Prepared
 from levels.war_room.session import TITLE
 

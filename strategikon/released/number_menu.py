@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from textual.content import Content
 
-from levels.standing_orders.tricks import nearest
+from levels.cards.tricks import nearest
 from tui.screens import menu
 from tui.view.panels.glyphs import spell
 from tui.widgets.choice_list import Choices

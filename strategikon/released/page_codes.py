@@ -2,12 +2,12 @@
 
 import zlib
 
+from levels.cards import orders_code
+from levels.cards.puzzle import NoPuzzleError
 from levels.format.friend_code import MAX_PROTOCOL_BYTES, OrdersCode
 from levels.format.level import Level
 from levels.page.protocol_code import _file
 from levels.page.puzzle import shared_text
-from levels.standing_orders import orders_code
-from levels.standing_orders.puzzle import NoPuzzleError
 
 
 def code_of_text(level: Level, text: str) -> OrdersCode:

@@ -7,11 +7,11 @@ import sys
 from itertools import product
 
 from engine.checker.setup import Line, Orders
+from levels.cards.certify import fails_again
+from levels.cards.edits import Edit, edits, move_out
 from levels.format.campaign import file_of
 from levels.format.load import load
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.certify import fails_again
-from levels.standing_orders.edits import Edit, edits, move_out
 
 
 def tries(night, orders):

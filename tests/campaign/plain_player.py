@@ -5,12 +5,12 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from random import Random
 
+from levels.cards._drafts import Toggle
+from levels.cards.lie_switches import switches
+from levels.cards.tricks import Trick, trick_menu
 from levels.format.campaign import shipped
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
-from levels.standing_orders._drafts import Toggle
-from levels.standing_orders.lie_switches import switches
-from levels.standing_orders.tricks import Trick, trick_menu
 from levels.tasks.orders import CLAIM, RUN, label_of
 from tests.levels.page.ids import ON_A_BOARD
 from tests.levels.stages import at_stage

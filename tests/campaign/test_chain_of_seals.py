@@ -8,10 +8,10 @@ import pytest
 from engine.checker.run.machine import machine_of
 from engine.checker.search.verdicts import verdict
 from engine.checker.setup import Block, Line
+from levels.cards.explain.diagnosis import diagnose, steps_of
+from levels.cards.explain.victory import victory_runs
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain.diagnosis import diagnose, steps_of
-from levels.standing_orders.explain.victory import victory_runs
 from tests.levels.stages import at_stage, win
 from tui.view.ending import ending
 

@@ -5,11 +5,11 @@ from itertools import product
 from engine.checker.search.calm_runs import board_run
 from engine.checker.setup import Block, Line
 from engine.checker.world.transitions import World
+from levels.cards.explain.diagnosis import diagnose
+from levels.cards.explain.victory import victory_runs
+from levels.cards.tricks import kept_held, tricks
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain.diagnosis import diagnose
-from levels.standing_orders.explain.victory import victory_runs
-from levels.standing_orders.tricks import kept_held, tricks
 
 LUNCH, RIDERS, MUSHROOMS, CONTRACT = nights_of(shipped().level("dead-or-slow"))
 

@@ -8,12 +8,12 @@ import pytest
 from engine.checker.setup import Block, Line
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from levels.cards.explain.diagnosis import diagnose
+from levels.cards.explain.victory import victory_runs
+from levels.cards.outcome_table import outcome_table
+from levels.cards.tricks import tricks
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain.diagnosis import diagnose
-from levels.standing_orders.explain.victory import victory_runs
-from levels.standing_orders.outcome_table import outcome_table
-from levels.standing_orders.tricks import tricks
 from tui.view.scenes.orders.diagram import rows_of
 from tui.view.scenes.orders.run import Run
 

@@ -10,11 +10,11 @@ import pytest
 from engine.checker.search.verdicts import verdict
 from engine.checker.setup import Block, Enemy, Line
 from engine.checker.world.trace import play
+from levels.cards.explain.diagnosis import explain
+from levels.cards.tricks import next_delay, tricks
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain.diagnosis import explain
-from levels.standing_orders.tricks import next_delay, tricks
-from tests.levels.standing_orders.examples import against, random_orders
+from tests.levels.cards.examples import against, random_orders
 from tests.soak import exhaustive
 
 LOCK, LEASE, AIRTIGHT, FENCE, DUCK = NIGHTS = nights_of(shipped().level("granary-key"))

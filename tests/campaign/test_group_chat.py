@@ -8,12 +8,12 @@ import pytest
 
 from engine.checker.setup import Block, Line
 from engine.checker.world.trace import play
+from levels.cards.explain.diagnosis import diagnose, steps_of
+from levels.cards.explain.victory import victory_runs
+from levels.cards.outcome_table import outcome_table
+from levels.cards.tricks import tricks
 from levels.io.toml_source import source_of
-from levels.standing_orders.explain.diagnosis import diagnose, steps_of
-from levels.standing_orders.explain.victory import victory_runs
-from levels.standing_orders.outcome_table import outcome_table
-from levels.standing_orders.tricks import tricks
-from tests.levels.standing_orders.examples import nights_in, random_orders
+from tests.levels.cards.examples import nights_in, random_orders
 from tests.soak import exhaustive
 
 FILE = files("levels") / "campaign/08-the-messenger-service/group-chat.toml"

@@ -4,7 +4,7 @@ import pytest
 
 from levels.format.campaign import shipped
 from tests.campaign.lazy_player import lazy_wins
-from tests.levels.standing_orders.test_whole_enemy import LEVELS
+from tests.levels.cards.test_whole_enemy import LEVELS
 from tests.soak import exhaustive, soak
 
 QUICK = ("march-at-dawn", "pay-once", "group-chat")

@@ -11,11 +11,11 @@ from engine.checker.search.verdicts import verdict
 from engine.checker.setup import Block, Line
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from levels.cards.explain.diagnosis import diagnose, steps_of
+from levels.cards.explain.victory import victory_runs
+from levels.cards.tricks import tricks
 from levels.io.toml_source import source_of
-from levels.standing_orders.explain.diagnosis import diagnose, steps_of
-from levels.standing_orders.explain.victory import victory_runs
-from levels.standing_orders.tricks import tricks
-from tests.levels.standing_orders.examples import nights_in, random_orders
+from tests.levels.cards.examples import nights_in, random_orders
 from tests.soak import exhaustive
 
 FILE = files("levels") / "campaign/01-two-armies/march-at-dawn.toml"

@@ -8,10 +8,10 @@ import pytest
 from engine.checker.world.state import Move
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from levels.cards.explain.diagnosis import diagnose
+from levels.cards.tricks import longer_hold, tricks
 from levels.io.toml_source import source_of
-from levels.standing_orders.explain.diagnosis import diagnose
-from levels.standing_orders.tricks import longer_hold, tricks
-from tests.levels.standing_orders.examples import nights_in
+from tests.levels.cards.examples import nights_in
 from tests.tui.stories.player import player
 from tui.view.scenes.orders.diagram import rows_of
 from tui.view.scenes.orders.run import Run

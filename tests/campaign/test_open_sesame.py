@@ -8,11 +8,11 @@ import pytest
 from engine.checker.search.verdicts import verdict
 from engine.checker.setup import Block, Line
 from engine.checker.world.trace import play
+from levels.cards.explain.diagnosis import diagnose, steps_of
+from levels.cards.explain.victory import victory_runs
+from levels.cards.tricks import tricks
 from levels.io.toml_source import source_of
-from levels.standing_orders.explain.diagnosis import diagnose, steps_of
-from levels.standing_orders.explain.victory import victory_runs
-from levels.standing_orders.tricks import tricks
-from tests.levels.standing_orders.examples import nights_in
+from tests.levels.cards.examples import nights_in
 
 FILE = files("levels") / "campaign/07-eight-fallacies/open-sesame.toml"
 PASSWORD, COPYIST, NAP, BACK_GATE, EXPERT = nights_in(source_of(FILE.read_bytes(), FILE.name))

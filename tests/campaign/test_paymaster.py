@@ -9,10 +9,10 @@ from engine.checker.search.calm_runs import board_run
 from engine.checker.search.verdicts import verdict
 from engine.checker.setup import Block, Line, Orders
 from engine.checker.world.transitions import World
+from levels.cards.explain.diagnosis import explain
+from levels.cards.tricks import tricks
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain.diagnosis import explain
-from levels.standing_orders.tricks import tricks
 
 FAINT, AUDIT, DRAFT, CHEQUE = nights_of(shipped().level("pay-once"))
 PAY, RESTART = Block("server", "PAY"), Block("server", "restart")

@@ -6,9 +6,9 @@ import pytest
 
 from engine.checker.search.verdicts import verdict
 from engine.checker.setup import Block, Line
+from levels.cards.explain.diagnosis import diagnose
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain.diagnosis import diagnose
 from tests.levels.stages import at_stage
 from tests.tui.stories.player import player
 

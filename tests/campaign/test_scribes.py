@@ -5,10 +5,10 @@ import pytest
 from engine.checker.world.state import Move
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from levels.cards.explain.diagnosis import steps_of
+from levels.cards.tricks import Trick, tricks
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain.diagnosis import steps_of
-from levels.standing_orders.tricks import Trick, tricks
 from levels.tasks.orders import OrdersState, StandingOrders
 
 NIGHTS = nights_of(shipped().level("scribes"))

@@ -3,9 +3,9 @@
 import pytest
 
 from engine.checker.setup import Line
+from levels.cards.explain.diagnosis import diagnose
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain.diagnosis import diagnose
 
 PASSWORD, REPLAY, BACK_GATE, NAP, _ = NIGHTS = nights_of(shipped().level("swordfish"))
 

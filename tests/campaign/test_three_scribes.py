@@ -8,13 +8,13 @@ from engine.checker.setup import Block, Line
 from engine.checker.world.state import Move
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from levels.cards.explain.diagnosis import diagnose, steps_of
+from levels.cards.explain.victory import victory_runs
+from levels.cards.outcome_table import outcome_table
+from levels.cards.tricks import Trick
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain.diagnosis import diagnose, steps_of
-from levels.standing_orders.explain.victory import victory_runs
-from levels.standing_orders.outcome_table import outcome_table
-from levels.standing_orders.tricks import Trick
-from tests.levels.standing_orders.examples import random_orders
+from tests.levels.cards.examples import random_orders
 from tests.soak import exhaustive, soak
 
 NIGHTS = nights_of(shipped().level("three-scribes"))

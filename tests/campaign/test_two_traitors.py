@@ -9,12 +9,12 @@ from engine.checker.search.verdicts import verdict
 from engine.checker.setup import Block, Orders
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from levels.cards.explain.diagnosis import diagnose
+from levels.cards.lie_form import LieForm
+from levels.cards.outcome_table import box_towards, outcome_table
+from levels.cards.tricks import tricks
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain.diagnosis import diagnose
-from levels.standing_orders.lie_form import LieForm
-from levels.standing_orders.outcome_table import box_towards, outcome_table
-from levels.standing_orders.tricks import tricks
 from tests.soak import soak
 
 FRIEND, GOSSIP, MARBLE = nights_of(shipped().level("two-traitors"))

@@ -9,14 +9,14 @@ from engine.checker.search.verdicts import verdict
 from engine.checker.setup import Block, Enemy, Line
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from levels.cards.explain.diagnosis import diagnose
+from levels.cards.explain.victory import victory_runs
+from levels.cards.tricks import tricks
 from levels.format.campaign import shipped
 from levels.format.orders.night import Night
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain.diagnosis import diagnose
-from levels.standing_orders.explain.victory import victory_runs
-from levels.standing_orders.tricks import tricks
 from levels.tasks.orders import CLAIM, StandingOrders
-from tests.levels.standing_orders.examples import against, random_orders
+from tests.levels.cards.examples import against, random_orders
 from tests.soak import exhaustive
 from tui.view.scenes.orders.picture import first_picture
 

@@ -5,15 +5,15 @@ from itertools import product
 import pytest
 
 from engine.checker.setup import Orders
+from levels.cards._drafts import Toggle
+from levels.cards._tally import tally
+from levels.cards.certify import problems_of
+from levels.cards.explain.diagnosis import diagnose, explain
+from levels.cards.explain.victory import victory_runs
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
 from levels.io.errors import LevelErrors
-from levels.standing_orders._drafts import Toggle
-from levels.standing_orders._tally import tally
-from levels.standing_orders.certify import problems_of
-from levels.standing_orders.explain.diagnosis import diagnose, explain
-from levels.standing_orders.explain.victory import victory_runs
 from levels.tasks.orders import CLAIM, StandingOrders
 from tests.campaign.test_urn import changed, letters_to
 

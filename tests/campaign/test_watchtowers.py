@@ -11,12 +11,12 @@ from engine.checker.search.calm_runs import board_run
 from engine.checker.search.verdicts import verdict
 from engine.checker.setup import Block, Line
 from engine.checker.world.transitions import World
+from levels.cards.explain.diagnosis import diagnose, steps_of
+from levels.cards.outcome_table import outcome_table
+from levels.cards.tricks import tricks
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain.diagnosis import diagnose, steps_of
-from levels.standing_orders.outcome_table import outcome_table
-from levels.standing_orders.tricks import tricks
 from tests.campaign.lazy_player import lazy_wins
 from tests.soak import soak
 from tui.view.scenes.orders.run import Run

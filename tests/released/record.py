@@ -16,6 +16,11 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
+from levels.cards.puzzle import NoPuzzleError
+from levels.cards.text.check import check
+from levels.cards.text.file import text_of
+from levels.cards.text.nights import writable
+from levels.cards.text.writing import file_text
 from levels.certification.reference_play import follow
 from levels.classroom.pack import open_pack
 from levels.classroom.room.room import Room
@@ -33,18 +38,13 @@ from levels.session import moves
 from levels.session.move_rules import Refused
 from levels.session.opening import open_match
 from levels.stage.solution import batch_along
-from levels.standing_orders.puzzle import NoPuzzleError
-from levels.standing_orders.text.check import check
-from levels.standing_orders.text.file import text_of
-from levels.standing_orders.text.nights import writable
-from levels.standing_orders.text.writing import file_text
 from levels.war_room import ready_made
 from levels.war_room.cluster import moment_of
 from levels.war_room.examples import FOLDER, example
 from levels.war_room.opening import open_war_room
 from tests.campaign.plain_player import PlainPlayer, orders_command
+from tests.levels.cards.examples import SUPPER
 from tests.levels.classroom.grading.plays import win
-from tests.levels.standing_orders.examples import SUPPER
 
 PACK = """\
 format = 3

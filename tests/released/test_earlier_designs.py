@@ -6,6 +6,9 @@ from contextlib import suppress
 
 import pytest
 
+from levels.cards.edits import edit_towards
+from levels.cards.text.check import check
+from levels.cards.text.file import text_of
 from levels.certification.reference_play import follow
 from levels.format.campaign import shipped
 from levels.format.earlier_versions import REDESIGNED, earlier_design
@@ -13,9 +16,6 @@ from levels.format.orders.stages import nights_of
 from levels.player_data.home import Home
 from levels.session.earlier_design import is_wrong_win
 from levels.session.opening import open_match
-from levels.standing_orders.edits import edit_towards
-from levels.standing_orders.text.check import check
-from levels.standing_orders.text.file import text_of
 from levels.tasks.orders import label_of
 from strategikon import LevelSession, Refused, moves, play, start
 from tests.campaign.plain_player import orders_command

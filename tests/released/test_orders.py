@@ -9,11 +9,11 @@ import pytest
 
 from engine.checker.search.verdicts import verdict
 from engine.checker.setup import Block, Enemy, Line
+from levels.cards.text.check import check
+from levels.cards.text.file import read_text
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.player_data.home import Home
-from levels.standing_orders.text.check import check
-from levels.standing_orders.text.file import read_text
 from tests.soak import soak_except
 from tui.cli.entry import run
 

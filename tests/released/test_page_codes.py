@@ -10,6 +10,11 @@ import pytest
 
 from engine.checker.search.calm_runs import board_run
 from engine.checker.setup import Orders
+from levels.cards import par
+from levels.cards.certify import problems_of
+from levels.cards.explain.diagnosis import explain
+from levels.cards.puzzle import NoPuzzleError
+from levels.cards.tricks import tricks
 from levels.format.campaign import shipped
 from levels.format.friend_code import FriendCodeError, parse_friend_code
 from levels.format.load import loads
@@ -19,11 +24,6 @@ from levels.io.errors import LevelErrors
 from levels.page import puzzle
 from levels.page.protocol_code import puzzle_text
 from levels.session.fooled import open_sent
-from levels.standing_orders import par
-from levels.standing_orders.certify import problems_of
-from levels.standing_orders.explain.diagnosis import explain
-from levels.standing_orders.puzzle import NoPuzzleError
-from levels.standing_orders.tricks import tricks
 from strategikon.released.page_codes import code_of_text
 
 LEVEL = shipped().level("first-page")

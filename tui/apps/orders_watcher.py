@@ -4,12 +4,12 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from engine.oracle.question import DEFAULT_LIMITS
+from levels.cards.text.check import LIMITS, check
+from levels.cards.text.file import read_text
 from levels.format.level import Level
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
 from levels.page.rulings import ErrorInRun, rule_file
-from levels.standing_orders.text.check import LIMITS, check
-from levels.standing_orders.text.file import read_text
 from tui.apps.challenge_watcher import FileWatcher
 from tui.view.challenge_slides import mistake_slides
 from tui.view.orders_file.report import Report

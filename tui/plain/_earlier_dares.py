@@ -3,12 +3,12 @@
 from contextlib import suppress
 from typing import Final
 
+from levels.cards.puzzle import NoPuzzleError
 from levels.format.level import Level
 from levels.format.load import loads
 from levels.format.page.page import page_of
 from levels.io.toml_text import toml_text
 from levels.page.puzzle import typed_puzzle_file
-from levels.standing_orders.puzzle import NoPuzzleError
 
 NOTICE: Final = "This script has the commands of version 0.5.0. Playing it on that version's board."
 _OPENINGS: Final = ("attack", "dispatch", "enter", "go", "hand", "seal")

@@ -6,14 +6,14 @@ from contextlib import suppress
 from functools import partial
 from typing import Any, Final, TypeVar
 
+from levels.cards.edits import Edit
+from levels.cards.lie_form import LieForm
+from levels.cards.text.writing import save, saved_text
+from levels.cards.tricks import Trick, nearest, next_delay, trick_menu, why_not
 from levels.io.errors import LevelErrors
 from levels.session.dares import dare, may_dare
 from levels.session.move_rules import Refused
 from levels.session.position import Position
-from levels.standing_orders.edits import Edit
-from levels.standing_orders.lie_form import LieForm
-from levels.standing_orders.text.writing import save, saved_text
-from levels.standing_orders.tricks import Trick, nearest, next_delay, trick_menu, why_not
 from levels.tasks.orders import CLAIM, Action, StandingOrders, label_of
 from tui.plain.console import Ended, parse_number
 from tui.plain.narrator import Narrator

@@ -8,6 +8,8 @@ from typing import Final
 from engine.checker._simulator.host import EnemyUnavailableError
 from engine.checker.parse.syntax import CodeError
 from engine.checker.world.trace import Trace
+from levels.cards.orders_code import OWN_LEVEL
+from levels.cards.text.file import OrdersText, read_text, text_of
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
 from levels.io.sanitize import clean
@@ -33,8 +35,6 @@ from levels.session.dares import dare_with, may_dare_with
 from levels.session.move_rules import Refused
 from levels.session.position import Step
 from levels.session.session import Session
-from levels.standing_orders.orders_code import OWN_LEVEL
-from levels.standing_orders.text.file import OrdersText, read_text, text_of
 from levels.war_room.protocol_cluster import open_protocol
 from tui.external_editor import edit_file
 from tui.plain._attack import PlainAttack

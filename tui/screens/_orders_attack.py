@@ -8,11 +8,10 @@ from typing import TYPE_CHECKING, Final
 
 from engine.checker.parse.syntax import CodeError
 from engine.grammar import join_names
-from levels.key_text import KeyText
-from levels.standing_orders.journeys import Journey
-from levels.standing_orders.later_tricks import Sequel, sequel
-from levels.standing_orders.lie_form import LieForm
-from levels.standing_orders.tricks import (
+from levels.cards.journeys import Journey
+from levels.cards.later_tricks import Sequel, sequel
+from levels.cards.lie_form import LieForm
+from levels.cards.tricks import (
     Trick,
     crash_before,
     crash_before_text,
@@ -20,6 +19,7 @@ from levels.standing_orders.tricks import (
     next_delay,
     why_not,
 )
+from levels.key_text import KeyText
 from levels.tasks.orders import Action
 from tui.screens._orders_mode import OrdersMode
 from tui.screens.card_menu import CrashMenu, Gap

@@ -1,9 +1,9 @@
 """The keys with which you attack in a night's table, where each box is a lie."""
 
+from levels.cards._drafts import Toggle
+from levels.cards.explain.diagnosis import explain
+from levels.cards.outcome_table import Box
 from levels.key_text import KeyText, template
-from levels.standing_orders._drafts import Toggle
-from levels.standing_orders.explain.diagnosis import explain
-from levels.standing_orders.outcome_table import Box
 from levels.tasks.orders import Action
 from tui.screens._orders_mode import OrdersMode
 from tui.view.scenes.orders.run import BOXES

@@ -5,10 +5,10 @@ from itertools import groupby, takewhile
 from typing import Final
 
 from engine.checker.setup import Line, Orders
+from levels.cards.edits import Edit, move_out, next_setting
 from levels.format.orders.night import MAX_LINES, Night
 from levels.format.orders.stages import nights_of
 from levels.key_text import KeyText
-from levels.standing_orders.edits import Edit, move_out, next_setting
 from levels.tasks.orders import Action
 from tui.input.keymap import BY_ID
 from tui.screens._orders_mode import OrdersMode

@@ -8,12 +8,12 @@ from textual.content import Content
 
 from engine.checker.world.trace import Trace
 from engine.grammar import upper
+from levels.cards.text.writing import save, saved_text
 from levels.io.errors import LevelErrors
 from levels.session import moves
 from levels.session.dares import dare, may_dare
 from levels.session.fooled import FriendMessage
 from levels.session.move_rules import Refused
-from levels.standing_orders.text.writing import save, saved_text
 from levels.tasks.orders import CLAIM
 from tui.input.keymap import BY_ID, fit
 from tui.screens._board_keys import tab_labels

@@ -16,6 +16,7 @@ from engine.checker.parse.syntax import CodeError
 from engine.checker.world.trace import Trace
 from engine.grammar import full_stop
 from engine.oracle.question import SearchLimits
+from levels.cards.text.file import text_of
 from levels.format.page.page import page_of
 from levels.io.errors import LevelErrors
 from levels.page._attack_clock import EditedClock
@@ -42,7 +43,6 @@ from levels.session.play import play
 from levels.session.position import Position, Step
 from levels.session.session import Session
 from levels.stage.known_results import KnownResult, assuming
-from levels.standing_orders.text.file import text_of
 from levels.tasks.page import BlankPage, PageState
 from levels.war_room.protocol_cluster import open_protocol
 from tui._stylesheets import STYLES

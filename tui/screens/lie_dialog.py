@@ -10,8 +10,8 @@ from textual.content import Content
 from textual.geometry import Offset, Region
 from textual.widgets import Static
 
-from levels.standing_orders.lie_form import LieForm, Part
-from levels.standing_orders.tricks import Trick, nearest
+from levels.cards.lie_form import LieForm, Part
+from levels.cards.tricks import Trick, nearest
 from tui.look.rich_text import keys_line
 from tui.screens.window import Dialog, titled_box
 from tui.view.panels.glyphs import spell

@@ -5,12 +5,12 @@ from typing import Final
 
 from textual.content import Content
 
+from levels.cards.text.file import read_text
 from levels.io.errors import LevelErrors
 from levels.io.sanitize import clean
 from levels.page.rulings import Ruling
 from levels.player_data.drafts import Draft
 from levels.session.session import Session
-from levels.standing_orders.text.file import read_text
 from tui.screens.blank_page import PageScreen
 from tui.screens.page_dialogs import Next
 from tui.view.panels.lines import Tone

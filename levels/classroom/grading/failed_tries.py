@@ -10,6 +10,7 @@ from engine.checker.search.verdicts import Verdict
 from engine.checker.setup import Orders
 from engine.checker.world.trace import Trace
 from engine.grammar import full_stop
+from levels.cards.explain.diagnosis import explain
 from levels.classroom.grading.analysis_errors import AnalysisErrors
 from levels.format.orders.night import Night
 from levels.format.page.page import Page
@@ -18,7 +19,6 @@ from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.rulings import Ruling, without_comments
 from levels.session.position import Position
-from levels.standing_orders.explain.diagnosis import explain
 from levels.tasks.orders import OrdersState, StandingOrders
 from levels.tasks.page import BlankPage, PageState
 

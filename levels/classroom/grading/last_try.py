@@ -7,12 +7,12 @@ from dataclasses import dataclass
 from engine.checker.search.verdict_data import to_data
 from engine.checker.search.verdicts import Verdict
 from engine.checker.setup import Orders
+from levels.cards.explain.diagnosis import explain
 from levels.format.orders.night import Night
 from levels.io.sanitize import clean
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.rulings import Ruling
-from levels.standing_orders.explain.diagnosis import explain
 
 _MAX_LINE = 2_000
 

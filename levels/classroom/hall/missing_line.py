@@ -10,11 +10,11 @@ from typing import Final, Literal
 
 from engine.checker.search.verdicts import Verdict
 from engine.checker.setup import Block, Orders
+from levels.cards.edits import Edit
+from levels.cards.explain.diagnosis import explain
+from levels.cards.verdicts import verdicts_of
 from levels.classroom.hall.ballot import Ballot, Option
 from levels.format.orders.night import Night
-from levels.standing_orders.edits import Edit
-from levels.standing_orders.explain.diagnosis import explain
-from levels.standing_orders.verdicts import verdicts_of
 
 MAX_DECOYS: Final = 3
 _MAX_TRIED: Final = 8

@@ -13,6 +13,7 @@ from engine.checker.parse.syntax import CodeError
 from engine.checker.search._edge_cases import EdgeSetup, edge_setups
 from engine.checker.search.fault_models import is_calm
 from engine.checker.setup import Setup
+from levels.cards.puzzle import NoPuzzleError, puzzle_head
 from levels.format.level import Level
 from levels.format.load import loads
 from levels.format.page.page import Page, page_of
@@ -22,7 +23,6 @@ from levels.page._enemies import slower_enemy
 from levels.page.certify import level_mistake
 from levels.page.puzzle import MAX_PAR, shared_text
 from levels.page.rulings import Ruling, rule, tidied
-from levels.standing_orders.puzzle import NoPuzzleError, puzzle_head
 
 _COPIED: Final = ("source", "slow", "words", "roles", "goals", "weather", "service", "simulation")
 """The keys that a dare takes from its level. The others have solutions, or are about other code."""

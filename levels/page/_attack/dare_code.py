@@ -7,6 +7,8 @@ import zlib
 from typing import Final
 
 from engine.checker._by_hand.decisions import DecisionError, parse_script, script_of
+from levels.cards.orders_code import OWN_LEVEL, is_built_in
+from levels.cards.puzzle import NoPuzzleError
 from levels.format.friend_code import MAX_PROTOCOL_BYTES, FriendCodeError, OrdersCode
 from levels.format.level import Level
 from levels.format.load import loads
@@ -15,8 +17,6 @@ from levels.io.toml_text import toml_text
 from levels.page._attack.certify import attack_problems
 from levels.page._attack.dare import Dare, dare_file, dare_of
 from levels.page.rulings import Ruling
-from levels.standing_orders.orders_code import OWN_LEVEL, is_built_in
-from levels.standing_orders.puzzle import NoPuzzleError
 
 DARE_NIGHT: Final = 31
 """Marks the code of a dare, since a page has no nights."""

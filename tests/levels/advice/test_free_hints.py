@@ -9,8 +9,8 @@ from levels.format.level import Hint
 from levels.session import moves
 from levels.session.level_game import NO_MOVE_HINT
 from levels.session.level_session import LevelSession
+from tests.levels.cards.examples import supper
 from tests.levels.stages import at_stage, win
-from tests.levels.standing_orders.examples import supper
 
 ASSUMPTION = 'assumption = "Any letter can be lost."'
 

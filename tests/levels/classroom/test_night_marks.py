@@ -6,6 +6,7 @@ import zipfile
 
 import pytest
 
+from levels.cards.edits import edits
 from levels.classroom.assignment import assignment_of
 from levels.classroom.assignment_folder import AssignmentFolder
 from levels.classroom.export import write_submission
@@ -26,11 +27,10 @@ from levels.player_data.home import Home
 from levels.session import moves
 from levels.session.opening import open_match
 from levels.session.stars import NightWin
-from levels.standing_orders.edits import edits
 from levels.tasks.orders import RUN
+from tests.levels.cards.test_puzzles import FIRST, text_of
 from tests.levels.session.test_short_orders import make, write_solution
 from tests.levels.stages import win
-from tests.levels.standing_orders.test_puzzles import FIRST, text_of
 from tests.soak import soak
 from tui.cli.entry import run
 

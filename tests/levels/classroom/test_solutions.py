@@ -13,7 +13,7 @@ from levels.classroom.scrambling import unscrambled, with_scrambled
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.session.level_session import LevelSession
-from tests.levels.standing_orders.examples import SUPPER
+from tests.levels.cards.examples import SUPPER
 from tests.soak import soak_except
 from tui.cli.entry import run
 

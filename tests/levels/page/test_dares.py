@@ -7,6 +7,7 @@ from random import Random
 
 import pytest
 
+from levels.cards.puzzle import NoPuzzleError
 from levels.format.campaign import shipped
 from levels.format.friend_code import FriendCodeError, OrdersCode, parse_friend_code
 from levels.format.load import loads
@@ -19,7 +20,6 @@ from levels.page.rulings import rule, tidied
 from levels.session.dares import dare_with
 from levels.session.fooled import open_sent
 from levels.session.move_rules import Refused
-from levels.standing_orders.puzzle import NoPuzzleError
 from tests.levels.page.dares import checked_target, wrong_protocols
 from tests.released.test_page_codes import LEVEL, STARTER, with_noise
 from tests.soak import soak, times_scale

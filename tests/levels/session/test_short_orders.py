@@ -5,6 +5,7 @@ import zipfile
 
 import pytest
 
+from levels.cards.edits import edit_towards, edits
 from levels.certification.reference_play import _stage
 from levels.classroom.assignment import assignment_of
 from levels.classroom.homework import select_homework
@@ -17,7 +18,6 @@ from levels.session import moves, par
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from levels.session.opening import open_match, replay, resume
-from levels.standing_orders.edits import edit_towards, edits
 from levels.tasks.orders import RUN
 from tests.levels.stages import win
 from tests.soak import soak

@@ -12,8 +12,8 @@ from engine.oracle.question import SearchLimits
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.player_data.home import Home
-from tests.levels.standing_orders.examples import TEXTS
-from tests.levels.standing_orders.test_text import OWN, level, saved
+from tests.levels.cards.examples import TEXTS
+from tests.levels.cards.test_text import OWN, level, saved
 from tests.tui.test_challenge_watch import finished, save
 from tui.apps.challenge import ChallengeApp
 from tui.apps.orders_watcher import OrdersWatcher

@@ -14,8 +14,8 @@ from levels.classroom.grading.homework import homework_of
 from levels.classroom.grading.submissions import find_submissions
 from levels.classroom.pack import open_pack
 from levels.format import campaign
+from tests.levels.cards.examples import SUPPER
 from tests.levels.classroom.grading.plays import play
-from tests.levels.standing_orders.examples import SUPPER
 from tests.tui.cli import test_grade_platforms
 from tests.tui.cli.test_grade_decisions import FILE, HEADER, SHARED, column
 from tests.tui.cli.test_grade_platforms import won

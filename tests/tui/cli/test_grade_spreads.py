@@ -12,9 +12,9 @@ from levels.classroom.grading.spreads import Spread, places, spread_section
 from levels.format.load import loads
 from levels.session.level_session import LevelSession
 from levels.session.moves import Dispatch, Write
+from tests.levels.cards.examples import SUPPER
 from tests.levels.classroom.grading.plays import shipped, win
 from tests.levels.page.samples import text_of
-from tests.levels.standing_orders.examples import SUPPER
 from tests.tui.cli import test_grade_platforms
 from tests.tui.cli.test_grade_decisions import FILE, HEADER
 from tests.tui.cli.test_grade_platforms import won

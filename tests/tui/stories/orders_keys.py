@@ -1,8 +1,8 @@
 """Makes any move of standing orders with the keys."""
 
-from levels.standing_orders._drafts import drafted
-from levels.standing_orders.edits import Edit
-from levels.standing_orders.lie_switches import switches
+from levels.cards._drafts import drafted
+from levels.cards.edits import Edit
+from levels.cards.lie_switches import switches
 from levels.tasks.orders import CLAIM, label_of
 from tui.screens._orders_attack import REORDER
 from tui.screens.card_menu import BlockMenu, CardMenu, card_text

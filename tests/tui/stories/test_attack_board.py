@@ -7,10 +7,10 @@ import pytest
 from engine.checker.search.calm_runs import board_run
 from engine.checker.world.state import Failure
 from engine.checker.world.transitions import World
+from levels.cards.later_tricks import sequel
+from levels.cards.lie_form import LieForm
+from levels.cards.tricks import kept_held, tricks
 from levels.format.campaign import shipped
-from levels.standing_orders.later_tricks import sequel
-from levels.standing_orders.lie_form import LieForm
-from levels.standing_orders.tricks import kept_held, tricks
 from levels.tasks.orders import OrdersState, StandingOrders
 from tests.campaign.plain_player import opened
 from tests.tui.stories.player import player

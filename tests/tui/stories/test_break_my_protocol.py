@@ -5,13 +5,13 @@ from pathlib import Path
 
 import pytest
 
+from levels.cards.puzzle import NoPuzzleError
+from levels.cards.tricks import Trick, trick_towards
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.io.toml_text import toml_text
 from levels.page.puzzle import typed_puzzle_file
 from levels.session.fooled import open_sent
-from levels.standing_orders.puzzle import NoPuzzleError
-from levels.standing_orders.tricks import Trick, trick_towards
 from tests.levels.page.samples import NAMES, text_of
 from tests.soak import soak_except
 from tests.tui.stories.player import Player, player

@@ -5,7 +5,7 @@ import pytest
 from engine.checker.setup import Block
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from tests.levels.standing_orders.test_whole_enemy import LEVELS
+from tests.levels.cards.test_whole_enemy import LEVELS
 from tests.tui.stories.player import player
 from tui.screens._orders_editing import _dealt
 from tui.screens.card_menu import CardMenu, Gap, card_keys

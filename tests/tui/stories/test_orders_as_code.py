@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from levels.standing_orders.edits import edit_towards
+from levels.cards.edits import edit_towards
 from levels.tasks.orders import RUN
 from tests.levels.session.test_short_orders import make
 from tests.tui.stories.player import player
@@ -42,7 +42,7 @@ async def test_a_folder_that_cannot_be_written_is_reported(tmp_path, monkeypatch
     async with player(tmp_path) as you:
         await you.play("paymaster")
         with monkeypatch.context() as patched:
-            patched.setattr("levels.standing_orders.text.writing.Path.open", refuse)
+            patched.setattr("levels.cards.text.writing.Path.open", refuse)
             await you.press("e")
         assert "Not saved" in text(you)
         assert "cannot be written" in text(you)

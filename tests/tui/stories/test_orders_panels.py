@@ -4,9 +4,9 @@ from dataclasses import replace
 
 import pytest
 
+from levels.cards.explain.victory import victory_runs
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain.victory import victory_runs
 from levels.tasks.orders import OrdersState
 from tests.tui.stories.player import player
 from tui.view.panels.body import RenderContext

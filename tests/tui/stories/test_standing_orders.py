@@ -6,11 +6,11 @@ import pytest
 from textual import events
 
 from engine.checker.setup import Block
+from levels.cards.verdicts import verdicts_of
 from levels.format.orders.night import Night
 from levels.player_data.transcript import read_transcript
 from levels.session import moves
 from levels.session.opening import replay
-from levels.standing_orders.verdicts import verdicts_of
 from tests.campaign.plain_player import opened
 from tests.tui.stories.player import player
 from tui.screens.play import PlayScreen

@@ -2,7 +2,7 @@
 
 import pytest
 
-from levels.standing_orders.explain.diagnosis import steps_of
+from levels.cards.explain.diagnosis import steps_of
 from tests.campaign.plain_player import PlainPlayer, opened
 from tests.tui.stories.player import player
 

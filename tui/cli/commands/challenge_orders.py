@@ -7,6 +7,10 @@ from textwrap import fill
 from typing import TextIO
 
 from engine.checker.setup import Orders
+from levels.cards.text.check import LIMITS, check
+from levels.cards.text.file import read_text
+from levels.cards.text.nights import night_of
+from levels.cards.text.writing import assumptions, command_for, create, file_text
 from levels.classroom.archive import is_archive
 from levels.classroom.pack import open_pack
 from levels.format.campaign import file_of
@@ -14,10 +18,6 @@ from levels.format.level import Level
 from levels.format.load import level_in
 from levels.io.file_errors import file_error
 from levels.io.sanitize import clean
-from levels.standing_orders.text.check import LIMITS, check
-from levels.standing_orders.text.file import read_text
-from levels.standing_orders.text.nights import night_of
-from levels.standing_orders.text.writing import assumptions, command_for, create, file_text
 from tui.cli.commands.output import print_json, progress_line
 from tui.cli.commands.packed_files import is_pack_file, levels_of_pack, read_level_source
 from tui.view.orders_file.report import Report

@@ -9,6 +9,8 @@ from typing import Final, TextIO
 
 from engine.checker._simulator.host import EnemyUnavailableError
 from engine.checker._simulator.workers import reusing_replies
+from levels.cards.text.file import read_text
+from levels.cards.text.writing import command_for, create
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
 from levels.io.file_errors import file_error
@@ -18,8 +20,6 @@ from levels.page._late_proofs import awaits_proof
 from levels.page.briefing import sections
 from levels.page.certify import level_mistake
 from levels.page.rulings import ErrorInRun, Ruling, rule_file, tidied
-from levels.standing_orders.text.file import read_text
-from levels.standing_orders.text.writing import command_for, create
 from tui.cli._progress import show_progress, status
 from tui.cli.commands.output import print_json
 from tui.view.page._notes import PROVING, proof_note

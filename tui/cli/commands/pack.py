@@ -6,6 +6,7 @@ from io import StringIO
 from pathlib import Path
 from typing import TextIO
 
+from levels.cards.orders_code import is_built_in
 from levels.certification.certificate import warnings_of
 from levels.certification.limits import Limits
 from levels.classroom.archive import is_archive, text_files
@@ -18,7 +19,6 @@ from levels.io.file_errors import file_error, write_file
 from levels.io.problems import join_words
 from levels.io.sanitize import clean
 from levels.phrases import count
-from levels.standing_orders.orders_code import is_built_in
 from tui.cli._progress import counted
 from tui.cli.commands.check import check_paths
 from tui.cli.commands.output import print_json

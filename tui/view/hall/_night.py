@@ -8,13 +8,13 @@ from textwrap import wrap
 from engine.checker.setup import Block, Orders
 from engine.checker.world.trace import Trace
 from engine.grammar import upper
+from levels.cards.explain.diagnosis import explain
+from levels.cards.explain.victory import victory_runs
+from levels.cards.tricks import runs_text
+from levels.cards.verdicts import verdicts_of
 from levels.classroom.hall.missing_line import missing_line
 from levels.format.orders.night import Night
 from levels.phrases import format_sentence
-from levels.standing_orders.explain.diagnosis import explain
-from levels.standing_orders.explain.victory import victory_runs
-from levels.standing_orders.tricks import runs_text
-from levels.standing_orders.verdicts import verdicts_of
 from levels.tasks.orders import OrdersState
 from tui.view.hall._evidence import HEIGHT, PROSE_WIDTH, evidence_pages, with_evidence
 from tui.view.hall.pages import Page, for_audience, paragraphs, tally

@@ -6,12 +6,12 @@ from typing import Final
 
 from engine.cached import cached_property
 from engine.grammar import join_names, upper
+from levels.cards.text.check import Checked
+from levels.cards.text.nights import writable
+from levels.cards.text.steps import Step
+from levels.cards.text.writing import assumptions
 from levels.format.orders.faults import bounds_text
 from levels.format.orders.night import Night
-from levels.standing_orders.text.check import Checked
-from levels.standing_orders.text.nights import writable
-from levels.standing_orders.text.steps import Step
-from levels.standing_orders.text.writing import assumptions
 from tui.view.orders_file.run_text import effects, run_text
 from tui.view.scenes.orders.run import Run
 

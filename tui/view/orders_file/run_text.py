@@ -5,8 +5,8 @@ from collections.abc import Callable, Iterator, Mapping
 from engine.checker.world.state import Envelope
 from engine.events import RestartTimer, Send
 from engine.grammar import join_names, upper
-from levels.standing_orders.explain.diagnosis import dropped_to_self
-from levels.standing_orders.text.writing import literal
+from levels.cards.explain.diagnosis import dropped_to_self
+from levels.cards.text.writing import literal
 from tui.view.scenes.orders.run import Run
 
 

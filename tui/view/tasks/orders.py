@@ -9,16 +9,16 @@ from typing import Final
 
 from engine.checker.setup import ANY, TIMER, Block, Enemy, Orders
 from engine.grammar import join_names, upper
+from levels.cards._drafts import starts_drafted
+from levels.cards.explain.diagnosis import explain
+from levels.cards.explain.victory import victory_runs
+from levels.cards.journeys import Journey
+from levels.cards.tricks import Trick, enemy_texts, powers_used
 from levels.format.orders.faults import details_of
 from levels.format.orders.night import MAX_LINES, Night
 from levels.key_text import KeyText, template
 from levels.phrases import amount, count, format_sentence
 from levels.stage.snapshot import Snapshot
-from levels.standing_orders._drafts import starts_drafted
-from levels.standing_orders.explain.diagnosis import explain
-from levels.standing_orders.explain.victory import victory_runs
-from levels.standing_orders.journeys import Journey
-from levels.standing_orders.tricks import Trick, enemy_texts, powers_used
 from levels.tasks.orders import OrdersState, StandingOrders
 from tui.view.board import Board, Panel
 from tui.view.boards import goal

@@ -7,7 +7,7 @@ from levels.format.orders.stages import nights_of
 from levels.session import moves
 from levels.war_room.cluster import moment_of, next_time
 from levels.war_room.orders_cluster import open_cluster
-from tests.levels.standing_orders.test_text import BUILT_IN, level
+from tests.levels.cards.test_text import BUILT_IN, level
 from tui.view.game_board import board_of
 
 

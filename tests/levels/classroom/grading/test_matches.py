@@ -21,11 +21,11 @@ from levels.format.page.page import page_of
 from levels.player_data.transcript import Header
 from levels.session.level_session import LevelSession
 from levels.session.moves import Dispatch, Draft, Hint, Write
+from tests.levels.cards.examples import SUPPER
 from tests.levels.classroom.grading.plays import shipped
 from tests.levels.classroom.grading.tries import typed
 from tests.levels.page.samples import NAMES as SAMPLES
 from tests.levels.page.samples import page_for, text_of
-from tests.levels.standing_orders.examples import SUPPER
 from tui.cli.entry import run
 
 LECTURE = text_of("treaty-right-lecture")

@@ -6,6 +6,7 @@ from time import process_time
 
 import pytest
 
+from levels.cards.edits import edit_towards
 from levels.classroom.grading.grader import Grader
 from levels.classroom.grading.homework import Homework, homework_of
 from levels.classroom.grading.misconceptions import Misconceptions, typical_wrong_orders
@@ -17,7 +18,6 @@ from levels.page import rulings
 from levels.page.rulings import rule, tidied, without_comments
 from levels.session.level_session import LevelSession
 from levels.session.moves import Dispatch, Draft, Write
-from levels.standing_orders.edits import edit_towards
 from tests.levels.classroom.grading.plays import shipped
 from tests.levels.classroom.grading.tries import LAMP, submission, typed
 from tests.levels.page.samples import NAMES, page_for, text_of

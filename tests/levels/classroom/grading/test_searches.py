@@ -11,6 +11,8 @@ from threading import Event
 
 import pytest
 
+from levels.cards.text.writing import file_text
+from levels.cards.verdicts import verdicts_of
 from levels.classroom.grading import searches, workers
 from levels.classroom.grading._recent_results import MAX_TEXTS
 from levels.classroom.grading.graded import Graded
@@ -27,8 +29,6 @@ from levels.format.page.page import page_of
 from levels.page.rulings import rule, tidied
 from levels.page.saved_tries import text_with_result
 from levels.session.moves import Dispatch, Write
-from levels.standing_orders.text.writing import file_text
-from levels.standing_orders.verdicts import verdicts_of
 from tests.levels.classroom.grading.plays import shipped
 from tests.levels.classroom.grading.test_misconceptions import cards
 from tests.levels.classroom.grading.tries import LAMP, submission

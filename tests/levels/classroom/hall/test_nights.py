@@ -7,13 +7,13 @@ from functools import cache
 import pytest
 
 from engine.checker.setup import Line, Orders
+from levels.cards.explain.diagnosis import explain
 from levels.classroom.room.room import Room
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain.diagnosis import explain
+from tests.levels.cards.examples import supper
 from tests.levels.classroom.hall.test_evidence import drawn, words
 from tests.levels.classroom.hall.test_show import PACK, WITH_NIGHTS, shown
 from tests.levels.classroom.hall.test_truth import KEYS, slides_of, text
-from tests.levels.standing_orders.examples import supper
 from tests.soak import soak_except
 from tui.view.hall.show import NothingToVoteOn, Show
 from tui.web.phones.polling import Polling

@@ -11,13 +11,13 @@ from engine.checker.setup import Block, Line
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
+from levels.cards.explain.diagnosis import explain
+from levels.cards.explain.victory import victory_runs
+from levels.cards.tricks import tricks
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.explain.diagnosis import explain
-from levels.standing_orders.explain.victory import victory_runs
-from levels.standing_orders.tricks import tricks
 from levels.tasks.orders import OrdersState
-from tests.levels.standing_orders.examples import random_orders
+from tests.levels.cards.examples import random_orders
 from tests.soak import soak, soak_except
 from tui.view.panels.body import RenderContext
 from tui.view.panels.glyphs import ASCII, UNICODE, spell

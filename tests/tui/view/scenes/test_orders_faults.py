@@ -8,11 +8,11 @@ from engine.checker.setup import Enemy
 from engine.checker.world.state import Cut, Move
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from levels.cards.tricks import powers_used, tricks
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.standing_orders.tricks import powers_used, tricks
 from levels.tasks.orders import OrdersState, StandingOrders
-from tests.levels.standing_orders.examples import against
+from tests.levels.cards.examples import against
 from tui.view.orders_file.run_text import run_text
 from tui.view.panels.body import RenderContext
 from tui.view.scenes.orders.picture import picture_in

@@ -6,9 +6,9 @@ from itertools import groupby
 from typing import Literal, get_args
 
 from engine.checker.parse.syntax import CodeError
+from levels.cards._tally import Tally, tally
+from levels.cards.outcome_table import Cell
 from levels.format.orders.night import Night
-from levels.standing_orders._tally import Tally, tally
-from levels.standing_orders.outcome_table import Cell
 from tui.view.panels.body import RenderContext
 from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Drawing

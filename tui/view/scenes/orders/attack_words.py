@@ -7,8 +7,8 @@ from engine.checker.setup import Block
 from engine.checker.world.state import Cut
 from engine.events import Send
 from engine.grammar import join_names, upper
-from levels.standing_orders.journeys import Journey
-from levels.standing_orders.tricks import Trick
+from levels.cards.journeys import Journey
+from levels.cards.tricks import Trick
 from tui.view.scenes.orders.run import Run
 
 _CUT_KEYS: Final = "abcdefgimnoprtuvxyz"

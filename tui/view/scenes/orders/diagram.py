@@ -11,7 +11,7 @@ from itertools import cycle, groupby
 from typing import Final, NamedTuple
 
 from engine.checker.setup import START
-from levels.standing_orders.journeys import Journey
+from levels.cards.journeys import Journey
 from tui.view.scenes.orders.chart import RunChart
 from tui.view.scenes.orders.focus import copied_letters, essential_steps, helpful_steps, letters_under_way
 from tui.view.scenes.orders.run import Run

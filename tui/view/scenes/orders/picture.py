@@ -10,9 +10,9 @@ from engine.checker.run.interpreter import Record
 from engine.checker.setup import Enemy, Orders
 from engine.checker.world.state import Envelope, Failure, State
 from engine.checker.world.transitions import World
+from levels.cards.portraits import Portrait, portraits
 from levels.format.orders.night import Night
 from levels.phrases import count
-from levels.standing_orders.portraits import Portrait, portraits
 from tui.view.panels.lines import wrap
 from tui.view.scenes.orders.run import Run
 from tui.view.scenes.schedule.cast import colour

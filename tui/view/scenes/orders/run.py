@@ -13,11 +13,11 @@ from engine.checker.setup import DAWN, RESTART, START, TIMER, Block
 from engine.checker.world.state import Envelope, Reaction
 from engine.checker.world.trace import Trace
 from engine.grammar import join_names, upper
+from levels.cards.explain.diagnosis import Explanation, explain
+from levels.cards.journeys import Journey, journeys_of, reactions_of
 from levels.format.orders.night import Card, Night
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Scene, Story
-from levels.standing_orders.explain.diagnosis import Explanation, explain
-from levels.standing_orders.journeys import Journey, journeys_of, reactions_of
 from tui.view.panels.lines import Place
 
 WATCHING: Final = 1

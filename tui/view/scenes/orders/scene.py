@@ -7,10 +7,10 @@ from typing import ClassVar, Final, Literal, get_args
 
 from engine.cached import cached_property
 from engine.checker.setup import Block
+from levels.cards.outcome_table import Box
+from levels.cards.tricks import main_steps
 from levels.format.orders.night import Night
 from levels.phrases import count
-from levels.standing_orders.outcome_table import Box
-from levels.standing_orders.tricks import main_steps
 from levels.tasks.orders import OrdersState, Phase
 from tui.view.panels.body import Body, RenderContext, Row
 from tui.view.panels.drawing import Drawing, Spot

@@ -5,8 +5,8 @@ from functools import lru_cache
 from typing import Final, NamedTuple
 
 from engine.checker.parse.syntax import CodeError
-from levels.standing_orders._tally import tally
-from levels.standing_orders.outcome_table import Cell, FilledTable
+from levels.cards._tally import tally
+from levels.cards.outcome_table import Cell, FilledTable
 from tui.view.panels.body import RenderContext
 from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Drawing, Spot

@@ -1,0 +1,92 @@
+"""Chooses the runs that illustrate a win."""
+
+from dataclasses import replace
+from functools import partial
+from typing import Final
+
+from engine.checker.parse.syntax import CodeError
+from engine.checker.search.verdicts import verdict
+from engine.checker.setup import SEALS, Goal, Orders
+from engine.checker.world.trace import Trace, play
+from engine.checker.world.transitions import World
+from engine.oracle.question import SearchLimits
+from levels.cards.journeys import journeys_of, reactions_of
+from levels.cards.portraits import portraits
+from levels.cards.tricks import possible_part, powers_used
+from levels.format.orders.night import Night
+from levels.stage.job_limits import run_search
+
+_QUICK: Final = SearchLimits(states=200)
+_SHOWS: Final = SearchLimits(states=10_000)
+"""An illustration is not worth waiting for."""
+
+
+def victory_runs(night: Night, orders: Orders, last_attack: Trace | None) -> tuple[Trace, ...]:
+    """A run for each goal that the night `shows`, or else the attack that has won it."""
+    if found := _shown(night, orders):
+        return found
+    if last_attack and (night.attack_wins or night.impossible):
+        return (last_attack,)
+    return (_hardest_run(night, orders, last_attack),)
+
+
+def _shown(night: Night, orders: Orders) -> tuple[Trace, ...]:
+    """The simplest run for each goal."""
+
+    def simplest(goal: Goal) -> Trace | None:
+        setups = [replace(each, goals=(goal,), prompt=False) for each in night.setups]
+        return run_search(partial(verdict, setups, orders), _SHOWS).attack
+
+    return tuple(filter(None, map(simplest, night.shows)))
+
+
+def _hardest_run(night: Night, orders: Orders, last_attack: Trace | None) -> Trace:
+    """The orders face the last attack again, or one on a wrong design if that is a harder test."""
+    runs = [play(World(night.setups[0], orders))]
+    for attack in (last_attack, *(night.verdict(each, _QUICK).attack for each in night.wrong.values())):
+        if attack:
+            world = World(attack.world.setup, orders)
+            runs.append(play(world, possible_part(world, attack.moves)))
+    # Of two equally hard runs, one in which no loyal process writes has less to show. So has one that lacks a
+    # kind of letter, which the lesson may be about. One in which nobody is happy does not look like a win.
+    return max(
+        runs,
+        key=lambda run: (
+            _kinds_of_tricks(run),
+            _has_loyal_letters(run),
+            _kinds_of_letters(run),
+            _ends_well(night, run),
+            _has_replay(run),
+        ),
+    )
+
+
+def _ends_well(night: Night, trace: Trace) -> bool:
+    world = trace.world
+    try:
+        return any(each.happy for each in portraits(night, world.setup.cast, world.view(trace.states[-1])))
+    except CodeError:
+        return False
+
+
+def _has_replay(trace: Trace) -> bool:
+    """Whether a traitor reuses a loyal seal, a harder test than a forgery. In rounds, that is a relay."""
+    setup = trace.world.setup
+    letters = (each.envelope for each in journeys_of(trace, reactions_of(trace)))
+    lies = (each.letter for each in letters if each.sender in trace.world.traitors and not setup.rounds)
+    chains = (dict(zip(setup.letters[each.kind], each.values, strict=True)).get(SEALS) for each in lies)
+    return any(set(each) - set(setup.enemy.traitors) for each in chains if isinstance(each, tuple))
+
+
+def _has_loyal_letters(trace: Trace) -> bool:
+    letters = journeys_of(trace, reactions_of(trace))
+    return any(each.envelope.sender not in trace.world.traitors for each in letters)
+
+
+def _kinds_of_letters(trace: Trace) -> int:
+    return len({each.envelope.letter.kind for each in journeys_of(trace, reactions_of(trace))})
+
+
+def _kinds_of_tricks(trace: Trace) -> tuple[bool, ...]:
+    used = powers_used(trace)
+    return tuple(map(bool, (used.lies, used.crashes, used.delays + used.holds, used.captures)))

@@ -1,0 +1,118 @@
+"""Fills in a night's table from a run: the letters that each process got, and what it made of them."""
+
+from collections.abc import Iterator, Mapping
+from typing import Any, NamedTuple
+
+from engine.checker.parse.syntax import Code
+from engine.checker.run.interpreter import Meter, evaluate, fill, items_of, text_of
+from engine.checker.setup import Letter
+from engine.checker.values import Record
+from engine.checker.world.trace import Trace
+from levels.cards.explain.diagnosis import MAX_WORK, names_of
+from levels.cards.lie_switches import Switch, switches
+from levels.format.orders.night import Night, OutcomeRow
+
+
+class Mark(NamedTuple):
+    """A step that a cell lists."""
+
+    text: str
+    is_lie: bool
+    step: int
+
+
+class Box(NamedTuple):
+    """A lie that a cell offers. `text` is its mark, and `offer` describes it."""
+
+    text: str
+    offer: str
+    switch: Switch
+
+
+class Cell(NamedTuple):
+    """A lie that has been told is among the `marks`, even if it has a box."""
+
+    marks: tuple[Mark, ...]
+    says: str
+    boxes: tuple[Box, ...]
+
+
+class FilledTable(NamedTuple):
+    """Each row has a label, and a cell for each heading."""
+
+    headings: tuple[str, ...]
+    rows: tuple[tuple[str, tuple[Cell, ...]], ...]
+    legend: str
+
+    @property
+    def boxes(self) -> list[Box]:
+        """Row by row, from the left."""
+        return [box for _, row in self.rows for cell in row for box in cell.boxes]
+
+    def sentences(self) -> Iterator[str]:
+        """The same in words, column by column."""
+        for at, heading in enumerate(self.headings):
+            yield from (
+                f"{heading} / {label}: {words}" for label, row in self.rows if (words := _words(row[at]))
+            )
+
+
+def _words(cell: Cell) -> str:
+    return " ".join([*(each.text + " (a lie)" * each.is_lie for each in cell.marks), cell.says]).strip()
+
+
+def outcome_table(night: Night, trace: Trace) -> FilledTable | None:
+    """None if the night has no table, or it has no columns for this run. Raises `CodeError`."""
+    return _filled(night, trace, None)[0]
+
+
+def _filled(night: Night, trace: Trace, steps: int | None) -> tuple[FilledTable | None, tuple[str, ...]]:
+    """With each row's section. The cells are as after this many `steps`, but rows and columns as at the end."""
+    if (table := night.table) is None:
+        return None, ()
+    names, meter, state = names_of(trace), Meter(MAX_WORK), trace.states[-1 if steps is None else steps]
+    past = tuple(each for each in names["steps"] if steps is None or each.fields["at"] < steps)
+    now = {**names, **trace.world.view(state), "steps": past, "round": state.round}
+
+    def values(code: Code | None) -> tuple[Any, ...]:
+        items = items_of(evaluate(code, names, meter)) if code else None
+        return items if isinstance(items, tuple) else (items,)
+
+    def mark(row: OutcomeRow, scope: Mapping[str, Any]) -> str:
+        step, fields = scope["step"].fields, trace.world.setup.letters
+        letter = Letter(step["event"], tuple(step[name] for name in fields.get(step["event"], ())))
+        words = trace.world.machine.words(letter) if letter.kind in fields else ""
+        return fill(row.mark, {"letter": words, **scope}, meter)
+
+    def cell(row: OutcomeRow, known: Mapping[str, Any]) -> Cell:
+        marks = (
+            Mark(mark(row, scope), trace.moves[step.fields["at"]].kind == "lie", step.fields["at"])
+            for step in past
+            if row.steps and evaluate(row.steps, scope := {**known, "step": step}, meter)
+        )
+        boxes = (
+            Box(mark(row, scope), fill(row.offer, scope, meter), lie)
+            for lie in lies
+            if row.offer and row.steps and evaluate(row.steps, scope := {**known, "step": lie.step}, meter)
+        )
+        return Cell(tuple(marks), fill(row.says, known, meter), tuple(boxes))
+
+    columns = [now.get(e.name, e) if isinstance(e, Record) else e for e in values(table.columns)]
+    lies = switches(trace) if steps is None and any(row.offer for row in table.rows) else []
+    rows, sections = [], []
+    for at, row in enumerate(table.rows):
+        for known in ({**now, "row": item} for item in values(row.each)):
+            cells = tuple(cell(row, {**known, "column": each}) for each in columns)
+            rows.append((fill(row.label, known, meter), cells))
+            sections.append(night.sections[at] if night.sections else "")
+    headings = tuple(night.name(text_of(each)) for each in columns)
+    return FilledTable(headings, tuple(rows), table.legend) if columns and rows else None, tuple(sections)
+
+
+def box_towards(night: Night, attack: Trace, trace: Trace) -> Box | None:
+    """The next box to switch for the lies of `attack`. Others are taken back first, or replaced."""
+    boxes = table.boxes if (table := outcome_table(night, trace)) else []
+    wanted = {each.envelope for each in switches(attack) if each.is_on} if boxes else set()
+    wrong = (each for each in boxes if each.switch.is_on != (each.switch.envelope in wanted))
+    repeats = trace.world.enemy.repeats
+    return min(wrong, key=lambda each: (each.switch.is_on != repeats, each.switch.trick.at), default=None)

@@ -1,0 +1,78 @@
+"""Checks a player's file against one night of a level."""
+
+from dataclasses import dataclass, replace
+from typing import Final
+
+from engine.checker.parse.syntax import CodeError
+from engine.checker.search.verdicts import Verdict
+from engine.checker.world.trace import Trace
+from engine.oracle.question import MAX_STATES, SearchLimits
+from levels.cards.text.file import OrdersText
+from levels.cards.text.nights import night_of
+from levels.cards.text.program import IN_FILE, Program, program_of
+from levels.format.earlier_versions import earlier_design
+from levels.format.level import Level
+from levels.format.orders.stages import nights_of
+from levels.io.errors import LevelErrors
+from levels.io.file_errors import file_error
+
+LIMITS: Final = SearchLimits(states=8 * MAX_STATES)
+"""Cards reset the variables that they no longer need. Free code rarely does, so it has more states."""
+
+
+@dataclass(frozen=True)
+class Checked:
+    """With `drops_own_letters`, the orders hold only if letters to oneself are dropped, as they once were."""
+
+    level: Level
+    program: Program
+    verdict: Verdict
+    drops_own_letters: bool = False
+
+
+def check(level: Level, text: OrdersText, number: int | None = None, limits: SearchLimits = LIMITS) -> Checked:
+    """`number` overrides the night that the file names. Raises `LevelErrors`, also if code fails as it runs."""
+    line, written = text.night() or (0, None)
+    try:
+        night = night_of(level, written if number is None else number)
+    except LevelErrors as error:
+        raise text.error(line, error.errors[0].message) if number is None else error from None
+    program = program_of(text, night)
+    verdict = program.night.verdict(program.orders, limits)
+    if not limits.stopped and _may_rely_on_dropping(level, program, verdict):
+        setups = tuple(replace(setup, loopback=False) for setup in program.night.setups)
+        dropping = replace(program, night=replace(program.night, setups=setups))
+        second = dropping.night.verdict(dropping.orders, limits)
+        if second.holds:
+            return Checked(level, dropping, second, drops_own_letters=True)
+    if verdict.error:
+        raise _located(program, verdict.error)
+    return Checked(level, program, verdict)
+
+
+def _may_rely_on_dropping(level: Level, program: Program, verdict: Verdict) -> bool:
+    """Whether orders that do not hold may be written for a version that dropped letters to oneself."""
+    if verdict.holds or not program.night.setups[0].loopback:
+        return False
+    if verdict.attack and not _has_letter_to_self(verdict.attack):
+        return False
+    earlier = earlier_design(level)
+    return earlier is not None and not nights_of(earlier)[0].setups[0].loopback
+
+
+def _has_letter_to_self(trace: Trace) -> bool:
+    numbers = {number for state in trace.states for number in (*state.road, *state.later)}
+    return any(each.sender == each.receiver for each in map(trace.world.envelope, numbers))
+
+
+def _located(program: Program, error: CodeError) -> LevelErrors:
+    text = program.text
+    match error.origin:
+        case (origin, int(line)) if origin == IN_FILE:
+            return text.error(line, str(error))
+        case ("goals", goal, *_) if program.trusted:
+            lines = ", ".join(map(str, sorted(program.trusted)))
+            message = f"the goal “{goal}” cannot use a value that your code stores (lines: {lines})"
+            return text.error(min(program.trusted), f"{message}: store the same kind of value as the cards do")
+    place = ".".join(map(str, error.origin))
+    return file_error(text.name, f"with these orders, the level's own code fails at {place}: {error}")

@@ -1,0 +1,180 @@
+"""Turns a player's file into orders that the enemy can search."""
+
+import ast
+import keyword
+import re
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from typing import Final
+
+from engine.checker.parse.syntax import Code, CodeError, Vocabulary, parse_expression, parse_statements
+from engine.checker.setup import Block, Line, Orders
+from levels.cards.text.access import Access, assignments
+from levels.cards.text.file import MAX_BYTES, OrdersText, Section
+from levels.cards.text.steps import Step, steps_of
+from levels.cards.text.writing import heading
+from levels.format.orders.night import Card, Night
+from levels.io.sanitize import clean
+
+MAX_STEPS: Final = 100
+MAX_VARIABLES: Final = 20
+"""The most steps in a block, and the most variables that a file may add to a role."""
+
+IN_FILE: Final = "the player's file"
+"""With a line's number, the `Code.origin` of the player's own code."""
+
+_DECLARATION: Final = re.compile(r"\s*([A-Za-z_][A-Za-z0-9_]*)\s*=(?!=)(.+)")
+_RESERVED: Final = ("me", "sender", "round", "name", "alive")
+
+
+@dataclass(frozen=True, eq=False)
+class Program:
+    """The orders in a file.
+
+    Attributes:
+        night: the level's own if the file has nothing but its cards. Otherwise each step is a card of this
+            night, and it has no diagnoses, since those are only true of the level's cards.
+        steps: for each block in the file, the step behind each line of `orders`.
+        trusted: line -> a variable that the goals read, and that the line sets with code that is not a card's.
+    """
+
+    text: OrdersText
+    night: Night
+    orders: Orders
+    steps: Mapping[Block, tuple[Step, ...]]
+    trusted: Mapping[int, str]
+
+
+def program_of(text: OrdersText, night: Night) -> Program:
+    """Raises `LevelErrors`."""
+    reader = _Reader(text, night)
+    steps = reader.blocks()
+    fixed = Orders() | {block: night.solution[block] for block in night.headings if block not in night.open}
+    trusted = {
+        node.lineno: name
+        for block, own in steps.items()
+        for name, node in assignments(node for step in own if not step.card for node in step.body)
+        if name in reader.access[block.role].judged
+    }
+    all_cards = all(step.card and not step.nested for own in steps.values() for step in own)
+    if all_cards and not any(reader.memory.values()):
+        lines = {block: tuple(step.card for step in own if step.card) for block, own in steps.items()}
+        return Program(text, night, fixed | lines, steps, trusted)
+    cards, lines = dict(night.cards), {}
+    for block, own in steps.items():
+        lines[block] = tuple(Line(f"{block} {at}") for at in range(len(own)))
+        for line, step in zip(lines[block], own, strict=True):
+            cards[line.card] = _card(text, night, block, step, reader.access[block.role])
+    return Program(text, _with_code(night, cards, reader.memory), fixed | lines, steps, trusted)
+
+
+def _card(text: OrdersText, night: Night, block: Block, step: Step, access: Access) -> Card:
+    source = clean(text.lines[step.lines[0] - 1].strip())
+    names = (node.id for each in step.body for node in ast.walk(each) if isinstance(node, ast.Name))
+    records = frozenset[str]() if step.card else access.records
+    code = Code(source, step.body, frozenset(names), (IN_FILE, step.lines[0]), only_grow=records)
+    card = Card(source, ("",), (source,), (code,), frozenset([block]), does=((),), also_does=((),), term="")
+    if step.card is None:
+        return card
+    original, setting = night.cards[step.card.card], step.card.setting
+    return replace(card, does=(original.does[setting],), also_does=(original.also_does[setting],))
+
+
+def _with_code(night: Night, cards: Mapping[str, Card], memory: Mapping[str, Mapping[str, Code]]) -> Night:
+    roles = {
+        id_: replace(role, variables={**role.variables, **memory[id_]})
+        for id_, role in night.setups[0].roles.items()
+    }
+    code = {id_: card.code for id_, card in cards.items()}
+    setups = tuple(replace(setup, roles=roles, cards=code) for setup in night.setups)
+    return replace(night, cards=cards, setups=setups, diagnoses=())
+
+
+class _Reader:
+    """Raises `LevelErrors` at the first mistake."""
+
+    def __init__(self, text: OrdersText, night: Night) -> None:
+        self._text, self._night, self._setup = text, night, night.setups[0]
+        self.access = {role: Access.of(night, role) for role in self._setup.roles}
+        self.memory: dict[str, dict[str, Code]] = {role: {} for role in self._setup.roles}
+
+    def blocks(self) -> dict[Block, tuple[Step, ...]]:
+        sections: dict[Block, Section] = {}
+        for section in self._text.sections(heading(self._night, self._night.open[0])):
+            self._known(section, section.role, dict.fromkeys(each.role for each in self._night.open), "role")
+            if section.event is None:
+                self._declare(section)
+            elif (first := sections.setdefault(self._block(section), section)) is not section:
+                raise self._text.error(section.line, f"line {first.line} has the same heading: join the two")
+        return {block: self._steps(block, section) for block, section in sections.items()}
+
+    def _known(self, section: Section, name: str, known: Collection[str], what: str) -> None:
+        if name not in known:
+            message = f"you cannot write orders for the {what} “{name}” in night {self._night.number}"
+            raise self._text.error(section.line, f"{message}: use {', '.join(known)}")
+
+    def _block(self, section: Section) -> Block:
+        night, block = self._night, Block(section.role, section.event or "")
+        if block in night.headings and block not in night.open:
+            message = f"night {night.number} has fixed orders for this event: delete the heading and its code"
+            raise self._text.error(section.line, message)
+        self._known(section, block.event, [e.event for e in night.open if e.role == block.role], "event")
+        if section.fields not in (None, self._setup.letters.get(block.event, ())):
+            raise self._text.error(
+                section.line, f"the fields cannot be changed: write “{heading(night, block)}”"
+            )
+        return block
+
+    @contextmanager
+    def _at(self, line: int) -> Iterator[None]:
+        """Reports the mistakes of code that begins in this line."""
+        try:
+            yield
+        except CodeError as error:
+            at = line + error.line - 1
+            raise self._text.error(at, self._text.message_for(error, at)) from None
+
+    def _declare(self, section: Section) -> None:
+        setup, access, own = self._setup, self.access[section.role], self.memory[section.role]
+        fields = (name for each in setup.letters.values() for name in each)
+        variables = (name for role in setup.roles.values() for name in role.variables)
+        taken = {*_RESERVED, *keyword.kwlist, *access.constants, *access.secrets, *fields, *variables}
+        for line in (at for at in section.body if self._text.code(at).strip() not in ("", "pass")):
+            if not (found := _DECLARATION.fullmatch(self._text.code(line))):
+                raise self._text.error(line, "give one variable and its first value, as in: seen = set()")
+            if found[1] in taken or found[1] in own:
+                raise self._text.error(line, f"“{found[1]}” already means something: rename this variable")
+            if len(own) == MAX_VARIABLES:
+                raise self._text.error(line, f"you can add {MAX_VARIABLES} variables to a role: use fewer")
+            with self._at(line):
+                own[found[1]] = parse_expression(
+                    found[2], Vocabulary({*access.constants, "me"}), (IN_FILE, line)
+                )
+
+    def _steps(self, block: Block, section: Section) -> tuple[Step, ...]:
+        night, access, letters = self._night, self.access[block.role], self._setup.letters
+        given = ("me", "round", *(("sender", *letters[block.event]) if block.event in letters else ()))
+        words = access.vocabulary(given, (*self._setup.roles[block.role].variables, *self.memory[block.role]))
+        body = self._parsed(section, replace(words, letters=letters), access)
+        steps = steps_of(
+            body, {line: night.cards[line.card].code[line.setting] for line in night.offered(block)}
+        )
+        if len(steps) > MAX_STEPS:
+            message = f"a block holds at most {MAX_STEPS} statements: shorten this one"
+            raise self._text.error(steps[MAX_STEPS].lines[0], message)
+        return steps
+
+    def _parsed(self, section: Section, words: Vocabulary, access: Access) -> Sequence[ast.stmt]:
+        """The statements, with the file's line numbers. For Python, the heading becomes an `if`."""
+        lines = list(map(self._text.code, section.body))
+        if not any(lines):
+            return ()
+        source = "\n" * (section.line - 1) + "\n".join(["if True:", *lines])
+        words = replace(words, declare=f"declare it under “{section.role}, memory:”")
+        with self._at(1):
+            code = parse_statements(source, words, limit=5 * MAX_BYTES)
+            access.check(code)
+        [whole] = code.body
+        assert isinstance(whole, ast.If)
+        return whole.body

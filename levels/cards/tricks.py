@@ -1,0 +1,394 @@
+"""The player as the enemy: each trick changes one step of a run, which then goes on calmly."""
+
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import suppress
+from itertools import compress
+from typing import Final, NamedTuple
+
+from engine.checker.parse.syntax import CodeError
+from engine.checker.search.calm_runs import board_run
+from engine.checker.setup import Block, Enemy, Orders
+from engine.checker.world.replay import planned
+from engine.checker.world.state import ON_ROAD, Cut, Move, State
+from engine.checker.world.trace import Trace, calm_move
+from engine.checker.world.transitions import World
+from engine.grammar import join_names, upper
+from levels.cards.journeys import statements_of
+from levels.format.orders.faults import bounds_text
+from levels.format.orders.night import Night
+from levels.format.orders.tables import Words
+from levels.phrases import count
+
+_FEW_NUMBERS: Final = 9
+"""The most lies that are listed one by one, if they differ only in a number."""
+_LONGEST_WAIT: Final = 4
+"""The most timeouts that a held letter waits for by itself."""
+
+
+class Trick(NamedTuple):
+    """Makes `move` in place of the move with index `at`. A lie is inserted before it instead."""
+
+    at: int
+    move: Move
+
+    @property
+    def label(self) -> str:
+        """Its name in saved games."""
+        return f"step {self.at + 1}: {self.move.label}"
+
+    @property
+    def kind(self) -> str:
+        """ "crash", "capture", "delay" if something else comes first, "copy" or "lie"."""
+        if self.move.crash is not None or self.move.kind == "kill":
+            return "crash"
+        return self.move.kind if self.move.kind in ("capture", "copy", "lie") else "delay"
+
+    def applied_to(self, trace: Trace) -> Trace:
+        """Later tricks are kept as far as they still fit."""
+        old, new = trace.states[self.at + 1], trace.world.after(trace.states[self.at], self.move)
+        moves = [*trace.moves[: self.at], self.move]
+        if "lie" in (self.move.kind, trace.moves[self.at].kind):
+            later = _lies_from(trace, self.at + (self.move.kind != "lie"))
+            if self.takes_back(trace) and not trace.world.enemy.duplicates:
+                moves.pop()  # It may end the round, and the other lies of that round have to stay.
+            return _with_lies(board_run(trace.world, moves), len(moves), later)
+        if (old.road, old.timers, old.agenda) == (new.road, new.timers, new.agenda):
+            return board_run(trace.world, possible_part(trace.world, [*moves, *trace.moves[self.at + 1 :]]))
+        return _with_letter_tricks(board_run(trace.world, moves), self.at + 1, trace)
+
+    def takes_back(self, trace: Trace) -> bool:
+        """Whether this only removes a lie from the run."""
+        return trace.moves[self.at].kind == "lie" and self.move == calm_move(trace.world, trace.states[self.at])
+
+    def text(self, night: Night, trace: Trace) -> str:
+        """An instruction to use this trick, without a full stop."""
+        world, state, move = trace.world, trace.states[self.at], self.move
+        if self.takes_back(trace):
+            return "Take back this lie"
+        if move.kind == "kill":
+            return f"Stop {night.name(world.machine.names[move.subject])} for good"
+        letters = [_letter_text(night, world, number) for number in state.road]
+        if (reaction := world.reaction(state, move)) is None:
+            verb = {"capture": "Capture", "hold": "Hold back", "copy": "Keep a copy of"}.get(move.kind)
+            purpose = ", to repeat it later" * (move.kind == "copy")
+            waiting = "Let time pass" if world.setup.clock else "End the round"
+            return f"{verb} {letters[move.subject]}{purpose}" if verb else waiting
+        who = night.name(world.machine.names[reaction.process])
+        if move.crash is not None:
+            return f"Make {who} {night.words.crash} {self.crash_moment(night, trace)}"
+        if move.kind == "lie" and reaction.envelope:
+            liar = night.name(world.machine.names[reaction.envelope.sender])
+            return f"{upper(liar)} sends {world.machine.words(reaction.envelope.letter)} to {who}"
+        if move.kind == "wake":
+            return f"Let {who} begin"
+        if move.kind == "release":
+            return f"Release {_letter_text(night, world, state.held[move.subject])}"
+        if move.kind == "timeout":
+            letters = ["all letters"] if len(letters) > (1 if night.typed else 2) else letters
+            held = f"Hold {join_names(list(dict.fromkeys(letters)))} back until" if letters else "Wait until"
+            return f"{held} {who}'s {night.words.timer} runs out"
+        if move.kind == "deliver" and move.subject:
+            same = letters[move.subject] == letters[0]
+            if world.machine.processes > 2 and not same:
+                return f"Let {letters[move.subject]} arrive next"
+            return (
+                f"Let {'the newer ' * same}{letters[move.subject]} overtake {'the older ' * same}{letters[0]}"
+            )
+        return f"Let {letters[0]} arrive" if move.kind == "deliver" else "Let this step happen"
+
+    def crash_moment(self, night: Night, trace: Trace, *, quotes_line: bool = True) -> str:
+        """When this trick's crash comes within its step, as in "after the last line"."""
+        world, crash = trace.world, self.move.crash
+        reaction = world.reaction(trace.states[self.at], self.move)
+        assert reaction is not None
+        assert crash is not None
+        if isinstance(crash, Cut):
+            return f"in line {int(crash)}, after {count(crash.letters, 'letter')}"
+        if not crash and reaction.envelope:
+            return "while opening the letter, which is then lost"
+        if crash >= len(reaction.lines):
+            return "after the last line"
+        if night.typed:
+            return f"before {statements_of(night.typed.program, trace, self.at)[crash]}"
+        lines = world.orders[Block(world.machine.role_ids[reaction.process], reaction.event)]
+        return f"before line {crash + 1}" + f", “{night.text(lines[crash])}”" * quotes_line
+
+
+def _moment(trace: Trace, at: int) -> tuple[int, int]:
+    """The round of a step, and the number of honest steps before it in that round."""
+    round_, before = trace.states[at].round, zip(trace.states, trace.moves[:at], strict=False)
+    return round_, sum(state.round == round_ and move.kind != "lie" for state, move in before)
+
+
+def _lies_from(trace: Trace, start: int) -> list[tuple[tuple[int, int], int]]:
+    """The moment and the envelope of each lie from this step on."""
+    return [
+        (_moment(trace, at), trace.world.lies(trace.states[at])[move.subject])
+        for at, move in enumerate(trace.moves)
+        if at >= start and move.kind == "lie"
+    ]
+
+
+def _with_lies(trace: Trace, start: int, lies: Sequence[tuple[tuple[int, int], int]]) -> Trace:
+    """Insert each lie that is still possible at its moment, or else at the end of its round."""
+    world = trace.world
+    for moment, envelope in lies:
+        for at in range(start, len(trace.moves)):
+            state = trace.states[at]
+            if _moment(trace, at) >= moment or (trace.moves[at].kind, state.round) == ("bell", moment[0]):
+                for move in world.moves(state):
+                    if move.kind == "lie" and world.lies(state)[move.subject] == envelope:
+                        trace, start = board_run(world, [*trace.moves[:at], move]), at + 1
+                break
+    return trace
+
+
+def _with_letter_tricks(trace: Trace, start: int, old: Trace) -> Trace:
+    """Repeat each trick on a letter of the old run from step `start` on, where that letter now arrives."""
+    for state, move in list(zip(old.states, old.moves, strict=False))[start:]:
+        if _plain(move).kind != "deliver" or move == _plain(move):
+            continue
+        for at, (now, calm) in list(enumerate(zip(trace.states, trace.moves, strict=False)))[start:]:
+            again = move._replace(subject=0)
+            if (
+                calm.kind == "deliver"
+                and now.road[0] == state.road[move.subject]
+                and again in old.world.moves(now)
+            ):
+                trace, start = board_run(old.world, [*trace.moves[:at], again]), at + 1
+                break
+    return trace
+
+
+def _letter_text(night: Night, world: World, number: int) -> str:
+    """Between two processes, it is clear who writes to whom."""
+    (sender, receiver, letter), names = world.envelope(number), world.machine.names
+    route = f" from {night.name(names[sender])} to {night.name(names[receiver])}"
+    return world.machine.words(letter) + route * (len(names) > 2)
+
+
+def tricks(trace: Trace) -> Iterator[Trick]:
+    """The other moves of each step. A letter can only be captured, or cause a crash, where it arrives."""
+    for at, (state, made) in enumerate(zip(trace.states, trace.moves, strict=False)):
+        # A mistake in a card ends the list for this step. `check` reports it.
+        with suppress(CodeError):
+            for move in _focused(trace.world, state):
+                if _plain(move) in (move, _plain(made)):
+                    trace.world.reaction(state, move)
+                    trick = Trick(at, move)
+                    # A lie can be told again, unless that only displaces the first one.
+                    if move != made or (move.kind == "lie" and trick.applied_to(trace).moves != trace.moves):
+                        yield trick
+
+
+def _focused(world: World, state: State) -> list[Move]:
+    """All moves, beginning with those that the night is about: its narrow enemy's, or else the plain ones."""
+    narrow = world.narrow
+    first = {planned(narrow, state, move): at for at, move in enumerate(narrow.moves(state))}
+
+    def rank(move: Move) -> tuple[bool, int]:
+        return _is_subtle(world, state, move), first.get(planned(world, state, move), len(first))
+
+    return sorted(world.moves(state), key=rank)
+
+
+def _is_subtle(world: World, state: State, move: Move) -> bool:
+    """Whether the fault model allows a move, but no night is about it."""
+    overtakes = move.kind == "deliver" and move.subject > 0
+    incidental = overtakes and (not world.enemy.reorders or (world.setup.whole and world.setup.rounds > 0))
+    return incidental or isinstance(move.crash, Cut) or (move.kind == "release" and bool(state.road))
+
+
+def main_steps(trace: Trace) -> list[int]:
+    """The steps that have a trick which is not a subtle one, or else those that have any."""
+    found = list(tricks(trace))
+    main = [each for each in found if not _is_subtle(trace.world, trace.states[each.at], each.move)]
+    return sorted({each.at for each in main or found})
+
+
+def trick_menu(night: Night, trace: Trace, offered: Sequence[Trick]) -> dict[str, Trick | dict[int, Trick]]:
+    """The tricks of a step by their texts. Many lies that differ only in a number share one entry.
+
+    Scripts for plain mode depend on the order.
+    """
+    numbered: dict[str, dict[int, Trick]] = {}
+    world, names = trace.world, [night.name(each) for each in trace.world.machine.names]
+    for trick in (each for each in offered if each.kind == "lie"):
+        sender, receiver, letter = world.envelope(world.lies(trace.states[trick.at])[trick.move.subject])
+        if len(letter.values) == 1 and isinstance(number := letter.values[0], int):
+            text = f"{upper(names[sender])} sends {letter.kind} … to {names[receiver]}"
+            numbered.setdefault(text, {})[number] = trick
+    long = {text: dict(sorted(lies.items())) for text, lies in numbered.items() if len(lies) > _FEW_NUMBERS}
+    grouped = {each for lies in long.values() for each in lies.values()}
+    return {**long, **{each.text(night, trace): each for each in offered if each not in grouped}}
+
+
+def nearest(numbers: Collection[int], wanted: int) -> int:
+    return min(numbers, key=lambda each: abs(each - wanted))
+
+
+def why_not(kind: str, words: Words, trace: Trace) -> str:
+    """Why a step of a run has no trick of this kind."""
+    if kind == "delay" and (most := trace.world.enemy.holds):
+        spent = trace.states[-1].holds == most
+        return "You cannot hold back any more letters." if spent else "No letter can be held back in this step."
+    return {
+        "capture": "No letter can be captured in this step.",
+        "delay": f"To delay a letter, you need another to overtake it, or the {words.timer} to outwait.",
+        "copy": "No letter can be copied in this step.",
+        "lie": "No lie can be sent in this step.",
+        "crash": f"Nobody can {words.crash} in this step.",
+    }.get(kind, "You have no move in this step.")
+
+
+def crash_before(trace: Trace, at: int, possible: Collection[object]) -> Trick | None:
+    """A crash while the process of a step waits for it. That is a crash at the end of its previous step."""
+    reactions = [
+        trace.world.reaction(state, move)
+        for state, move in zip(trace.states, trace.moves[: at + 1], strict=False)
+    ]
+    if (here := reactions.pop()) is None:
+        return None
+    own = [
+        (step, len(each.lines)) for step, each in enumerate(reactions) if each and each.process == here.process
+    ]
+    tricks = (Trick(step, trace.moves[step]._replace(crash=lines)) for step, lines in own[-1:])
+    return next((each for each in tricks if each in possible), None)
+
+
+def crash_before_text(night: Night, trace: Trace, trick: Trick) -> str:
+    reaction = trace.world.reaction(trace.states[trick.at], trick.move)
+    assert reaction is not None
+    who = night.name(trace.world.machine.names[reaction.process])
+    return f"Make {who} {night.words.crash} while waiting, right after step {trick.at + 1}"
+
+
+def possible_part(world: World, moves: Sequence[Move]) -> list[Move]:
+    """These moves, up to the first one that cannot be made."""
+    state, made = world.initial(), []
+    for move in moves:
+        if move not in world.moves(state):
+            break
+        made.append(move)
+        state = world.after(state, move)
+    return made
+
+
+def _plain(move: Move) -> Move:
+    """The move without its capture, hold, copy or crash."""
+    return Move("deliver" if move.kind in (*ON_ROAD, "copy") else move.kind, move.subject)
+
+
+def next_delay(delays: Sequence[Trick], trace: Trace) -> list[Trick]:
+    """Those that delay the letter of their step, by holding it, or else first by what costs nothing."""
+    arrivals = [each for each in delays if trace.moves[each.at].kind in (*ON_ROAD, "release")]
+    arrivals.sort(key=lambda each: each.move.kind == "release")  # Other held letters stay held if they can.
+    holds = [each for each in arrivals if each.move.kind == "hold"]
+    others = [
+        each
+        for each in arrivals
+        if each.move.kind in ("timeout", "wake") or each.move.subject > trace.moves[each.at].subject
+    ]
+    # With unlimited powers, one press delays the letter by one step. A hold would often change nothing.
+    return (others or holds) if trace.world.enemy.asynchronous else (holds or others)
+
+
+def longer_hold(trace: Trace, at: int) -> list[Trick]:
+    """Keeps the letter that is held or released in a step until each running timer has run out once.
+
+    From the step that holds it, this keeps the other held letters too.
+    """
+    if trace.moves[at].kind not in ("hold", "release") or (step := _next_release(trace, at)) is None:
+        return []
+    running, found = trace.states[step].timers, list[Trick]()
+    while step is not None and len(found) < len(running):
+        waiting = [each for each in trace.states[step].timers if each in running]
+        if not waiting:
+            break
+        found.append(Trick(step, Move("timeout", waiting[0])))
+        trace = found[-1].applied_to(trace)
+        step = None if trace.failure else _next_release(trace, at)
+    return found
+
+
+def kept_held(trace: Trace, trick: Trick) -> list[Trick]:
+    """The timeouts that keep held letters held after a trick, for as long as waiting leads to something new.
+
+    A trick that chooses what happens next gets none. Nor does an asynchronous enemy, who could wait for ever.
+    """
+    if trace.world.enemy.asynchronous or (trick.kind == "delay" and trick.move.kind != "hold"):
+        return []
+    found, waits, trace = list[Trick](), list[State](), trick.applied_to(trace)
+    while not trace.failure and (step := _next_release(trace, trick.at)) is not None:
+        if (state := trace.states[step]) in waits:
+            return found[: waits.index(state)]
+        if state.road or not state.timers or len(found) == _LONGEST_WAIT:
+            break
+        waits.append(state)
+        found.append(Trick(step, Move("timeout", state.timers[0])))
+        trace = found[-1].applied_to(trace)
+    return found
+
+
+def _next_release(trace: Trace, at: int) -> int | None:
+    return next((step for step, move in enumerate(trace.moves[at:], at) if move.kind == "release"), None)
+
+
+def trick_towards(attack: Trace, trace: Trace) -> Trick | None:
+    """The next trick that makes a run more like `attack`; None if it begins with all of that."""
+    for at, (wanted, made) in enumerate(zip(attack.moves, trace.moves, strict=False)):
+        if wanted != made:
+            return Trick(at, wanted if _plain(wanted) == _plain(made) else _plain(wanted))
+    return None
+
+
+def powers_used(trace: Trace) -> Enemy:
+    """The weakest enemy that can make this run."""
+    last, moves = trace.states[-1], trace.moves
+    steps = zip(trace.states, moves, strict=False)
+    early_starts = sum(move.kind == "wake" and bool(state.road) for state, move in steps)
+    return Enemy(
+        captures=sum(move.kind == "capture" for move in moves),
+        delays=sum(map(trace.world.is_delay, trace.states, moves)) + early_starts,
+        holds=last.holds,
+        reorders=any(move.kind in ON_ROAD and move.subject for move in moves),
+        crashes=last.crashes,
+        lies=last.lies,
+        asynchronous=any(move.kind in ("copy", "kill") for move in moves),
+    )
+
+
+def is_within(used: Enemy, allowed: Enemy) -> bool:
+    captures = allowed.captures is None or (used.captures is not None and used.captures <= allowed.captures)
+    timing = () if allowed.asynchronous else ("delays", "holds", "reorders", "asynchronous")
+    return captures and all(getattr(used, key) <= getattr(allowed, key) for key in (*timing, "crashes", "lies"))
+
+
+def enemy_texts(night: Night) -> list[str]:
+    """What each of a night's enemies may do, without those that another one covers."""
+    enemies = [setup.enemy for setup in night.setups]
+    covered = [each for each in enemies if any(is_within(each, e) and not is_within(e, each) for e in enemies)]
+    return list(dict.fromkeys(powers_text(each, night.words) for each in enemies if each not in covered))
+
+
+def runs_text(night: Night, orders: Orders | None = None) -> str:
+    """What the search of a night covers, as in "every run with 1 lie, or with 1 crash"."""
+    if night.faults:
+        return f"every run {bounds_text(night, orders) or 'that the rule allows'}"
+    limited = any(setup.targets or not setup.enemy.repeats for setup in night.setups)
+    return f"every run {'that the rule allows ' * limited}with {', or with '.join(enemy_texts(night))}"
+
+
+def powers_text(enemy: Enemy, words: Words) -> str:
+    unlimited = f"any number of {'lost, late or repeated' if enemy.asynchronous else 'lost'} letters"
+    powers = (
+        unlimited if enemy.captures is None else count(enemy.captures, "lost letter"),
+        "reordering" if enemy.reorders else "",
+        count(enemy.delays, "long delay"),
+        count(enemy.holds, "held letter"),
+        f"{enemy.crashes} {words.crash if enemy.crashes == 1 else words.crashes}",
+        count(enemy.lies, "lie"),
+    )
+    reorders = enemy.reorders and not enemy.asynchronous
+    amounts = enemy.captures != 0, reorders, enemy.delays, enemy.holds, enemy.crashes, enemy.lies
+    return join_names(list(compress(powers, amounts))) or "no faults"
