@@ -8,7 +8,7 @@ from tempfile import TemporaryDirectory
 from benchmarks.report import Figure
 from benchmarks.terminal import Terminal, typical
 from levels.format.earlier_versions import FOLDER
-from tui.screens.campaign_banner import MOTTO
+from tui.screens.campaign.banner import MOTTO
 
 SMALLEST = """
 from textual.app import App

@@ -19,8 +19,8 @@ _LEVEL_MODULES = (
     "levels.format.load",
     "levels.advice.solver",
     "levels.session.opening",
-    "tui.screens.briefing",
-    "tui.screens.play",
+    "tui.screens.generals.briefing",
+    "tui.screens.generals.play",
 )
 """The modules that a level needs, in similar-sized steps: a browser reads keys only between imports."""
 

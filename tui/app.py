@@ -24,7 +24,7 @@ from tui.input.order import OrderedInput
 from tui.platform import jobs_block_input, run_job
 from tui.preferences import Preferences
 from tui.screens import too_small
-from tui.screens.campaign import CampaignScreen
+from tui.screens.campaign.screen import CampaignScreen
 from tui.view.campaign.cards import chapter_name
 from tui.view.campaign.tracks import choose_track
 
@@ -41,7 +41,7 @@ if TYPE_CHECKING:
     from levels.session.session import Session
     from levels.war_room import Sandbox, Setting
     from tui.matches import Matches
-    from tui.screens.war_room_form import FormState
+    from tui.screens.war_room.form import FormState
     from tui.view.hall.presentation import Presentation
 
 
@@ -50,7 +50,7 @@ ErrorCallback = Callable[[Exception], None]
 
 
 def _palette() -> "type[Provider]":
-    from tui.screens.command_palette import Commands
+    from tui.screens.campaign.command_palette import Commands
 
     return Commands
 
@@ -204,7 +204,7 @@ class StrategikonApp(Preferences, OrderedInput):
     def _open(self, level: "Level", is_encore: bool = False) -> None:
         from levels.session.encore import skip_to_encore
         from levels.stage.job_limits import job_limits
-        from tui.screens.briefing import BriefingScreen
+        from tui.screens.generals.briefing import BriefingScreen
         from tui.screens.loading import load_game
 
         chapter = chapter_name(self.pack, level.id)
@@ -276,7 +276,7 @@ class StrategikonApp(Preferences, OrderedInput):
 
     def replay(self, play: "Session", **kwargs: Any) -> None:
         from levels.session.recorded_play import RecordedPlay
-        from tui.screens.replay import ReplayScreen
+        from tui.screens.generals.replay import ReplayScreen
 
         assert isinstance(play, RecordedPlay)
         self.show_screen(ReplayScreen(play, **kwargs))
@@ -292,41 +292,41 @@ class StrategikonApp(Preferences, OrderedInput):
         if match.level and not match.level.is_page and match.level.id in self.pack.ids:
             choose_track(self.pack, self.home, pages=False)
         if match.status == "betting":
-            from tui.screens.briefing import BriefingScreen
+            from tui.screens.generals.briefing import BriefingScreen
 
             self.show_screen(BriefingScreen(match))
         elif "clock" in match.step.position.game.kinds:
-            from tui.screens.cluster import ClusterScreen
+            from tui.screens.cluster.screen import ClusterScreen
 
             self.show_screen(ClusterScreen(match))
         elif match.level and match.level.is_page and "attack" in match.level.data:
-            from tui.screens._attack.editor import first_screen
+            from tui.screens.pages._attack.editor import first_screen
 
             self.show_screen(first_screen(match))
         elif match.level and match.level.is_page:
-            from tui.screens.blank_page import PageScreen
+            from tui.screens.pages.blank_page import PageScreen
 
             self.show_screen(PageScreen(match))
         else:
-            from tui.screens.play import PlayScreen
+            from tui.screens.generals.play import PlayScreen
 
             self.show_screen(PlayScreen(match))
 
     def present(self, show: "Presentation") -> None:
         """Present a level to a class, resuming at the last page shown."""
-        from tui.screens.present import PresentScreen
+        from tui.screens.hall.present import PresentScreen
 
         self.show_screen(PresentScreen(show))
 
     def show_situations(self) -> None:
         """Open the war room on its list of ready-made situations."""
-        from tui.screens.situations import SituationsScreen
+        from tui.screens.war_room.situations import SituationsScreen
 
         self.show_screen(SituationsScreen(self.situation))
 
     def show_war_room(self, setting: "Setting | None" = None) -> None:
         """Open the war room's form."""
-        from tui.screens.war_room import WarRoomScreen
+        from tui.screens.war_room.screen import WarRoomScreen
 
         self.situation = ""
         self.show_screen(WarRoomScreen(setting, self.desk))
@@ -340,7 +340,7 @@ class StrategikonApp(Preferences, OrderedInput):
 
     def show_codex(self, entry: str = "") -> None:
         """Open the codex on top of the current screen, optionally at an entry."""
-        from tui.screens.codex import CodexScreen
+        from tui.screens.campaign.codex import CodexScreen
 
         self.push_screen(CodexScreen(entry))
 
@@ -391,7 +391,7 @@ class StrategikonApp(Preferences, OrderedInput):
 
     def action_command_palette(self) -> None:
         """Open the palette, unless it is open or the terminal is too small."""
-        from tui.screens.command_palette import Palette
+        from tui.screens.campaign.command_palette import Palette
 
         if not any(isinstance(screen, Palette | too_small.SmallScreen) for screen in self.screen_stack):
             self.push_screen(Palette())

@@ -16,9 +16,9 @@ from levels.stage.snapshot import PropertyStatus
 from levels.stage.task import Answered
 from strategikon.released.screen_members import VirtualBase
 from tui.look.rich_text import styled_line
+from tui.screens.campaign.lesson_end import LessonEnd
 from tui.screens.dialogs import Notice
-from tui.screens.lesson_end import LessonEnd
-from tui.screens.play import PlayScreen
+from tui.screens.generals.play import PlayScreen
 from tui.view import result_pages
 from tui.view.panels.glyphs import ASCII, UNICODE
 from tui.view.panels.pair import Pair

@@ -349,7 +349,7 @@ MOVED = {
     "tui.cli.__main__": "tui.cli.entry",
     "tui.codex_entry": "tui.view.campaign.codex_entry",
     "tui.commands": "tui.cli.parser",
-    "tui.desk": "tui.screens.war_room_form",
+    "tui.desk": "tui.screens.war_room.form",
     "tui.driver": "tui.input.driver",
     "tui.game": "tui.cli.launch",
     "tui.glyphs": "tui.look.glyphs",
@@ -370,29 +370,88 @@ MOVED = {
     "tui.presenting": "tui.apps.present",
     "tui.recording": "tui.capture.asciicast",
     "tui.replaying": "tui.apps.replay",
+    "tui.screens._after_win": "tui.screens.campaign._after_win",
+    "tui.screens._attack": "tui.screens.pages._attack",
+    "tui.screens._board_keys": "tui.screens.generals._board_keys",
+    "tui.screens._cluster_clock": "tui.screens.cluster._clock",
     "tui.screens._deprecated": "strategikon.released.screen_members",
-    "tui.screens._orders_editor": "tui.screens._orders_keys",
+    "tui.screens._drafting": "tui.screens.generals._drafting",
+    "tui.screens._films": "tui.screens.generals._films",
+    "tui.screens._history": "tui.screens.generals._history",
+    "tui.screens._move_sender": "tui.screens.generals._move_sender",
+    "tui.screens._navigation": "tui.screens.generals._navigation",
+    "tui.screens._numbers": "tui.screens.generals._numbers",
+    "tui.screens._oracle_queries": "tui.screens.generals._oracle_queries",
+    "tui.screens._orders_attack": "tui.screens.cards._attack",
+    "tui.screens._orders_boxes": "tui.screens.cards._boxes",
+    "tui.screens._orders_code": "tui.screens.cards._code",
+    "tui.screens._orders_editing": "tui.screens.cards._editing",
+    "tui.screens._orders_editor": "tui.screens.cards._keys",
+    "tui.screens._orders_keys": "tui.screens.cards._keys",
+    "tui.screens._orders_mode": "tui.screens.cards._mode",
+    "tui.screens._page_attack": "tui.screens.pages._search_progress",
+    "tui.screens._page_check": "tui.screens.pages._code_check",
+    "tui.screens._page_draft": "tui.screens.pages._draft",
+    "tui.screens._page_prompt": "tui.screens.pages._prompts",
+    "tui.screens._pins": "tui.screens.pages._pins",
+    "tui.screens._predicting": "tui.screens.generals._predicting",
+    "tui.screens._result": "tui.screens.generals._result",
+    "tui.screens._story_line": "tui.screens.generals._story_line",
     "tui.screens._virtual_base": "strategikon.released.screen_members",
-    "tui.screens.banner": "tui.screens.campaign_banner",
-    "tui.screens.board": "tui.screens.board_screen",
+    "tui.screens.banner": "tui.screens.campaign.banner",
+    "tui.screens.blank_page": "tui.screens.pages.blank_page",
+    "tui.screens.board": "tui.screens.generals.board_screen",
     "tui.screens.board_maker": "strategikon.released.screens",
+    "tui.screens.board_screen": "tui.screens.generals.board_screen",
+    "tui.screens.briefing": "tui.screens.generals.briefing",
+    "tui.screens.campaign_banner": "tui.screens.campaign.banner",
+    "tui.screens.campaign_list": "tui.screens.campaign.level_list",
+    "tui.screens.campaign_overview": "tui.screens.campaign.overview",
+    "tui.screens.campaign_pages": "tui.screens.campaign.page_list",
+    "tui.screens.card_menu": "tui.screens.cards.menus",
+    "tui.screens.chapter_end": "tui.screens.campaign.chapter_end",
     "tui.screens.choices": "tui.widgets.choice_list",
-    "tui.screens.consulting": "tui.screens.board_screen",
+    "tui.screens.codex": "tui.screens.campaign.codex",
+    "tui.screens.command_palette": "tui.screens.campaign.command_palette",
+    "tui.screens.consulting": "tui.screens.generals.board_screen",
     "tui.screens.debrief": "strategikon.released.debriefs",
     "tui.screens.dialog": "tui.screens.dialogs",
+    "tui.screens.film_saving": "tui.screens.pages.film_saving",
+    "tui.screens.find_bug": "tui.screens.cluster.find_bug",
     "tui.screens.goal_line": "strategikon.released.lines",
+    "tui.screens.hand_in": "tui.screens.campaign.hand_in",
     "tui.screens.haste": "strategikon.released.debriefs",
+    "tui.screens.host": "tui.screens.hall.host",
     "tui.screens.keyline": "tui.widgets.clickable_footer",
+    "tui.screens.lesson_end": "tui.screens.campaign.lesson_end",
+    "tui.screens.lie_dialog": "tui.screens.cards.lie_dialog",
     "tui.screens.opening": "tui.screens.loading",
-    "tui.screens.oracle_screen": "tui.screens.board_screen",
+    "tui.screens.oracle_screen": "tui.screens.generals.board_screen",
     "tui.screens.oracle_worker": "strategikon.released.screens",
     "tui.screens.orders": "tui.look.rich_text",
-    "tui.screens.palette": "tui.screens.command_palette",
+    "tui.screens.orders_cluster": "tui.screens.cluster.cards",
+    "tui.screens.page_dialogs": "tui.screens.pages.dialogs",
+    "tui.screens.page_run": "tui.screens.pages.run",
+    "tui.screens.palette": "tui.screens.campaign.command_palette",
+    "tui.screens.path_end": "tui.screens.campaign.path_end",
+    "tui.screens.play": "tui.screens.generals.play",
     "tui.screens.pondering": "strategikon.released.screens",
-    "tui.screens.road": "tui.screens.campaign_list",
-    "tui.screens.saving": "tui.screens.war_room_save",
+    "tui.screens.present": "tui.screens.hall.present",
+    "tui.screens.present_phones": "tui.screens.hall.present_phones",
+    "tui.screens.protocol_cluster": "tui.screens.cluster.protocol",
+    "tui.screens.replay": "tui.screens.generals.replay",
+    "tui.screens.road": "tui.screens.campaign.level_list",
+    "tui.screens.saving": "tui.screens.war_room.save",
     "tui.screens.scene": "tui.screens.base",
+    "tui.screens.sign_notes": "tui.screens.generals.sign_notes",
+    "tui.screens.situations": "tui.screens.war_room.situations",
     "tui.screens.small": "tui.screens.too_small",
+    "tui.screens.war_room_base": "tui.screens.war_room.base",
+    "tui.screens.war_room_changes": "tui.screens.war_room.changes",
+    "tui.screens.war_room_form": "tui.screens.war_room.form",
+    "tui.screens.war_room_save": "tui.screens.war_room.save",
+    "tui.screens.watch": "tui.screens.generals.watch",
+    "tui.screens.watched_page": "tui.screens.pages.watched_page",
     "tui.screenshots": "tui.capture.screenshots",
     "tui.sentences": "tui.view.boards.as_text",
     "tui.spelling": "tui.look.ascii_filter",
@@ -447,7 +506,7 @@ MOVED = {
 """Old module or package -> its new name, which may itself be listed. Losing an underscore needs no entry."""
 
 SPLIT = {
-    "tui.screens.page_run": "tui.screens._finale",
+    "tui.screens.pages.run": "tui.screens.pages._finale",
     "tui.view.campaign.tracks": "strategikon.released.two_tracks",
     "tui.view.page.film": "strategikon.released.page_film",
     "tui.view.page.run": "strategikon.released.page_tables",
@@ -508,8 +567,10 @@ SPLIT = {
     "tui.cli.parser": "tui.cli._options tui.cli._homework_parser",
     "tui.keyboard": "tui.notices",
     "tui.look.glyphs": "tui.view.panels.glyphs",
-    "tui.screens.campaign": "tui.screens.campaign_overview",
-    "tui.screens.campaign_list": "tui.view.campaign.tracks",
+    "tui.screens.campaign": "tui.screens.campaign.screen tui.screens.campaign.overview",
+    "tui.screens.cluster": "tui.screens.cluster.screen",
+    "tui.screens.war_room": "tui.screens.war_room.screen",
+    "tui.screens.campaign.level_list": "tui.view.campaign.tracks",
     "tui.view.board": "tui.view.panels.body tui.view.panels.chronicle tui.view.panels.drawing "
     "tui.view.panels.field tui.view.panels.goal tui.view.panels.grid tui.view.panels.ladder "
     "tui.view.panels.lines tui.view.panels.pair tui.view.panels.prose tui.view.panels.rows "
@@ -1177,7 +1238,7 @@ RENAMED = {
         "RemoteCallNarrator": "tui.view.protocols.remote_call:RemoteCallNarrator",
         "SlotNarrator": "tui.view.protocols.landing_slots:SlotNarrator",
     },
-    "tui.screens.campaign_banner": {"war_room_row": "strategikon.released.interface:war_room_row"},
+    "tui.screens.campaign.banner": {"war_room_row": "strategikon.released.interface:war_room_row"},
     "tui": {"OldNames": "strategikon.released.modules:Finder"},
     "engine.network": {"Networked": "Rounds", "THROUGH": "engine.timing._links:THROUGH"},
     "engine.oracle.trail": {"Trail": "BestPaths"},
@@ -1522,7 +1583,7 @@ ALIASES = {
             "tell_again": "reset_events",
         }
     },
-    "tui.screens._drafting": {
+    "tui.screens.generals._drafting": {
         "DraftEditor": {
             "across_block": "block_undo_move",
             "acts": "letter_applies",
@@ -1530,8 +1591,8 @@ ALIASES = {
             "turn": "adjust_value",
         }
     },
-    "tui.screens._history": {"History": {"travel": "undo_or_redo"}},
-    "tui.screens._result": {"Result": {"turn": "turn_page"}},
+    "tui.screens.generals._history": {"History": {"travel": "undo_or_redo"}},
+    "tui.screens.generals._result": {"Result": {"turn": "turn_page"}},
     "tui.screens.base": {
         "GameScreen": {
             "acting": "available_commands",
@@ -1542,7 +1603,7 @@ ALIASES = {
             "silent": "inactive_commands",
         }
     },
-    "tui.screens.board_screen": {
+    "tui.screens.generals.board_screen": {
         "BoardScreen": {
             "go_on_with": "replace_match",
             "look": "cursor_moved",
@@ -1550,12 +1611,12 @@ ALIASES = {
             "skip_film": "skip_animation",
         }
     },
-    "tui.screens.campaign_list": {"Road": {"know": "set_progress"}},
+    "tui.screens.campaign.level_list": {"Road": {"know": "set_progress"}},
     "tui.screens.dialogs": {"Notice": {"offered": "key_hints"}},
     "tui.screens.playback": {"PlaybackScreen": {"skip_film": "skip_animation"}},
-    "tui.screens.sign_notes": {"SymbolHints": {"look": "explain_next"}},
-    "tui.screens.war_room_changes": {"Changes": {"in_turn": "after_current_job"}},
-    "tui.screens.war_room_form": {
+    "tui.screens.generals.sign_notes": {"SymbolHints": {"look": "explain_next"}},
+    "tui.screens.war_room.changes": {"Changes": {"in_turn": "after_current_job"}},
+    "tui.screens.war_room.form": {
         "FormState": {
             "laid": "from_values",
             "played": "with_player",
@@ -1646,11 +1707,13 @@ REMOVED: dict[str, dict[str, tuple[str, str]]] = {
     "levels.session.viewing": {"Viewing": ("sessions", "board")},
     "levels.war_room.session": {"Sandbox": ("sessions", "ANSWERED MOVES")},
     "tui.app": {"StrategikonApp": ("interface", "finish")},
-    "tui.screens._drafting": {"DraftEditor": ("screen_members", "typing")},
-    "tui.screens._story_line": {"StoryLine": ("screen_members", "end_notice notice say")},
-    "tui.screens.board_screen": {"BoardScreen": ("screen_members", f"{_WORKER} attempt make once_made")},
-    "tui.screens.campaign_list": {"Road": ("interface", "line_of_chapter")},
-    "tui.screens.present": {"PresentScreen": ("screen_members", f"{_WORKER} failed was_stopped")},
+    "tui.screens.generals._drafting": {"DraftEditor": ("screen_members", "typing")},
+    "tui.screens.generals._story_line": {"StoryLine": ("screen_members", "end_notice notice say")},
+    "tui.screens.generals.board_screen": {
+        "BoardScreen": ("screen_members", f"{_WORKER} attempt make once_made")
+    },
+    "tui.screens.campaign.level_list": {"Road": ("interface", "line_of_chapter")},
+    "tui.screens.hall.present": {"PresentScreen": ("screen_members", f"{_WORKER} failed was_stopped")},
     "tui.screens.worker": {"Worker": ("screen_members", "waited")},
     "tui.view.panels.body": {"Body": ("panels", "ELASTIC")},
     "tui.view.panels.field": {"Field": ("panels", "ELASTIC")},
@@ -1674,12 +1737,12 @@ EMPTY_HANDLERS = {"tui.widgets.board": {"BoardView": "on_panel_view_pointed"}}
 """Module -> class -> handlers that now do nothing. Textual still calls them, so they must not warn."""
 
 FORMER_SUBCLASSES = {
-    "tui.screens.watch": {"WatchScreen": "tui.screens.replay.ReplayScreen"},
+    "tui.screens.generals.watch": {"WatchScreen": "tui.screens.generals.replay.ReplayScreen"},
     "tui.screens.window": {"ClosesOnce": "tui.screens.window.Dialog", "Reading": "tui.screens.dialogs.Notice"},
 }
 """Module -> class -> the class that no longer inherits from it. `isinstance` still holds."""
 
-INTERCEPTED = {"tui.screens.board_screen": {"BoardScreen": ("screen_members", "do_ action_ tick")}}
+INTERCEPTED = {"tui.screens.generals.board_screen": {"BoardScreen": ("screen_members", "do_ action_ tick")}}
 """Module -> class -> (module as in `REMOVED`, method prefixes). Other programs call `_call_from_outside`."""
 
 

@@ -1,4 +1,4 @@
-"""The menu of numbers that lies had before `tui.screens.lie_dialog`."""
+"""The menu of numbers that lies had before `tui.screens.cards.lie_dialog`."""
 
 from collections.abc import Sequence
 

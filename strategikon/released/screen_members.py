@@ -15,8 +15,9 @@ from levels.session import moves
 from levels.session.move_rules import Refused
 from levels.stage.snapshot import MoveKind
 from strategikon.released.members import with_former_subclasses
-from tui.screens import board_screen, present
 from tui.screens import worker as current
+from tui.screens.generals import board_screen
+from tui.screens.hall import present
 from tui.screens.worker import QUICK, THINKING, Wait, reraise
 from tui.view.board import Board
 

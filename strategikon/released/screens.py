@@ -12,8 +12,8 @@ from strategikon.released.screen_members import (
 )
 from strategikon.released.screen_members import Think as Think
 from tui.screens.base import GameScreen
-from tui.screens.board_screen import BoardScreen
-from tui.screens.present import PresentScreen
+from tui.screens.generals.board_screen import BoardScreen
+from tui.screens.hall.present import PresentScreen
 from tui.screens.worker import (
     ANNOUNCE_SECONDS,
     BAR_WIDTH,

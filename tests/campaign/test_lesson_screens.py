@@ -4,9 +4,9 @@ import pytest
 
 from levels.format.campaign import FIRST_LESSON, shipped
 from tui.capture.screenshots import MemoryHome, Studio, studio
-from tui.screens.blank_page import PageScreen
-from tui.screens.lesson_end import LessonEnd
-from tui.screens.play import PlayScreen
+from tui.screens.campaign.lesson_end import LessonEnd
+from tui.screens.generals.play import PlayScreen
+from tui.screens.pages.blank_page import PageScreen
 
 
 async def level_opened_by_enter(game: Studio) -> str:

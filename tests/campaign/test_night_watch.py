@@ -12,7 +12,7 @@ from levels.cards.explain.diagnosis import diagnose
 from levels.cards.tricks import longer_hold, tricks
 from levels.io.toml_source import source_of
 from tests.levels.cards.examples import nights_in
-from tests.tui.stories.player import player
+from tests.tui.screens.player import player
 from tui.view.scenes.orders.diagram import rows_of
 from tui.view.scenes.orders.run import Run
 

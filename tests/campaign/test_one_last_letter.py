@@ -7,8 +7,8 @@ from levels.format.campaign import shipped
 from levels.stage.playable import PlayableStage
 from levels.tasks.arguments import argument_class
 from tests.levels.stages import at_stage
-from tests.tui.stories.player import player
-from tui.screens.play import PlayScreen
+from tests.tui.screens.player import player
+from tui.screens.generals.play import PlayScreen
 
 ID = "one-last-letter"
 

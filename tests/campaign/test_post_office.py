@@ -10,7 +10,7 @@ from levels.cards.explain.diagnosis import diagnose
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from tests.levels.stages import at_stage
-from tests.tui.stories.player import player
+from tests.tui.screens.player import player
 
 BANK, CIRCUS, SECOND_POET, LEECHES = nights_of(shipped().level("post-office"))
 

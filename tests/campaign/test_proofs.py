@@ -7,7 +7,7 @@ import pytest
 from levels.format.campaign import shipped
 from levels.stage.playable import PlayableStage
 from levels.tasks.receipts import ChainState
-from tests.tui.stories.player import player
+from tests.tui.screens.player import player
 from tui.view.tasks.ballots import _cause
 
 A, R = "attack", "retreat"

@@ -7,8 +7,8 @@ from levels.format.campaign import shipped
 from levels.player_data.home import Home
 from levels.player_data.progress import Progress
 from levels.session.opening import open_match
-from tests.tui.stories.player import player
-from tui.screens.replay import ReplayScreen
+from tests.tui.screens.player import player
+from tui.screens.generals.replay import ReplayScreen
 from tui.view.campaign.cards import UNNUMBERED, chapter_name, complete, numbered_cards, title_of
 
 PACK = shipped()

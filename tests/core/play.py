@@ -12,7 +12,7 @@ from levels.format.campaign import shipped
 from levels.player_data.home import Home
 from levels.session import moves
 from tui.app import StrategikonApp
-from tui.screens.blank_page import PageScreen
+from tui.screens.pages.blank_page import PageScreen
 
 
 async def settle(pilot) -> None:

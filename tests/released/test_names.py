@@ -10,7 +10,7 @@ import pytest
 from strategikon.released.advisor import Advisor
 from tests.released.compare import complaints, refused
 from tests.released.describe import members, names_in, writable_in
-from tui.screens.board_screen import BoardScreen
+from tui.screens.generals.board_screen import BoardScreen
 from tui.view.boards import as_text
 
 HERE = Path(__file__).parent

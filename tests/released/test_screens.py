@@ -9,12 +9,12 @@ from levels.certification.reference_play import follow
 from levels.format.campaign import FIRST_LESSON, shipped
 from levels.session.level_session import LevelSession
 from strategikon.released.debriefs import DebriefScreen
+from tests.tui.screens.player import player
 from tests.tui.small_pack import PACK
-from tests.tui.stories.player import player
 from tests.tui.test_first_frame import BEGIN, python
 from tui.app import StrategikonApp
 from tui.screens.dialogs import Find, Hint
-from tui.screens.play import PlayScreen
+from tui.screens.generals.play import PlayScreen
 from tui.screens.window import ClosesOnce, Reading
 from tui.screens.worker import Wait
 
@@ -74,7 +74,7 @@ def test_dialogs_are_instances_of_their_former_base_classes():
     assert isinstance(hint, Reading)
     assert isinstance(hint, ClosesOnce)
     assert not isinstance(Find(), Reading)
-    assert not isinstance(hint, import_module("tui.screens.watch").WatchScreen)
+    assert not isinstance(hint, import_module("tui.screens.generals.watch").WatchScreen)
 
 
 def test_an_app_can_override_a_renamed_method_under_its_old_name():

@@ -17,7 +17,7 @@ from levels.war_room.session import Sandbox
 from tests.earlier_levels import earlier_level
 from tests.released.describe import released_rows
 from tui.capture.screenshots import studio
-from tui.screens.play import PlayScreen
+from tui.screens.generals.play import PlayScreen
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
 

@@ -17,8 +17,8 @@ from textual._compositor import Compositor
 
 from levels.format.campaign import shipped
 from levels.session.level_session import LevelSession
-from tests.tui.stories.player import keys, player
-from tui.screens.play import PlayScreen
+from tests.tui.screens.player import keys, player
+from tui.screens.generals.play import PlayScreen
 
 KEYS_PER_GAME = 36
 HABITS = (

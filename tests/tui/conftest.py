@@ -118,7 +118,7 @@ def no_campaign(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.fixture
 def ordered_keys(monkeypatch: pytest.MonkeyPatch) -> None:
     """Make `Pilot.press` wait for each key's move. Textual guesses from CPU use, which fails under load."""
-    from tests.tui.stories.player import Player
+    from tests.tui.screens.player import Player
 
     async def press(pilot: Any, *keys: str) -> None:
         player = Player(pilot.app, pilot)
@@ -131,7 +131,7 @@ def ordered_keys(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.fixture
 def quick_pages(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     """Judge pages by a short attack, without a proof in the background. `tests/campaign` does the rest."""
-    monkeypatch.setattr("tui.screens.blank_page.awaits_proof", lambda win: False)
+    monkeypatch.setattr("tui.screens.pages.blank_page.awaits_proof", lambda win: False)
     with quick_wins():
         yield
 

@@ -23,7 +23,7 @@ from levels.session.opening import open_match
 from levels.session.recorded_play import RecordedLevel
 from levels.session.session import Session
 from levels.war_room import example, open_war_room
-from tests.tui.stories.player import SMALL, Player, PlayScreen
+from tests.tui.screens.player import SMALL, Player, PlayScreen
 from tui.app import StrategikonApp
 from tui.look.theme import NIGHT
 from tui.view.game_board import board_of

@@ -6,9 +6,9 @@ import pytest
 
 from levels.player_data.home import Home
 from tests.soak import soak
-from tests.tui.stories.player import player
+from tests.tui.screens.player import player
 from tui.screens.confirm import Confirm
-from tui.screens.present import PresentScreen
+from tui.screens.hall.present import PresentScreen
 
 
 @pytest.mark.soak

@@ -8,17 +8,17 @@ import pytest
 
 from levels.format.campaign import shipped
 from levels.player_data.home import Home
+from tests.tui.screens.player import Player
 from tests.tui.small_pack import PACK, leave_unfinished
-from tests.tui.stories.player import Player
 from tui.app import StrategikonApp
 from tui.capture.screenshots import MemoryHome
 from tui.input.keymap import BY_ID
-from tui.screens.briefing import BriefingScreen
-from tui.screens.campaign import CampaignScreen
-from tui.screens.command_palette import Commands, Palette
+from tui.screens.campaign.command_palette import Commands, Palette
+from tui.screens.campaign.screen import CampaignScreen
 from tui.screens.dialogs import Argue
+from tui.screens.generals.briefing import BriefingScreen
+from tui.screens.generals.play import PlayScreen
 from tui.screens.help import HelpScreen, help_lines
-from tui.screens.play import PlayScreen
 from tui.screens.too_small import SmallScreen
 from tui.widgets.board import BoardView
 from tui.widgets.choice_list import Choices

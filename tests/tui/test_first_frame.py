@@ -13,7 +13,7 @@ import asyncio, sys
 from levels.format import campaign as packs
 from levels.player_data.home import Home
 from tui.app import StrategikonApp
-from tui.screens.campaign import CampaignScreen
+from tui.screens.campaign.screen import CampaignScreen
 
 async def begin():
     app = StrategikonApp(home=Home.default(), pack=packs.shipped(), lesson=packs.LESSON)
@@ -23,7 +23,12 @@ async def begin():
 """
 
 
-NEEDED = {"levels.format.load", "levels.session.opening", "tui.screens.play", "tui.screens.briefing"}
+NEEDED = {
+    "levels.format.load",
+    "levels.session.opening",
+    "tui.screens.generals.play",
+    "tui.screens.generals.briefing",
+}
 """What the first level needs, and the map does not."""
 
 HEAVY = NEEDED | {

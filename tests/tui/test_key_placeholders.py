@@ -16,7 +16,7 @@ from levels.session import opening
 from tests.earlier_levels import earlier_level
 from tests.soak import soak
 from tests.sources import nodes_of
-from tests.tui.stories.player import Player
+from tests.tui.screens.player import Player
 from tui.app import StrategikonApp
 from tui.input.keymap import KeyBindings
 from tui.plain._words import without_pointing

@@ -10,7 +10,7 @@ import pytest
 from levels.format.campaign import shipped
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
-from tests.tui.stories.player import player
+from tests.tui.screens.player import player
 from tui.plain import Ended, PlainGame
 from tui.view.boards import optional
 

@@ -15,9 +15,9 @@ from tests.tui.small_pack import PACK, leave_unfinished
 from tests.tui.test_app import SMALL, match_of, settled, status
 from tui.app import StrategikonApp
 from tui.capture.screenshots import MemoryHome
-from tui.screens.briefing import BriefingScreen
-from tui.screens.campaign import CampaignScreen
+from tui.screens.campaign.screen import CampaignScreen
 from tui.screens.dialogs import Argue
+from tui.screens.generals.briefing import BriefingScreen
 
 Make = Callable[..., StrategikonApp]
 FULL = "This game is not being saved: the disk is full."

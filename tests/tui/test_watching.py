@@ -14,10 +14,10 @@ from tests.tui.test_app import SMALL, settled, status
 from tui.apps.watch import MAX_MISSING_POLLS, WatchingApp
 from tui.cli.commands.new_level import TEMPLATE
 from tui.cli.entry import run
-from tui.screens.briefing import BriefingScreen
-from tui.screens.campaign import CampaignScreen
+from tui.screens.campaign.screen import CampaignScreen
 from tui.screens.file_errors import FileErrors
-from tui.screens.play import PlayScreen
+from tui.screens.generals.briefing import BriefingScreen
+from tui.screens.generals.play import PlayScreen
 from tui.view.game_board import board_of
 
 pytestmark = pytest.mark.usefixtures("unpainted", "ordered_keys")

@@ -9,9 +9,9 @@ from textual import events
 from textual.app import App
 
 from levels.session.session import Session
+from tests.tui.screens.generals.test_oracle import quick, until
+from tests.tui.screens.player import PlayScreen, player
 from tests.tui.small_pack import PACK
-from tests.tui.stories.player import PlayScreen, player
-from tests.tui.stories.test_oracle import quick, until
 from tui.screens import worker
 
 pytestmark = pytest.mark.usefixtures("unpainted")

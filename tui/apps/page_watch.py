@@ -7,7 +7,7 @@ from levels.session.opening import open_match
 from tui.app import StrategikonApp
 from tui.apps.challenge import POLL_SECONDS
 from tui.apps.challenge_watcher import _stamp
-from tui.screens.watched_page import WatchedPage
+from tui.screens.pages.watched_page import WatchedPage
 
 
 class PageWatchApp(StrategikonApp):

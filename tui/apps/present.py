@@ -5,7 +5,7 @@ from typing import Any
 from levels.session.session import Session
 from levels.war_room.setting import Setting
 from tui.app import StrategikonApp
-from tui.screens.cluster import ClusterScreen
+from tui.screens.cluster.screen import ClusterScreen
 from tui.view.hall.presentation import Presentation
 
 

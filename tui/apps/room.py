@@ -10,8 +10,8 @@ from tui.web.phones.address import Address, AddressError
 from tui.web.phones.server import Server
 
 if TYPE_CHECKING:
-    from tui.screens.host import HostScreen
-    from tui.screens.present_phones import PhonePresentScreen
+    from tui.screens.hall.host import HostScreen
+    from tui.screens.hall.present_phones import PhonePresentScreen
 
 TICK_SECONDS = 0.2
 

@@ -4,8 +4,8 @@ import asyncio
 
 from levels.classroom.room.lecture import Lecture
 from tui.apps.room import RoomApp
-from tui.screens.host import ArmyReplay, HostScreen
-from tui.screens.present_phones import PhonePresentScreen
+from tui.screens.hall.host import ArmyReplay, HostScreen
+from tui.screens.hall.present_phones import PhonePresentScreen
 from tui.web.phones.demo import scripted_class
 from tui.web.phones.polling import Polling
 

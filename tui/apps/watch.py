@@ -28,10 +28,10 @@ from levels.session.session import Session
 from levels.war_room import InvalidSetting, Sandbox, setting_of_file
 from tui.app import StrategikonApp
 from tui.screens.base import GameScreen
-from tui.screens.briefing import BriefingScreen
 from tui.screens.file_errors import FileErrors
+from tui.screens.generals.briefing import BriefingScreen
+from tui.screens.generals.play import PlayScreen
 from tui.screens.loading import load_game
-from tui.screens.play import PlayScreen
 
 POLL_SECONDS = 0.25
 

@@ -17,7 +17,7 @@ from levels.io.files import replace_text
 from levels.session.moves import AskVerdictAt
 from levels.session.recorded_play import RecordedPlay
 from tui.capture.screenshots import SIZE, Studio, studio
-from tui.screens.replay import AUTOPLAY_SECONDS, ReplayScreen
+from tui.screens.generals.replay import AUTOPLAY_SECONDS, ReplayScreen
 from tui.view.campaign.cards import chapter_name
 
 CLEAR = "\x1b[?25l\x1b[2J"

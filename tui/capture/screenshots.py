@@ -47,7 +47,7 @@ from tui.capture.film import animation_of
 from tui.capture.svg import clean_svg
 from tui.look.theme import palette
 from tui.screens.animator import TICK
-from tui.screens.play import PlayScreen
+from tui.screens.generals.play import PlayScreen
 from tui.view.campaign.cards import cards, chapter_name, main_ids
 from tui.view.campaign.new_levels import SEEN_SETTING
 from tui.view.hall.show import Show

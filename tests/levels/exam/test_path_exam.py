@@ -14,7 +14,7 @@ from levels.format.exam_file import QUESTIONS, exam_id, exam_seed
 from levels.player_data.home import Home
 from levels.session.exams import new_exam
 from tests.levels.exam.test_questions import Places, check
-from tests.tui.stories.player import player
+from tests.tui.screens.player import player
 from tui.view.campaign.cards import main_path
 
 SEEDS = PATH_EXAMS[:24]

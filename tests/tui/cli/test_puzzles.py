@@ -11,7 +11,7 @@ from tests.levels.classroom.grading import tries
 from tests.levels.classroom.grading.plays import shipped
 from tests.levels.classroom.grading.test_misconceptions import cards
 from tests.levels.page.samples import text_of
-from tests.tui.stories.test_plain import typed
+from tests.tui.screens.test_plain import typed
 from tui.cli.entry import run
 
 

@@ -7,7 +7,7 @@ import pytest
 from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.rulings import rule, tidied
 from tests.levels.page import treaty
-from tests.tui.stories.test_plain import typed
+from tests.tui.screens.test_plain import typed
 from tui.cli.entry import run
 from tui.view.page._why.text import MAX_ANSWERS
 from tui.view.page.results import narrator_of

@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator
 from unittest.mock import patch
 
-from tests.tui.stories.reference_keys import ARROWS, routes
-from tui.screens.play import PlayScreen
+from tests.tui.screens.reference_keys import ARROWS, routes
+from tui.screens.generals.play import PlayScreen
 from tui.view.panels.body import RenderContext
 from tui.view.panels.canvas import Canvas
 from tui.view.panels.cells import cell_len

@@ -12,7 +12,7 @@ from levels.session.position import Step
 from levels.tasks.day import END
 from tests.tui.snapshots.states import solved
 from tui.capture.screenshots import Studio
-from tui.screens.play import PlayScreen
+from tui.screens.generals.play import PlayScreen
 from tui.view.game_board import board_of
 
 MAX_TRIES, MAX_TURNS = 20, 40

@@ -35,19 +35,19 @@ from tests.levels import samples
 from tests.levels.classroom.samples import level_text
 from tests.levels.page.samples import text_of
 from tests.levels.page.service_runs import OVERWRITE, USURPERS, scripted
-from tests.tui.stories.player import Player
+from tests.tui.screens.hall.test_host import URL, lecture_at
+from tests.tui.screens.player import Player
 from tests.tui.test_challenge_watch import FORGETFUL, MAJORITY, slides_for
-from tests.tui.test_host import URL, lecture_at
 from tui.capture.screenshots import MemoryHome, Studio, split_brain
-from tui.screens.briefing import BriefingScreen
-from tui.screens.chapter_end import ChapterEnd
-from tui.screens.cluster import ClusterScreen
+from tui.screens.campaign.chapter_end import ChapterEnd
+from tui.screens.campaign.lesson_end import LessonEnd
+from tui.screens.cluster.screen import ClusterScreen
 from tui.screens.file_errors import FileErrors
-from tui.screens.host import HostScreen
-from tui.screens.lesson_end import LessonEnd
-from tui.screens.page_run import FailureScreen
+from tui.screens.generals.briefing import BriefingScreen
+from tui.screens.hall.host import HostScreen
+from tui.screens.hall.present_phones import PhonePresentScreen
+from tui.screens.pages.run import FailureScreen
 from tui.screens.playback import PlaybackScreen
-from tui.screens.present_phones import PhonePresentScreen
 from tui.view.campaign.cards import chapter_name
 from tui.view.game_board import board_of
 from tui.view.hall.show import Show

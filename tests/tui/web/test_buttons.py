@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 
 from tests.soak import soak_except
-from tests.tui.stories.player import player
+from tests.tui.screens.player import player
 from tui.input import keymap
-from tui.screens.campaign import CampaignScreen
+from tui.screens.campaign.screen import CampaignScreen
 from tui.web.page.buttons import buttons_of, disabled_keys
 
 WAYS_IN = (

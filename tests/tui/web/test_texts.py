@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 
 from tests.levels.stages import win
-from tests.tui.stories.player import player
+from tests.tui.screens.player import player
 from tui.browser import _checked_name
 from tui.cli.common import CommandError
 from tui.platform import without_shell_commands

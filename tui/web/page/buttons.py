@@ -9,7 +9,7 @@ from textual.widgets import Input
 from tui.app import StrategikonApp
 from tui.input.keymap import COMMANDS, Command, scope_commands, shown
 from tui.screens.base import GameScreen
-from tui.screens.campaign import CampaignScreen
+from tui.screens.campaign.screen import CampaignScreen
 from tui.widgets.footer import ANY_KEY
 
 _NAMES: Final = {shown(key): key for command in COMMANDS for key in command.keys}

@@ -1,0 +1,97 @@
+"""The attacking player writes a lie part by part, and can type its number."""
+
+import pytest
+
+from levels.cards.explain.diagnosis import steps_of
+from tests.campaign.plain_player import PlainPlayer, opened
+from tests.tui.screens.player import player
+
+pytestmark = pytest.mark.usefixtures("shared_answers")
+
+
+def heights(session):
+    return [
+        (step.fields["who"], step.fields["feet"])
+        for step in steps_of(session.run.now.trace)
+        if step.fields["event"] == "HEIGHT"
+    ]
+
+
+async def click(you, text):
+    y, line = next((y, line) for y, line in enumerate(you.shown().splitlines()) if y > 16 and text in line)
+    await you.pilot.click(offset=(line.index(text) + 1, y))
+    await you.settled()
+
+
+async def test_a_lie_is_written_below_the_chart_and_the_next_one_starts_afresh(tmp_path):
+    async with player(tmp_path, start="chain-of-seals") as you:
+        you.skip_stage()
+        await you.press("enter enter right down down right down right")
+        assert you.screen.query_one(".dialog").region.y >= 17  # The chart ends above.
+        assert "Titus sends ORDER retreat (CT) to Primus" in you.shown()
+        assert "[CT]" in you.shown()
+        await you.press("enter enter down right")
+        assert "Caesar sends ORDER attack (C) to Sextus" in you.shown()
+        await you.press("tab")
+        assert you.screen.options[-1] == "Start again"
+        assert "Take back this lie" not in you.screen.options  # The next lie goes after the first.
+        await you.press("escape x")
+        assert you.match.run.now.trace.states[-1].lies == 0
+
+
+@pytest.mark.soak
+def test_plain_mode_asks_for_one_part_of_a_lie_after_the_other():
+    you = PlainPlayer(opened("autopilot", 2))
+
+    def script():
+        yield "go"
+        assert "lie N" in you.reply
+        yield from ("lie 1", "back", "lie 1", "2")
+        assert "Feet: type a number" in you.reply
+        yield "1"
+        assert heights(you.session) == [("Bea", 0)]
+        yield from ("undo", "step 1 2 450", "step 1 1 0")
+
+    you.play(script)
+    assert you.won
+
+
+@pytest.mark.soak
+async def test_a_number_is_typed_corrected_or_clicked(tmp_path):
+    async with player(tmp_path) as you:
+        await you.play("autopilot")
+        for _ in range(4):
+            you.skip_stage()
+        await you.press("enter enter 7 1 0")
+        assert "Radar sends HEIGHT 700 to Ada" in you.shown()
+        assert "the nearest to 710" in you.shown()
+        await you.press("enter")
+        assert heights(you.match) == [("Ada", 700)]
+        await you.press("enter down home")
+        await click(you, " 100 ")
+        await click(you, "enter send")
+        assert heights(you.match) == [("Ada", 700), ("Ada", 100)]  # Ada reads only the first.
+        await you.press("x x enter 5 9 backspace 0 0 enter")
+        assert heights(you.match) == [("Ada", 500)]
+        assert "All three computers divide by zero" in you.shown()
+        assert "yes" not in you.shown()  # The line that crashes is not a question.
+
+
+@pytest.mark.soak
+def test_plain_mode_asks_for_the_number():
+    you = PlainPlayer(opened("autopilot", 2))
+
+    def script():
+        yield from ("go", "step 1", "2")
+        assert "from 0 to 5000" in you.reply
+        yield "high"
+        assert "Nothing was sent" in you.reply
+        yield from ("step 1 2", "back")
+        assert heights(you.session) == []
+        yield from ("step 1 2", "440")
+        assert "The nearest number on offer is 450." in you.reply
+        assert heights(you.session) == [("Bea", 450)]
+        yield "step 1 1 0"
+
+    you.play(script)
+    assert you.won

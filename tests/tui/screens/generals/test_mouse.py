@@ -1,0 +1,82 @@
+"""A level won without a single key."""
+
+from pathlib import Path
+
+import pytest
+
+from tests.tui.screens.player import Player, PlayScreen, player
+from tui.screens.campaign.level_list import Road
+from tui.view.game_board import board_of
+
+
+async def click_through_cases(you: Player) -> None:
+    """Click the right targets of each case, and submit them from the footer."""
+    task = you.match.playing.model
+    while you.match.status == "playing":
+        now = you.match.run.now
+        for target in () if now.solved else task.case(now).answer:
+            # The first click on a check box may only select it.
+            for _ in range(2):
+                if target not in task.marks(now, you.match.drafts):
+                    await you.click("scene", at=(target, 0))
+        await you.click_key("enter")
+        assert not you.match.run.now.missed
+        assert you.match.run.now != now
+
+
+@pytest.mark.soak
+async def test_a_level_is_won_with_the_mouse_alone(tmp_path: Path) -> None:
+    async with player(tmp_path) as traitor:
+        road = traitor.screen.query_one(Road)
+        # A click on a folded chapter opens it.
+        line = next(
+            y
+            for y, stop in enumerate(road._stops)
+            if stop.chapter and "retreat-to-be-safe" in stop.chapter.names
+        )
+        await traitor.pilot.click(Road, offset=(8, line))
+        # So does one on the label of its optional levels, which selects the first.
+        await traitor.pilot.click(Road, offset=(8, road.line_of("one-of-three") + 1))
+        await traitor.pilot.click(Road, offset=(8, road.line_of("one-of-three")))
+        for _ in range(2):
+            # The first click points at the level, the second opens it.
+            await traitor.pilot.click(Road, offset=(8, road.line_of("retreat-to-be-safe")))
+        await traitor.settled()
+        assert isinstance(traitor.screen, PlayScreen)
+
+        await traitor.click("scene", place=0, sets="L1")
+        assert traitor.match.drafts == {0: "L1"}
+        await traitor.click_key("enter")
+        assert board_of(traitor.match).header.seat == "you: L1, traitor"
+
+        # A click on the selected tent changes its letter.
+        await traitor.click("scene", place=0)
+        assert traitor.match.drafts == {0: "retreat"}
+        await traitor.resize(100, 24)
+        await traitor.click_key("u")
+        assert traitor.match.drafts == {}
+        await traitor.click("scene", place=0)
+        await traitor.click_key("enter")
+        assert traitor.match.status == "between"
+        while traitor.match.status == "between":
+            await traitor.click_key("enter")
+        await click_through_cases(traitor)
+        assert traitor.is_over
+        assert traitor.stars == 3
+        await traitor.click_key("enter")
+        assert traitor.match.level.id == "one-of-three"
+
+
+@pytest.mark.soak
+async def test_a_claim_is_made_and_argued_with_the_mouse_alone(tmp_path: Path) -> None:
+    async with player(tmp_path, start="three-all") as traitor:
+        await traitor.click_key("enter")
+        await traitor.click_key("enter")
+        for key in ("esc", "enter"):
+            await traitor.click_key("i")
+            keys = traitor.screen.query_one(".keys")
+            await traitor.pilot.click(keys, offset=(str(keys.content).index(f"{key} "), 1))
+            await traitor.settled()
+            assert (traitor.match.step.position.claimant is not None) == (key == "enter")
+        await click_through_cases(traitor)
+        assert (traitor.match.status, traitor.match.argued) == ("between", True)

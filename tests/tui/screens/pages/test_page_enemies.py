@@ -1,0 +1,120 @@
+"""A blank page without Deno, during an attack, and while its proof runs. The enemies are scripted."""
+
+from dataclasses import replace
+from io import StringIO
+from threading import Event
+
+import pytest
+from textual import events
+
+from levels.format.load import loads
+from levels.session.opening import open_match
+from tests.levels.page.doorbell import doorbell_text
+from tests.levels.page.enemies import LEVEL, MISSING, NO_DENO, PROVED, REFUTES, TESTED, pack_with
+from tests.levels.page.enemies import enemies as enemies
+from tests.tui.screens.pages.test_blank_page import screen_text
+from tests.tui.screens.player import player
+from tui.plain.console import Console, Ended
+from tui.plain.page import PlainPage
+
+
+async def press(you, key, until):
+    """Unlike `you.press`, it does not wait for a search."""
+    you.app.post_message(events.Key(key, None))
+    for _ in range(1_000):
+        await you.pilot.pause()
+        if until in screen_text(you):
+            return
+    raise AssertionError(you.shown())
+
+
+def held_by(ends, answer):
+    def search(limits, options):
+        if options.on_progress:
+            options.on_result(0, "proved")
+            options.on_progress(0.4)
+        while not (limits.stopped or ends.wait(0.01)):
+            pass
+        return answer
+
+    return search
+
+
+async def test_without_deno_the_slower_enemy_is_offered_with_a_warning_about_homework(tmp_path, enemies):
+    enemies.answer(MISSING)
+    async with player(tmp_path, level=pack_with("format = 5", tmp_path / "week").levels[0]) as you:
+        await you.press("enter f2")
+        assert NO_DENO in screen_text(you)
+        assert "This homework is graded by the usual enemy" in screen_text(you)
+        await you.press("escape")
+        assert you.screen.match.run.now.last is None
+        await you.press("f2 enter")
+        assert "This win is against the slower enemy. This homework is graded" in screen_text(you)
+        assert "3 of 3 stars" in screen_text(you)
+
+
+@pytest.mark.soak
+async def test_the_score_and_a_bar_appear_during_an_attack(tmp_path, enemies):
+    enemies.answer(held_by(ends := Event(), (2, replace(TESTED[1], never_ran=(4,)))))
+    rest = '[records]\nwhen_scored = "at noon"\nbest = { letters = 1 }'
+    async with player(tmp_path, level=loads(doorbell_text(rest=rest), "doorbell.toml")) as you:
+        await you.press("enter")
+        try:
+            await press(you, "f2", "40% If it holds: 1 letter.")
+        finally:
+            ends.set()
+        await you.settled()
+        assert "Line 4 never ran" in screen_text(you)
+        await you.press("escape")
+        assert you.says("Line 4 never ran")
+        assert "40%" not in screen_text(you)
+
+
+@pytest.mark.soak
+async def test_a_tested_win_is_shown_at_once_and_proved_later(tmp_path, enemies):
+    enemies.answer(proof=held_by(ends := Event(), PROVED))
+    async with player(tmp_path, level=LEVEL) as you:
+        await you.press("enter")
+        try:
+            await press(you, "f2", "Looking for a proof")
+            assert you.home.progress().stars("doorbell") == 3
+        finally:
+            ends.set()
+        await you.settled()
+        assert "holds in every weather" in screen_text(you)
+        await you.press("escape")
+        assert "✓ Calm ✓ Storm" in screen_text(you)
+
+
+@pytest.mark.soak
+async def test_a_proof_that_fails_leaves_the_stars(tmp_path, enemies):
+    enemies.answer(proof=REFUTES)
+    async with player(tmp_path, level=LEVEL) as you:
+        await you.press("enter f2")
+        assert "found a failing run" in screen_text(you)
+        await you.press("escape f3")
+        assert "Storm: your protocol fails" in screen_text(you)
+        assert you.home.progress().stars("doorbell") == 3
+
+
+def plain(script):
+    game, out = open_match(LEVEL), StringIO()
+    with pytest.raises(Ended):
+        PlainPage(Console(StringIO(script), out), game, None, game.play).play()
+    return game, " ".join(out.getvalue().split())
+
+
+def test_plain_mode_offers_the_slower_enemy(enemies):
+    enemies.answer(MISSING)
+    game, said = plain("slower\nrun\nslower\n")
+    assert "offered only if the usual one cannot run" in said
+    assert NO_DENO in said
+    assert "This win is against the slower enemy." in said
+    assert game.status == "won"
+
+
+def test_plain_mode_proves_on_request(enemies):
+    enemies.answer((2, replace(TESTED[1], never_ran=(4,))), proof=PROVED)
+    before, _, after = plain("run\nprove\n")[1].partition("type prove")
+    assert "Line 4 never ran" in before
+    assert "Storm: proved." in after

@@ -1,0 +1,31 @@
+"""A player wins the track of real bugs from the title screen, with keys alone, at 80x24."""
+
+import pytest
+
+from levels.format._tracks import Track
+from levels.format.campaign import shipped
+from tests.tui.screens.player import CampaignScreen, player
+from tests.tui.screens.test_main_path import level_of, win
+from tui.screens.pages.dialogs import Victory
+from tui.view.campaign._navigation import track_ids
+
+
+@pytest.mark.soak
+async def test_next_level_leads_through_every_real_bug_and_back_to_the_list(tmp_path, monkeypatch):
+    # The proof that follows a win would only take CPU time from the next page.
+    monkeypatch.setattr("tui.screens.pages.blank_page.awaits_proof", lambda _: False)
+    ids = track_ids(shipped(), Track.REAL_BUGS)
+    async with player(tmp_path) as you:
+        await you.press("tab enter")
+        for id in ids:
+            assert level_of(you).id == id
+            await win(you, level_of(you))
+            await you.press("enter")  # The fix has met the player's attack, and now meets the enemy.
+            assert isinstance(you.screen, Victory), you.shown()
+            assert you.home.progress().stars(id) == 3
+            key, label = ("n", "leave") if id == ids[-1] else ("enter", "next level")
+            assert you.says(f"{key} {label}")
+            await you.press(key)
+        assert isinstance(you.screen, CampaignScreen), you.shown()
+        assert you.says(f"Real bugs {len(ids)}/{len(ids)}")
+        assert you.says("You have won this track!")

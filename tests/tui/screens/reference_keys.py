@@ -1,0 +1,141 @@
+"""Plays the reference solution of a stage with key presses, finding each choice on the screen."""
+
+from collections.abc import Callable, Iterator
+from unittest.mock import patch
+
+from levels.certification.reference_play import _by_task, _Run
+from levels.format.stage_tables import Reference
+from levels.stage.task import Task
+from levels.tasks.cases import NEXT, Cases
+from levels.tasks.day import END
+from tests.tui.screens.orders_keys import make_move
+from tests.tui.screens.player import Player
+from tui.screens.generals._numbers import numbers
+from tui.view.game_board import board_of
+from tui.view.panels.body import Row
+from tui.view.panels.lines import Place
+from tui.widgets.panel import PanelView
+
+ARROWS = {"down": (0, 1), "right": (1, 0), "up": (0, -1), "left": (-1, 0)}
+
+
+async def win_stage(player: Player) -> None:
+    """Follow the reference from the first board of a stage to its result."""
+    match = player.match
+    reference = match.tables.reference or Reference()
+    if reference.number is not None:
+        await player.press(f"i {reference.number} enter")
+        return
+    if reference.claim is not None and match.step.position.claimant is None:
+        await player.press("i enter")
+    answers = _by_task if isinstance(match.playing.model, Task) else _Run(reference).answers
+    turns = 0
+    while match.status == "playing":
+        await player.predict()
+        turn = board_of(match).turn
+        for place, label in answers(match, reference, turns).items():
+            await choose(player, place, label)
+        if board_of(match).turn == turn:
+            await player.strike("enter")
+        assert board_of(match).turn != turn, f"Enter does not end the turn:\n{player.shown()}"
+        turns += 1
+    await player.settled()
+
+
+async def choose(player: Player, place: int, label: str) -> None:
+    """Select a choice and set it. In some scenes that also ends the turn."""
+    match = player.match
+    if match.level.has_nights:
+        await make_move(player, label, lambda at: player.strike(*dict(routes(player.panel))[at]))
+        return
+    turn, choice = board_of(match).turn, match.batch[place]
+    label, alone = choice.option(label).label, len(match.batch) == 1
+
+    def distance(other: str) -> int:
+        """The number of letters in which two crashes differ. Each has its own switch."""
+        one, two = (
+            set(getattr(choice.option(x).action, "reached", choice.subject.path)) for x in (other, label)
+        )
+        return len(one ^ two)
+
+    def offers(row: Row) -> bool:
+        if row.place != place:
+            return False
+        if row.turns:
+            return row.turns == label or distance(row.turns) < distance(current)
+        labels = (row.sets,) if row.sets else (*row.options, row.value)
+        return label in (*labels, *dict(row.keys).values())
+
+    for _ in range(len(choice.options) + 1):
+        if board_of(match).turn != turn:
+            return
+        current = choice.option(match.drafts.get(place)).label
+        at_once = alone and player.panel.row is not None and player.panel.row.at_once
+        # A target of a case starts unmarked, and marking it in passing could replace another mark.
+        preset = label in (END, NEXT) or (isinstance(match.run.model, Cases) and not alone)
+        if current == label and not at_once and (place not in match.undecided or preset):
+            return
+        assert await _select(player, offers), f"No key leads to {label!r} at {place}:\n{player.shown()}"
+        assert_selection_is_visible(player)
+        await player.strike(*_keys_for(player.panel.row, label, alone))
+        await player.predict()
+    raise AssertionError(f"No key sets {label!r} at {place}:\n{player.shown()}")
+
+
+def assert_shows(player: Player, text: str) -> None:
+    """The text is on the screen, however it is wrapped."""
+    assert player.says(text), player.shown()
+
+
+def assert_selection_is_visible(player: Player) -> None:
+    player.screen._on_timer_update()
+    shown, view = player.shown(), player.panel
+    lines = [spot.y - view._top for spot in view._drawing.spots_of(view.cursor)]
+    assert any(0 <= y < view.content_size.height for y in lines), f"No selection is visible:\n{shown}"
+
+
+def routes(view: PanelView) -> Iterator[tuple[Place, list[str]]]:
+    """Each place that the arrows reach from the cursor, nearest first, with the keys that lead there."""
+    queue, seen = [(view.cursor, [])] if view.cursor else [], {view.cursor, None}
+    trails = {view.cursor: getattr(view, "_trail", ())}
+    for at, keys in queue:
+        yield at, keys
+        # A copy of the view would have no size, on which the layout depends.
+        with patch.multiple(view, create=True, _cursor=at, _trail=trails[at]):
+            for key, direction in ARROWS.items():
+                if (target := view.neighbour(*direction)) not in seen:
+                    seen.add(target)
+                    trails[target] = view.trail_after(*direction) if hasattr(view, "trail_after") else ()
+                    queue.append((target, [*keys, key]))
+
+
+async def _select(player: Player, wanted: Callable[[Row], bool]) -> bool:
+    """Move to a row of the scene or the hand. A choice that is only in the drawer does not count."""
+    board, scene = player.board, player.board.stage.scene
+
+    async def walk(found: Callable[[Place], bool]) -> bool:
+        keys = next((keys for at, keys in routes(player.panel) if found(at)), None)
+        await player.strike(*keys or ())
+        return keys is not None
+
+    def is_here(at: Place) -> bool:
+        return wanted(player.panel._choices[at])
+
+    if await walk(is_here):
+        return True
+    if player.panel is not board.stage:
+        await player.strike("shift+tab")
+        if await walk(is_here):
+            return True
+    if scene and not await walk(lambda at: any(map(wanted, scene.detail_pane(at).choices().values()))):
+        return False
+    await player.press("tab")
+    return player.panel is board.hand and await walk(is_here)
+
+
+def _keys_for(row: Row, label: str, alone: bool) -> list[str]:
+    """The keys that set a label on a row, or come closer to it. `alone`: it is the only choice."""
+    if alone and row.at_once and label == (row.sets or row.value):
+        return ["enter"]
+    typed = {option: keys for keys, option in (*numbers(row.options).items(), *row.keys)}
+    return list(typed.get(label, ["space"]))

@@ -1,0 +1,206 @@
+"""The keys with which you edit and run your standing orders."""
+
+from collections.abc import Callable, Sequence
+from itertools import groupby, takewhile
+from typing import Final
+
+from engine.checker.setup import Line, Orders
+from levels.cards.edits import Edit, move_out, next_setting
+from levels.format.orders.night import MAX_LINES, Night
+from levels.format.orders.stages import nights_of
+from levels.key_text import KeyText
+from levels.tasks.orders import Action
+from tui.input.keymap import BY_ID
+from tui.screens.cards._mode import OrdersMode
+from tui.screens.cards.menus import CardMenu, Gap, card_keys, card_text
+from tui.view.panels.lines import Place
+from tui.view.scenes.orders.listing import place_of
+
+EDITS: Final = {
+    "add-line": "add",
+    "add-above": "add",
+    "delete-line": "delete",
+    "remove": "delete",
+    "cycle": "change",
+    "line-up": "up",
+    "line-down": "down",
+    "replace-line": "replace",
+}
+"""Command id -> the kind of edit that it makes."""
+_NO_EDIT: Final = {
+    "add": f"A block holds at most {MAX_LINES} lines.",
+    "delete": "Select a line to delete it.",
+    "replace": "Select a line to replace it.",
+    "change": "This line has no setting in [brackets].",
+    "up": "Nothing can move up here.",
+    "down": "Nothing can move down here.",
+}
+
+
+def _usable(night: Night) -> dict[str, str]:
+    """Id -> text of each card that fits an open block, in the order of the hand."""
+    offered = {line.card for block in night.open for line in night.offered(block)}
+    return {id: card_text(night.cards[id]) for id in night.hand if id in offered}
+
+
+def _dealt(nights: Sequence[Night]) -> dict[str, str]:
+    """Each card offered in these nights, oldest first -> the first card that read the same.
+
+    Retired cards stay, so that the others keep their keys. Two roles may have cards that read alike.
+    """
+    twins, by_text = dict[str, str](), dict[str, str]()
+    for night in nights:
+        for id, text in _usable(night).items():
+            by_text[text] = twins.setdefault(id, by_text.get(text, id))
+    return twins
+
+
+class Editing(OrdersMode):
+    _just_skipped = False
+    _left_at: tuple[int, Place] | None = None
+    """The stage, and the line that the cursor was on when the player last left the orders for a run."""
+
+    def note_command(self, id: str) -> None:
+        """Called before every command of the screen, since one press too many must do no harm."""
+        self._just_skipped &= id == "cycle"
+
+    @property
+    def at_end_of_block(self) -> bool:
+        return bool(self._edits("add")) and not self._edits("delete")
+
+    def _edits(self, kind: str) -> list[Edit]:
+        """The possible edits at the cursor. For a line that leaves its block, the two that it takes."""
+        wanted = ("delete" if kind == "replace" else kind, *(self._line or ()))
+        found = [each for each in self._actions if isinstance(each, Edit) and each[:3] == wanted]
+        if not found and kind in ("up", "down") and self._line and self._edits("delete"):
+            return move_out(self._scene.night, self._scene.now.orders, *self._line, upwards=kind == "up")
+        return found
+
+    def labels(self) -> dict[str, str]:
+        scene, words = self._scene, self._scene.night.words
+        if scene.now.phase == "invited":
+            keys = {"act": f"be {words.enemy}", **self._hand_over_label}
+            return keys | ({} if scene.night.typed else {"up": "select"})
+        if self._task.is_exhausted(scene.now):
+            return {"act": "see why", "up": "select" if self._line else "step"}
+        if self._line is None:
+            return {
+                "act": "edit the orders",
+                "up": "step",
+                "right": "line by line",
+                "last-run": "orders",
+            }
+        last_run = {"last-run": "last run"} if scene.run else {}
+        if self.at_end_of_block:
+            return {"act": "run", "add-line": "add a line", "up": "select", **last_run}
+        keys = {id: BY_ID[id].words for id, kind in EDITS.items() if id != "remove" and self._edits(kind)}
+        return {"act": "run", **keys, **(last_run or {"up": "select"})}
+
+    def act(self) -> None:
+        """Enter runs the orders, which is the action None. From a run, it first returns to them."""
+        if self._line is None and not self._task.is_exhausted(self._scene.now):
+            self._switch_view()
+        else:
+            self._note_line()
+            self._make(None)
+
+    def _note_line(self) -> None:
+        """A player who begins the night with an attack has no line to come back to, unless they chose one."""
+        scene, stage, cursor = self._scene, self._screen.match.stage, self._view.stage.cursor
+        if self._line and cursor:
+            chosen = scene.now.phase == "writing" or cursor != scene.first_line
+            self._left_at = (stage, cursor) if chosen else None
+
+    def _switch_view(self) -> None:
+        """Show the run, or go back to the line that the player left."""
+        scene = self._scene
+        self._view.close()
+        self._note_line()
+        stage, line = self._left_at or (None, scene.first_line)
+        if stage != self._screen.match.stage or line not in scene.choices():
+            line = scene.first_line
+        self._select(scene.run.places[-1] if scene.run and self._line else line)
+
+    def run(self, id: str) -> None:
+        if id == "cycle" and self._line is None:
+            self._skip_to_end()
+        elif id == "last-run" or self._line is None:
+            self._switch_view()
+            if EDITS.get(id) == "add":  # The other keys would change a line that the player has not seen yet.
+                self._edit(id)
+        else:
+            self._edit("add-line" if id == "cycle" and self.at_end_of_block else id)
+
+    def _skip_to_end(self) -> None:
+        """Space never leaves a run, so no press that was meant for its animation can reach a line."""
+        assert self._scene.run is not None
+        self._select(self._scene.run.places[-1])
+        # The first press may only have come too late, and the notice would hide why the run failed.
+        if self._just_skipped:
+            self._screen.say(KeyText("In a run, {cycle} only skips to the end. {Act} leaves the run."), "gold")
+        self._just_skipped = True
+
+    def _edit(self, id: str) -> None:
+        edits = self._edits(kind := EDITS[id])
+        if not edits:
+            self._screen.say(_NO_EDIT[kind], "gold")
+        elif kind == "change":
+            self._make(next_setting(edits, self._scene.now.orders))
+        elif kind == "add":
+            self._choose_card(edits[0].at + (id == "add-line" and not self.at_end_of_block))
+        elif kind == "replace":
+            self._choose_card(edits[0].at, edits[0])
+        else:
+            self._make(*edits)
+
+    def _choose_card(self, at: int, replaced: Edit | None = None) -> None:
+        """Asks for a card, and then for its setting. `replaced` deletes the line that makes way for it."""
+        assert self._line is not None
+        night, block, first = self._scene.night, self._line[0], [replaced] if replaced else []
+        orders = replaced.applied_to(self._scene.now.orders) if replaced else self._scene.now.orders
+        gap = Gap(night.headings[block], [night.text(each) for each in orders[block]], at, not replaced)
+        offered, below = night.offered(block), self._screen.size.height - self._view.stage.region.bottom
+        level = self._screen.match.level
+        twins = _dealt([*(nights_of(level)[: night.number - 1] if level else ()), night])
+        hand = list(dict.fromkeys(twins.values()))
+        cards = [list(own) for _, own in groupby(offered, lambda line: line.card)]
+        cards.sort(key=lambda own: hand.index(twins[own[0].card]))
+        keys = card_keys([twins[own[0].card] for own in cards], hand)
+        texts = [card_text(night.cards[own[0].card]) for own in cards]
+        others = [text for text in _usable(night).values() if text not in texts]
+
+        def ask(menu: CardMenu, then: Callable[[int], None], back: Callable[[], None]) -> None:
+            self._screen.app.push_screen(menu, lambda n: back() if n is None else then(n))
+
+        def add(line: Line) -> None:
+            self._make(*first, Edit("add", block, gap.at, line))
+
+        def choose_setting(card: int) -> None:
+            if len(own := cards[card]) == 1:
+                add(own[0])
+            else:
+                menu = CardMenu("Choose its setting", gap, [night.text(each) for each in own], below)
+                ask(menu, lambda n: add(own[n]), choose_card)
+
+        def choose_card() -> None:
+            menu = CardMenu("Choose a card", gap, texts, below, keys, others)
+            ask(menu, choose_setting, lambda: None)
+
+        choose_card()
+
+    def select_change(self, before: Orders) -> None:
+        """After an undo, select the first line that differs."""
+        night, orders = self._scene.night, self._scene.now.orders
+        block = next((each for each in night.open if orders[each] != before[each]), None)
+        if block and self._scene.now.phase == "writing":
+            same = takewhile(lambda pair: pair[0] == pair[1], zip(orders[block], before[block], strict=False))
+            self._select(place_of(night, block, len(list(same))))
+
+    def _follow(self, action: Action) -> None:
+        """Keep the cursor on the line that was edited."""
+        scene = self._scene
+        if isinstance(action, Edit):
+            last = max(0, len(scene.now.orders[action.block]) - 1)
+            self._select(place_of(scene.night, action.block, min(action.target, last)))
+        else:
+            super()._follow(action)

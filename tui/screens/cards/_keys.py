@@ -1,0 +1,340 @@
+"""The keys and the footer of standing orders. Editing and attacking each have a module of their own."""
+
+from functools import partial
+from itertools import pairwise
+from typing import TYPE_CHECKING, Final
+
+from textual.content import Content
+
+from engine.checker.world.trace import Trace
+from engine.grammar import upper
+from levels.cards.text.writing import save, saved_text
+from levels.io.errors import LevelErrors
+from levels.session import moves
+from levels.session.dares import dare, may_dare
+from levels.session.fooled import FriendMessage
+from levels.session.move_rules import Refused
+from levels.tasks.orders import CLAIM
+from tui.input.keymap import BY_ID, fit
+from tui.screens.cards._attack import TRICKS, Attacking
+from tui.screens.cards._boxes import Switching
+from tui.screens.cards._code import CodeNotice
+from tui.screens.cards._editing import EDITS, Editing
+from tui.screens.cards._mode import OrdersMode
+from tui.screens.confirm import Confirm
+from tui.screens.dialogs import Notice
+from tui.screens.friend import ToFriend
+from tui.screens.generals._board_keys import tab_labels
+from tui.screens.worker import Wait
+from tui.view.panels.glyphs import spell
+from tui.view.panels.prose import Prose
+from tui.view.scenes.orders.scene import TOOLS, WIDE
+from tui.view.scenes.orders.table import table_of
+from tui.widgets.footer import ANY_KEY
+
+if TYPE_CHECKING:
+    from tui.screens.generals.play import PlayScreen
+
+_STYLES: Final = {"muted": "$muted", "network": "$network bold", "gold": "$gold"}
+_OWN: Final = frozenset((*EDITS, *TRICKS, "last-run", "hand-over", "no-orders"))
+_IN_SCENE: Final = (*TOOLS, "add-above")
+_USUAL_WIDTH: Final = 80
+
+
+class OrdersKeys(OrdersMode):
+    def __init__(self, screen: "PlayScreen") -> None:
+        super().__init__(screen)
+        self._editing, self._attack, self._switching = Editing(screen), Attacking(screen), Switching(screen)
+
+    @property
+    def _mode(self) -> Editing | Attacking | Switching:
+        if self._scene.boxes:
+            return self._switching
+        return self._attack if self._attacking else self._editing
+
+    # What the screen shows.
+
+    @property
+    def turn(self) -> object:
+        """The cursor starts afresh when this changes: after a new run, but not after an edit or a trick."""
+        now = self._scene.now
+        return self._screen.match.stage, now.phase, None if self._attacking else now.trace
+
+    @property
+    def wait(self) -> Wait:
+        return Wait(f"{upper(self._scene.night.words.enemy)} is trying every run", "input", has_count=False)
+
+    def _labels(self) -> dict[str, str]:
+        """Command id -> label, for the commands that do something here. The most important come first."""
+        labels = self._mode.labels() if self._screen.takes_moves else {}
+        if labels and self._task.offers_claim(self._scene.now):
+            return {"act": labels["act"], "no-orders": BY_ID["no-orders"].words} | labels
+        return labels
+
+    def _other_view(self) -> str:
+        """What the key for the table would show, or "" if there is no table."""
+        scene, stage = self._scene, self._view.stage
+        if scene.run is None or scene.boxes or self._line or table_of(scene.run) is None:
+            return ""
+        if stage.cursor == scene.run.places[-1]:
+            return "chart"
+        if scene.night.sections and self._attacking:
+            return ""
+        if stage.hides_table or not self._attacking:
+            return "table"
+        return "code" if self._screen.size.width < WIDE else "hide table"
+
+    def footer(self) -> list[tuple[str, str]]:
+        screen, keyring, idle = self._screen, self._screen.game.keyring, self._screen.inactive_commands()
+        if screen._films.playing:
+            return [(ANY_KEY, "skip to the end of the run"), (keyring.key("story"), "story")]
+        own = {"leave": "close"} if screen.covered else self._labels()
+        # The scene has the keys that move a line or add one above, and enter also leaves the run.
+        own = {id: text for id, text in own.items() if id not in _IN_SCENE and (id != "last-run" or self._line)}
+        if self._other_view() and screen.takes_moves and not screen.covered:
+            own["who-held-what"] = self._other_view()
+        run = self._scene.run
+        if "dare" not in idle and run and self._view.stage.cursor == run.places[-1] and not screen.covered:
+            own["dare"] = BY_ID["dare"].words
+        arrows = {"up": "↑↓←→" if self._line else "↑↓", "right": "←→"}
+        if screen.size.width < WIDE:
+            own = self._shortened(own)
+            if self._attacking and own.get("right") == "step":
+                arrows["up"], own["up"] = "↑↓←→", own.pop("right")
+        if keyring.changed.keys() & {"up", "right"}:
+            arrows = {}
+        others = {
+            "hint": "hint",
+            "undo": "undo",
+            "next-panel": tab_labels(self._view)[1],
+            "story": "story",
+            "code": "code" * ("code" not in own.values()),
+            "go-live": "live",
+            "dare": BY_ID["dare"].words,
+        }
+        labels = own | {id: text for id, text in others.items() if text and id not in (*idle, *own)}
+        items = {
+            id: (arrows.get(id) or keyring.key(id), text) for id, text in (labels | {"help": "help"}).items()
+        }
+        first = self._kept_keys()
+        kept = fit([items[id] for id in sorted(items, key=lambda id: id not in first)], screen.size.width - 2)
+        return [item for item in items.values() if item in kept]
+
+    def _kept_keys(self) -> list[str]:
+        """The commands that a full footer keeps, wherever they are in it."""
+        if self._screen.size.width < _USUAL_WIDTH:
+            return []
+        kept = ["act", "who-held-what"]
+        if not self._screen._story_line.shows(self._scene.night.story):
+            kept.append("story")
+        if not self._attacking:  # An attack needs the room for its own keys.
+            kept.append("hint")
+        return kept
+
+    def _shortened(self, labels: dict[str, str]) -> dict[str, str]:
+        """The labels for a narrow footer."""
+        labels = dict(labels)
+        if "last-run" in self._labels() and not self._line and labels.keys() & {"no-orders", "who-held-what"}:
+            labels["act"] = "edit"
+        if "dare" in labels:
+            labels.pop("right", "")  # “Line by line” waits for the first step back.
+        if self._line and "cycle" in labels:
+            labels.pop("add-line", "")  # “Change” needs the room, and every block ends with “add a line”.
+        return labels
+
+    def button_labels(self) -> dict[str, str]:
+        labels = self._labels()
+        ids = ("remove", "delay", "interrupt") if self._attacking else ("delete-line",)
+        return {id: labels.get(id, "") for id in (*ids, "last-run")}
+
+    def inactive(self, usual: set[str]) -> set[str]:
+        """The unavailable commands, given those of an ordinary board."""
+        useful = set(self._labels())
+        useful |= {"dare"} if may_dare(self._screen.match.step.position) else set()
+        useful |= {"who-held-what"} if self._other_view() else set()
+        passing = {"dare", "who-held-what", *["go-live"] * bool(self._task.why_not_live())}
+        return (usual | _OWN | passing) - useful
+
+    # Commands.
+
+    def run(self, id: str) -> bool:
+        """Run a command. Returns False if the screen should handle it instead."""
+        screen = self._screen
+        self._editing.note_command(id)
+        if id == "code":
+            self._show_code()
+        elif id == "who-held-what":
+            self._switch_table()
+        elif id == "save-orders" and (why := self._task.why_no_file()):
+            screen.say(why, "gold")
+        elif id == "save-orders":
+            self._save()
+        elif id == "go-live" and (why := self._task.why_not_live()):
+            screen.say(why, "gold")
+        elif id == "go-live":
+            self._go_live()
+        elif id == "dare":
+            position = screen.match.step.position
+            screen._worker.start(lambda _: dare(position), self._share, self.wait, self._explain)
+        elif id == "act" and screen.takes_moves and not screen.covered:
+            self._mode.act()
+        elif id not in _OWN:
+            return False
+        elif refusal := self._refusal(id):
+            screen.say(refusal, "gold")
+        elif id == "hand-over":
+            self._hand_over()
+        elif id == "no-orders":
+            self._claim()
+        else:
+            self._mode.run(id)
+        return True
+
+    def asks_before_leaving(self) -> bool:
+        """Esc also closes menus and pages, so no number of presses may leave a level that is not over."""
+        screen = self._screen
+        if self._view.opened or screen._worker.wait.text or screen.match.over:
+            return False
+        text = "Your game is saved after every move."
+        question = Confirm("Leave this level?", text, yes="leave", no="keep playing")
+        screen.app.push_screen(question, lambda yes: screen.do_leave() if yes else None)
+        return True
+
+    def _claim(self) -> None:
+        """The question is the same whether or not the claim is right."""
+
+        def answered(yes: bool | None) -> None:
+            if yes and self._task.may_claim(self._scene.now):
+                self._make(CLAIM)
+            elif yes:
+                self._screen.say(self._task.why_no_claim(self._scene.now), "gold")
+
+        claim = "no attack can work" if self._scene.night.attack_wins else "no orders can hold"
+        text = f"You claim that {claim} tonight. A false claim costs nothing here."
+        question = Confirm("Your claim: this cannot be done", text, yes="make the claim", no="play on")
+        self._screen.app.push_screen(question, answered)
+
+    def _hand_over(self) -> None:
+        """Give up the attack. One that the player is only invited to has to begin first."""
+        done = self._screen._drafting.as_one_edit(partial(self._follow, None))
+
+        def give_up() -> None:
+            if self._attacking:
+                self._send(None, done)
+            else:
+                done()
+
+        if self._attacking:
+            give_up()
+        else:
+            self._send(None, give_up)
+
+    def undo_past_runs(self) -> bool:
+        """Undo the last edit and select it, if runs have followed. Returns whether there was one."""
+        if move := self._before_last_edit():
+            self._screen._send(move, partial(self._editing.select_change, self._scene.now.orders))
+        return move is not None
+
+    def _before_last_edit(self) -> moves.Move | None:
+        """A run changes no line, so undo takes back the edit before it. None if there is no such edit."""
+        node, now = self._screen.match.step.position.node, self._scene.now
+        if now.phase != "writing":
+            return None
+        for entry, before in pairwise(each for each in node.back() if each.step is each):
+            attacked = before.run.now.phase != "writing"
+            if attacked or before.run.now.orders != now.orders:
+                # After an attack, only a repeat of the run on the board is skipped.
+                skips = entry is not node and (not attacked or entry.run.now == now)
+                return moves.Goto(self._screen._drafting.before_edit(entry).number) if skips else None
+        return None
+
+    def click(self, tool: int) -> None:
+        self._screen.action_command(TOOLS[tool])
+
+    def _refusal(self, id: str) -> str:
+        scene = self._scene
+        if not self._screen.takes_moves:
+            return self._screen.match.refusal("set") or "Answer the question first."
+        if self._screen.covered:
+            return "Close this page first, with {leave}."
+        if id == "no-orders":
+            return (
+                "" if scene.night.claim or scene.night.level_has_claim else self._task.why_no_claim(scene.now)
+            )
+        if id == "hand-over" and scene.night.attack_wins:
+            return "Tonight, the attack is up to you. Press {hint} for a hint."
+        if id == "hand-over":
+            return "There is no attack to skip." * (scene.now.phase == "writing")
+        if scene.now.phase == "invited":
+            skip = ", or skip the attack with {hand-over}" * (not scene.night.attack_wins)
+            return f"First be {scene.night.words.enemy}: press {{act}}{skip}."
+        if self._attacking:
+            return "" if id in (*TRICKS, "cycle", "delete-line") else self._attack_first
+        if id == "last-run":
+            return "" if scene.run else "You have not run these orders yet."
+        return "" if id in EDITS else f"Only {scene.night.words.enemy} can do that."
+
+    @property
+    def _attack_first(self) -> str:
+        skip = " Press {hand-over} to skip it." * (not self._scene.night.attack_wins)
+        return f"You can change the orders after this attack.{skip}"
+
+    def _switch_table(self) -> None:
+        """A run's end has the table, and its steps the chart. In an attack, the table gives way to the code."""
+        run, stage = self._scene.run, self._view.stage
+        if run is None or not self._other_view():
+            self._screen.say("There is no table here.", "gold")
+            return
+        self._view.close()
+        if stage.cursor == run.places[-1]:
+            self._select(run.places[-2])
+        elif self._attacking:
+            stage.switch_table()
+            self._screen.cursor_moved()
+        else:
+            self._select(run.places[-1])
+
+    def _show_code(self) -> None:
+        [code] = [panel.body for panel in self._screen.board.panels if panel.id == "code"]
+        assert isinstance(code, Prose)
+        glyphs = self._screen.game.glyphs
+        lines = [Content.styled(spell(each.text, glyphs), _STYLES.get(each.tone, "")) for each in code.lines]
+        if self._scene.night.typed:
+            self._screen.app.push_screen(Notice("The protocol", lines).add_class("-code"))
+        else:
+            self._screen.app.push_screen(CodeNotice(lines, self._screen.action_command))
+
+    def _save(self) -> None:
+        level, scene = self._screen.match.level, self._scene
+        assert level is not None
+        try:
+            title, lines = "Saved", saved_text(level, save(level, scene.night, scene.now.orders))
+        except LevelErrors as error:
+            title, lines = "Not saved", [f"{error}.", "Start the game in a folder that you can write to."]
+        self._screen.app.push_screen(Notice(title, [Content(each) for each in lines]).add_class("-code"))
+
+    def _share(self, message: FriendMessage) -> None:
+        self._screen.app.push_screen(ToFriend(message))
+
+    def _explain(self, error: Exception) -> None:
+        if not isinstance(error, Refused):
+            raise error
+        self._screen.say(str(error), "gold")
+
+    def _go_live(self) -> None:
+        from levels.war_room.orders_cluster import known_attack, open_cluster
+        from tui.screens.cluster.cards import OrdersClusterScreen
+
+        attack = known_attack(self._screen.match.step.position)
+        cluster = open_cluster(self._scene.night, self._scene.now.orders, attack)
+        replay = partial(self._replay, attack) if attack else None
+        self._screen.app.push_screen(OrdersClusterScreen(cluster, replay))
+
+    def _replay(self, attack: Trace) -> None:
+        scene = self._scene
+        if scene.run is None or scene.now.trace is not attack:
+            self._make(None)  # Other orders have run since, so the enemy has to break these again.
+            return
+        self._view.close()
+        self._select(scene.run.places[0])
+        self._screen.say("This is the attack, from its first step. The arrows step through it.", "gold")

@@ -1,0 +1,1 @@
+"""Watching a cluster run in real time, and injecting faults."""

@@ -1,0 +1,1 @@
+"""Leading a class from the projector: presentations, and games by phone."""

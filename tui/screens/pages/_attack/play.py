@@ -1,0 +1,211 @@
+"""What the screens of an attack share: saving its moves, undo, hints, and leaving."""
+
+from collections.abc import Callable, Sequence
+from functools import partial
+
+from engine.checker._by_hand.decisions import Decision, DecisionError
+from engine.checker._by_hand.position import Position
+from engine.checker._by_hand.rules import HarmlessCalmError
+from engine.checker._simulator.host import EnemyUnavailableError
+from engine.checker.parse.program import Program
+from engine.checker.parse.syntax import CodeError
+from engine.grammar import upper
+from engine.oracle.question import SearchLimits
+from levels.format.page.page import Page, page_of
+from levels.page._attack import words
+from levels.page._attack.hints import Advice, Adviser
+from levels.page._attack.progress import Progress, advanced, attack_text, position_after
+from levels.page._attack.random_play import samples
+from levels.page.certify import level_mistake
+from levels.session import moves
+from levels.session.move_rules import Refused
+from levels.session.play import play
+from levels.session.position import Step
+from levels.session.session import Session
+from tui.input.keymap import BY_ID
+from tui.screens._paid_help import PaidHelp
+from tui.screens.base import GameScreen
+from tui.screens.dialogs import Hint, Notice
+from tui.screens.pages._attack.board import AttackBoard
+from tui.screens.pages._attack.dead_end import DeadEndLine
+from tui.screens.pages._attack.dialogs import AdviceNotice, calm_notice
+from tui.screens.worker import QUICK, Wait, Worker
+from tui.view.panels.lines import Span
+
+
+def saved_attack(match: Session) -> tuple[Page, Program, Position, Sequence[Position]]:
+    """The arguments of the `AttackBoard` that resumes a game's attack."""
+    assert match.level is not None
+    page = page_of(match.level)
+    assert page.target is not None
+    now = position_after(page.target, match.run.now.attack.decisions)
+    return page, page.target.starter, now, samples(page, now.path[0])
+
+
+class AttackPlay:
+    """Plays an attack on a screen. `follow` makes the move that a hint suggests, in place of `go`."""
+
+    def __init__(
+        self, screen: AttackBoard, match: Session, follow: Callable[[Position, Decision], None] | None = None
+    ) -> None:
+        assert match.level is not None
+        assert screen.page.target is not None
+        self._screen, self._match, self._level = screen, match, match.level
+        self._target, self.table = screen.page.target, screen.page.target.table
+        self._adviser, self._follow = Adviser(self._target), follow or self.go
+        self.worker, self.warning = Worker(screen, self.look_ahead), DeadEndLine(self._target)
+        self.furthest = screen.now
+        """The position that redo leads toward."""
+        self._nudges = 0
+
+    @property
+    def progress(self) -> Progress:
+        progress: Progress = self._match.run.now.attack
+        return progress
+
+    def victory(self) -> Sequence[Span]:
+        """What a successful attack did, and its lesson."""
+        screen, lesson = self._screen, " ".join((self.table.broken or "").split())
+        consequence = upper(screen.inspection.narrator.consequence)
+        banner = f"{screen.game.glyphs.star} You broke it!"
+        return (banner, "loyal bold solid"), (f" {consequence}", "loyal bold"), (lesson, "plain")
+
+    def score(self) -> str:
+        screen = self._screen
+        shorter = f" For another star, undo ({screen.game.keyring.key('undo')}) and find a shorter way."
+        return words.score(screen.page, screen.now) + shorter * self.progress.may_gain_star(
+            self.table.par, bool(self._level.deal)
+        )
+
+    def inactive_commands(self) -> set[str]:
+        now = self._screen.now
+        applies = {"undo": now.previous, "restart": now.previous, "redo": now is not self.furthest}
+        applies |= {"attack-run": now.is_broken, "hint": not now.is_broken}
+        return {id for id, does in applies.items() if not does}
+
+    def command(self, id: str, run: Callable[[], None]) -> None:
+        """Run a command once the last move is saved. Leaving first cancels a search."""
+        if not (id == "leave" and self.worker.interrupt()):
+            self.worker.after_current_job(run)
+        else:
+            self.look_ahead()
+
+    def look_ahead(self) -> None:
+        """Look for a dead end, if hints are allowed. A board with a forecast shows the outcome anyway."""
+        if self._level.move_hints and not self.table.forecast:
+            self.warning.examine(self._screen.now, (self.progress.best, *self._adviser.found))
+
+    # Moves.
+
+    def go(self, start: Position, decision: Decision | None = None) -> None:
+        """Go to a position, or on from it, and save the attack in the game."""
+
+        def work(limits: SearchLimits) -> tuple[Position, moves.Move, Step]:
+            after = advanced(self._target, start, decision) if decision else start
+            move = moves.Write(attack_text(after.decisions))
+            return after, move, play(self._match.step.position, move, limits)
+
+        def done(found: tuple[Position, moves.Move, Step]) -> None:
+            after, move, step = found
+            self._match.commit_moves([(move, step)])
+            self.furthest = after if decision else self.furthest
+            self._screen.show(after)
+
+        self.warning.cancel()
+        self.worker.start(work, done, QUICK, self._failed)
+
+    def _failed(self, error: Exception) -> None:
+        if isinstance(error, HarmlessCalmError):
+            self._screen.app.push_screen(calm_notice(error.after, self.table.quiet))
+        elif isinstance(error, DecisionError):
+            self._screen.announce(words.refusal(error))
+        elif isinstance(error, EnemyUnavailableError):
+            self._screen.announce(error.in_one_line)
+        elif isinstance(error, CodeError):
+            self._screen.announce(f"That move {level_mistake(error)}")
+        elif isinstance(error, Refused):
+            self._screen.announce(str(error))
+        else:
+            raise error
+
+    def undo(self) -> None:
+        if self._screen.now.previous:
+            self.go(self._screen.now.previous)
+        else:
+            self._screen.announce(BY_ID["undo"].idle)
+
+    def redo(self) -> None:
+        if self._screen.now is self.furthest:
+            self._screen.announce(BY_ID["redo"].idle)
+        else:
+            self.go(self.furthest.path[len(self._screen.now.path)])
+
+    def restart(self) -> None:
+        self.go(self._screen.now.path[0])
+
+    # Hints.
+
+    def hint(self) -> None:
+        nudges = [each for each in self.table.hints if words.may_show(self._level, each)]
+        if self._screen.now.is_broken:
+            self._screen.announce("You have broken it already.")
+        elif self._nudges < len(nudges) and not self.progress.is_hinted:
+            self._nudges += 1
+            title = f"Free hint {self._nudges} of {len(nudges)}"
+            self._screen.app.push_screen(Hint(title, ["\n\n".join(nudges[: self._nudges])], self.hint))
+        elif not (self._level.move_hints or (self.table.fix and not self.progress.best)):
+            self._screen.announce(words.NO_ADVICE)
+        elif self._match.asking_costs:
+            text = "\n\n".join((*nudges, words.advice_warning(self._level, bool(self.progress.best))))
+            question = PaidHelp("More help?", text, yes="yes", no="no, keep trying")
+            self._screen.app.push_screen(question, lambda yes: self._help() if yes else None)
+        else:
+            self._help()
+
+    def _help(self) -> None:
+        if self._level.move_hints:
+            self._ask_enemy()
+        else:
+            self._pay_for_help(lambda: self._screen.dismiss(None))
+
+    def _pay_for_help(self, then: Callable[[], object]) -> None:
+        move = moves.Write(attack_text(self._screen.now.decisions, is_hinted=True))
+        self.worker.play(self._match, move, lambda _: then(), failed=self._failed)
+
+    def _ask_enemy(self) -> None:
+        now = self._screen.now
+
+        def found(advice: Advice) -> None:
+            text = words.advice_words(now, advice)
+            if not advice.rest:
+                self._screen.announce(text)
+                return
+            notice = AdviceNotice(text, partial(self._follow, now.path[-1 - advice.undo], advice.rest[0]))
+            self._pay_for_help(lambda: self._screen.app.push_screen(notice))
+
+        wait = Wait("The enemy is searching on from here", has_bar=False, has_count=False)
+        self.warning.cancel()
+        self.worker.start(
+            lambda limits: self._adviser.advice(now.decisions, lambda: limits.stopped),
+            found,
+            wait,
+            self._failed,
+        )
+
+    # Leaving.
+
+    def finish(self) -> None:
+        if self.table.fix:
+            self._screen.dismiss(None)
+            return
+        glyphs = self._screen.game.glyphs
+        stars = [f"{glyphs.star if e.earned else glyphs.star_open} {upper(e.why)}." for e in self._match.stars]
+        self._screen.game.finished.add(self._level.id)
+        notice = Notice("You broke it", [" ".join(self._level.text.won.split()), "", *stars], "leave")
+        self._screen.app.push_screen(notice, lambda _: self.leave())
+
+    def leave(self) -> None:
+        if self.table.fix and self.progress.best:
+            self._screen.dismiss(None)
+        else:
+            GameScreen.do_leave(self._screen)

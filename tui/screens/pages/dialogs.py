@@ -1,0 +1,353 @@
+"""The dialogs of a blank page: the task with its reference, and a win."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from functools import partial
+from itertools import cycle
+from typing import Final, Literal
+
+from textual.app import ComposeResult
+from textual.containers import VerticalScroll
+from textual.content import Content
+from textual.widgets import Static
+
+from engine.checker.search.verdicts import Result
+from engine.grammar import upper
+from engine.oracle.question import SearchLimits
+from levels.format.level import Level
+from levels.format.page.page import Page, page_of
+from levels.page._par import par_of
+from levels.page.briefing import Section, measure_meanings, sections
+from levels.page.caveats import caveats
+from levels.page.explain._edits import Edit
+from levels.page.live import Film
+from levels.page.rulings import Ruling
+from levels.player_data._marks import OwnMark
+from levels.session.session import Session
+from levels.stage.job_limits import job_limits
+from tui.look.rich_text import keys_line, styled_line
+from tui.screens.animator import Animator
+from tui.screens.dialogs import Notice
+from tui.screens.pages._pins import pins_of
+from tui.screens.pages.film_saving import save_film
+from tui.screens.window import Reading, titled_box
+from tui.screens.worker import BACKGROUND, Worker
+from tui.view.campaign._marks import MARKING
+from tui.view.page._board.animation import pacing, show_frame
+from tui.view.page._board.board import ProtocolBoard
+from tui.view.page._board.live import clock_board
+from tui.view.page._changes import changes
+from tui.view.page._marks import FIX_ALONE, attack_mark, is_marked_by_part
+from tui.view.page._notes import enemy_note, never_ran_note, scope_note
+from tui.view.page.film import win_film
+from tui.view.page.results import (
+    longer_offer,
+    mark,
+    score_note,
+    score_table,
+    search_limit,
+    section_lines,
+    unbroken,
+    victory,
+)
+from tui.view.panels.glyphs import Glyphs
+from tui.view.panels.lines import InkLine, wrap
+from tui.widgets.drawn import Drawn
+
+_WIDTH: Final = 74
+_NOTICE_WIDTH: Final = 68
+_WIDE: Final = 100
+_FRAME_ROWS: Final = 3
+"""The two borders of a win, and its keys."""
+_MIN_SHOW, _MAX_SHOW = 7, 20
+"""The rows of the board above the text of a win."""
+_TABS: Final = {"Task": slice(0, 3), "Language": slice(3, 4), "Records": slice(4, 5), "Rules": slice(5, 6)}
+_EDITING: Final = Section(
+    "The editor",
+    (
+        ("ctrl+z, ctrl+y", "undo and redo"),
+        ("ctrl+f, ctrl+l", "find text, and go to a line"),
+        ("ctrl+/", "comment or uncomment the selected lines"),
+        ("tab", "accept the grey completion of a name"),
+        ("tab, shift+tab", "indent and unindent the selected lines"),
+        ("shift+arrows", "select; ctrl+a selects all"),
+        ("ctrl+x, c, v", "cut, copy and paste; ctrl+x alone cuts the line"),
+    ),
+)
+
+Next = Literal["edit", "calm", "live", "longer", "finale", "onward"]
+
+
+def content_of(lines: Iterable[InkLine]) -> Content:
+    return Content("\n").join(map(styled_line, lines))
+
+
+def _legend(glyphs: Glyphs) -> Section:
+    meanings: dict[Result, str] = {
+        "proved": "no run breaks a goal, with the inputs and limits below",
+        "tested": "a sample of runs broke no goal, which is no proof",
+        "fails": "you see a run that breaks a goal",
+    }
+    return Section(
+        "The verdicts", tuple((f"{mark(each, glyphs)[0]} {each}", text) for each, text in meanings.items())
+    )
+
+
+def sections_text(shown: Sequence[Section], width: int, glyphs: Glyphs) -> Content:
+    return Content("\n\n").join(content_of(section_lines(each, width, glyphs)) for each in shown)
+
+
+def task_notice(page: Page, glyphs: Glyphs) -> Notice:
+    """The story and the task, for the screens that cover the editor."""
+    story = " ".join(page.file.text.before.split())
+    return Notice(
+        page.file.title, [story, "", sections_text(sections(page)[:2], _NOTICE_WIDTH, glyphs)]
+    ).add_class("-code")
+
+
+class Briefing(Reading[int]):
+    """Returns the tab that was open, so that the player can come back to it."""
+
+    KEYS = (("enter", "write"), ("left right", "turn the page"), ("up down", "scroll"))
+    BINDINGS = [
+        ("enter,escape,f1,q", "close", "close"),
+        ("left,shift+tab", "turn(-1)", "back"),
+        ("right,tab", "turn(1)", "next"),
+        ("space", "page(1)", "scroll"),
+    ]
+
+    def __init__(self, level: Level, tab: int) -> None:
+        super().__init__()
+        self._level, self._tab = level, tab
+        self.add_class("-sheet")
+
+    def compose(self) -> ComposeResult:
+        with titled_box(""):
+            with VerticalScroll(can_focus=False):
+                yield Static(id="sheet")
+            yield Static(keys_line(*self.KEYS), classes="keys")
+
+    def on_mount(self) -> None:
+        self.action_turn(0)
+
+    def action_turn(self, by: int) -> None:
+        self._tab = (self._tab + by) % len(_TABS)
+        name, part = list(_TABS.items())[self._tab]
+        shown = list(sections(page_of(self._level))[part])
+        if name == "Task":  # The tab says so already, and a small screen needs the line.
+            shown[0] = shown[0]._replace(title="")
+        if name == "Language":
+            shown.append(_EDITING)
+        if name == "Rules":
+            shown.insert(0, _legend(self.game.glyphs))
+        tabs = ((f" {each} ", "$gold bold reverse" if each == name else "$muted") for each in _TABS)
+        self.query_one(".dialog").border_title = Content.assemble(f"{self._level.title}: ", *tabs)
+        self.query_one("#sheet", Static).update(sections_text(shown, _WIDTH, self.game.glyphs))
+        self.query_one(VerticalScroll).scroll_home(animate=False)
+
+    def action_close(self) -> None:
+        self.dismiss(self._tab)
+
+
+class Victory(Reading[Next]):
+    """The protocol's name, the lesson and the scores. Above them it runs in a storm, or a fix is shown.
+
+    Returns what the player wants next. Enter leads to the finale if that is due, and then to the next level.
+    Only the first key of a binding is shown. The others are from earlier releases.
+    """
+
+    BINDINGS = [
+        ("enter", "first", "continue"),
+        ("escape,e,q", "dismiss('edit')", "edit"),
+        ("p,c", "dismiss('calm')", "calm run"),
+        ("g", "dismiss('live')", "run live"),
+        ("V", "save", "save"),
+        ("L", "longer", "longer attack"),
+        ("F,f", "finale", "finale"),
+        ("y", "task", "story"),
+        ("n", "dismiss('onward')", "next level"),
+    ]
+
+    def __init__(
+        self,
+        match: Session,
+        ruling: Ruling,
+        is_finale_due: bool,
+        ends_path: bool = False,
+        has_next: bool = True,
+        edit: Edit | None = None,
+    ) -> None:
+        super().__init__()
+        self._change = edit.text if edit else ""
+        self._match, self._ruling, self._finale = match, ruling, ruling.page.file.finale
+        self._is_finale_due = is_finale_due and self._finale is not None
+        back = "edit" if all(each.earned for each in match.stars) else "improve"
+        onward = "the ending" if ends_path else "next level" if has_next else "leave"
+        self._first: Next = "finale" if self._is_finale_due else "onward" if ends_path or has_next else "edit"
+        keys = {
+            "finale": [("enter", "finale"), ("esc", back)],
+            "onward": [("enter", onward), ("esc", back)],
+            "edit": [("enter", back)],
+        }[self._first]
+        if self._finale and not self._is_finale_due:
+            keys.append(("F", "finale"))
+        keys += [("g", "live"), ("V", "save"), ("p", "calm run")]
+        if not self._finale:  # Its key takes the last room in the line.
+            keys.append(("y", "story"))
+        if self._first != "onward":
+            keys.append(("n", onward))
+        self.KEYS = tuple(keys)
+        self.animator, self._worker = Animator(self), Worker(self)
+        self._show: tuple[Film, ProtocolBoard] | None = None
+        self._frames: Iterator[tuple[int, float]] = iter(())
+        self._time = 0
+        self._mark: OwnMark | None = None
+        self._is_marking = bool(match.level and is_marked_by_part(match.level))
+        self._proof: tuple[str, str] = ("", "plain")
+        """How the search for a proof stands, and the style of that."""
+
+    @property
+    def _headline(self) -> str:
+        """A fix alone does not win a page that opens with an attack."""
+        return "You win! " * bool(self._match.stars) + victory(self._ruling)
+
+    def _show_proof(self, ruling: Ruling, note: str, style: str) -> None:
+        """`ruling` replaces the win, if it is one too."""
+        self._ruling, self._proof = ruling if ruling.verdict.holds else self._ruling, (note, style)
+        if self.is_mounted:
+            self.query_one(".dialog").border_title = self._headline
+            self._show_text()
+
+    def compose(self) -> ComposeResult:
+        with titled_box(self._headline):
+            yield Drawn(self._picture, "storm")
+            with VerticalScroll(can_focus=False):
+                yield Static(id="win")
+            yield Static(keys_line(*self.KEYS), classes="keys")
+
+    def on_mount(self) -> None:
+        level, home = self._match.level, self.game.home
+
+        def find_mark(limits: SearchLimits) -> OwnMark | None:
+            with job_limits(limits):
+                return attack_mark(level, home) if level else None
+
+        if self._is_marking:
+            self._show_text()
+            self._worker.start(find_mark, self._begin, BACKGROUND)
+        else:
+            self._begin(None)
+
+    def _begin(self, mark: OwnMark | None) -> None:
+        self._mark, self._is_marking = mark, False
+        self._show_text()
+        self._worker.start(self._prepare, self._play, BACKGROUND)
+
+    def on_resize(self) -> None:
+        self._show_text()
+
+    def _prepare(self, _: object) -> tuple[Film, ProtocolBoard]:
+        film = win_film(self._ruling)
+        return film, clock_board(film.clock)
+
+    def _play(self, prepared: tuple[Film, ProtocolBoard]) -> None:
+        film, board = prepared
+        self._show = film, replace(board, pins=pins_of(self.app, film.level))
+        timed = pacing(film)
+        self._frames = cycle(timed if self.animator.enabled else timed[-1:])
+        self._next_frame()
+
+    def _next_frame(self) -> None:
+        """The show loops. Without motion, it stays on its last frame."""
+        self._time, seconds = next(self._frames)
+        if self.is_active:
+            self.query_one("#storm").refresh()
+        if self.animator.enabled and not (self.animator.manual or self._ruling.page.target):
+            self.set_timer(seconds, self._next_frame)
+
+    def _picture(self, width: int, height: int) -> list[InkLine]:
+        page, glyphs = self._ruling.page, self.game.glyphs
+        if page.target:
+            return changes(page.target.starter.text, self._ruling.text, width, height - 1, glyphs)
+        return show_frame(page, *self._show, self._time, width, height, glyphs) if self._show else []
+
+    def _show_text(self) -> None:
+        """The show keeps a row for each process, even if the text must then be scrolled."""
+        lines = list(self._lines(self.game.glyphs, min(self.app.size.width - 6, _WIDE)))
+        spare, cast = self.app.size.height - _FRAME_ROWS - len(lines), self._ruling.page.file.page.cast
+        rows = max(min(spare, _MAX_SHOW), _MIN_SHOW, len(cast) + len(set(cast.values())) + 2)
+        if self._ruling.page.target:  # The history of its bug must not need scrolling.
+            rows = len(self._picture(_WIDE, max(spare, _MIN_SHOW + 1))) + 1
+        self.query_one("#storm").styles.height = rows
+        self.query_one(".dialog").border_subtitle = "up down: scroll for more" if spare < rows else ""
+        self.query_one("#win", Static).update(content_of(lines))
+
+    def _lines(self, glyphs: Glyphs, width: int = _WIDTH) -> Iterator[InkLine]:
+        def text(words: str, style: str = "plain") -> Iterator[InkLine]:
+            return (((each, style),) for each in wrap(" ".join(words.split()), width) if each)
+
+        ruling, match = self._ruling, self._match
+        assert match.level is not None
+        yield from text(enemy_note(ruling), "gold bold")
+        yield from text(*self._proof)
+        yield from text(never_ran_note(ruling), "gold")
+        if ruling.name:
+            yield ((ruling.name.title, "loyal bold"),)
+            yield from text(ruling.name.says)
+        earned, count = sum(each.earned for each in match.stars), len(match.stars)
+        stars = f"{glyphs.star * earned}{glyphs.star_open * (count - earned)} {earned} of {count} stars."
+        if target := ruling.page.target:
+            best = f"for another, attack with only {target.table.length(target.table.par, target.setup.rounds)}"
+            is_long = len(match.run.now.attack.best) > target.table.par and not match.run.now.attack.is_hinted
+            missing = (best if is_long else each.why for each in match.stars if not each.earned)
+            stars += "".join(f" {upper(each)}." for each in missing)
+        elif earned < count:
+            second = "par or one" if par_of(ruling.page) else "one"
+            stars += f" For the next, match {second if earned == 1 else 'every'} best known score."
+            if any(each.until is None and each in match.level.hints_for(0) for each in ruling.page.file.hint):
+                stars += f" {self.game.keyring.key('page-hint')} in the editor has a hint."
+        if self._is_marking:
+            yield from text(MARKING, "muted")
+        elif self._mark is None or self._mark.stars == earned:
+            yield from text(stars if count else FIX_ALONE, "gold bold")
+        if self._mark:
+            yield from text(self._mark.sentence, "gold bold")
+        yield from text(self._change, "network")
+        yield from score_table(ruling, match.run.now.winners, width, glyphs)
+        meanings = measure_meanings(ruling.page)
+        unusual = (name for name in ruling.best if name not in ("letters", "hours"))
+        yield from text(" ".join(f"{upper(name)}: {meanings[name]}." for name in unusual), "muted")
+        yield from text(score_note(ruling), "gold")
+        yield from ((), *text(match.level.text.won), *[()] * bool(ruling.page.target))
+        verdicts = [
+            f"{mark(result, glyphs)[0]} {each.title}: {result}." for each, result in ruling.results.items()
+        ]
+        for row in (verdicts[:4], verdicts[4:]):  # Wrapping could separate a mark from its weather.
+            yield from text(" ".join(row), "gold" if ruling.tested else "loyal")
+        yield from text(scope_note(ruling))
+        limits = unbroken(ruling), search_limit(ruling), *caveats(ruling), longer_offer(ruling)
+        yield from text(" ".join(limits))
+        if self._finale and self._is_finale_due:
+            yield from ((), *text(self._finale.story, "gold bold"))
+
+    def action_longer(self) -> None:
+        if longer_offer(self._ruling):
+            self.dismiss("longer")
+        else:
+            self.game.keyboard.explain("Every run has been tried, so a longer attack would find nothing.")
+
+    def action_save(self) -> None:
+        if self._show:
+            save_film(self, self._worker, partial(win_film, self._ruling))
+
+    def action_task(self) -> None:
+        self.app.push_screen(task_notice(self._ruling.page, self.game.glyphs))
+
+    def action_first(self) -> None:
+        self.dismiss(self._first)
+
+    def action_finale(self) -> None:
+        if self._finale:
+            self.dismiss("finale")
+        else:
+            self.game.keyboard.explain("This level has no finale.")

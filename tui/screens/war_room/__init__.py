@@ -1,0 +1,1 @@
+"""Setting up a scenario of your own."""
