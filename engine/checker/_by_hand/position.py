@@ -16,7 +16,7 @@ from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 
 
-class Step(NamedTuple):
+class Transition(NamedTuple):
     act: Act
     before: State
     after: State
@@ -36,7 +36,7 @@ class Position:
 
     setup: Setup
     run: Run
-    steps: tuple[Step, ...] = ()
+    steps: tuple[Transition, ...] = ()
     withheld: frozenset[str] = frozenset()
     held: tuple[int, ...] = ()
     apart: frozenset[int] = frozenset()
@@ -153,5 +153,5 @@ class Position:
             if act.event != START:  # A protocol that jams the network by itself fails in calm weather.
                 raise DecisionError("the run has grown too large to go on") from None
         interruptible = {**self.interruptible, act.process: self} if act.crash is None else {}
-        steps = *self.steps, Step(act, self.state, run.state)
+        steps = *self.steps, Transition(act, self.state, run.state)
         return replace(self, run=run, steps=steps, is_broken=is_broken, interruptible=interruptible)

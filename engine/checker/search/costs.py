@@ -67,7 +67,7 @@ class ServiceCost(NamedTuple):
         }
 
 
-class _Step(NamedTuple):
+class _HandlerCall(NamedTuple):
     """What a handler does in this `hour`. `outputs` are its replies and deeds, in a service."""
 
     hour: int
@@ -139,7 +139,7 @@ def service_cost(run: Trace) -> ServiceCost | None:
     script, history = run.world.service.script, run.world.history(run.states[-1])
     if run.failure or run.ending != "quiet" or len(history.replies) < len(script):
         return None
-    by_request: dict[Letter | None, list[_Step]] = {None: []}
+    by_request: dict[Letter | None, list[_HandlerCall]] = {None: []}
     current = None
     for step in _steps(run):
         if step.event == REQUEST:
@@ -161,7 +161,7 @@ def service_cost(run: Trace) -> ServiceCost | None:
     )
 
 
-def _request_cost(request: Letter, steps: Sequence[_Step]) -> ServiceCost:
+def _request_cost(request: Letter, steps: Sequence[_HandlerCall]) -> ServiceCost:
     """The steps go from the client's first try to that of the next client."""
     start, ticket = steps[0].hour, request.values[0]
     replied = (e.hour for e in steps for kind, values in e.outputs if kind == REPLY and values[0] == ticket)
@@ -187,7 +187,7 @@ def _count(values: Iterable[Any]) -> int:
     return count
 
 
-def _steps(run: Trace) -> Iterator[_Step]:
+def _steps(run: Trace) -> Iterator[_HandlerCall]:
     """A request or a timeout comes when the road is empty, and so after all earlier steps."""
     world, machine = run.world, run.world.machine
     clocks, due = [0] * machine.processes, dict[Envelope, list[int]]()
@@ -219,4 +219,6 @@ def _steps(run: Trace) -> Iterator[_Step]:
                 due.setdefault(Envelope(process, sent.receiver, sent.payload), []).append(arrival)
                 if sent.receiver != process:
                     letters.append((Journey(name, machine.names[sent.receiver], arrival), sent.payload))
-        yield _Step(now, event, envelope.letter if envelope else None, letters, outputs, writers, has_deed)
+        yield _HandlerCall(
+            now, event, envelope.letter if envelope else None, letters, outputs, writers, has_deed
+        )

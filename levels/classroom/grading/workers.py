@@ -69,7 +69,7 @@ class _Job:
 
 
 @dataclass(frozen=True)
-class _Step:
+class _GradingStep:
     """A worker begins or continues a step. Its `name` is "" outside any attempt. For `used`, see `_Job`."""
 
     name: str = ""
@@ -127,7 +127,7 @@ class _WorkerGuard(Guard):
     def begin(self, job: _Job) -> None:
         self._job, self._used = job, dict(job.used)
         self.enemy_error = ""
-        self._step, self._since = _Step(), cpu_seconds()
+        self._step, self._since = _GradingStep(), cpu_seconds()
         self._deadline = self._since + job.seconds
 
     def finish(self) -> None:
@@ -142,7 +142,7 @@ class _WorkerGuard(Guard):
             took = f"the work on this level took more than {job.seconds * SEARCH_FACTOR:g} s of CPU time"
             raise Interrupted(f"{took}: {_advice(job.seconds)}")
         try:
-            with self._running(_Step(name, account), job.seconds):
+            with self._running(_GradingStep(name, account), job.seconds):
                 yield
         except EnemyUnavailableError as error:
             self.enemy_error = self.enemy_error or str(error)
@@ -150,11 +150,11 @@ class _WorkerGuard(Guard):
 
     @contextmanager
     def untimed(self) -> Iterator[None]:
-        with self._running(_Step(self._step.name, is_timed=False), inf):
+        with self._running(_GradingStep(self._step.name, is_timed=False), inf):
             yield
 
     @contextmanager
-    def _running(self, step: _Step, seconds: float) -> Iterator[None]:
+    def _running(self, step: _GradingStep, seconds: float) -> Iterator[None]:
         """The outer step's clock stops meanwhile."""
         outer, left = self._step, self._deadline - cpu_seconds()
         self._switch(step, seconds)
@@ -165,7 +165,7 @@ class _WorkerGuard(Guard):
         finally:
             self._switch(outer, left)
 
-    def _switch(self, step: _Step, seconds: float) -> None:
+    def _switch(self, step: _GradingStep, seconds: float) -> None:
         now, account = cpu_seconds(), self._step.account
         self._used[account] = self._used.get(account, 0) + now - self._since
         self._step, self._since, self._deadline = step, now, now + seconds
@@ -197,7 +197,7 @@ class _Worker:
         self.process.start()
         theirs.close()
         self.job: _Job | None = None
-        self.step = _Step()
+        self.step = _GradingStep()
         self.started = False
         self.deadline = 0.0
         self.wants = self.searches = ""
@@ -207,7 +207,7 @@ class _Worker:
         return self.job is not None and not self.wants
 
     def begin(self, job: _Job) -> None:
-        self.job, self.step = job, _Step()
+        self.job, self.step = job, _GradingStep()
         self.go_on()
         self.send(job)
 
@@ -288,7 +288,7 @@ def grade_all(
                     case None:
                         worker.started = True
                         worker.go_on()
-                    case _Step() as step:
+                    case _GradingStep() as step:
                         worker.step = step
                         worker.go_on()
                     case _Wanted(key):
@@ -336,10 +336,10 @@ def _reply_to_waiting(workers: list[_Worker], verdicts: dict[str, Any], cores: i
                 verdicts[key] = verdicts.pop(key)
 
 
-def _answer(worker: _Worker, seconds: float) -> Graded | _Wanted | _Found | _Step | _Failure | None:
+def _answer(worker: _Worker, seconds: float) -> Graded | _Wanted | _Found | _GradingStep | _Failure | None:
     """The worker's message, or why it has ended. None only reports that it has started."""
     try:
-        answer: Graded | _Wanted | _Found | _Step | _Failure | None = worker.pipe.recv()
+        answer: Graded | _Wanted | _Found | _GradingStep | _Failure | None = worker.pipe.recv()
     except (EOFError, OSError):
         worker.process.join(_START_SECONDS)
         code = worker.process.exitcode

@@ -8,7 +8,7 @@ from engine.checker._abbreviations import abbreviated
 from engine.checker._by_hand import naming
 from engine.checker._by_hand.decisions import Decision, DecisionError
 from engine.checker._by_hand.literals import parse_message
-from engine.checker._by_hand.position import Position, Step
+from engine.checker._by_hand.position import Position, Transition
 from engine.checker._readable import field_texts, readable
 from engine.checker.parse.program import Program, calls_in
 from engine.checker.run.typed_machine import Effect, TypedMachine
@@ -78,7 +78,7 @@ def refusal(error: DecisionError) -> str:
     return full_stop(upper(str(error)))
 
 
-def _effects(now: Position, step: Step) -> tuple[Sequence[Effect], Sequence[Effect]]:
+def _effects(now: Position, step: Transition) -> tuple[Sequence[Effect], Sequence[Effect]]:
     """Those of all the statements of a step's handler, and of those that change something."""
     (process, event, _), machine = step.act, now.world.machine
     assert isinstance(machine, TypedMachine)
@@ -101,7 +101,7 @@ def _trigger(now: Position, event: int | str, words: Callable[[Letter], str]) ->
     return f"gets {as_call(message)}" if sender == CLIENT else f"reads {whose} {words(message)}"
 
 
-def _removals(now: Position, step: Step, verb: str) -> Iterator[str]:
+def _removals(now: Position, step: Transition, verb: str) -> Iterator[str]:
     """The entries that a step takes out of its process's lists, as in "removes owl from log"."""
     process = step.act.process
     role = now.setup.roles[now.world.machine.role_ids[process]]
@@ -120,7 +120,7 @@ def _assignments(effects: Sequence[Effect]) -> list[str]:
     return texts or [f"changes {name}" for name in values]
 
 
-def step_words(now: Position, step: Step, has_values: bool = False, quiet: Collection[str] = ()) -> str:
+def step_words(now: Position, step: Transition, has_values: bool = False, quiet: Collection[str] = ()) -> str:
     """What a step does, apart from `quiet` messages. New values are told only if it does nothing else."""
 
     def words(message: Letter) -> str:

@@ -18,7 +18,7 @@ from tui.view.scenes.hills.valley import Camp
 
 
 @dataclass(frozen=True)
-class _Step(Scene):
+class _StepScene(Scene):
     narrator: Narrator = field(compare=False)
     shown: int
 
@@ -37,6 +37,6 @@ def result_slides(name: str, ruling: Ruling, status: str = "") -> list[Slide]:
     header = Header("", "", f"{name}: your protocol fails in {ruling.weather.title}", "")
 
     def slide(shown: int) -> Slide:
-        return Slide(Board(header, (panel,), status=status, build_scene=lambda: _Step(narrator, shown)))
+        return Slide(Board(header, (panel,), status=status, build_scene=lambda: _StepScene(narrator, shown)))
 
     return list(map(slide, (narrator.decisive.number - 1, *range(len(narrator.story.steps)))))
