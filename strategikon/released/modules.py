@@ -22,6 +22,7 @@ _former_names: dict[str, list[str]] = {}
 def keep_old_names(package: str) -> None:
     """Install the hook for a top-level package and everything that is imported from it."""
     if Finder not in sys.meta_path:
+        sys.meta_path.insert(0, _LeftoverFinder)
         sys.meta_path.append(Finder)
     _adopt(sys.modules[package])
 
@@ -76,6 +77,8 @@ class _Module(ModuleType):
         vars(self)["__all__"] = names
 
     def __getattr__(self, name: str) -> Any:
+        if _had_submodule(self, name):
+            return import_module(f"{self.__name__}.{name}")
         found = _require(self, name)
         # Importing an old module has already listed its renamed names.
         if not any(name in RENAMED.get(old, ()) for old in _former_names.get(self.__name__, ())):
@@ -166,6 +169,18 @@ def _is_old_module(package: ModuleType, name: str) -> bool:
     return f"{package.__name__}.{name}" in MOVED
 
 
+def _had_submodule(package: ModuleType, name: str) -> bool:
+    """Whether an attribute was a submodule that has moved, or that had modules which have moved."""
+    if "__path__" not in vars(package) or name in _changes_of(package).deleted:
+        return False
+    child = f"{package.__name__}.{name}"
+    if not any(f"{old}.".startswith(f"{child}.") for old in MOVED):
+        return False
+    if found := _locate(package, name):
+        return isinstance(_peek(*found, default=None), ModuleType)
+    return child in MOVED
+
+
 def is_old_name(module: object, name: str) -> bool:
     """Whether a module has this attribute only as an old name."""
     if not isinstance(module, _Module) or name in vars(module) or name in _changes_of(module).deleted:
@@ -233,8 +248,6 @@ def _current_name(name: str) -> str:
     spec = find_spec(name)
     if spec is None:
         return name
-    if spec.origin is None and name in MOVED:
-        return MOVED[name]  # Git leaves a moved package's `__pycache__`, which makes a namespace package.
     return spec.loader.target if isinstance(spec.loader, _Redirect) else spec.name
 
 
@@ -266,6 +279,15 @@ class Finder:
         loader: Any = _Redirect(_current_name(spec.name))
         is_package = had_modules or spec.submodule_search_locations is not None
         return ModuleSpec(name, loader, origin=spec.origin, is_package=is_package)
+
+
+class _LeftoverFinder:
+    """Skips the folder of a moved package. Git leaves its `__pycache__`, which makes it a namespace package."""
+
+    @staticmethod
+    def find_spec(name: str, path: Any = None, target: Any = None) -> ModuleSpec | None:
+        found = PathFinder.find_spec(name, path) if name in MOVED else None
+        return Finder.find_spec(name) if found and found.origin is None else None
 
 
 class _Redirect:

@@ -113,3 +113,26 @@ def test_an_old_module_is_found_although_git_has_left_its_packages_cache_behind(
         "import tui.view.scenes.ring._accounts.base as base; print(base.__name__)"
     )
     assert python("-W", "ignore", "-c", code) == "tui.view.scenes.ring.accounts.base\n"
+
+
+@pytest.mark.parametrize("leftover", ["", "standing_orders/world/__pycache__"])
+def test_old_packages_lead_to_their_modules_after_the_new_ones_are_loaded(tmp_path, leftover):
+    (tmp_path / leftover).mkdir(parents=True, exist_ok=True)
+    code = f"""
+import engine.checker.live.cards, engine.checker.replay.budget
+engine.__path__.append({str(tmp_path)!r})
+from engine.standing_orders import live, search
+from engine.standing_orders.world import World
+from engine.standing_orders.world.goals import JAM
+print(live.__name__, search.simulation.budget.__name__, World.__module__)
+"""
+    assert python("-W", "ignore", "-c", code).split() == [
+        "engine.checker.live.cards",
+        "engine.checker.replay.budget",
+        "engine.checker.world.transitions",
+    ]
+
+
+def test_a_screen_that_became_a_package_can_still_be_patched(monkeypatch):
+    monkeypatch.setattr("tui.screens.war_room.CHECKING", "Wait")
+    assert import_module("tui.screens.war_room.screen").CHECKING == "Wait"
