@@ -11,6 +11,7 @@ from random import Random
 from time import process_time
 from typing import Final
 
+# The baseline runs this file too, so it imports the checker by its old name.
 from engine.standing_orders.parse.program import program_of
 from engine.standing_orders.run.handler_cache import forget_handler_runs
 from engine.standing_orders.world.reactions import Cause

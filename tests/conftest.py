@@ -88,7 +88,7 @@ def _share_replies(tmp_path_factory: pytest.TempPathFactory) -> None:
 @pytest.fixture(autouse=True)
 def _one_simulator(request: pytest.FixtureRequest) -> Iterator[None]:
     """Give a search one Deno process, except in the simulator's own tests. Other tests fill the other cores."""
-    with nullcontext() if request.module.__name__.startswith("tests.engine.") else cores(1):
+    with nullcontext() if request.path.parent.name == "simulator" else cores(1):
         yield
 
 
