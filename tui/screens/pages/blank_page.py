@@ -54,11 +54,11 @@ from tui.screens.campaign._after_win import ends_path, go_on
 from tui.screens.cluster.protocol import ProtocolClusterScreen
 from tui.screens.dialogs import Notice
 from tui.screens.menu import Menu
-from tui.screens.pages._code_check import MistakeCheck
-from tui.screens.pages._draft import DraftSync
+from tui.screens.pages._editor.code_check import MistakeCheck
+from tui.screens.pages._editor.draft import DraftSync
+from tui.screens.pages._editor.prompts import FindPrompt, LinePrompt
+from tui.screens.pages._editor.search_progress import Attack, SlowerEnemyOffer
 from tui.screens.pages._finale import FinaleScreen
-from tui.screens.pages._prompts import FindPrompt, LinePrompt
-from tui.screens.pages._search_progress import Attack, SlowerEnemyOffer
 from tui.screens.pages.dialogs import Briefing, Next, Victory, sections_text
 from tui.screens.pages.run import FailureScreen, RunScreen
 from tui.screens.worker import BACKGROUND, Wait, Worker

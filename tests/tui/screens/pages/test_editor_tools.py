@@ -8,13 +8,13 @@ from textual import events
 from levels.tasks.page import BlankPage
 from tests.levels.page.treaty import STARTER
 from tests.tui.screens.pages.test_blank_page import screen_text, treaty, type_in
-from tui.screens.pages import _code_check as _page_check
+from tui.screens.pages._editor import code_check
 from tui.screens.pages.blank_page import PageScreen
 
 
 @pytest.fixture(autouse=True)
 def _pauses_only_when_told(monkeypatch):
-    monkeypatch.setattr(_page_check, "PAUSE_SECONDS", 3600)
+    monkeypatch.setattr(code_check, "PAUSE_SECONDS", 3600)
 
 
 async def pause(you):
@@ -94,8 +94,8 @@ async def test_a_comment_toggle_is_one_edit_and_a_second_restores_the_text(tmp_p
 
 
 async def test_a_mistake_is_marked_after_a_pause_but_not_in_the_line_being_typed(tmp_path, monkeypatch):
-    threads, real = set(), _page_check.mistake_in
-    monkeypatch.setattr(_page_check, "mistake_in", lambda *given: threads.add(current_thread()) or real(*given))
+    threads, real = set(), code_check.mistake_in
+    monkeypatch.setattr(code_check, "mistake_in", lambda *given: threads.add(current_thread()) or real(*given))
     async with treaty(tmp_path) as you:
         editor = await with_text(you, "city, on start():\n    sign()")
         await you.strike("ctrl+end")
