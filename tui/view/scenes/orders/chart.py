@@ -11,6 +11,7 @@ from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Drawing
 from tui.view.panels.glyphs import Glyphs, spell
 from tui.view.panels.lines import Place, wrap
+from tui.view.scenes._lifelines import Lifelines
 from tui.view.scenes.schedule.cast import Person, Sheet
 from tui.view.scenes.schedule.chart import Chart, End, Event
 from tui.view.scenes.sketch import columns
@@ -67,7 +68,7 @@ class RunChart:
         sheet = Sheet(room, top + sum(heights[at] for at in kept) + bool(hidden))
         for person, x in zip(self.people, lanes, strict=True) if top else ():
             sheet.centre(x, 0, person.name, f"{person.tone} bold", tinted=False)
-        lifelines, y = _Lifelines(sheet, lanes), top
+        lifelines, y = Lifelines(sheet, lanes), top
         numbers = list(accumulate((each.steps for each in self.events), initial=1))
         for is_shown, group in groupby(range(len(rows)), kept.__contains__):
             indices = list(group)
@@ -75,7 +76,7 @@ class RunChart:
                 event, done = self.events[at], 1.0 if self.playhead is None else self.playhead - at
                 lifelines.draw(y, is_shown)
                 if done >= 1:
-                    lifelines.follow(event)
+                    _follow_run(lifelines, event)
                 if is_shown:
                     lifelines.draw(y + 1, heights[at] + gap - 1)
                     if done > 0:
@@ -130,28 +131,14 @@ class RunChart:
         return kept
 
 
-class _Lifelines:
-    """A line ends when its process dies. A held letter runs down beside its receiver's until it arrives."""
-
-    def __init__(self, sheet: Sheet, lanes: Sequence[int]) -> None:
-        self._sheet, self._lanes = sheet, lanes
-        self._dead: set[int] = set()
-        self._held: dict[int, tuple[int, str]] = {}
-
-    def follow(self, event: Event) -> None:
-        self._dead |= {end.lane for end in event.sources if event.kind == "crash"}
-        for end in event.targets:
-            self._held.pop(end.letter, None)
-            if end.fate == "late":
-                self._held[end.letter] = end.lane, event.tone
-
-    def draw(self, top: int, height: int) -> None:
-        sheet = self._sheet
-        for y in range(top, top + height):
-            for lane, x in enumerate(self._lanes):
-                sheet.put(x, y, " " if lane in self._dead else sheet.glyphs.wall, "line")
-            for lane, tone in self._held.values():
-                sheet.put(self._lanes[lane] + 1, y, sheet.glyphs.wire_draft, tone)
+def _follow_run(lifelines: Lifelines, event: Event) -> None:
+    """Update the lifelines after an event. A crash is final, and a held message keeps its arrow's colour."""
+    if event.kind == "crash":
+        lifelines.crashed |= {end.lane for end in event.sources}
+    for end in event.targets:
+        lifelines.delayed.pop((end.lane, end.letter), None)
+        if end.fate == "late":
+            lifelines.delayed[end.lane, end.letter] = event.tone
 
 
 def _number(sheet: Sheet, y: int, event: Event, number: int) -> None:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import groupby, pairwise, product
+from itertools import groupby, pairwise
 from typing import Literal
 
 from tui.view.panels.body import Body, RenderContext, Row
@@ -12,6 +12,7 @@ from tui.view.panels.glyphs import UNICODE, Glyphs
 from tui.view.panels.lines import Place, wrap
 from tui.view.panels.prose import Prose
 from tui.view.panels.scene import Scene
+from tui.view.scenes._lifelines import Lifelines
 from tui.view.scenes.schedule.cast import Person, Sheet
 from tui.view.scenes.sketch import columns
 
@@ -165,19 +166,19 @@ class Chart(Scene):
         # At the end, the caption counts the hidden events, which leaves more lines for the others.
         folding = not self.headline or ground == sheet.height
         kept = self._kept(room.cursor, [len(lines) + gap for lines in texts], ground - top, folding)
-        lifelines, y = _Lifelines(sheet, lanes), top
+        lifelines, y = Lifelines(sheet, lanes), top
         for shown, group in groupby(range(len(texts)), kept.__contains__):
             indices = list(group)
             for index in indices:
                 event, lines = self.events[index], texts[index]
                 done = 1.0 if self.playhead is None else self.playhead - index
                 if event.kind == "arrival" and done >= 1:
-                    lifelines.follow(event)
-                lifelines.draw(range(y, y + shown))
+                    _follow_schedule(lifelines, event)
+                lifelines.draw(y, shown)
                 if done >= 1:
-                    lifelines.follow(event)
+                    _follow_schedule(lifelines, event)
                 if shown:
-                    lifelines.draw(range(y + 1, y + len(lines) + gap))
+                    lifelines.draw(y + 1, len(lines) + gap - 1)
                     if done > 0:
                         _event(sheet, event, lines, lanes, y, width, done)
                     y += len(lines) + gap
@@ -186,7 +187,7 @@ class Chart(Scene):
                 steps = max(1, sum(self.events[each].steps for each in indices))
                 sheet.heading(y, _steps(steps, where), "muted")
                 y += 1
-        lifelines.draw(range(y, ground))
+        lifelines.draw(y, ground - y)
         if ground < sheet.height:
             sheet.put(0, ground, room.glyphs.full * room.width, "line")
             hidden = 0 if folding else len(texts) - len(kept)
@@ -236,29 +237,17 @@ class Chart(Scene):
         return kept
 
 
-class _Lifelines:
-    """A crash leaves a gap in a line, and a late message runs down beside it until it arrives."""
-
-    def __init__(self, sheet: Sheet, lanes: Sequence[int]) -> None:
-        self._sheet, self._lanes = sheet, lanes
-        self._down: set[int] = set()
-        self._late: set[tuple[int, int]] = set()
-
-    def follow(self, event: Event) -> None:
-        self._late |= {(end.lane, end.letter) for end in event.ends if end.fate == "late"}
+def _follow_schedule(lifelines: Lifelines, event: Event) -> None:
+    """Update the lifelines after an event. A crash lasts until a "restart", and a delay until an "arrival"."""
+    for end in event.ends:
         if event.kind == "arrival":
-            self._late -= {(end.lane, end.letter) for end in event.ends}
-        elif event.kind == "crash" and event.text != RESTARTS:
-            self._down |= {end.lane for end in event.sources}
-        elif event.kind == "restart":
-            self._down -= {end.lane for end in event.sources}
-
-    def draw(self, ys: range) -> None:
-        sheet = self._sheet
-        for y, (lane, x) in product(ys, enumerate(self._lanes)):
-            sheet.put(x, y, " " if lane in self._down else sheet.glyphs.wall, "line")
-            if any(lane == waiting for waiting, _ in self._late):
-                sheet.put(x + 1, y, sheet.glyphs.wire_draft, "gold")
+            lifelines.delayed.pop((end.lane, end.letter), None)
+        elif end.fate == "late":
+            lifelines.delayed[end.lane, end.letter] = "gold"
+    if event.kind == "crash" and event.text != RESTARTS:
+        lifelines.crashed |= {end.lane for end in event.sources}
+    elif event.kind == "restart":
+        lifelines.crashed -= {end.lane for end in event.sources}
 
 
 def _steps(count: int, adjective: str) -> str:
