@@ -1,4 +1,4 @@
-"""Shortens values without changing what they say.
+"""Shortens values for display, so that different values still look different.
 
 Brackets stay balanced, and "..." stands for whole items of the collection that it is in, or for the middle of
 a very long word. Values that are shown together keep the first place in which they differ.
@@ -14,16 +14,19 @@ from engine.checker._outlines import Outline, outline_of, parsed
 from engine.checker._readable import field_texts, has_seals, readable, unambiguous
 
 NOTHING: Final = object()
-"""No value to compare with. None is a value."""
+"""The sentinel for "no value to compare with", since None is a value."""
 _GAP: Final = "..."
 _MIN_CUT: Final = 20
 """A word of up to this length is never cut."""
 _MIN_PART: Final = 16
-"""With less room than this, an item is shown whole or not at all."""
+"""The fewest characters to which an item is cut. With less room, it is shown whole or not at all."""
 
 
 def abbreviated(value: Any, limit: int = 70, beside: Any = NOTHING) -> str:
-    """Like `readable`, in about `limit` characters. It never looks like a different value `beside` it."""
+    """A value as `readable` text of about `limit` characters.
+
+    It never looks like a different value `beside` it.
+    """
     return side_by_side((value,) if beside is NOTHING else (value, beside), limit)[0]
 
 
@@ -35,7 +38,7 @@ def side_by_side(values: Sequence[Any], limit: int = 70) -> list[str]:
 
 
 def shortened_together(texts: Sequence[str], limit: int = 70) -> list[str]:
-    """Like `side_by_side`, for values that are already texts."""
+    """Abbreviates values that are already texts, so that different ones look different."""
     are_short = all(len(each) <= limit for each in texts)
     return list(texts) if are_short else _cut_together(list(map(parsed, texts)), limit)
 
@@ -47,7 +50,10 @@ def are_told_apart(values: Sequence[Any], texts: Sequence[str]) -> bool:
 
 
 def message_text(kind: str, names: Sequence[str], values: Sequence[Any], limit: int = 70) -> str:
-    """As in "ECHO(consul=Bruno, flag=2)". Every field is named, even if that takes more than `limit`."""
+    """A message as short text, such as "ECHO(consul=Bruno, flag=2)".
+
+    Every field is named, even if that takes more than `limit`.
+    """
     outlines = map(parsed, field_texts(kind, values)) if has_seals(tuple(values)) else map(outline_of, values)
     fields = [Outline((each,), "pieces", start=f"{name}=") for name, each in zip(names, outlines, strict=True)]
     return _Cutter().cut(Outline(fields, "pieces", ", ", f"{kind}(", ")"), limit) if fields else kind
@@ -75,12 +81,15 @@ def _cut_together(outlines: list[Outline], limit: int) -> list[str]:
 
 @dataclass(frozen=True)
 class _Cutter:
-    """With `counts`, a gap says how many items it stands for, which tells 90 zeros from 91."""
+    """Fits an outline into a given width, by replacing items with gaps.
+
+    With `counts`, a gap says how many items it stands for, which tells 90 zeros from 91.
+    """
 
     counts: bool = False
 
     def cut(self, outline: Outline, room: int, others: Sequence[Outline] = ()) -> str:
-        """The text of an outline, with the places where it first differs from each of the `others`."""
+        """An outline's text in about `room` characters, keeping its first difference from each of `others`."""
         enough = max(room, _MIN_CUT if outline.holds == "characters" else 0)
         if len(whole := outline.text(enough)) <= enough:
             return whole
@@ -102,7 +111,11 @@ class _Cutter:
         return kept
 
     def _chosen(self, outline: Outline, room: int, rivals: Mapping[int, list[Outline]]) -> dict[int, str]:
-        """The items that differ, and more if they fit. A log is read from its end, and a record is not."""
+        """Chooses the items to show, and returns their texts by index.
+
+        Those that differ from `rivals` come first, and then more if they fit: a list's from its end, and a
+        tuple's from its start.
+        """
         places = range(len(outline.items))[:: 1 if outline.start == "(" else -1]
         kept = self._sharing(outline, room, rivals)
         preferred = [*(at - 1 for at in rivals if at), *places[:1], *places[-1:]]

@@ -5,9 +5,15 @@ from typing import Final
 from engine.checker.setup import Role
 
 IN_PROTOCOL: Final = "the player's protocol"
-"""The `Code.origin` of typed code. The line of its heading follows, and the names of its letter's values."""
+"""The first item of `Code.origin` in the player's code.
+
+The line of its heading follows, and then the names of its message's fields.
+"""
 
 
 def level_variables(role: Role) -> frozenset[str]:
-    """Those that the player has not declared. Only they mean anything to the game, or to a goal."""
+    """The variables of a role that the player has not declared.
+
+    Only they mean anything to the game, or to a goal.
+    """
     return frozenset(name for name, code in role.variables.items() if code.origin[:1] != (IN_PROTOCOL,))

@@ -10,7 +10,7 @@ from engine.checker.values import brief, items_of
 
 _QUOTED: Final = r"""(?<!\w)'(?:[^'\\]|\\.)*'(?!\w)|"(?:[^"\\]|\\.)*\""""
 _SEAL_START: Final = r"(?<!\w)<[A-Za-z][\w ,]*(?:: )?"
-"""It includes the signers, which are never cut."""
+"""Matches the start of a signature's text. It includes the signers, which are never cut."""
 _TOKEN: Final = re.compile(rf"{_QUOTED}|{_SEAL_START}|, |-?\w+|.", re.DOTALL)
 _CLOSING: Final = {"(": ")", "[": "]", "{": "}", "<": ">"}
 _MAX_DEPTH: Final = 40
@@ -18,7 +18,7 @@ _MAX_DEPTH: Final = 40
 
 @dataclass(frozen=True)
 class Outline:
-    """Reads as `start`, the items with `joint` between them, and `end`.
+    """The text of a value as a tree: `start`, the items with `joint` between them, and `end`.
 
     An item is outlined only when it is asked for, so the middle of a long log costs nothing.
 
@@ -78,7 +78,7 @@ def parsed(text: str) -> Outline:
 
 
 def _pieces(tokens: Iterator[str], closing: str, depth: int) -> Iterator[Outline]:
-    """Reads up to and including a closing bracket."""
+    """Yields the outlines of the next tokens, up to and including the `closing` bracket."""
     for token in tokens:
         is_opening = token[0] in _CLOSING and token != "<" and depth < _MAX_DEPTH
         yield _bracketed(token, tokens, depth + 1) if is_opening else _word(token)

@@ -1,4 +1,4 @@
-"""Values as a player sees them. Seals on one value read as "<sealed by G1, G3, G4: prepare 0 attack>".
+"""Formats values for display. Signatures on one value read as "<sealed by G1, G3, G4: prepare 0 attack>".
 
 A value without seals looks as `brief` prints it. Unlike `brief`, this is only for display: two values may
 look alike, so it must never be part of a key or of stored data.
@@ -32,18 +32,21 @@ def unambiguous(value: Any) -> str:
 
 
 def statement(value: Any) -> str:
-    """What is under a seal, as in "prepare 0 attack"."""
+    """The text of the value that a signature covers, as in "prepare 0 attack"."""
     return " ".join(map(readable, value)) if isinstance(value, tuple) and len(value) > 1 else readable(value)
 
 
 def field_texts(kind: str, values: Sequence[Any]) -> list[str]:
-    """The values of a letter. Seals on exactly its other values show only their signers."""
+    """The text of each field of a message. Signatures on exactly its other fields show only their signers."""
     plain = tuple(each for each in values if not has_seals(each))
     return [_text(each, implied=(plain,) if plain[1:] else plain) for each in values]
 
 
 def certificates(value: Any) -> Iterator[tuple[str, tuple[str, ...]]]:
-    """The text and the signers of each collection in a value that has several seals, all on one value."""
+    """Yields the text and the signers of each certificate in a value.
+
+    A certificate is a collection of several signatures, all on one value.
+    """
     if isinstance(value, _COLLECTIONS) and has_seals(value):
         if seals := _certificate(value):
             yield readable(value), tuple(each.signer for each in seals)
@@ -66,7 +69,7 @@ def has_seals(value: Any) -> bool:
 
 
 def _text(value: Any, is_key: bool = False, quotes: bool = False, implied: tuple[Any, ...] = ()) -> str:
-    """Writes a value. What is under a seal is left out if it is in `implied`."""
+    """Formats a value as `readable` does. A signature on a value in `implied` shows only its signer."""
     if not has_seals(value):
         return brief(value, is_key, quotes)
     if seals := (value,) if isinstance(value, Seal) else _certificate(value):
@@ -82,9 +85,10 @@ def _text(value: Any, is_key: bool = False, quotes: bool = False, implied: tuple
 
 
 def _certificate(collection: Any) -> tuple[Seal, ...]:
-    """The items of a collection, if they are several seals on one value, and any keys are their signers.
+    """The signatures in a collection if it is a certificate, or else ().
 
-    Nothing else is merged: a traitor's trick may be a stray item, a nested list, or the order of the seals.
+    A certificate has several signatures on one value, and any keys are their signers. Nothing else is merged: a
+    traitor's attack may depend on a stray item, a nested list, or the order of the signatures.
     """
     items = tuple(collection.values() if isinstance(collection, dict) else items_of(collection))
     if len(items) < 2 or not all(isinstance(each, Seal) and each.value == items[0].value for each in items):

@@ -20,4 +20,4 @@ class Release(IntEnum):
 CURRENT: Final = max(Release)
 
 EARLIER_SEALING: Final = {"seal": "seal, with sets as lists", "sealer": "sealer, with sets as lists"}
-"""The names of these functions in a checked tree, under the rules before 0.6.0."""
+"""The names that `seal` and `sealer` have in a checked tree, under the rules before 0.6.0."""

@@ -20,12 +20,12 @@ NO_ORDER: Final = "without order"
 ARGUMENTS: Final = "all arguments"
 MAKE_SEAL: Final = "make a seal"
 FIND_SEALER: Final = "find the sealer"
-"""The names of the functions that the checker inserts."""
+"""The names of the internal functions whose calls `parse` inserts into a checked tree."""
 TYPES: Final[Mapping[str, type]] = {
     "bool": bool, "dict": FrozenDict, "frozenset": frozenset, "int": int, "list": tuple, "set": frozenset,
     "str": str, "tuple": tuple,
 }  # fmt: skip
-"""Those that `isinstance` can test for."""
+"""The type names that `isinstance` accepts, each with the immutable type that represents it."""
 _NUMBER_TOO_LARGE: Final = f"a number grows beyond {MAX_NUMBER:,}: keep it smaller"
 
 
@@ -34,7 +34,10 @@ class Misuse(Exception):
 
 
 def _is(left: Any, right: Any) -> bool:
-    """The search takes equal values for the same, so nothing may tell them apart."""
+    """Implements `is` as equality, and rejects it between collections.
+
+    The search merges equal values, so no code may tell them apart.
+    """
     if type(left) in COLLECTIONS and type(right) in COLLECTIONS:
         raise Misuse("“is” cannot compare lists, sets or dictionaries here: write ==")
     return bool(left == right)
@@ -58,7 +61,10 @@ def _seal(signer: str, value: Any) -> Seal:
 
 
 def _pairs(items: Any) -> Any:
-    """The argument of `dict` or `.update`. Python would read a pair that is a set in hash order."""
+    """Prepares the argument of `dict` or `.update`, by sorting it and its pairs where they are sets.
+
+    Python would read a set in hash order.
+    """
     return tuple(map(items_of, items_of(items))) if type(items) in (tuple, frozenset) else items
 
 
@@ -82,7 +88,10 @@ def _without_order(items: Any) -> Any:
 
 
 def _arguments(given: tuple[Any, ...], defaults: tuple[Any, ...], count: int) -> tuple[Any, ...]:
-    """Those of a call with `*`, which can be counted only when it runs."""
+    """Checks the number of arguments in a call with `*`, and appends the defaults of the missing ones.
+
+    They can be counted only when the call runs.
+    """
     missing = count - len(given)
     if not 0 <= missing <= len(defaults):
         raise Misuse(f"with *, this call gets {len(given)} values instead of {count}: test their len(…) first")
@@ -90,12 +99,15 @@ def _arguments(given: tuple[Any, ...], defaults: tuple[Any, ...], count: int) ->
 
 
 def _listed(items: Iterable[Any]) -> tuple[Any, ...]:
-    """Stops just beyond the largest value, which the interpreter then refuses."""
+    """The items as a tuple, cut off just beyond the size limit, which the interpreter then enforces."""
     return tuple(islice(items, PROTOCOL_LIMITS.size + 1))
 
 
 def _capped(exponent: Any) -> Any:
-    """A small exponent with the same result, or with one that is also beyond the largest number."""
+    """Caps an exponent or a shift, so that no huge number is computed.
+
+    The operator's result is either unchanged, or still beyond `MAX_NUMBER`.
+    """
     return min(exponent, 32 + exponent % 2) if isinstance(exponent, int) else exponent
 
 
@@ -132,7 +144,10 @@ FUNCTIONS: Final[Mapping[str, Function]] = {
     "sorted": lambda items, **how: tuple(sorted(items, **how)),
     "zip": lambda *lists: tuple(zip(*lists, strict=False)),
 }  # fmt: skip
-"""A set reaches them as a sorted tuple, unless it is a default."""
+"""The language's built-in functions, by name.
+
+A set reaches them as a sorted tuple, unless it is a default or an argument of `seal` or `sealer`.
+"""
 
 QUERIES: Final = frozenset((
     "copy", "count", "difference", "get", "index", "intersection", "isdisjoint", "issubset", "issuperset",

@@ -1,4 +1,7 @@
-"""Signatures. A seal is opaque: code can copy it, and ask who put it on a value, but cannot make another's."""
+"""Unforgeable signatures, which the game calls seals.
+
+A seal is opaque: code can copy it, and ask who put it on a value, but cannot make another process's.
+"""
 
 from collections.abc import Callable, Collection, Iterator, Mapping
 from typing import Any, Final
@@ -6,7 +9,7 @@ from typing import Any, Final
 from engine.checker.values import FrozenDict, Opaque, brief, size_of
 
 MAX_SEALED: Final = 200
-"""The most items under one seal, with those under the seals among them."""
+"""The most items that one signature can cover, including those under nested signatures."""
 _SHOWN: Final = 20
 _MAX_SET_DEPTH: Final = 8
 """How deeply sets may be nested. If their hashes collide, comparing them takes time exponential in this."""
@@ -20,7 +23,7 @@ class Seal(Opaque):
         self._measure = _measure(self.value)
 
     def _fits(self, size: int, nesting: int) -> bool:
-        """Whether it is within the limits of any value, if seals are counted like lists."""
+        """Whether this signature is within the size and nesting limits, if signatures count like lists."""
         own_size, own_nesting, sets = self._measure
         return own_size <= size and own_nesting <= nesting and sets <= _MAX_SET_DEPTH
 
@@ -30,7 +33,7 @@ class Seal(Opaque):
 
 
 def _measure(value: Any) -> tuple[int, int, int]:
-    """The size, the nesting and the nesting of sets and dictionaries, with all that is under seals."""
+    """A value's size, its depth, and the depth of its sets and dictionaries, including all signed contents."""
     if isinstance(value, Seal):
         size, nesting, sets = value._measure
         return size + 1, nesting + 1, sets
@@ -42,12 +45,12 @@ def _measure(value: Any) -> tuple[int, int, int]:
 
 
 def sealer(seal: Any, value: Any) -> str | None:
-    """Who made a seal, if it is one, and is on this value."""
+    """Verifies a signature: returns the signer if `seal` is a signature on `value`, or else None."""
     return seal.signer if isinstance(seal, Seal) and seal.value == value else None
 
 
 def parts_of(value: Any) -> Iterator[Any]:
-    """The simple values and the seals in a value, but not what is under those seals."""
+    """Yields the scalars and the signatures in a value, without looking inside the signatures."""
     if isinstance(value, tuple | frozenset | dict):
         for each in value.items() if isinstance(value, dict) else value:
             yield from parts_of(each)
@@ -68,13 +71,16 @@ def can_make(value: Any, traitors: Collection[str], seen: Collection[Seal]) -> b
 
 
 def words_in(value: Any) -> Iterator[Any]:
-    """The simple values in a value, also under its seals."""
+    """Yields the scalars in a value, including those under its signatures."""
     for each in parts_of(value):
         yield from words_in(each.value) if isinstance(each, Seal) else (each,)
 
 
 def substituted(value: Any, changes: Mapping[Any, Any]) -> Any:
-    """A value with some words, signers or seals replaced everywhere, so that its seals still fit."""
+    """A copy of a value with scalars, signers or whole signatures replaced as `changes` says.
+
+    Signed contents are replaced too, so that the signatures still verify.
+    """
     if isinstance(value, tuple | frozenset | FrozenDict):
         items = value.items() if isinstance(value, FrozenDict) else value
         return type(value)(substituted(each, changes) for each in items)
@@ -84,7 +90,7 @@ def substituted(value: Any, changes: Mapping[Any, Any]) -> Any:
 
 
 def resealed(value: Any, traitor: str, is_available: Callable[[Seal], bool]) -> Any:
-    """A value in which a traitor's own seal stands for each one that is not available."""
+    """A copy of a value in which the traitor's own signature replaces each one that is not available."""
     if isinstance(value, Seal) and not is_available(value):
         return Seal(traitor, resealed(value.value, traitor, is_available))
     if isinstance(value, tuple | frozenset | FrozenDict):

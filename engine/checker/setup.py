@@ -1,4 +1,4 @@
-"""The player's orders, and everything else that decides how they run: roles, cards, goals and the enemy."""
+"""The checker's input: a protocol (`Orders`), and its processes, goals and fault model (`Setup`)."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
@@ -13,7 +13,7 @@ TIMER: Final = "timer"
 RESTART: Final = "restart"
 DAWN: Final = "dawn"
 EVENTS: Final = (START, TIMER, RESTART, DAWN)
-"""The events other than the arrival of a letter. Dawn is the end of the last round."""
+"""The events other than the arrival of a message. Dawn is the end of the last round."""
 
 REQUEST: Final = "request"
 REPLY: Final = "reply"
@@ -23,17 +23,20 @@ CLIENT: Final = -1
 for `cancel_timer`, and the sender or receiver that stands for any client."""
 DONE: Final = "done"
 CLIENT_EVENTS: Final = (REQUEST, DONE)
-"""What a client does. It is `DONE` some time after its reply, if the service is one that `holds`."""
+"""The events that a client causes. It is `DONE` some time after its reply, if the service `holds`."""
 READ: Final = "read"
 """The name of a service's operation that changes nothing."""
 HISTORY_NAMES: Final = frozenset(("requests", "history", "recent", "linearizable"))
 """What the goals of a service can read besides the usual names."""
 
 SEALS: Final = "seals"
-"""The field that lists who has sealed a letter. A traitor cannot put a loyal name into it."""
+"""The field that lists who has signed a message. A traitor cannot put a loyal name into it."""
 
 ANY: Final = 99
-"""The budget of a power that has no limit. A search that uses up this many lies is undecided."""
+"""The budget that stands for an unlimited number of faults.
+
+A search that uses up this many lies is undecided.
+"""
 
 
 ERROR: Final = "mistake_at"
@@ -41,19 +44,21 @@ CRASHES: Final = "crashes"
 """Variables that the game adds to the roles of a typed protocol: the line and message of a mistake in its code,
 which is also the goal that then fails, and the number of the process's crashes, if the level reads that."""
 DEED_LOG: Final = "deed log"
-"""With rounds, another such variable: a (stage, name) pair for each deed, in order. The stage is the round, or
-0 at the start, or one more than the last round at dawn."""
+"""The variable that logs a process's outputs in a protocol with rounds, as (stage, name) pairs in order.
+
+The stage is the round, or 0 at the start, or one more than the last round at dawn.
+"""
 
 
 class Line(NamedTuple):
-    """A card, with the index of its setting."""
+    """One line of a handler: the id of a card (a piece of code), and the index of its chosen variant."""
 
     card: str
     setting: int = 0
 
 
 class Block(NamedTuple):
-    """The place for the lines that a role runs at an event, or when a kind of letter arrives."""
+    """Identifies a handler by its role and its event, which may be a kind of message."""
 
     role: str
     event: str
@@ -64,7 +69,7 @@ class Block(NamedTuple):
 
 @dataclass(frozen=True)
 class Orders:
-    """The lines of each block that has any."""
+    """A protocol: the lines of each handler that has any."""
 
     blocks: frozenset[tuple[Block, tuple[Line, ...]]] = frozenset()
 
@@ -86,7 +91,7 @@ class Letter(NamedTuple):
 
 
 class Deed(NamedTuple):
-    """A call that acts on the world, such as `march(road)`. Unless it is `counted`, a repeat is harmless."""
+    """Declares an output of a protocol, such as `march(road)`. Unless it is `counted`, a repeat is harmless."""
 
     fields: tuple[str, ...] = ()
     counted: bool = False
@@ -99,9 +104,10 @@ class Role:
     Attributes:
         variables: name -> its first value.
         kept: the variables that survive a crash.
-        ignores: kind of letter -> when the process does not read it. Such letters leave the road at once.
-        lies: kind of letter -> field -> the values that a traitor in this role can give it.
-        deeds: those of a typed protocol. Each is recorded in the variable of its name, which only goals read.
+        ignores: kind of message -> when the process does not read it. Such messages leave the network at once.
+        lies: kind of message -> field -> the values that a traitor in this role can give it.
+        deeds: the outputs of a typed protocol. Each is recorded in the variable of its name, which only goals
+            read.
         knows: the variables that a typed protocol may read but not change. Its `inputs` are those that vary.
         unrecorded: the variables that keep their first values in a search, because they affect nothing.
         has_seal: whether a typed protocol can call `seal` and `sealer`.
@@ -121,7 +127,10 @@ class Role:
 
 @dataclass(frozen=True)
 class Goal:
-    """`fails` must never be true, or must be false in the end. With `each`, that goes for every item `it`."""
+    """A safety ("never") or liveness ("at-the-end") property.
+
+    `fails` must never be true, or must be false in the end. With `each`, that goes for every item `it`.
+    """
 
     id: str
     when: Literal["never", "at-the-end"]
@@ -131,32 +140,34 @@ class Goal:
 
 @dataclass(frozen=True)
 class Enemy:
-    """What the enemy may do in one run.
+    """A fault model: what the adversary may do in one run.
 
     Attributes:
-        captures: how many letters it may capture; None for any number, as long as it stops at some point.
-        delays: how often a timer may run out while letters are on the road.
-        holds: how many letters it may take off the road, to deliver each at some time when the road is empty.
-        reorders: whether letters may overtake each other.
+        captures: how many messages it may drop; None for any number, as long as it stops at some point.
+        delays: how often a timer may run out while messages are in flight.
+        holds: how many messages it may take out of the network, to deliver each at some time when the network
+            is empty.
+        reorders: whether messages may overtake each other.
         crashes: how often one of the `victims` may crash, before or after any line of their orders.
         restarts: whether a process wakes up after a crash.
-        lies: how many letters the `traitors` may send. They follow no orders, and their letters arrive at once.
+        lies: how many messages the `traitors` may send. They follow no orders, and their messages arrive at
+            once.
         repeats: whether they may send more than one of them to the same process.
-        asynchronous: whether it may hold back and copy any number of letters, and let timers run out at any
+        asynchronous: whether it may hold back and copy any number of messages, and let timers run out at any
             moment. `captures` must be None, and there can be no rounds, traitors or latecomers.
-        channels: whether letters may overtake those between other processes. `reorders` includes this.
-        any_time: whether a held letter may arrive, and a latecomer start, while letters are on the road.
-        cuts: whether a crash can also come between the letters of one line.
+        channels: whether messages may overtake those between other processes. `reorders` includes this.
+        any_time: whether a held message may arrive, and a latecomer start, while messages are in flight.
+        cuts: whether a crash can also come between the messages of one line.
         deaths: role -> how many of its processes it may stop for good, if it is asynchronous or has a service.
-        duplicates: whether a traitor may send the same letter to the same process again.
+        duplicates: whether a traitor may send the same message to the same process again.
         clients: whether it decides what the clients of a service ask, where, when and how often. If it is not
-            `asynchronous`, letters arrive in order, and after them only the oldest timer can run out.
+            `asynchronous`, messages arrive in order, and after them only the oldest timer can run out.
         partitions: how many processes of a service it may cut off from the others at a time.
-        reliable: whether it decides when each letter of a typed protocol arrives, and when timers run out, but
+        reliable: whether it decides when each message of a typed protocol arrives, and when timers run out, but
             loses and repeats nothing. `reorders` and `channels` say which order is kept.
         outlasts: whether a partition lasts until the clients of those who are cut off have their replies.
         twins: whether the traitors of a typed protocol send only what copies of its code write.
-        keeps_lying: whether they may go on lying once letters and timers are on time again.
+        keeps_lying: whether they may go on lying once messages and timers are on time again.
     """
 
     captures: int | None = 0
@@ -185,7 +196,10 @@ class Enemy:
 
 @dataclass(frozen=True, eq=False)
 class Narrow:
-    """A part of the `whole` enemy. `targets` replaces that of the `Setup`, and `constants` overrides some."""
+    """A restriction of the `whole` fault model to fewer runs.
+
+    `targets` replaces that of the `Setup`, and `constants` overrides some of its constants.
+    """
 
     whole: Enemy
     enemy: Enemy
@@ -195,14 +209,20 @@ class Narrow:
 
 @dataclass(frozen=True)
 class Clock:
-    """A letter takes up to `max_delay`. The block that starts a timer leaves its length in variable `timer`."""
+    """The timing of a network in which a message takes up to `max_delay`.
+
+    A handler that starts a timer leaves its length in the variable that `timer` names.
+    """
 
     max_delay: int
     timer: str
 
 
 class Model(NamedTuple):
-    """A service on one machine. `apply` turns a state and a request into the next state and the reply."""
+    """The sequential specification of a service: how it behaves on one machine.
+
+    `apply` turns a state and a request into the next state and the reply.
+    """
 
     initial: Any
     apply: Callable[[Any, Letter], tuple[Any, Any]]
@@ -210,18 +230,18 @@ class Model(NamedTuple):
 
 @dataclass(frozen=True, eq=False)
 class Service:
-    """The processes of `role` serve clients, which belong to the level.
+    """Describes a service: the processes of `role` answer requests from the level's clients.
 
     Attributes:
         request, reply: the names of their values. The first is the ticket.
         operations: the names of what a client can ask. A read comes last.
         requests: for the first client, the second and so on: its request for each operation.
-        script: the requests of a calm run.
+        script: the requests of a fault-free run.
         model: what the replies must be linearizable to, if anything.
         asks: where and how often a client asks: "anywhere" again, again at "one server", or "once".
         holds: whether a client is `DONE` some time after its reply. Until then, no other comes to its server.
         script_at: unless clients ask anywhere, the servers of the script's requests, which take turns.
-        counted: the deeds that are in the history even if their process has only repeated its last one.
+        counted: the outputs that are in the history even if their process has only repeated its last one.
     """
 
     role: str
@@ -248,9 +268,9 @@ class Simulation:
 
     Attributes:
         inputs: further values of the inputs, which only the simulator tries.
-        playbook: known attacks, as `simulation.playbook` reads them.
-        choices: if any weather has traitors and no rounds, each input with its listed values.
-        edge_cases: a calm setup for each further set of inputs or requests. A proof must cover these too.
+        playbook: known attacks, as `replay.playbook` reads them.
+        choices: if any fault model has traitors and no rounds, each input with its listed values.
+        edge_cases: a fault-free setup for each further set of inputs or requests. A proof must cover these too.
     """
 
     inputs: tuple[Mapping[str, Any], ...] = ()
@@ -261,35 +281,35 @@ class Simulation:
 
 @dataclass(frozen=True, eq=False)
 class Setup:
-    """One situation in which orders must hold.
+    """One situation in which a protocol is checked: its processes, inputs, goals and fault model.
 
     Attributes:
         cast: process name -> role.
         letters: kind -> its fields.
         cards: id -> the code for each setting.
-        rounds: the number of rounds, in which a letter arrives one round after it is sent; 0 for none.
-        road: how many letters fit on the road. More is a failure.
+        rounds: the number of rounds, in which a message arrives one round after it is sent; 0 for none.
+        road: how many messages fit in the network. More is a failure.
         prompt: whether it is a failure to wait for a timer although the enemy has done nothing.
-        sealed: whether letters carry seals. If not, their `SEALS` field is always empty.
-        latecomers: the processes that start one after the other, each at some time when the road is empty.
-        targets: "capture", "hold" or "lie" -> the condition on a letter's `sender`, `receiver` and `kind`, if
+        sealed: whether messages carry seals. If not, their `SEALS` field is always empty.
+        latecomers: the processes that start one after the other, each at some time when the network is empty.
+        targets: "capture", "hold" or "lie" -> the condition on a message's `sender`, `receiver` and `kind`, if
             any. That for a lie can also read the `round` and the `seals`.
-        loopback: whether a letter to oneself travels like any other. If not, it is dropped.
+        loopback: whether a message to oneself travels like any other. If not, it is dropped.
         whole: whether the enemy is a whole fault model.
-        bounds: role -> how many different letters of one kind each of its processes may send, in the runs
+        bounds: role -> how many different messages of one kind each of its processes may send, in the runs
             that are all tried against an asynchronous enemy.
-        alone: the latecomers who wait until no letter is on the road or held, whatever the enemy can do.
-        anonymous: whether nothing shows who brought a letter, so that a traitor need not seal it.
-        keeps_ignored: whether a letter stays on the road while its receiver ignores it, as that may change.
+        alone: the latecomers who wait until no message is in flight or held, whatever the enemy can do.
+        anonymous: whether nothing shows who brought a message, so that a traitor need not seal it.
+        keeps_ignored: whether a message stays in flight while its receiver ignores it, as that may change.
         narrow: the parts of the enemy that are tried first. They choose the run to show, and never grant a win.
         searched: the part of the enemy whose runs are all tried, if it has `ANY` lies or delays.
         typed: whether the orders are a typed protocol.
         away: the processes that are down from the start.
-        forged: the letters that a traitor can send against a typed protocol.
-        unsealed: whether a traitor need not seal a letter, although its receiver knows who sent it.
+        forged: the messages that a traitor can send against a typed protocol.
+        unsealed: whether a traitor need not seal a message, although its receiver knows who sent it.
         provable: whether the exact search is tried. If not, `World.effects` skips the caches that serve it.
         links: each process of a typed protocol that cannot write to everybody -> those that it can write to.
-        drops_bad_lies: whether a traitor's letter has no effect at all if its handler raises an error.
+        drops_bad_lies: whether a traitor's message has no effect at all if its handler raises an error.
         release: the release whose rules read, run and attack a typed protocol.
     """
 
@@ -327,14 +347,20 @@ class Setup:
     release: Release = CURRENT
 
     def __post_init__(self) -> None:
-        """After `replace(setup, enemy=...)`, the parts of the old enemy must not decide the verdict."""
+        """Drops the restrictions that belong to another fault model.
+
+        After `replace(setup, enemy=...)`, they must not decide the verdict.
+        """
         object.__setattr__(self, "narrow", tuple(each for each in self.narrow if each.whole == self.enemy))
         if self.searched and self.searched.whole != self.enemy:
             object.__setattr__(self, "searched", None)
 
     @cached_property
     def has_seals(self) -> bool:
-        """Whether a typed protocol can sign values. Those of cards are in the field `SEALS` instead."""
+        """Whether a typed protocol can sign values.
+
+        Cards keep their signatures in the field `SEALS` instead.
+        """
         return any(role.has_seal for role in self.roles.values())
 
     @property

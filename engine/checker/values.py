@@ -1,4 +1,4 @@
-"""The values of orders: whole numbers, strings, None, tuples, frozen sets, `FrozenDict`s and `Record`s.
+"""The language's values: whole numbers, strings, None, tuples, frozen sets, `FrozenDict`s and `Record`s.
 
 All are immutable, so that a state can be hashed. Sets and dictionaries are read in sorted order, which does not
 depend on hashing.
@@ -49,7 +49,7 @@ class FrozenDict(dict[Any, Any]):
 
     @staticmethod
     def _of_sorted(pairs: Iterable[tuple[Any, Any]] | Mapping[Any, Any]) -> "FrozenDict":
-        """One whose keys are in order already."""
+        """Builds a dictionary from pairs that are already sorted by key."""
         made = dict.__new__(FrozenDict)
         made.update(pairs)
         made._hash = None
@@ -76,9 +76,10 @@ _FEW_ITEMS: Final = 8
 _CACHED_ITEMS: Final = 100_000
 _cached_items = 0
 _measures: dict[int, tuple[int, int, int, Any]] = {}
-"""A collection's `id` -> its size, `set_depth` and `nesting`, and itself, which keeps that `id` taken.
+"""Caches each collection's size, `set_depth` and `nesting` by its `id`.
 
-Code measures the same log again and again, and a longer log has the same entries.
+Code measures the same log again and again, and a longer log has the same entries. The cache also holds the
+collection itself, so that its `id` is not reused.
 """
 
 
@@ -88,7 +89,10 @@ def items_of(value: Any) -> Any:
 
 
 def _sorted(items: Collection[Any]) -> list[Any]:
-    """Words alone, or numbers alone, need no key, which would take most of the time."""
+    """Sorts values of any types into a deterministic order.
+
+    Strings alone, or numbers alone, are sorted without a key, which would take most of the time.
+    """
     for item in items:
         if type(item) is not str and type(item) is not int:
             return sorted(items, key=_sort_key)
@@ -178,7 +182,7 @@ def _cache_measure(measure: tuple[int, int, int, Any], own_items: int) -> tuple[
 
 
 def text_of(value: Any) -> str:
-    """A value as part of a sentence."""
+    """Formats a value for use in a sentence: items are joined by commas, and None is "nothing"."""
     if isinstance(value, tuple | frozenset):
         return ", ".join(map(text_of, items_of(value))) or "nothing"
     if isinstance(value, dict):

@@ -1,5 +1,6 @@
-"""A typed protocol in the running cluster (`engine.cluster`).
+"""Runs a compiled protocol in the simulated cluster (`engine.cluster`), for the player to watch and disturb.
 
-`machine` runs its handlers, `surroundings` adds its clients, and `clock` decides what is due. `script` plays
-an attack and `storm` a run with faults, each as a list of moments that the player can watch.
+`cards` adapts a protocol made of cards, and `machine` a typed one. For a typed protocol, `surroundings` adds
+the clients, and `clock` decides what is due. `script` replays a counterexample, and `storm` plays a run with
+seeded faults, each as a list of moments.
 """

@@ -1,4 +1,4 @@
-"""Standing orders as a machine that a clock can run (`engine.cluster`)."""
+"""Adapts a protocol made of cards to the live cluster (`engine.cluster`)."""
 
 from collections.abc import Iterator, Mapping
 from functools import partial
@@ -24,14 +24,17 @@ WAKE: Final = "wake"
 LATE: Final = 300
 """The timer that starts a latecomer, and the time between two of them."""
 MAX_IN_FLIGHT: Final = 100
-"""Orders that answer each letter with two would soon fill the memory."""
+"""The number of messages in flight above which a live run fails, unless its setup allows more.
+
+A protocol that answers each message with two would soon fill the memory.
+"""
 SO_FAR: Final = "If the run ends like this: "
 
 _KINDS: Final[Mapping[str, PropertyKind]] = {"never": "always", "at-the-end": "eventually"}
 
 
 class Step(NamedTuple):
-    """The latest step of a typed protocol's process: its event, its replies and deeds, and what it prints."""
+    """The latest step of a typed protocol's process: its event, its replies and outputs, and what it prints."""
 
     cause: Event
     outputs: tuple[Letter, ...] = ()
@@ -39,11 +42,13 @@ class Step(NamedTuple):
 
 
 class Local(NamedTuple):
-    """A process. `held` has its letters for the next round. After an `error` in its code it does nothing.
+    """The state of one process in a live run.
 
-    The clock checks the properties only when a state changes, so `sent` makes it notice a jam. Only a typed
-    protocol has a `step`, and `stop_after`: the number of lines of its next handler that run, if not all.
-    Its traitors have the seals that they have `seen`.
+    `held` has its messages for the next round. After an `error` in its code it does nothing. The clock checks
+    the properties only when a state changes, so `sent` makes it notice a flooded network.
+
+    Only a typed protocol has a `step`, and `stop_after`: the number of lines of its next handler that run, if
+    not all. Its traitors have the signatures that they have `seen`.
     """
 
     variables: Variables
@@ -58,7 +63,10 @@ class Local(NamedTuple):
 
 
 class LiveOrders(Machine):
-    """If there are rounds, each process times its own. Traitors send only what the player injects."""
+    """A protocol made of cards, as a `Machine` that the live cluster can run.
+
+    If there are rounds, each process times its own. Traitors send only what the player injects.
+    """
 
     id = "standing-orders"
     timing = Timing.ASYNC
@@ -66,7 +74,10 @@ class LiveOrders(Machine):
     rounds = 0
 
     def __init__(self, setup: Setup, orders: Orders, says: Mapping[str, Template], broken: str = "") -> None:
-        """`says` has the sentence for the failure of each goal, and `broken` that of a known attack."""
+        """Builds the machine for the protocol `orders`.
+
+        `says` has the sentence for the failure of each goal, and `broken` that of a known attack.
+        """
         self.broken = broken
         self.setup, self._says, self._world = setup, says, World(setup, orders)
         self._orders = self._world.machine
@@ -136,7 +147,7 @@ class LiveOrders(Machine):
         return (ROUND, ROUND) if key == BELL else (100, 200)
 
     def injectable_messages(self, process: int) -> tuple[tuple[int, Any], ...]:
-        """The lies that need no loyal general's seal."""
+        """The (receiver, message) pairs that a traitor can send without a loyal process's signature."""
         lies = map(self._world.envelope, self._world.lies(self._world.initial()))
         return tuple((each.receiver, each.letter) for each in lies if each.sender == process)
 

@@ -14,18 +14,20 @@ from engine.configuration import Configuration
 from engine.fast_replace import replace
 
 MAX_WAIT: Final = 200
-"""How many milliseconds a timer without a length waits for letters that keep coming."""
+"""How many milliseconds a timer without a length waits for messages that keep coming."""
 
 
 def moment_at(frames: Sequence[Moment], time: int) -> Moment:
-    """The recorded run at any time up to its end. Between two frames, only its letters move."""
+    """The moment of a recorded run at any time up to its end. Between two frames, only its messages move."""
     frame = frames[bisect_right(frames, time, key=attrgetter("time")) - 1]
     return replace(frame, time=min(time, frames[-1].time))
 
 
 @dataclass(frozen=True)
 class ProtocolClock(Clock):
-    """As in the checker's calm runs, letters arrive before a timer without a length runs out.
+    """Schedules the events of a typed protocol's live run, or plays back a recorded one.
+
+    As in the checker's fault-free runs, messages arrive before a timer without a length runs out.
 
     Attributes:
         frames: the moments of a recorded run, each with a `caption`.
@@ -53,7 +55,7 @@ class ProtocolClock(Clock):
         return super().answer(self.taken_over(moment), option)
 
     def taken_over(self, moment: Moment) -> Moment:
-        """A recorded moment, from which the run goes on by itself. Its timers start afresh."""
+        """Turns a recorded moment into a live one, from which the run goes on. Its timers start afresh."""
         if not moment.caption:
             return moment
         dead_letters = {each.serial for each in moment.now.wire if each.receiver in moment.now.crashed}

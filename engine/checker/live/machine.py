@@ -23,7 +23,7 @@ from engine.model import Model
 from engine.properties import Property, Verdict
 
 HOUR: Final = 20
-"""The milliseconds for each unit of a timer's length. A letter takes as long, on average."""
+"""The milliseconds for each unit of a timer's length. A message takes as long, on average."""
 UNTIMED: Final = 150
 RETRY: Final = 80
 """The milliseconds of a timer without a length, and before a client asks the next server."""
@@ -41,7 +41,7 @@ class Timer:
 
 
 class NewRequest(NamedTuple):
-    """The key of a timer that only a poke fires. It stands for the next client."""
+    """The key of a timer that stands for the next client's request. Only a `Poke` fires it."""
 
     is_read: bool
 
@@ -54,12 +54,18 @@ class Retry(NamedTuple):
 
 
 class LiveProtocol(LiveOrders):
-    """The history of a service is the only item of `Configuration.noted`."""
+    """A typed protocol, as a `Machine` that the live cluster can run.
+
+    The history of a service is the only item of `Configuration.noted`.
+    """
 
     id = "typed-protocol"
 
     def __init__(self, program: Program, setup: Setup, says: Mapping[str, Template], goal: str = "") -> None:
-        """`setup` has the program's code. `goal` is the level's task in one line."""
+        """Builds the machine for a program.
+
+        `setup` must already have the program's code. `goal` is the level's task in one line.
+        """
         super().__init__(setup, program.orders, says)
         self.program, self.goal = program, goal
 
@@ -125,7 +131,10 @@ class LiveProtocol(LiveOrders):
         return super().timer_duration(process, key)
 
     def injectable_messages(self, process: int) -> tuple[tuple[int, Any], ...]:
-        """The model offers only those for which the traitors have the seals."""
+        """The (receiver, message) pairs that a traitor might send.
+
+        The model offers only those for which the traitors have the signatures.
+        """
         loyal = [p for p in range(self.processes) if p not in self._world.traitors]
         return tuple(
             (receiver, letter)
@@ -172,7 +181,10 @@ class LiveProtocol(LiveOrders):
         return tuple(replace(each, kept=kept.get(each.name, each.kept)) for each in super().properties())
 
     def _judge(self, goal: Goal, model: Model, now: Configuration, ended: bool = False) -> Verdict:
-        """Only the first unmet goal is reported, since a later one's text may assume that it is met."""
+        """The verdict on one goal in the configuration `now`.
+
+        Only the first unmet "at-the-end" goal is reported, since a later one's text may assume that it is met.
+        """
         verdict = super()._judge(goal, model, now, ended)
         if verdict.holds or goal.when == "never":
             return verdict
@@ -203,13 +215,13 @@ class LiveProtocol(LiveOrders):
         return dict(zip(role.variables, state.variables, strict=True))
 
     def variables(self, process: int, state: Local) -> dict[str, Any]:
-        """The inputs and the player's own variables."""
+        """The variables to show for a process: its inputs, and those that the player has declared."""
         role = self._orders.role_ids[process]
         shown = {*self.program.variables[role], *self.setup.roles[role].inputs}
         return {name: value for name, value in self._named(process, state).items() if name in shown}
 
     def deeds(self, process: int, state: Local) -> list[str]:
-        """All that a process has done, as calls. Those of a service are in its history instead."""
+        """A process's outputs so far, written as calls. Those of a service are in its history instead."""
         return calls_in(self.setup.roles[self._orders.role_ids[process]], self._named(process, state))
 
     def facts(self, process: int, state: Any) -> tuple[tuple[str, str], ...]:

@@ -1,4 +1,7 @@
-"""Plays an attack in the cluster. A cue names its letter by the cue that sent it, so it fits new code too."""
+"""Replays a counterexample in the live cluster, from a script of steps called cues.
+
+A cue names its message by the cue that sent it, so a script also fits an edited protocol.
+"""
 
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
@@ -20,7 +23,7 @@ from engine.timing.asynchronous import Asynchronous
 STEP: Final = 40
 """The milliseconds between two cues."""
 MAX_UNSCRIPTED: Final = 200
-"""How many letters that no cue names are delivered between two cues."""
+"""The most messages that are delivered between two cues although no cue names them."""
 _EVENTS: Final[dict[str, Event]] = {START: Start(None), RESTART: Restart(), DAWN: Timeout(BELL)}
 
 
@@ -29,10 +32,10 @@ class Cue(NamedTuple):
 
     Attributes:
         number: that of the step in the chart; 0 if it is not shown there.
-        event: the kind of a letter, any other event of a handler, `DEATH`, `PARTITION` or `BELL`.
-        letter: what arrives: a letter, a request, or the name of a timer.
-        source: the index of the cue that sent the letter; None for a lie.
-        nth: which of that cue's letters of this kind, from `sender` to `process`, it is.
+        event: the kind of a message, any other event of a handler, `DEATH`, `PARTITION` or `BELL`.
+        letter: what arrives: a message, a request, or the name of a timer.
+        source: the index of the cue that sent the message; None for a lie.
+        nth: which of that cue's messages of this kind, from `sender` to `process`, it is.
         lines: how many lines of the handler run, if not all. It then `crashes`, or the run ends.
         cut_off: after a `PARTITION`, those beyond it.
     """
@@ -55,9 +58,10 @@ def time_of(index: int) -> int:
 
 
 class Performance:
-    """`is_edited` says that the cues come from other code, which may have sent fewer letters.
+    """Plays the cues of an attack against a protocol, and produces the moments to show.
 
-    Both versions send the same letters in the first `unchanged` cues, so what the attack delayed still waits.
+    `is_edited` says that the cues come from other code, which may have sent fewer messages. Both versions send
+    the same messages in the first `unchanged` cues, so what the attack delayed still waits.
     """
 
     def __init__(
@@ -68,7 +72,7 @@ class Performance:
         self._setup = clock.protocol.setup
         self._delayed_until = time_of(unchanged) if unchanged and self._setup.enemy.reliable else 0
         self._letters: dict[int, Message] = {}
-        """The index of a cue -> the letter that it reads."""
+        """The index of a cue -> the message that it delivers."""
         self.skipped: list[Cue] = []
         """The cues that could not be played."""
 
@@ -93,7 +97,7 @@ class Performance:
                 return
 
     def _play(self, moment: Moment, index: int, cue: Cue) -> Moment | None:
-        """None if the cue's letter or timer does not exist."""
+        """Plays a cue, and returns the next moment; None if its message, timer or request is unavailable."""
         if cue.event == PARTITION:
             return poke(
                 self._clock, moment, Poke("split", groups=(cue.cut_off,)) if cue.cut_off else Poke("heal")
@@ -144,7 +148,10 @@ class Performance:
         return [each for each in moment.now.wire if each.serial not in wanted]
 
     def _due_before(self, moment: Moment, index: int) -> list[Message]:
-        """The unscripted letters that cannot wait for a cue. In calm weather, none overtakes its letter."""
+        """The messages that no cue names, and that must leave the network before the cue at `index`.
+
+        In an edited protocol's fault-free run, none overtakes that cue's own message.
+        """
         letters, enemy = self._unscripted(moment), self._setup.enemy
         if not self._is_edited or enemy.asynchronous or enemy.reliable or self._setup.rounds:
             return letters
@@ -153,7 +160,11 @@ class Performance:
         return [] if self.cues[index].event == START else letters
 
     def _without_unscripted(self, moment: Moment, index: int) -> Moment:
-        """Letters that no cue names are lost, or changed nothing. New ones arrive if the weather loses none."""
+        """Clears the network of the messages that no cue names, before the cue at `index`.
+
+        In the original attack, they were lost or changed nothing. Those of an edited protocol are delivered,
+        unless the fault model loses them.
+        """
         if moment.time <= self._delayed_until:
             return moment
         for _ in range(MAX_UNSCRIPTED if self._is_edited else 0):
@@ -167,7 +178,7 @@ class Performance:
         return self._moved(moment, replace(moment.now, wire=wire))
 
     def _with_times(self, moment: Moment, index: int, known: int) -> Moment:
-        """Give the letters after the serial number `known`, and the timers, the times of their cues."""
+        """Gives the timers, and the messages after the serial number `known`, the times of their cues."""
         now, time = moment.now, moment.time
         new, wire, sent = [each for each in now.wire if each.serial > known], list(now.wire), now.sent
         ends = {each.serial: max(time, self._delayed_until) + STEP for each in new}
@@ -189,7 +200,7 @@ class Performance:
         return replace(moment, flights=flights, timers=timers, lost=moment.lost | lost)
 
     def _letter_for(self, cue: Cue, letters: Sequence[Message]) -> Message | None:
-        """If the edit has renamed the cue's kind of letter, any kind will do."""
+        """Finds the message that a cue delivers. If an edit has renamed its kind, any kind will do."""
         fitting = [each for each in letters if (each.sender, each.receiver) == (cue.sender, cue.process)]
         if cue.event in self._setup.letters:
             fitting = [each for each in fitting if each.payload.kind == cue.event]

@@ -1,4 +1,4 @@
-"""One seeded run with the faults of a weather, to show a protocol at work. It is no test of the protocol."""
+"""Plays one seeded run with faults from a fault model, to show a protocol at work. It is no test of it."""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -22,7 +22,7 @@ _SERVICE: Final[Plan] = (
     (1_420, "request"), (1_900, "restart"),
 )  # fmt: skip
 _TASK: Final[Plan] = ((0, "split"), (200, "heal"), (330, "crash"), (450, "restart"))
-"""The faults of a storm, with their times. A weather without one of them leaves it out."""
+"""The faults and requests of a storm, with their times. Those that the fault model lacks are skipped."""
 _LOSS: Final = 0.15
 MAX_CALM: Final = 3_000
 """How many milliseconds a protocol gets to finish its work, once the faults have ended."""
@@ -30,7 +30,7 @@ MAX_MOMENTS: Final = 1_000
 
 
 def storm(clock: ProtocolClock) -> list[Moment]:
-    """Its moments, up to the end of the work or the first broken goal."""
+    """Plays a run with scheduled faults, and returns its moments until the work is done or a goal is broken."""
     setup, dice = clock.protocol.setup, Random(clock.seed)
     moments = [clock.start()]
     for time, kind in _plan(setup):
@@ -53,13 +53,13 @@ def calm(clock: ProtocolClock, moment: Moment) -> Iterator[Moment]:
 
 
 def unmet(clock: ProtocolClock, moment: Moment) -> str:
-    """What would be wrong if the run ended here."""
+    """The sentence for the first goal that would fail if the run ended here; "" if none would."""
     verdicts = clock.protocol.final_verdicts(clock.model, moment.now)
     return next((each.why for each in verdicts if not each.holds), "")
 
 
 def _until(clock: ProtocolClock, moment: Moment, time: int, dice: Random | None = None) -> Iterator[Moment]:
-    """One moment for each event. With `dice`, some letters are lost."""
+    """Runs the clock up to `time`, and yields a moment for each event. With `dice`, some messages are lost."""
     for _ in range(MAX_MOMENTS):
         due = clock.next_time(moment)
         if due is None or due > time or moment.violations:
@@ -80,7 +80,11 @@ def _plan(setup: Setup) -> Plan:
 
 
 def _fault(clock: ProtocolClock, moment: Moment, kind: Fault, dice: Random) -> Moment:
-    """It hits the process that has sent the most letters, which is often a leader."""
+    """Injects one fault or request if that is possible, and returns the resulting moment.
+
+    A lie is chosen at random. Anything else hits the eligible process that has sent the most messages, which is
+    often a leader.
+    """
     now, names, enemy = moment.now, clock.model.machine.names, clock.protocol.setup.enemy
     if kind == "lie":
         choice = clock.model.choice(now)

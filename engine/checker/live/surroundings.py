@@ -1,4 +1,4 @@
-"""What no single process of a typed protocol decides: the clients of a service, and the traitors' seals.
+"""The environment of a typed protocol's live run: a service's clients, and the signatures that traitors know.
 
 Clients are no processes, so a partition never cuts them off. As in the checker, a request enters the history
 when it arrives, and a reply when it is given.
@@ -21,7 +21,7 @@ from engine.timing.surroundings import Events, Surroundings
 MAX_REQUESTS: Final = 64
 """The most clients of a live run. The goals read the whole history after every step."""
 _TICKET_STEP: Final = 100
-"""Once the level's requests are used up, they start again, with tickets that are this much higher."""
+"""How much higher the tickets are each time that the level's requests are used up and start again."""
 
 
 def request_event(server: int, request: Letter) -> Receive:
@@ -29,7 +29,10 @@ def request_event(server: int, request: Letter) -> Receive:
 
 
 def protocol_model(machine: LiveProtocol) -> Asynchronous:
-    """It allows any number of crashes and lost messages, whatever the level's weather does."""
+    """The network model for a typed protocol's live run.
+
+    It allows any number of crashes and lost messages, whatever the level's fault model does.
+    """
     enemy = machine.setup.enemy
     traitors = tuple(map(machine.names.index, enemy.traitors))
     faults = Faults(traitors, captures=None, crashes=maxsize, restarts=maxsize, fifo=not enemy.reorders)
@@ -70,7 +73,7 @@ class ProtocolSurroundings(Surroundings):
         return min(self._servers, key=lambda each: (each in now.crashed, each <= asked))
 
     def _new_request(self, now: Configuration, is_read: bool) -> Letter:
-        """The operations other than a read take turns."""
+        """The next client's request, with an unused ticket. The operations other than a read take turns."""
         assert self._service is not None
         rows, taken = self._service.requests, now.noted[0].requests
         tickets = (row[0].values[0] + lap * _TICKET_STEP for lap in range(MAX_REQUESTS) for row in rows)
@@ -80,7 +83,10 @@ class ProtocolSurroundings(Surroundings):
         return Letter(REQUEST, (ticket, *chosen.values[1:]))
 
     def usable(self, configuration: Configuration, payloads: Sequence[Any]) -> Collection[Any]:
-        """A lie with a loyal seal is possible only once that seal has reached a traitor."""
+        """The messages among `payloads` that traitors can send now.
+
+        One with a loyal signature is possible only once that signature has reached a traitor.
+        """
         seen = frozenset().union(*(each.seen for each in configuration.states))
         return set(writable(self._setup, payloads, seen, 0))
 
@@ -90,7 +96,10 @@ class ProtocolSurroundings(Surroundings):
         return replace(configuration, timers=tuple(self._timers(configuration)))
 
     def _timers(self, now: Configuration) -> Iterable[tuple[int, Any]]:
-        """A client asks until it has a reply, and may be done later. A new one may come to any free server."""
+        """Yields the timers that should be running: the protocol's own, and those that drive its clients.
+
+        A client asks until it has a reply, and may be done later. A new one may come to any free server.
+        """
         assert self._service is not None
         history = now.noted[0]
         again = () if self._service.asks == "once" else history.waiting

@@ -1,5 +1,9 @@
-"""Step 1: turns the code of cards, goals and typed protocols into checked syntax trees.
+"""The compiler's front end: parses protocols and goals, written in a subset of Python, into checked trees.
 
-`syntax` parses cards and goals. For a typed protocol, `outline` splits the text at its headings, and
-`statements`, `expressions` and `aliasing` check the code below each. `program` turns the result into orders.
+Start with `program_of` in `program`, which takes the text of a typed protocol through these passes. `outline`
+splits it at its headings. `statements`, `expressions` and `_calls` check the code below each, resolve its names
+and inline its helpers. `_sharing` is an alias analysis, which lets immutable values behave like Python's
+mutable ones.
+
+`syntax` parses the smaller language of cards, and defines `Code`, the result for both languages.
 """

@@ -30,7 +30,7 @@ _OPTIONS: Final = {
 
 
 class CallChecker(ExpressionChecker):
-    """Copies the body of a helper into each call of it. Its methods raise `CodeError`."""
+    """Checks calls, and inlines a helper's body at each call of it. Its methods raise `CodeError`."""
 
     def _call(self, call: ast.Call, name: str, scope: Scope) -> ast.expr:
         if name in ("send", "print", *self._words.deeds, *self._words.commands):
@@ -85,7 +85,10 @@ class CallChecker(ExpressionChecker):
         return name in (*scope.bound, *scope.locals, *self._names) and name != "count"
 
     def _sealing(self, call: ast.Call, name: str, scope: Scope) -> ast.expr:
-        """A process can only make its own seal."""
+        """Checks a call of `seal` or `sealer`.
+
+        `seal` gets `me` as its signer, so no signature can be forged.
+        """
         if name == "sealer":
             return ast.Call(
                 ast.Name(FIND_SEALER),
@@ -122,9 +125,10 @@ class CallChecker(ExpressionChecker):
     def _arguments(
         self, call: ast.Call, form: str, names: Sequence[str], scope: Scope, defaults: Sequence[ast.expr] = ()
     ) -> list[ast.expr]:
-        """The value for each of `names`. `form` shows the right call, and `defaults` are checked already.
+        """Checks a call's arguments, and returns them in the order of the parameters `names`.
 
-        If the call has a `*`, the first of them is starred, and stands for all before the first named one.
+        `form` shows the right call in an error message, and `defaults` are checked already. If the call has a
+        `*`, the first result is starred, and stands for all before the first named argument.
         """
         first = self._items(call.args, scope)
         named = {str(each.arg): self._value(each.value, scope) for each in call.keywords}
@@ -183,7 +187,7 @@ class CallChecker(ExpressionChecker):
         return ast.Call(ast.Attribute(checked, name), arguments, [])
 
     def _from_keys(self, call: ast.Call, scope: Scope) -> ast.expr:
-        """`dict.fromkeys`, as a comprehension. All keys get the same value, which is computed once."""
+        """Rewrites `dict.fromkeys` as a comprehension. All keys get the same value, which is computed once."""
         if call.keywords or has_star(call.args) or len(call.args) not in (1, 2):
             refuse(call, "the arguments do not fit: write dict.fromkeys(keys, value)")
         keys, value, *_ = self._values([*call.args, at(call, ast.Constant(None))], scope)

@@ -1,4 +1,4 @@
-"""Checks a blank page's own code, such as its goals, with the checker of protocols."""
+"""Checks a level's own expressions, such as its goals, in the language of typed protocols."""
 
 import ast
 from collections.abc import Sequence
@@ -13,7 +13,7 @@ from engine.checker.parse.syntax import CodeError, IsInstance, Vocabulary, refus
 
 @dataclass(frozen=True)
 class PageVocabulary(Vocabulary):
-    """With these names, `parse_expression` and `parse_template` accept the expressions of a protocol."""
+    """A vocabulary that makes `parse_expression` and `parse_template` accept a protocol's language."""
 
     def _checked(self, node: ast.expr) -> tuple[ast.expr, frozenset[str]]:
         try:
@@ -30,7 +30,10 @@ class PageVocabulary(Vocabulary):
 
 
 class LevelChecker(CallChecker):
-    """A level's code also reads attributes. It changes nothing, and cannot tell `True` from `1`."""
+    """Checks an expression in a level file.
+
+    Unlike a protocol, it may read attributes, but it changes nothing, and cannot tell `True` from `1`.
+    """
 
     def __init__(self, words: Vocabulary) -> None:
         super().__init__(Outline(), Words("", words.names, (), {}, {}, ()))

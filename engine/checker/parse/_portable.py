@@ -16,7 +16,10 @@ from unicodedata import category, ucd_3_2_0
 
 MAX_TREE_DEPTH: Final = 200
 MAX_F_STRING_DEPTH: Final = 8
-"""Python's own limits are higher, but depend on its version."""
+"""The deepest nesting of a syntax tree, and of f-strings.
+
+Python's own limits are higher, but depend on its version.
+"""
 
 _QUOTE: Final = "\"\"\"|'''|\"|'"
 _OPENING: Final = rf"(?P<prefix>(?<!\w)[bfruBFRU]{{1,2}})?(?P<quote>{_QUOTE})"
@@ -36,7 +39,7 @@ class Unreadable(Exception):
 
 
 def parse(source: str) -> list[ast.stmt]:
-    """Raises `SyntaxError` or `Unreadable`."""
+    """Parses Python source into statements. Raises `SyntaxError` or `Unreadable`."""
     return _Source(source).parse()
 
 
@@ -47,7 +50,7 @@ def is_printable(text: str) -> bool:
 
 @contextmanager
 def any_letters(is_allowed: bool) -> Iterator[None]:
-    """Within this block, a name may have any letter that this Python knows, as before version 0.6.0."""
+    """A context in which, if `is_allowed`, names may have any letter this Python knows, as before 0.6.0."""
     token = _ANY_LETTERS.set(is_allowed)
     try:
         yield
@@ -63,7 +66,7 @@ def check_letters(name: str, line: int) -> None:
 
 
 class _Source:
-    """A text that begins in line `first`, inside `depth` f-strings."""
+    """A parser for source text that begins in line `first`, inside `depth` f-strings."""
 
     def __init__(self, text: str, first: int = 1, depth: int = 0) -> None:
         self._text, self._first, self._depth = text, first, depth
@@ -115,7 +118,7 @@ class _Source:
         return found
 
     def _parts(self, quote: str, is_raw: bool, end: str) -> list[ast.expr]:
-        """The texts and fields of an f-string, or of a format, up to `end`."""
+        """Parses the literal texts and the fields of an f-string, or of a format specification, up to `end`."""
         parts = list[ast.expr]()
         while not self._skip(end):
             piece = _TEXT.match(self._text, self._at)
@@ -134,7 +137,7 @@ class _Source:
         return _joined(parts, None if is_raw else self._line)
 
     def _field(self, quote: str, is_raw: bool) -> list[ast.expr]:
-        """What follows an opening brace. With `=`, its own text comes first."""
+        """Parses an f-string's field after its opening brace. For `{x=}`, the result begins with its source."""
         if self._depth == MAX_F_STRING_DEPTH:
             self._refuse("these f-strings are too deeply nested: split them into simpler steps")
         self._depth += 1
@@ -170,7 +173,10 @@ class _Source:
 
 
 def _joined(parts: list[ast.expr], escaped_in: int | None) -> list[ast.expr]:
-    """Joins neighbouring texts, and replaces their escapes if they have a line. Nested parts are left alone."""
+    """Merges the adjacent literal parts of an f-string.
+
+    If `escaped_in` gives a line number for errors, their escapes are decoded. Nested parts are left alone.
+    """
     joined = list[ast.expr]()
     for is_text, group in groupby(parts, lambda each: isinstance(each, ast.Constant)):
         if not is_text:
@@ -189,7 +195,10 @@ def _unescaped(text: str, line: int) -> str:
 
 
 class _Markers(ast.NodeTransformer):
-    """Puts the f-strings back. Python has joined their markers with any strings beside them."""
+    """Replaces the markers in a tree with their f-strings.
+
+    Python has joined the markers with any strings beside them.
+    """
 
     def __init__(self, marker: str, f_strings: list[list[ast.expr]]) -> None:
         self._marker, self._f_strings = marker, f_strings

@@ -12,7 +12,10 @@ N = TypeVar("N", bound=ast.AST)
 
 
 def simpler_statements(node: ast.stmt, commands: Collection[str]) -> list[ast.stmt]:
-    """The statements that a shorthand stands for; none for any other. `commands` have no result."""
+    """Expands a shorthand, such as a loop with `else`, into simpler statements; [] for any other statement.
+
+    `commands` names the functions that have no result, such as `send`.
+    """
     return [_at(node, each) for each in _simpler(node, commands)]
 
 
@@ -73,7 +76,7 @@ def _renamed(node: ast.expr, bound: Collection[str]) -> ast.expr:
 
 
 def _without_else(loop: ast.For | ast.While) -> Iterator[ast.stmt]:
-    """A flag records whether the loop has ended without a `break`."""
+    """Rewrites a loop's `else` as an `if` on a flag, which records that there was no `break`."""
     flag = f"no break in the loop of line {loop.lineno}"
 
     def set_flag(value: bool) -> ast.stmt:

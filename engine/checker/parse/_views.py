@@ -26,7 +26,7 @@ def view_name(node: ast.AST) -> str:
 
 
 def written(name: str) -> str:
-    """A view or an iterator in a message."""
+    """How an error message names a view or an iterator, such as ".keys()"."""
     return f".{name}()" if name in VIEWS else f"{name}(…)" if name in ITERATORS else f"a {name}"
 
 

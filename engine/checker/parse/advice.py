@@ -41,7 +41,7 @@ NAMES: Final[Mapping[str, str]] = {
 }
 
 REPLY_NAMES: Final = ("client", "respond", "answer", "send_reply", "response")
-"""What people try in a service, when they want to answer a client."""
+"""The wrong names that people try in a service, when they want to answer a client."""
 
 METHODS: Final[Mapping[str, str]] = {
     **dict.fromkeys(("size", "length", "len"), "write len(items)"),

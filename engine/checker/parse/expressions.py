@@ -38,7 +38,7 @@ N = TypeVar("N", bound=ast.AST)
 
 @dataclass(frozen=True)
 class Words:
-    """What one role's code may use.
+    """The names, messages and commands that one role's code may use.
 
     Attributes:
         names: those that it may read.
@@ -61,7 +61,7 @@ class Words:
 
 @dataclass(frozen=True)
 class Scope:
-    """The body of a handler or a helper, and the place in it.
+    """What is in scope at one point in a handler or a helper.
 
     Attributes:
         given: what the event adds to the role's names.
@@ -116,7 +116,7 @@ class ExpressionChecker(ABC):
         return at(node, self._expression(as_in_python(node), self._deeper(node, scope)))
 
     def _plain_value(self, node: ast.expr, scope: Scope, unknown: Collection[str], message: str) -> ast.expr:
-        """A value that has no effects, and reads none of `unknown`."""
+        """Checks an expression, and rejects it with `message` if it has effects or reads any of `unknown`."""
         value = self._value(node, scope)
         if any(has_effect(each) or getattr(each, "id", "") in unknown for each in ast.walk(value)):
             refuse(node, message)
@@ -245,7 +245,7 @@ class ExpressionChecker(ABC):
         return [self._value(each, scope) for each in nodes]
 
     def _items(self, nodes: Iterable[ast.AST], scope: Scope) -> list[ast.expr]:
-        """Values where `*` is allowed."""
+        """Checks the arguments of a call or the items of a literal, among which `*` is allowed."""
         return [
             at(each, ast.Starred(self._value(each.value, scope)))
             if isinstance(each, ast.Starred)
@@ -291,7 +291,10 @@ def check_stars(place: ast.AST, targets: Iterable[ast.AST]) -> None:
 
 
 def _by_position(items: ast.expr) -> ast.expr:
-    """Items that are picked by their position must not be those of a dictionary."""
+    """Adds a runtime check that items picked by position do not depend on the order of a dictionary.
+
+    Dictionaries are sorted here, so the result could differ from Python's.
+    """
     match items:
         case ast.Call(ast.Attribute(owner, "items" | "keys" | "values" as view), arguments):
             return ast.Call(ast.Attribute(_by_position(owner), view), arguments, [])

@@ -55,7 +55,10 @@ class Outline:
 
 
 def outline_of(text: str, roles: Collection[str], events: Collection[str]) -> Outline:
-    """`text` is indented with spaces. `events` are those other than letters. Raises `CodeError`."""
+    """Parses a protocol's text into its variables, handlers, helpers and constants, with unchecked bodies.
+
+    `text` is indented with spaces. `events` are those other than messages. Raises `CodeError`.
+    """
     if len(text) > MAX_CHARACTERS:
         raise CodeError(f"a protocol may have at most {MAX_CHARACTERS:,} characters: shorten it")
     lines, outline = dedent(straightened(text)).split("\n"), Outline()
@@ -97,7 +100,7 @@ def _add_constants(outline: Outline, node: ast.stmt, role: str) -> None:
 
 
 def _check_unused(outline: Outline, nodes: Iterable[ast.AST], example: str, events: Collection[str]) -> None:
-    """Code that was meant for an event would silently never run."""
+    """Rejects a helper or a message handler that seems meant for an event, and would silently never run."""
     used = {
         getattr(each, "id", None) or getattr(each, "value", None) for node in nodes for each in ast.walk(node)
     }
@@ -116,7 +119,7 @@ def _check_unused(outline: Outline, nodes: Iterable[ast.AST], example: str, even
 
 
 def _parsed(lines: list[str], roles: Collection[str], example: str) -> list[ast.stmt]:
-    """For Python, each heading becomes an `if`."""
+    """Parses a protocol's lines as Python, with each heading replaced by an `if`."""
     try:
         return parse_python("\n".join(_as_python(lines)))
     except CodeError as error:
@@ -190,7 +193,7 @@ def _add_section(
 
 
 def _declared(body: Iterable[ast.stmt], otherwise: str) -> Iterator[tuple[str, ast.expr]]:
-    """Each name with its value. `otherwise` is the message for any other statement."""
+    """Yields the name and the value of each assignment. Any other statement raises the error `otherwise`."""
     for node in body:
         match node:
             case ast.Assign([ast.Name(name)], value) | ast.AnnAssign(ast.Name(name), _, ast.expr() as value):

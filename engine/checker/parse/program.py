@@ -1,4 +1,4 @@
-"""Turns the text of a protocol into orders, with one card for each handler."""
+"""Compiles the text of a protocol into a `Program`, which has a checked syntax tree for each handler."""
 
 import ast
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -52,7 +52,7 @@ class Program:
         roles: the level's, with the player's variables after their own.
         variables: role -> the names of the player's variables.
         headings: the line of each handler's heading. A missing `restart` has that of `start`, which it runs.
-        cards, letters: as in `Setup`.
+        cards, messages: as in `Setup`.
         is_guarded: always true, since shared values behave as in Python.
     """
 
@@ -75,7 +75,7 @@ class Program:
 
 
 def calls_in(role: Role, values: Mapping[str, Any], only_last: bool = False) -> list[str]:
-    """The deeds that these variables record, as calls."""
+    """The outputs that a process's variables record, as texts such as "decide(attack)"."""
     deeds = role.deeds
     calls = ((name, each) for name in deeds for each in values.get(name, ())[-1 if only_last else 0 :])
     return [
@@ -85,7 +85,7 @@ def calls_in(role: Role, values: Mapping[str, Any], only_last: bool = False) -> 
 
 
 def events_of(setup: Setup) -> tuple[str, ...]:
-    """The events other than letters."""
+    """The events that a protocol can handle in this setup, other than the arrival of a message."""
     if setup.service:
         return START, TIMER, RESTART, *(CLIENT_EVENTS if setup.service.holds else (REQUEST,))
     return (START, DAWN) if setup.rounds else (START, TIMER, RESTART)
@@ -113,7 +113,10 @@ def given_names(setup: Setup, public: Collection[str]) -> set[str]:
 
 
 def program_of(text: str, setup: Setup, public: Collection[str]) -> Program:
-    """`public` are the constants that the code may read. Raises `CodeError`."""
+    """Parses and checks the text of a protocol.
+
+    `public` are the constants that the code may read. Raises `CodeError`.
+    """
     with any_letters(setup.release < Release.V0_6):
         outline = outline_of(text, setup.roles, events_of(setup))
     letters = _letters(outline, setup, public)
@@ -152,7 +155,10 @@ def _checker(outline: Outline, words: Words) -> Checker:
 
 
 def _for_service(words: Words, service: Service, outline: Outline) -> Words:
-    """In a service, timers can have lengths and names, and its servers get requests and reply."""
+    """Adds a service's `reply` and timer arguments to what a role may use.
+
+    Raises `CodeError` if the heading of a `request`, `done` or `timer` handler does not fit the service.
+    """
     role, is_server = words.role, words.role == service.role
     request, timer = (outline.handlers.get(Block(role, each)) for each in (REQUEST, TIMER))
     if request and not (is_server and len(request.fields) == len(service.request)):
@@ -195,7 +201,10 @@ def _check_definitions(outline: Outline, words: Words) -> None:
 
 
 def _with_variables(role: Role, outline: Outline, words: Words) -> Role:
-    """The disk comes first, so that the first values in memory can be read from it after a crash."""
+    """The role with the player's variables added, and their initial values checked.
+
+    The disk comes first, so that the first values in memory can be read from it after a crash.
+    """
     own = (each for store in STORES for each in outline.variables if each[:2] == (words.role, store))
     variables, kept = dict[str, Code](), set[str]()
     reserved = {*role.variables, *words.names, *words.letters, *words.commands, "send", "sender", "round"}
@@ -233,7 +242,10 @@ def _checked(checker: Checker, outline: Outline, words: Words, setup: Setup) -> 
 def _with_handlers(
     role: Role, words: Words, handlers: Mapping[Block, Handler]
 ) -> tuple[Role, dict[str, tuple[Code, ...]]]:
-    """The role, with one more variable if its own can share values, and the cards of its handlers."""
+    """Applies the alias analysis to a role's handlers, and returns the role and the `Code` of each handler.
+
+    The role gains the variable `SHARING` if its own variables can share values.
+    """
     first_values = {name: cast(ast.expr, role.variables[name].body[0]) for name in words.variables}
     bodies, sharing = [each.body for each in handlers.values()], None
     if words._release >= Release.V0_6:

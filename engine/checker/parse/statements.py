@@ -54,7 +54,7 @@ class Checker(CallChecker):
         return [at(each, self._statement(each, self._deeper(each, scope))) for each in simple]
 
     def _split(self, node: ast.stmt) -> Iterator[ast.stmt]:
-        """The simpler statements that one stands for."""
+        """Yields the simpler statements that a statement stands for, or else the statement itself."""
         if self._words._release >= Release.V0_7 and (parts := simpler_statements(node, self._commands)):
             yield from (each for part in parts for each in self._split(part))
             return
@@ -129,7 +129,10 @@ class Checker(CallChecker):
         return self._value(node, scope)
 
     def _loop_body(self, body: list[ast.stmt], repeated: Iterable[ast.AST], scope: Scope) -> list[ast.stmt]:
-        """The next turn may read what this one assigns."""
+        """Checks a loop's body.
+
+        All that `repeated` reads counts as used, since the next iteration may read what this one assigns.
+        """
         checked = self._body(body, replace(scope, in_loop=True))
         _mark_read(repeated, scope)
         return checked
@@ -171,7 +174,7 @@ class Checker(CallChecker):
         return self._target(node, scope)
 
     def _effect(self, node: ast.expr, scope: Scope) -> ast.stmt:
-        """An expression that is a whole statement."""
+        """Checks an expression that is a whole statement, such as a `send` or an output."""
         words = self._words
         match node:
             case ast.Call(ast.Name("send")):
@@ -207,7 +210,10 @@ class Checker(CallChecker):
         return ast.Expr(value)
 
     def _timer(self, call: ast.Call, command: str, scope: Scope) -> Action:
-        """Its arguments are the timer's name and its length. Each is None if it is not given."""
+        """Checks a call of `start_timer` or `cancel_timer` in a service.
+
+        The result's arguments are the timer's name and its length. Each is None if it is not given.
+        """
         names = [each for each in self._words.timer_values if command == "start_timer" or each == "name"]
         given = dict(zip(names, call.args, strict=False)) | {str(e.arg): e.value for e in call.keywords}
         length = given.get("length")
@@ -220,7 +226,10 @@ class Checker(CallChecker):
         return Action(command, [self._value(each, scope) for each in values])
 
     def _print(self, call: ast.Call, arguments: Sequence[ast.expr], scope: Scope) -> ast.stmt:
-        """For the search, only the calls in it matter. The rest is checked when its output is shown."""
+        """Turns a `print` into a statement that evaluates its arguments only if they may have side effects.
+
+        Nothing else matters to a search. The rest is checked when its output is shown.
+        """
         calls = [each.func for each in ast.walk(call) if isinstance(each, ast.Call)]
         if _names(calls) & self._outline.helpers.keys() or CHANGES & {
             getattr(each, "attr", "") for each in calls
@@ -279,7 +288,7 @@ def _deletion(target: ast.expr) -> ast.stmt:
 
 
 def _is_plain(place: ast.expr) -> bool:
-    """Whether it is a variable or an item of one, and can be evaluated twice."""
+    """Whether an expression is a variable or an item of one, and can safely be evaluated twice."""
     return bool(root_of(place)) and not any(isinstance(each, ast.Call) for each in ast.walk(place))
 
 

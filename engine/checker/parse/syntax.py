@@ -33,13 +33,16 @@ class CodeLimits(NamedTuple):
 
 CARD_LIMITS: Final = CodeLimits(size=MAX_SIZE, nesting=MAX_SIZE, work=20_000)
 PROTOCOL_LIMITS: Final = CodeLimits(size=5_000, nesting=100, work=200_000)
-"""For typed protocols and their goals, which need room for a log. Code that walks a value is recursive."""
+"""The limits for typed protocols and their goals, which need room for a log.
+
+Nesting is limited because the code that walks a value is recursive.
+"""
 
 FUNCTIONS: Final = {
     "abs": (1, 1), "all": (1, 1), "any": (1, 1), "count": (2, 2), "len": (1, 1), "max": (1, 9), "min": (1, 9),
     "set": (0, 1), "sorted": (1, 1), "sum": (1, 1), "tuple": (0, 1),
 }  # fmt: skip
-"""Name -> the least and the most arguments."""
+"""The functions that cards can call, each with its least and its greatest number of arguments."""
 COMMANDS: Final = ("send", "stop", "start_timer", "cancel_timer")
 
 PLAIN: Final = (
@@ -92,7 +95,7 @@ class Code:
 
     @property
     def sends(self) -> list[tuple[str, str]]:
-        """For each `send`, the name that says to whom ("" for any other expression), and the kind of letter."""
+        """For each `send`, the name of its receivers ("" for any other expression), and the kind of message."""
         found = []
         for node in self.nodes:
             match node:
@@ -115,7 +118,7 @@ class Code:
 
     @property
     def is_check(self) -> bool:
-        """Whether it ends with a yes-or-no question that can stop its block."""
+        """Whether the code ends with an `if` that has no `else`, and can stop its handler."""
         last = self.body[-1:]
         asks = any(isinstance(each, ast.If) and not each.orelse for each in last)
         return asks and replace(self, body=last).calls("stop")
@@ -127,7 +130,7 @@ class Code:
 
     @cached_property
     def names(self) -> tuple[str, ...]:
-        """All that it may read or assign to, and a few more."""
+        """All names in the code, sorted: the variables that it may read or assign to, and others."""
         return tuple(sorted({node.id for node in self.nodes if isinstance(node, ast.Name)}))
 
     @cached_property
@@ -146,7 +149,10 @@ class Print(NamedTuple):
 
 
 class Action(ast.stmt):
-    """In a typed protocol, a deed, or a `send` with its receivers, kind and values as the arguments."""
+    """The node for an output, a `send`, or a service's timer command in a typed protocol.
+
+    The arguments of a `send` are its receivers, the kind of message, and its values.
+    """
 
     _field_types: ClassVar = {"name": str, "arguments": list[ast.expr]}  # `ast.dump` needs it in Python 3.14.
     _fields = tuple(_field_types)
@@ -218,7 +224,10 @@ class Vocabulary:
     functions: Mapping[str, tuple[int, int]] = field(default_factory=FUNCTIONS.copy)
 
     def _checked(self, node: ast.expr) -> tuple[ast.expr, frozenset[str]]:
-        """An expression as the compiler needs it, and the names that it reads. Raises `CodeError`."""
+        """Checks an expression, and returns its tree for the compiler and the names that it reads.
+
+        Raises `CodeError`.
+        """
         checker = _Checker(self)
         checker.expression(node, 0, frozenset())
         return node, frozenset(checker.reads)
@@ -227,7 +236,10 @@ class Vocabulary:
 def parse_statements(
     source: str, words: Vocabulary, origin: tuple[str | int, ...] = (), limit: int = MAX_LENGTH
 ) -> Code:
-    """Raises `CodeError`, also if there are more than `limit` characters."""
+    """Parses and checks the statements of a card.
+
+    Raises `CodeError`, also if there are more than `limit` characters.
+    """
     checker = _Checker(words)
     body = _parse(source, limit)
     for statement in body:
@@ -236,7 +248,7 @@ def parse_statements(
 
 
 def parse_expression(source: str, words: Vocabulary, origin: tuple[str | int, ...] = ()) -> Code:
-    """Raises `CodeError`. An expression may run over several lines."""
+    """Parses and checks one expression, which may run over several lines. Raises `CodeError`."""
     match _parse(" ".join(source.split("\n")).strip()):
         case [ast.Expr(value)]:
             checked, reads = words._checked(value)
@@ -245,7 +257,7 @@ def parse_expression(source: str, words: Vocabulary, origin: tuple[str | int, ..
 
 
 def parse_template(text: str, words: Vocabulary, origin: tuple[str | int, ...] = ()) -> Template:
-    """Raises `CodeError`."""
+    """Splits a text into its literal parts and the checked expressions in its braces. Raises `CodeError`."""
     parts = _PLACEHOLDER.split(text)
     if any("{" in part or "}" in part for part in parts):
         raise CodeError("a brace has no partner: write expressions as {name}, without braces inside")
@@ -263,7 +275,7 @@ def _parse(source: str, limit: int = MAX_LENGTH) -> list[ast.stmt]:
 
 
 def parse_python(source: str, rewrite: ast.NodeTransformer | None = None) -> list[ast.stmt]:
-    """The statements, not yet checked. Raises `CodeError`."""
+    """Parses Python source into unchecked statements. A syntax error becomes a `CodeError` with advice."""
     try:
         with warnings.catch_warnings(action="ignore"):
             body = _portable.parse(source)
@@ -291,7 +303,10 @@ def refuse_unknown(
     other: str = "",
     listed: Iterable[str] | None = None,
 ) -> NoReturn:
-    """Suggests the closest of `known`, or else those that are `listed`."""
+    """Raises a `CodeError` for an unknown name.
+
+    Suggests the closest of `known`, or else those that are `listed`.
+    """
     known = sorted(known)
     close = [each for each in known if each.lower() == name.lower()] or get_close_matches(name[:60], known, 1)
     shown = known if listed is None else sorted(listed)
@@ -349,7 +364,10 @@ class _Checker:
             self.expression(value, depth + 1, frozenset())
 
     def expression(self, node: ast.AST, depth: int, bound: frozenset[str]) -> None:
-        """`bound` has the variables of the comprehensions around the node."""
+        """Checks a card's expression, and adds the names that it reads to `reads`.
+
+        `bound` has the variables of the comprehensions around the node.
+        """
         if depth > MAX_DEPTH:
             refuse(node, f"this is nested more than {MAX_DEPTH} deep: split it into several steps")
         children: Iterable[ast.AST] = ()

@@ -1,5 +1,7 @@
-"""Step 2: runs one handler of one process, which yields its new variables and the letters that it sends.
+"""The compiler's back end and runtime: turns checked trees into Python functions, and runs one handler.
 
-`machine` runs a block of cards, and `typed_machine` a typed handler. Both call `interpreter`, which runs the
-functions that `compiler` makes.
+A handler takes a process's variables and an event, and gives its new variables, messages and outputs.
+`typed_machine` runs those of a typed protocol, and `machine` those made of cards. Both call `interpreter`,
+which runs the functions that `compiler` generates. Their `call_frame` counts every operation, so untrusted code
+ends within the same limits everywhere. `_recording` runs a handler again, for explanations.
 """

@@ -20,11 +20,17 @@ from engine.checker.run.call_frame import _LISTS_TOO_DEEP, Frame
 from engine.checker.values import FrozenDict, items_of, size_of
 
 How = Literal["read", "peek", "compare"]
-"""A "read" uses an iterator up, and a "peek" does not. To "compare" a view is to treat it as a set."""
+"""The ways to read a cell.
+
+A "read" uses an iterator up, and a "peek" does not. To "compare" a view is to treat it as a set.
+"""
 Path = tuple[Any, ...]
 """A variable, and the keys that lead into it."""
 Shared = tuple[tuple[Path, Path | str], ...]
-"""Each place with an earlier one that holds the same cell, or with the name of the constant that it holds."""
+"""A record of aliasing between variables.
+
+It pairs each path with an earlier one that holds the same cell, or with the name of the constant that it holds.
+"""
 
 _SET_METHODS: Final = ("add", "difference_update", "discard", "intersection_update", "remove", "update")
 
@@ -112,12 +118,12 @@ def _fill(frame: Frame, cell: Cell, content: Any) -> Cell:
 
 
 def new(frame: Frame, levels: int, value: Any) -> Any:
-    """A collection in `levels` of cells. Any other value, and any cell, is returned as it is."""
+    """Wraps a collection in `levels` of cells. Any other value, and any cell, is returned as it is."""
     return constant(frame, levels, "", value)
 
 
 def constant(frame: Frame, levels: int, name: str, value: Any) -> Any:
-    """As `new`, for a value that may not be changed."""
+    """Wraps a value in cells, as `new` does, but makes them read-only parts of the constant `name`."""
     return _fill(frame, Cell(levels, name), value) if levels and type(value) in COLLECTIONS else value
 
 
@@ -171,14 +177,17 @@ def open(frame: Frame, how: How, value: Any) -> Any:
 
 
 def open_each(frame: Frame, value: Any) -> tuple[Any, ...]:
-    """The contents of the items."""
+    """A collection's items, each taken out of its own cell."""
     items = tuple(frame.items(open(frame, "read", value)))
     frame.charge(len(items))
     return tuple(open(frame, "read", each) for each in items)
 
 
 def pairs(frame: Frame, value: Any) -> Any:
-    """The argument of `dict` or `.update`. Of the items that could be pairs, only the first part is frozen."""
+    """Takes the argument of `dict` or `.update` out of its cells.
+
+    Of each item that could be a pair, only the key is frozen.
+    """
     content = open(frame, "read", value)
     if type(content) is not tuple:
         return content
@@ -187,7 +196,7 @@ def pairs(frame: Frame, value: Any) -> Any:
 
 
 def arguments(frame: Frame, function: str, *given: Any) -> Any:
-    """The arguments of a built-in function that is called with `*`."""
+    """Takes the arguments of a call with `*` out of their cells, as far as the built-in `function` needs."""
     if function in ("max", "min") and len(given) > 1:
         return given
     if given and function in ("dict", "sum"):
@@ -197,7 +206,7 @@ def arguments(frame: Frame, function: str, *given: Any) -> Any:
 
 
 def freeze(frame: Frame, how: How, value: Any) -> Any:
-    """A value without cells."""
+    """An immutable copy of a value, without cells at any depth."""
     content = open(frame, how, value)
     return content if how == "compare" and type(content) is frozenset else _frozen(frame, value, 0)
 
@@ -227,7 +236,7 @@ def _frozen(frame: Frame, value: Any, depth: int) -> Any:
 
 
 def _refrozen(cell: Cell, parts: list[Any]) -> Any:
-    """The value of a cell with these parts. Usually only one of them is new."""
+    """Rebuilds a cell's immutable value from its frozen items. Usually only one of them is new."""
     if cell.frozen_parts and type(cell.frozen) is FrozenDict:
         changed = list(compress(zip(cell.frozen, parts, strict=True), map(is_not, parts, cell.frozen_parts)))
         if len(changed) == 1:
@@ -236,7 +245,10 @@ def _refrozen(cell: Cell, parts: list[Any]) -> Any:
 
 
 def loop(frame: Frame, line: int, value: Any) -> Iterator[Any]:
-    """The items for a loop, which may change neither their number nor one that is still to come."""
+    """Yields the items for a loop.
+
+    Raises `CodeError` if the loop changes their number, or an item that is still to come.
+    """
 
     if type(value) is not Cell:
         yield from frame.items(value)
@@ -286,7 +298,7 @@ def change(frame: Frame, method: str, owner: Any, *given: Any) -> Any:
 
 
 def _by_value(frame: Frame, cell: Cell, method: str, given: list[Any]) -> tuple[Any, ...]:
-    """A list after a method that compares its items, which are cells."""
+    """The items of a list of cells after `.sort` or `.remove`, which compare the cells' values."""
     items, values = cell.content, _frozen(frame, cell, 0)
     frame.scan(values)
     call_method(values, method, given)  # For its errors.
@@ -297,13 +309,13 @@ def _by_value(frame: Frame, cell: Cell, method: str, given: list[Any]) -> tuple[
 
 
 def set_item(frame: Frame, owner: Any, key: Any, value: Any) -> None:
-    """`owner[key] = value`."""
+    """Performs `owner[key] = value` on a cell."""
     item = open(frame, "read", value) if type(key) is slice else value
     _put(frame, owner, with_item(_content(frame, owner), key, item))
 
 
 def update(frame: Frame, levels: int, operator: type[ast.AST], in_place: bool, old: Any, operand: Any) -> Any:
-    """The result of `+=` or the like."""
+    """Applies an operator such as `+=`, and returns the result. With `in_place`, it changes the cell `old`."""
     result = frame.combined(open(frame, "compare", old), operator, operand)
     if not in_place or type(old) is not Cell or old.view:
         return new(frame, levels, result)
@@ -315,7 +327,10 @@ def update(frame: Frame, levels: int, operator: type[ast.AST], in_place: bool, o
 
 
 def load(frame: Frame, names: Sequence[str], levels: Sequence[int], shared: Shared | None) -> None:
-    """Put variables and a letter's values in cells. `shared` is None if a caller gave only the player's."""
+    """Puts variables and a message's fields in cells, and restores the aliasing that `shared` records.
+
+    `shared` is None if a caller gave only the player's variables.
+    """
     for name, count in zip(names, levels, strict=True):
         frame.names[name] = new(frame, count, frame.names.get(name))
     frame._in_cells = tuple(name for name in names if "." not in name)
@@ -355,12 +370,15 @@ def _save(frame: Frame) -> None:
 
 
 def restore(frame: Frame, levels: int, first: Any, stored: Any) -> Any:
-    """A disk variable: its `first` value if the `stored` one still equals that."""
+    """The cell for a disk variable: `first` if that still equals the `stored` value, or else a new one."""
     return first if _frozen(frame, first, 0) == stored else new(frame, levels, stored)
 
 
 def sharing(frame: Frame, names: Sequence[str], *values: Any) -> Shared:
-    """The record of what these variables share. A view is kept as a copy, and shares nothing."""
+    """Finds the places in these variables that hold the same cell.
+
+    A view is kept as a copy, and shares nothing.
+    """
     places = dict[Cell, tuple[Path, Any]]()
     shared = tuple(_shared_places((), zip(names, values, strict=True), places))
     frame.charge(len(shared) + len(places) // 8)
@@ -370,7 +388,7 @@ def sharing(frame: Frame, names: Sequence[str], *values: Any) -> Shared:
 def _shared_places(
     owner: Path, entries: Iterable[tuple[Any, Any]], places: dict[Cell, tuple[Path, Any]]
 ) -> Iterator[tuple[Path, Path | str]]:
-    """The part of that record for a collection's entries. `places` gets each cell's first owner and key."""
+    """Yields the items of `Shared` for one collection. `places` gets each cell's first owner and key."""
     for key, value in entries:
         if type(value) is not Cell or value.view:
             continue
@@ -387,7 +405,10 @@ def _shared_places(
 
 
 def without_cells(frame: Frame) -> dict[str, Any]:
-    """The frame's names, for code that knows no cells. This is free, and a value beyond a limit is left out."""
+    """The frame's names with immutable values, for code that knows no cells.
+
+    No work is charged, and a value beyond a limit is left out.
+    """
     left, names = frame.left, {}
     for name, value in list(dict.items(frame.names)):
         frame.left = frame.code.limits.work

@@ -21,7 +21,7 @@ from typing import Any, Final
 from engine.checker.run.call_frame import Frame
 
 _BUILTINS: Final = {each.__name__: each for each in (int, len, str, type)}
-"""The only ones that the function can use."""
+"""The only built-ins that a generated function can use."""
 
 
 class FunctionWriter:
@@ -40,7 +40,7 @@ class FunctionWriter:
         self.cost = 0
 
     def constant(self, value: object) -> str:
-        """The name of a global with this value."""
+        """Stores a value in a new global of the function, and returns that global's name."""
         name = f"k{len(self._globals)}"
         self._globals[name] = value
         return name
@@ -57,7 +57,7 @@ class FunctionWriter:
             self.cost = 0
 
     def temporary(self, expression: str, is_safe: bool = False) -> str:
-        """Compute an expression, and return the name of the variable that holds its value."""
+        """Write a line that assigns an expression to a temporary variable, and return that variable's name."""
         self._temporaries += 1
         name = f"t{self._temporaries}"
         self.write(f"{name} = {expression}", is_safe)
@@ -67,7 +67,7 @@ class FunctionWriter:
         return self.temporary(f"{self.constant(function)}({', '.join(arguments)})")
 
     def free_temporaries(self) -> None:
-        """Let the next lines reuse their names."""
+        """Let the next lines reuse the names of the temporary variables."""
         self._temporaries = 0
 
     @contextmanager
@@ -86,6 +86,9 @@ class FunctionWriter:
 
 @lru_cache(maxsize=1_000)
 def _compiled(source: str) -> CodeType:
-    """Code that differs only in its names and constants has the same source, and is compiled once."""
+    """Compiles the source of one function to its code object.
+
+    Code that differs only in its names and constants has the same source, and is compiled once.
+    """
     module = compile(source, "<standing orders>", "exec")
     return next(each for each in module.co_consts if isinstance(each, CodeType))

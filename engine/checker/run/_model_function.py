@@ -10,7 +10,7 @@ from engine.checker.setup import Letter
 
 @dataclass(frozen=True)
 class ModelFunction:
-    """Runs a request at this `process` of the `machine`."""
+    """A `Model.apply` that exposes the `machine` and the `process` whose handler answers its requests."""
 
     machine: TypedMachine
     process: int

@@ -1,4 +1,4 @@
-"""The operations that are too long for the compiler to write out. Each charges for its work."""
+"""The runtime helpers that compiled code calls for longer operations. Each charges for its work."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, Final
@@ -9,11 +9,17 @@ from engine.checker.run.call_frame import Frame
 from engine.checker.values import size_of, text_of, total_size
 
 ENDLESS_TURNS: Final = 1_000
-"""A `while` loop that runs out of work in fewer turns may just have large values, and is not called endless."""
+"""The fewest iterations after which a `while` loop that runs out of work is reported as endless.
+
+With fewer, it may just have large values.
+"""
 _PAIR_OF_NUMBERS: Final = 5
 """What `display` charges for a pair of numbers."""
 _SEALING: Final = FUNCTIONS[MAKE_SEAL], FUNCTIONS[FIND_SEALER]
-"""They get a set as it is. Otherwise a seal on a list would also fit the set of its items."""
+"""The functions that get a set as it is, and not as a sorted tuple.
+
+Otherwise a signature on a list would also fit the set of its items.
+"""
 
 
 def no_field(frame: Frame, value: Any, name: str) -> None:
@@ -31,7 +37,7 @@ def inverted(frame: Frame, value: Any) -> Any:
 
 
 def unpack(frame: Frame, value: Any, count: int, star: int | None) -> tuple[Any, ...]:
-    """The values for `count` targets. The one at index `star` takes those that are left over."""
+    """Unpacks a value for `count` assignment targets. The one at index `star` takes the items left over."""
     items = tuple(frame.items(value))
     if star is None:
         if len(items) != count:
@@ -71,7 +77,7 @@ def choose(frame: Frame, function: Callable[..., Any], first: Any, second: Any) 
 
 
 def candidates(arguments: list[Any]) -> list[Any]:
-    """Several arguments of `max` or `min` become one tuple, so that sets among them stay sets."""
+    """Packs several arguments of `max` or `min` into one tuple, so that sets among them stay sets."""
     return [tuple(arguments)] if len(arguments) > 1 else arguments
 
 
@@ -99,7 +105,7 @@ def key_function(frame: Frame, variable: object, result: Value) -> Callable[[Any
 
 
 def collect(frame: Frame, kind: Callable[[list[Any]], Any], items: Iterable[Any]) -> Any:
-    """The value of a display or a comprehension."""
+    """Builds a collection of this `kind` for a literal or a comprehension, and charges for each item."""
     found = []
     for item in items:
         frame.left -= 1 if type(item) is int else size_of(item)
@@ -110,7 +116,10 @@ def collect(frame: Frame, kind: Callable[[list[Any]], Any], items: Iterable[Any]
 
 
 def display(frame: Frame, items: tuple[Any, ...]) -> Any:
-    """`collect` for a tuple. One that is too small to exceed any limit is measured only once."""
+    """Charges for a tuple or list literal, as `collect` does, and returns it.
+
+    One that is too small to exceed any limit is measured only once.
+    """
     size = total_size(items)
     if size > frame.code.limits.nesting or 2 * size > frame.left:
         return collect(frame, tuple, items)
@@ -119,7 +128,10 @@ def display(frame: Frame, items: tuple[Any, ...]) -> Any:
 
 
 def command(frame: Frame, name: str, arguments: tuple[Any, ...]) -> None:
-    """A deed or a typed `send`. Its arguments are charged as a new tuple, which is rarely measured again."""
+    """Logs a typed protocol's command, such as an output or a `send`.
+
+    Its arguments are charged as a new tuple, which is rarely measured again.
+    """
     size = total_size(arguments)
     if size > frame.code.limits.nesting or size > frame.left:
         frame.made(arguments)
@@ -134,6 +146,6 @@ def receivers(frame: Frame, to: Any) -> tuple[Any, ...]:
 
 
 def send(frame: Frame, to: tuple[Any, ...], kind: str, fields: Sequence[str], values: list[Any]) -> None:
-    """A card's `send`, which names its fields."""
+    """Charges for and logs a card's `send`, which names its fields."""
     frame.charge(len(to) * total_size(values))
     frame.note("send", (to, kind, dict(zip(fields, values, strict=True))))

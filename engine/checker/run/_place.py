@@ -13,7 +13,10 @@ Value = Callable[[Frame], Any]
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """Each of `steps` is an index, with its default if it is a call of `setdefault`."""
+    """The target of a change: a variable, or an item in one, such as `votes[term][sender]`.
+
+    Each of `steps` is an index, with its default if it is a call of `setdefault`.
+    """
 
     name: str
     variable: Value

@@ -21,7 +21,10 @@ MAX_SET_DEPTH: Final = _MAX_SET_DEPTH
 
 _SCANS_PER_OPERATION: Final = 8
 FREE_TEXT: Final = (_SCANS_PER_OPERATION - 3) * 16
-"""Two strings with fewer characters in all are free to `scan`: their size is 3, and 1 more for every 16."""
+"""The total length below which two strings are free to `scan`.
+
+Their size is 3, and 1 more for every 16 characters.
+"""
 _TOO_MUCH_WORK: Final = "this takes too much work: use smaller values, or fewer loops"
 _VALUE_TOO_LARGE: Final = "a value grows beyond {:,} items: keep it smaller"
 _LISTS_TOO_DEEP: Final = "lists are nested more than {} deep: keep the items in one flat list"
@@ -83,7 +86,10 @@ class Stop(Exception):
 
 
 class Frame:
-    """As a context, it charges the meter, and turns Python's errors into a `CodeError`."""
+    """The state of one run of compiled code: its variables, its log, and the operations that it has `left`.
+
+    As a context manager, it charges the meter, and turns Python's errors into a `CodeError`.
+    """
 
     __slots__ = (
         "_allowed", "_changes", "_in_cells", "_meter", "assigned", "bound", "code", "left", "line", "log",
@@ -91,7 +97,10 @@ class Frame:
     )  # fmt: skip
 
     def __init__(self, code: Code, names: Any, meter: Meter | None, logs_all: bool = True) -> None:
-        """Without `logs_all`, the log has only the commands, and `assigned` collects all assignments."""
+        """Prepares a run of `code` on the variables in `names`.
+
+        Without `logs_all`, the log has only the commands, and `assigned` collects all assignments.
+        """
         self.code, self.names, self._meter, self.logs_all = code, names, meter, logs_all
         self.line, self.left = 1, code.limits.work
         if meter:
@@ -140,7 +149,10 @@ class Frame:
             self.log.append(_new_tuple(Statement, (self.line, {}, command, arguments)))
 
     def show(self, call: Print, values: tuple[Any, ...] | None) -> None:
-        """Called after a `print` is logged, with its values if they were computed. A search ignores it."""
+        """A hook that runs after a `print` is logged, with its values if they were computed.
+
+        In a search, it does nothing.
+        """
 
     def charge(self, operations: int) -> None:
         self.left -= operations
@@ -164,7 +176,7 @@ class Frame:
         return length
 
     def items(self, value: Any) -> Any:
-        """A value as a loop reads it. A set is sorted, and that is charged."""
+        """Prepares a value for iteration: sorts a set, and charges for that. Other values are unchanged."""
         if type(value) is not frozenset:
             return value
         self.charge(size_of(value))
@@ -218,7 +230,7 @@ def _added_items(value: Any) -> Any:
 
 
 def _cause(error: Exception) -> str:
-    """Python's message, with the types that the player has written."""
+    """The message of a Python error, with the type names that the player knows, such as "list" for a tuple."""
     text = f"there is no key {brief(error.args[0], True)}" if isinstance(error, KeyError) else str(error)
     if text.endswith("not in list"):  # Some versions of Python print the item, and a set in hash order.
         return "the item is not in the list"

@@ -52,7 +52,10 @@ def value_of(node: ast.AST, bound: Bound = _NOTHING_BOUND) -> Value:
 
 
 class _Compiler(FunctionWriter):
-    """Writes one function. The methods for expressions return the name of the variable with the result."""
+    """Compiles checked nodes into one Python function.
+
+    The methods for expressions return the name of the variable with the result.
+    """
 
     def __init__(self, bound: Bound = _NOTHING_BOUND, defined: Iterable[str] = ()) -> None:
         super().__init__()
@@ -144,18 +147,21 @@ class _Compiler(FunctionWriter):
             self.write(f"frame.show({self.constant(call)}, {values})")
 
     def _logged_value(self, node: ast.AST, statement: ast.AST) -> str:
-        """The value that ends a statement."""
+        """Compiles a statement's last expression, and then its log entry. Returns the value's name."""
         value = self.value(node)
         self._log(statement)
         return value
 
     def _log(self, statement: ast.AST) -> None:
-        """If nothing was assigned, the log's entry is always the same."""
+        """Writes the line that logs a statement. If nothing was assigned, it reuses one constant entry."""
         entry = self.constant(Statement(getattr(statement, "lineno", 1), {}))
         self.write(f"if frame.logs_all: frame.note() if frame.assigned else frame.log.append({entry})")
 
     def _items(self, node: ast.AST) -> str:
-        """What a loop reads. As in Python, a generator computes each item only when the loop needs it."""
+        """Compiles the iterable of a loop.
+
+        As in Python, a generator computes each item only when it is needed.
+        """
         if isinstance(node, ast.GeneratorExp):
             return self._generator(node.elt, node.generators)
         return f"frame.items({self.value(node)})"
@@ -214,7 +220,7 @@ class _Compiler(FunctionWriter):
                 self.write(f"{place}.write(frame, {keys}, {value})")
 
     def _place(self, node: ast.AST) -> tuple[str, str]:
-        """A `Place`, and its keys."""
+        """Compiles the target of a change, and returns the source text for its `Place` and for its keys."""
         place = self._place_of(node)
         name = self.constant(place)
         return name, self.temporary(f"{name}.keys(frame)") if place.steps else "()"
@@ -297,7 +303,7 @@ class _Compiler(FunctionWriter):
         return self.call(_operations.collect, "frame", self.constant(kind), items)
 
     def _values(self, nodes: Iterable[ast.AST]) -> str:
-        """The items of a display, or the arguments of a call, each with a comma."""
+        """Compiles a literal's items or a call's arguments, and returns their names, each with a comma."""
         return "".join(f"{self.value(each)}, " for each in nodes)
 
     def _variable(self, name: str) -> str:
@@ -393,7 +399,10 @@ class _Compiler(FunctionWriter):
         return result
 
     def _collection(self, node: ast.AST) -> tuple[type, str]:
-        """The type of a set, a dictionary or a comprehension, and its items."""
+        """Compiles a set, a dictionary or a comprehension.
+
+        Returns its type, and the source text for its items.
+        """
         match node:
             case ast.Set(parts):
                 return frozenset, f"({self._values(parts)})"
@@ -410,7 +419,7 @@ class _Compiler(FunctionWriter):
         return self.call(self._inner(self._bound, self._defined)._generator_function(item, loops), "frame")
 
     def _generator_function(self, item: ast.AST, loops: Sequence[ast.comprehension]) -> Value:
-        """That of the first loop of a comprehension, which calls those of the others."""
+        """Compiles a comprehension's first loop into a generator function, which calls those of the others."""
         first, *others = loops
         with self.block(f"for item in {self._items(first.iter)}:"):
             variables = {each.id: each for each in ast.walk(first.target) if isinstance(each, ast.Name)}
@@ -437,7 +446,10 @@ def _is_pair(nodes: Sequence[ast.AST]) -> bool:
 
 
 def _while(line: int, loop: Body, frame: Frame) -> Jump | None:
-    """A loop that runs out of work leaves nothing in the log, which would be too long to search or show."""
+    """Runs a compiled `while` loop, and reports it as endless if it runs out of work after many iterations.
+
+    A loop that runs out of work leaves nothing in the log, which would be too long to search or show.
+    """
     logged = len(frame.log)
     try:
         return loop(frame)

@@ -1,4 +1,4 @@
-"""Decides how far a typed protocol's repeated deeds and crashes are counted.
+"""Decides how far a typed protocol's repeated outputs and crashes are counted.
 
 The enemy can cause either any number of times, so exact counts would give a search endless states. Each count
 stops at a limit that comes from the level. Where that could hide a failure, the verdict says so.
@@ -17,14 +17,17 @@ MAX_COUNT: Final = 20
 
 
 class CrashLimit(NamedTuple):
-    """It `is_exact` if the level's code cannot tell any higher count from the `limit`."""
+    """The number at which a process's count of crashes stops.
+
+    It `is_exact` if the level's code cannot tell any higher count from the `limit`.
+    """
 
     limit: int
     is_exact: bool
 
 
 def repeat_limit(setup: Setup) -> int:
-    """How many equal calls of a counted deed are recorded.
+    """How many equal calls of a counted output are recorded.
 
     A goal usually compares that count with a number, a constant, or the items of an input. The limit is two
     above them all, so that one call too many breaks the goal before the limit is reached.

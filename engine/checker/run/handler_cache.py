@@ -19,7 +19,11 @@ MAX_RUNS: Final = 60_000
 
 @dataclass(eq=False, slots=True)
 class HandlerRun:
-    """`names` are those of its first use. It has `read` some, and `touched` has those that it changes too."""
+    """A cached run of a handler, with its log, any error, and its cost.
+
+    `names` has the values that it first ran on, and `read` the names that it read, in order. `touched` also has
+    those that it assigned to, and its commands.
+    """
 
     code: Code
     names: Mapping[str, Any]
@@ -35,7 +39,7 @@ _Question = tuple[str, dict[Any, "_Question | HandlerRun"]]
 
 
 class _Watched(dict[str, Any]):
-    """Notes the names whose first values are read, in order."""
+    """A handler's variables, which record the order in which their initial values are read."""
 
     __slots__ = ("_first", "read")
 
@@ -55,7 +59,7 @@ class _Watched(dict[str, Any]):
 
 
 _unboxed: Final = lru_cache(maxsize=1_000)(unboxed)
-"""A boxed value has no real Booleans, so equal ones have equal results."""
+"""A cached `unboxed`. A boxed value has no real Booleans, so equal ones have equal results."""
 
 
 class _Unboxing(_Watched):
@@ -108,7 +112,7 @@ class _Cache:
 
 @lru_cache(maxsize=1_000)
 def _shared(read: tuple[str, ...], touched: tuple[str, ...]) -> tuple[tuple[str, ...], frozenset[str]]:
-    """Runs that take the same path share these, which saves memory."""
+    """Interns the names that a run has read and touched, so that runs on the same path share their memory."""
     return read, frozenset(touched)
 
 
@@ -117,7 +121,7 @@ _CACHE: Final = _Cache(_Watched)
 _BOXED_CACHE: Final = _Cache(_Unboxing)
 run_handler: Final = _CACHE.run
 run_boxed_handler: Final = _BOXED_CACHE.run
-"""For names whose Booleans are boxed. Those in the log are not."""
+"""Like `run_handler`, for values whose Booleans are boxed. Those in the resulting log are not."""
 
 
 def forget_handler_runs() -> None:

@@ -1,4 +1,4 @@
-"""Runs checked code.
+"""Runs checked code, which it compiles on first use.
 
 Values are immutable and small, and a `Meter` limits the work, so the same code gives the same result
 everywhere, in bounded time and memory.
@@ -85,7 +85,7 @@ def execute(code: Code, names: dict[str, Any], meter: Meter | None = None) -> Ef
 
 
 def fill(template: Template, names: Mapping[str, Any], meter: Meter | None = None) -> str:
-    """A text with the values of its expressions. Raises `CodeError`."""
+    """Fills in a template with the values of its expressions. Raises `CodeError`."""
     meter = meter or Meter(max((part.limits.work for part in template if isinstance(part, Code)), default=0))
     return "".join(part if isinstance(part, str) else _printed(part, names, meter) for part in template)
 

@@ -1,4 +1,4 @@
-"""Runs the blocks of standing orders.
+"""Runs the handlers ("blocks") of a protocol that is made of cards, and evaluates its goals.
 
 `World` calls `run_block`, which has a result for each line, because a crash can follow any of them. `step` runs
 a whole block, as in any other `Machine`.
@@ -21,7 +21,7 @@ from engine.properties import Property, Verdict
 MAX_TOTAL_WORK: Final = 3_000_000
 """The most operations that one machine may spend on its cards and goals."""
 ASYNCHRONOUS_FACTOR: Final = 3
-"""That search gets more, as it tries every letter in every state of a process."""
+"""Multiplies `MAX_TOTAL_WORK` for the asynchronous search, which tries every message in every local state."""
 _CACHED_LINES: Final = 20_000
 
 Variables = tuple[Any, ...]
@@ -42,7 +42,10 @@ def outcome_of(lines: Sequence[LineResult], before: Variables) -> tuple[Variable
 
 
 class OrdersMachine(Machine):
-    """Runs the block for each event. A process has one timer."""
+    """A protocol made of cards, as a state machine that runs a handler for each event.
+
+    A process has one timer.
+    """
 
     id = "standing-orders"
     timing = Timing.ASYNC
@@ -68,7 +71,7 @@ class OrdersMachine(Machine):
         return tuple(value if name in role.kept else first for name, value, first in pairs)
 
     def ignored(self, process: int, state: Variables) -> frozenset[str]:
-        """The kinds of letters that a process does not read."""
+        """The kinds of messages that a process ignores in this state."""
         return self._ignored(process, state)
 
     def _ignored_kinds(self, process: int, state: Variables) -> frozenset[str]:
@@ -79,7 +82,10 @@ class OrdersMachine(Machine):
     def run_block(
         self, process: int, state: Variables, event: str, given: Mapping[str, Any]
     ) -> tuple[LineResult, ...]:
-        """The result of each line that runs. `given` has the round, and a letter's sender and fields."""
+        """Runs a process's handler for an event, and returns the result of each line that runs.
+
+        `given` has the round, and a message's sender and fields.
+        """
         if event in self._roles[process].ignores and event in self.ignored(process, state):
             return ()
         variables, results = self._roles[process].variables, []
@@ -98,13 +104,16 @@ class OrdersMachine(Machine):
     def outcome(
         self, process: int, state: Variables, event: str, given: Mapping[str, Any]
     ) -> tuple[Variables, Sequence[Command]]:
-        """The variables after a whole block, and its commands."""
+        """Runs a whole handler, and returns the new variables and the commands that it gave."""
         return outcome_of(self.run_block(process, state, event, given), state)
 
     def _run_line(
         self, process: int, code: Code, values: tuple[Any, ...]
     ) -> tuple[Mapping[str, Any], tuple[Command, ...], bool]:
-        """The new values of `code.names`, the commands, and whether it stops its block."""
+        """Runs one card.
+
+        Returns the new values of `code.names`, its commands, and whether it stops its handler.
+        """
         names = dict(zip(code.names, values, strict=True))
         effects, commands = execute(code, names, self.meter), list[Command]()
         for receivers, kind, fields in effects.sent:
@@ -120,17 +129,17 @@ class OrdersMachine(Machine):
         return names, tuple(commands), effects.stopped
 
     def used_by(self, process: int, event: str) -> tuple[int, ...]:
-        """The places of the variables that the reaction to an event may depend on."""
+        """The indexes of the variables that the handler of an event may depend on."""
         return tuple(range(len(self._roles[process].variables)))
 
     def idle_places(
         self, process: int, state: Variables, event: str, given: Mapping[str, Any]
     ) -> tuple[int, ...] | None:
-        """If an event makes no line run, the places of the variables that this depends on."""
+        """The indexes of the variables that make a process ignore an event; None if any line runs."""
         return None if self.run_block(process, state, event, given) else self.used_by(process, event)
 
     def may_loop(self) -> bool:
-        """Whether some event can lead to itself, through letters or timers. If not, every run ends."""
+        """Whether some event can lead to itself, through messages or timers. If not, every run ends."""
         causes = TopologicalSorter[str]()
         for block, lines in self.orders.blocks:
             for code in (self.setup.cards[card][setting] for card, setting in lines):
@@ -199,7 +208,7 @@ class OrdersMachine(Machine):
         return evaluate(code, names, self.meter)
 
     def has_failed(self, process: int, state: Variables) -> bool:
-        """Whether a process has run into a mistake in its code. That of a card is raised instead."""
+        """Whether a process has stopped at a runtime error. Never true of cards, whose errors are raised."""
         return False
 
     def is_out_of_room(self, process: int, state: Variables) -> bool:
@@ -220,7 +229,7 @@ class OrdersMachine(Machine):
     # Display.
 
     def words(self, payload: Letter) -> str:
-        """Seals are shown as the initials of their owners, as in "NOTE attack (CP)"."""
+        """A message as short text, with the initials of any signers, as in "NOTE attack (CP)"."""
         parts = [payload.kind]
         for name, value in zip(self.setup.letters[payload.kind], payload.values, strict=True):
             if name == SEALS and value and isinstance(value, tuple):

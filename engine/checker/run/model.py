@@ -1,4 +1,4 @@
-"""Runs the few lines in which a level describes its service on one machine."""
+"""Runs a service's sequential specification, which a level gives as a protocol for one machine."""
 
 from functools import lru_cache
 from typing import Any, Final
@@ -16,7 +16,10 @@ _ORIGIN: Final = ("service", "model")
 
 
 def model_of(machine: TypedMachine, process: int) -> Model:
-    """`machine` runs the model's text. The model raises `CodeError` for a mistake in it."""
+    """Makes a sequential specification from the `request` handler of a process.
+
+    `machine` runs the model's text. The model raises `CodeError` for a mistake in it.
+    """
     names = list(machine.setup.roles[machine.role_ids[process]].variables)
 
     @lru_cache(maxsize=CACHED_OPERATIONS)

@@ -53,7 +53,7 @@ def printed(
 
 
 class _PrintingFrame(Frame):
-    """Logs the lines of output as the `arguments` of their statement."""
+    """A frame that evaluates each `print`, and logs its lines as the `arguments` of its statement."""
 
     def __init__(self, code: Code, names: dict[str, Any]) -> None:
         super().__init__(code, names, None)
@@ -80,7 +80,7 @@ class _PrintingFrame(Frame):
 
 
 class _Printer:
-    """Adds Python's ways to make text to the expressions of the language."""
+    """Evaluates the arguments of one `print`, in which more of Python's text formatting is allowed."""
 
     def __init__(self, call: Print, frame: Frame) -> None:
         self._call, self._check, self._frame = call.call, call.check, frame

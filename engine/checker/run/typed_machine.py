@@ -52,13 +52,16 @@ Kept = tuple[tuple[str, Any], ...]
 
 @dataclass(frozen=True, slots=True)
 class TimerOfLength(RestartTimer):
-    """Only the live cluster reads the length. The enemy may let a timer run out at any moment."""
+    """The command that starts a timer of a given length.
+
+    Only the live cluster reads the length. The adversary may let a timer run out at any moment.
+    """
 
     length: int
 
 
 class Effect(NamedTuple):
-    """What a statement does: it assigns to variables, which record deeds too, or gives commands."""
+    """What a statement does: it assigns to variables, which record outputs too, or gives commands."""
 
     line: int
     assigned: Mapping[str, Any]
@@ -102,14 +105,17 @@ class _Handler(NamedTuple):
 
 
 def _picker(keys: Sequence[Any]) -> Callable[[Any], tuple[Any, ...]]:
-    """Like `itemgetter`, which does not return a tuple for fewer than two keys."""
+    """A function that picks the items at these keys. Unlike `itemgetter`, it always returns a tuple."""
     if len(keys) > 1:
         return itemgetter(*keys)
     return lambda values: (values[keys[0]],) if keys else ()
 
 
 class TypedMachine(OrdersMachine):
-    """A runtime error is saved in the variable `ERROR`, so that a run can show it."""
+    """Runs the handlers of a protocol that the player has typed, and caches their results.
+
+    A runtime error is saved in the variable `ERROR`, so that a run can show it.
+    """
 
     def __init__(self, setup: Setup, orders: Orders) -> None:
         super().__init__(setup, orders)
@@ -127,18 +133,21 @@ class TypedMachine(OrdersMachine):
         """The `runs` of handlers and the results of `first_values` so far: all that is known of the code."""
 
     def _key_of(self, field: str) -> str:
-        """Keeps a value of a letter or a request apart from the `round` and `sender` that the game gives."""
+        """The key of a message's or a request's field among the values that a handler is given.
+
+        A field named `round` or `sender` gets a dot, to keep it apart from the built-in name.
+        """
         return f".{field}" if field in ("round", "sender") and self.setup.release > Release.V0_4 else field
 
     @cached_property
     def boxes_booleans(self) -> bool:
-        """Whether the protocol can tell `True` from `1`. If so, its states and letters have boxed Booleans."""
+        """Whether the protocol can tell `True` from `1`. If so, its states and messages have boxed Booleans."""
         codes = [code for own in self.setup.cards.values() for code in own]
         codes += (code for role in self.setup.roles.values() for code in role.variables.values())
         return any(code.tells_true_from_one for code in codes)
 
     def stored(self, value: Any) -> Any:
-        """A value as it is held in a state or a letter."""
+        """A value as it is held in a state or a message: with boxed Booleans, if the protocol needs them."""
         return boxed(value) if self.boxes_booleans else value
 
     def _loaded(self, value: Any) -> Any:
@@ -182,7 +191,10 @@ class TypedMachine(OrdersMachine):
         return self.starts.setdefault((process, kept), self.stored(tuple(map(names.get, variables))))
 
     def _evaluate(self, code: Code, names: Mapping[str, Any]) -> Any:
-        """The machine's total only ends a search. It must not cause an error in whatever code runs next."""
+        """Evaluates an expression within its own work limit, and adds the work to the machine's total.
+
+        That total only ends a search. It must not cause an error in whatever code runs next.
+        """
         value = evaluate(code, names, meter := Meter(code.limits.work))
         self.meter.used += meter.used
         return value
@@ -191,7 +203,7 @@ class TypedMachine(OrdersMachine):
         return super().view([self._loaded(each) for each in states], down, crashes)
 
     def record(self, process: int, state: Variables) -> Record:
-        """One process as in a `view`, but without `alive`."""
+        """A process's variables as the `Record` that goals read, but without `alive`."""
         name, variables = self.names[process], self._roles[process].variables
         return Record(name, dict(zip(variables, self._loaded(state), strict=True), name=name))
 
@@ -211,7 +223,11 @@ class TypedMachine(OrdersMachine):
     def outcome(
         self, process: int, state: Variables, event: str, given: Mapping[str, Any]
     ) -> tuple[Variables, Sequence[Command]]:
-        """Skips the caches and the result of each line. Errors and boxed Booleans are left to `run_block`."""
+        """Runs a whole handler, and returns the new variables and the commands that it gave.
+
+        This fast path skips the caches and the result of each line. Errors and boxed Booleans are left to
+        `run_block`.
+        """
         handler, places = self._handler(process, event), self._places[process]
         if handler.code is None or state[places[ERROR]] or self.boxes_booleans:
             return super().outcome(process, state, event, given)
@@ -236,7 +252,7 @@ class TypedMachine(OrdersMachine):
     def effects(
         self, process: int, state: Variables, event: str, given: Mapping[str, Any]
     ) -> tuple[Sequence[Effect], Sequence[Effect]]:
-        """Those of all the statements that run, and those that change something."""
+        """Runs a handler, and returns the effects of all its statements, and of those that change something."""
         log, changes, _ = self._run_in(process, state, event, given)
         effects = [changes.get(at, Effect(each.line, {})) for at, each in enumerate(log)]
         return effects, list(changes.values())
@@ -244,7 +260,7 @@ class TypedMachine(OrdersMachine):
     def scope(
         self, process: int, state: Variables, event: str, given: Mapping[str, Any]
     ) -> tuple[Code | None, dict[str, Any]]:
-        """A handler, and the first values of all the names that it could read."""
+        """The code of an event's handler, if any, and the starting value of each name that it could read."""
         handler = self._handler(process, event)
         names = {**self.setup.constants, "me": self.names[process]}
         names |= {name: given[name] for name in ("sender", "round") if name in given}
@@ -339,7 +355,7 @@ class TypedMachine(OrdersMachine):
         return _new_tuple(_Run, (log, changes, run.touched))
 
     def _effect(self, process: int, event: str, statement: Statement, now: dict[str, Any]) -> Effect:
-        """The effect of a command. A deed is also recorded in `now`."""
+        """The effect of a command. An output is also recorded in the variables `now`."""
         line, _, command, arguments = statement
         if command == "send":
             sends = self._commands(line, *self.stored(arguments))
@@ -371,7 +387,10 @@ class TypedMachine(OrdersMachine):
                 raise CodeError(f"no road leads from {me} to {receiver}: {remedy}", line)
 
     def _service_command(self, line: int, command: str, arguments: tuple[Any, ...]) -> Command:
-        """A reply or a deed goes to the history, and is recorded nowhere else."""
+        """Converts a service's timer call, reply or other output into a `Command`.
+
+        An output is sent to `CLIENT`, so it goes to the history, and is recorded nowhere else.
+        """
         if command not in _TIMER_COMMANDS:
             return Send(CLIENT, _new_tuple(Letter, (command, arguments)))
         name, length = arguments
@@ -382,7 +401,7 @@ class TypedMachine(OrdersMachine):
         return RestartTimer(name) if length is None else TimerOfLength(name, length)
 
     def saturated_deeds(self, process: int, state: Variables) -> list[str]:
-        """The counted deeds of which a further call might not be recorded."""
+        """The counted outputs that have reached their limit, so that a further call might not be recorded."""
         counted = (name for name, deed in self._roles[process].deeds.items() if deed.counted)
         calls = {name: Counter(self._loaded(state[self._places[process][name]])) for name in counted}
         return [name for name, counts in calls.items() if self._repeat_limit in counts.values()]
@@ -403,7 +422,7 @@ class TypedMachine(OrdersMachine):
         return bool(state[self._places[process][ERROR]])
 
     def is_out_of_room(self, process: int, state: Variables) -> bool:
-        """Whether its error is only that a value, or the work of an event, has outgrown a limit."""
+        """Whether a process has failed only because a value, or the work of an event, has outgrown a limit."""
         error = state[self._places[process][ERROR]]
         return bool(error) and is_out_of_room(error[1])
 

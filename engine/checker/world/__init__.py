@@ -1,5 +1,8 @@
-"""The runs of standing orders under attack. The player, the search and replay all use this one model.
+"""The model that is checked: a transition system of processes, network and faults, with its goals.
 
-`transitions` defines `World`, which leads from one `state` to the next. It consists of the `reactions` of the
-processes, the possible `moves`, and the `goals`. `trace` plays one run to its end.
+Start with `World` in `transitions`, which leads from one `state` to the next. It combines the `reactions` of
+the processes, the `moves` that the fault model allows, and the `goals`. `trace` plays one run to its end. A
+service adds `clients`, their `history`, and a test of `linearizability`.
+
+The exact searches, replay and the player's own attacks all use this one model.
 """

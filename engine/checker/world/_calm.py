@@ -1,4 +1,4 @@
-"""Follows a typed protocol while nothing goes wrong, and decides whether its "at-the-end" goals are met.
+"""Checks liveness: follows a typed protocol without faults, and decides whether its "at-the-end" goals are met.
 
 They must be met from some moment on, and not just once:
 
@@ -20,15 +20,15 @@ from engine.checker.world.trace import Ending, Trace, calm_steps
 from engine.checker.world.transitions import World
 
 WATCHED_STEPS: Final = 500
-"""For so many steps, a run that neither ends nor repeats itself must keep its goals met."""
+"""The number of steps for which a run that neither ends nor repeats itself must keep its goals met."""
 CLIENT_WAIT: Final = 300
-"""The next client of a script waits for an empty road, but for no more letters than this."""
+"""The most deliveries for which the next client of a script waits for the network to empty."""
 
 
 class Limits(NamedTuple):
-    """A run is cut after so many `timeouts`, `letters` in a row, or `steps` in all.
+    """The limits at which a fault-free run is cut off: `timeouts`, messages in a row, and `steps` in all.
 
-    Once only timers are left and the goals are met, it is `watched` for so many more steps.
+    Once only timers are left and the goals are met, the run is `watched` for that many more steps.
     """
 
     timeouts: int
@@ -38,7 +38,7 @@ class Limits(NamedTuple):
 
 
 class CalmRun(NamedTuple):
-    """A judged run.
+    """The result of following a fault-free run.
 
     Attributes:
         trace: without a failure, it ends where the work is done for good, and only timers are left.
@@ -56,7 +56,7 @@ class CalmRun(NamedTuple):
 def follow(
     world: World, start: State, limits: Limits, in_turn: bool = False, on_step: Callable[[], None] | None = None
 ) -> CalmRun:
-    """The run from a state on. See `calm_steps` for `in_turn`."""
+    """Runs a protocol without faults from `start`, and judges its goals. See `calm_steps` for `in_turn`."""
     if world.setup.release < Release.V0_6:
         from strategikon.released._calm import follow_until_done
 
@@ -126,7 +126,7 @@ class _Follower:
             moves.append(move)
 
     def _client(self, state: State) -> Move | None:
-        """The next step of a service's script, which must go on even if the road is never empty."""
+        """The next move of a service's scripted clients, who must go on even if the network is never empty."""
         world = self._world
         if not state.history or world.enemy.clients:
             return None
@@ -134,7 +134,10 @@ class _Follower:
         return move if move and move.kind == "request" else None
 
     def _violation(self) -> CalmRun:
-        """Once the work is done, it is no failure to outgrow a limit, as any log does if it is left to."""
+        """The result for a run whose last state violates safety.
+
+        Once the work is done, it is no failure to outgrow a limit, as any log eventually does.
+        """
         world, run = self._world, self._trace("violation")
         if self.done_at is None:
             return CalmRun(run, True)
@@ -155,7 +158,10 @@ class _Follower:
         return CalmRun(trace, is_whole, len(self._moves) - len(moves))
 
     def _repeating(self, first: int) -> CalmRun:
-        """A failing run goes round again, up to a state in which a goal is unmet."""
+        """The result for a run that has looped back to its state at index `first`.
+
+        A failing run goes round again, up to a state in which a goal is unmet.
+        """
         loop = range(first, len(self._moves))
         unmet = next((at for at in loop if self._world.unmet(self._states[at])), None)
         if unmet is not None:
@@ -166,7 +172,10 @@ class _Follower:
         return CalmRun(self._trace("loop"), True)
 
     def _cut(self) -> CalmRun:
-        """Goals that were unmet again shortly before the cut are met only by luck."""
+        """The result for a run that has reached one of its limits.
+
+        It fails if finished work was undone shortly before, since its goals are then met only by luck.
+        """
         run, length = self._trace("cut"), len(self._moves)
         if not run.failure and (late := relapses(run, max(length // 2, length - self._limits.watched))):
             return CalmRun(up_to(run, late[-1] + 1), False)

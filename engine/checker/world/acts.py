@@ -1,7 +1,8 @@
-"""An act says what a process reacts to, and leaves out how the enemy arranges that.
+"""Describes a run as acts, and converts between acts and the moves of a `World`.
 
-The searches work with acts, because the enemy would have to copy or hold back a letter long before it knows
-that it needs it. `Replay` adds those moves afterwards.
+An act says what a process reacts to, and leaves out how the adversary arranges that. The searches work with
+acts, because the adversary would have to duplicate or delay a message long before it knows that it needs it.
+`Replay` adds those moves afterwards.
 """
 
 from collections.abc import Sequence
@@ -33,7 +34,7 @@ _MOVES: Final[dict[str, Kind]] = {
 
 
 class Act(NamedTuple):
-    """A process reacts to an event. `crash` is as in `Move`."""
+    """One step of a run, in which a process reacts to an event. `crash` is as in `Move`."""
 
     process: int
     event: Event
@@ -41,7 +42,7 @@ class Act(NamedTuple):
 
 
 def act_of(world: World, state: State, move: Move) -> Act:
-    """The act in a move. Losing, holding or copying a letter is none."""
+    """Converts a move to an act. The move must not be one that drops, delays or duplicates a message."""
     if letters := world.letters_for(state, move):
         letter = letters[move.subject]
         return Act(world.envelope(letter).receiver, letter)
@@ -51,7 +52,7 @@ def act_of(world: World, state: State, move: Move) -> Act:
 
 
 def move_for(world: World, state: State, act: Act) -> Move | None:
-    """The move for an act, unless it is the arrival of a letter, which depends on where that is."""
+    """Converts an act to a move. Returns None for a message's arrival, whose move depends on where it is."""
     process, event, crash = act
     if isinstance(event, str):
         return Move(_MOVES[event], process, crash) if event in _MOVES else Move("event", 0, crash)
@@ -63,9 +64,10 @@ def move_for(world: World, state: State, act: Act) -> Move | None:
 
 
 class Replay:
-    """Makes the moves for acts. The last state depends only on each process's order, so few need a delay.
+    """Turns acts into moves, and adds the drops, delays and duplicates that they need.
 
-    The moments on the way depend on the order of all the acts, which is kept if `in_order` is set.
+    The last state depends only on the order of each process's own acts, so few messages need a delay. The
+    states on the way depend on the order of all the acts, which is kept if `in_order` is set.
     """
 
     def __init__(self, world: World, in_order: bool = False) -> None:
@@ -87,7 +89,7 @@ class Replay:
         self.states.append(self._world.after(self._now, move))
 
     def moves_for(self, acts: Sequence[Act]) -> list[Move]:
-        """Stops early if a goal is broken."""
+        """Performs these acts, and returns all moves so far. Stops early if a goal is broken."""
         self._left = list(acts)
         while self._left and not self.breaks_a_goal:
             candidates = self._left[:1] if self._in_order else self._left
@@ -107,7 +109,11 @@ class Replay:
         self._make(move._replace(crash=act.crash))
 
     def _use_road(self, due: Sequence[Act]) -> None:
-        """Capture the first letter if no act needs it. Else deliver the first that is due, or hold one back."""
+        """Makes one move with a message in flight.
+
+        The oldest is dropped if no act needs it. Otherwise the first that is due is delivered, or the oldest is
+        delayed. A message that is needed again is duplicated first.
+        """
         road, wanted = self._now.road, {act.event: act for act in due}
         at = next((at for at, letter in enumerate(road) if letter in wanted), 0)
         if self._shortage(road[0]) < 0:
@@ -120,18 +126,18 @@ class Replay:
             self._make(Move("hold"))
 
     def _shortage(self, letter: int) -> int:
-        """How many more copies of a letter the remaining acts need than there are."""
+        """How many more copies of a message the remaining acts need than there are."""
         return sum(act.event == letter for act in self._left) - (*self._now.road, *self._now.held).count(letter)
 
     def continue_calmly(self, acts: Sequence[Act]) -> None:
-        """Make the moves for acts in which each letter arrives once, up to any violation."""
+        """Make the moves for acts in which each message arrives once, up to any violation."""
         for act in acts:
             if self._world.violation(self._now):
                 return
             self._make(move_for(self._world, self._now, act) or self._arrival(act))
 
     def _arrival(self, act: Act) -> Move:
-        """On reliable links, it need not be the oldest letter that arrives."""
+        """The move that delivers an act's message. On reliable links, that need not be the oldest one."""
         world, now = self._world, self._now
         if not world.enemy.reliable:
             return Move("deliver", 0, act.crash)

@@ -1,7 +1,7 @@
 """The part of `World` that only a service has: its clients, their history, and timers with names.
 
-Requests, replies and timers are numbered like letters, as envelopes from or to `CLIENT`, and from a process to
-itself. They never go on the road.
+Requests, replies and timers are numbered like messages, as envelopes from or to `CLIENT`, and from a process to
+itself. They never enter the network.
 """
 
 from abc import ABC, abstractmethod
@@ -27,7 +27,7 @@ from engine.checker.world.state import Envelope, Move, State
 
 
 class _Outputs(NamedTuple):
-    """What a handler has sent: letters; (timer, whether it now runs) pairs; and replies and deeds."""
+    """What a handler has sent: messages; (timer, whether it now runs) pairs; and replies and other outputs."""
 
     letters: tuple[int, ...]
     timers: tuple[tuple[int, bool], ...]
@@ -35,7 +35,10 @@ class _Outputs(NamedTuple):
 
 
 def _changed(timers: tuple[int, ...], changes: tuple[tuple[int, bool], ...]) -> tuple[int, ...]:
-    """A timer that is started again becomes the newest."""
+    """The running timers after some starts and cancellations.
+
+    A timer that is started again becomes the newest.
+    """
     running = dict.fromkeys(timers)
     for timer, runs in changes:
         running.pop(timer, None)
@@ -45,7 +48,10 @@ def _changed(timers: tuple[int, ...], changes: tuple[tuple[int, bool], ...]) -> 
 
 
 class Clients(ABC):
-    """`Reactions` provides the attributes and the abstract methods."""
+    """The part of `World` that models a service's clients and named timers.
+
+    `Reactions` provides the attributes and the abstract methods.
+    """
 
     setup: Setup
     enemy: Enemy
@@ -85,14 +91,17 @@ class Clients(ABC):
         return self.envelope_number(Envelope(CLIENT, server, letter))
 
     def new_requests(self, history: History) -> tuple[Letter, ...]:
-        """What the next client may ask: any operation, or else the next in the script of a calm run."""
+        """What the next client may ask: any operation, or else the next in the script of a fault-free run."""
         number, service = len(history.requests), self.service
         if self.enemy.clients:
             return service.requests[number] if number < len(service.requests) else ()
         return service.script[number : number + 1]
 
     def requests(self, state: State) -> tuple[int, ...]:
-        """All that clients can do now. One may ask again after its reply, which may have been lost."""
+        """The envelope numbers of all that clients can send now.
+
+        A client may ask again after its reply, which may have been lost.
+        """
         return self._requests(self.history(state), state.down)
 
     def _possible_requests(self, history: History, down: frozenset[int]) -> tuple[int, ...]:
@@ -101,7 +110,7 @@ class Clients(ABC):
         return tuple(self.request(server, each) for server, each in pairs if server not in down)
 
     def servers_for(self, history: History, letter: Letter) -> Sequence[int]:
-        """Where a client can say this, dead servers included."""
+        """The servers to which a client can send this request or `DONE`, crashed ones included."""
         ticket, service = letter.values[0], self.service
         if service.asks == "anywhere":
             return self.servers
@@ -114,7 +123,7 @@ class Clients(ABC):
         return [each for each in self.servers if each not in history.busy]
 
     def calm_service_move(self, state: State) -> Move | None:
-        """What happens next in a calm run, once the road is empty.
+        """The next move in a fault-free run of a service, once no message is in flight.
 
         A client that has its reply is done. Each waiting client asks each living server that it can, beginning
         with the one that replied last. Then the oldest timer runs out, and they ask again. The script goes on
@@ -153,7 +162,10 @@ class Clients(ABC):
     # Reactions.
 
     def served(self, before: State, move: Move, event: int | str, after: State, process: int) -> State:
-        """Completes the state `after` a handler, whose road still has all that the handler has sent."""
+        """Updates a service's history and timers in the state `after` a handler.
+
+        `after.road` has all that the handler has sent. In the result, it has only the messages.
+        """
         letters, changes, entries = self._outputs(after.road)
         history, timers, asked = self.history(before), before.timers, before.asked
         if move.kind == "request" and isinstance(event, int):

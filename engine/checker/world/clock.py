@@ -1,4 +1,4 @@
-"""Time in a run with a `Clock`: letters have a deadline, and timers a length.
+"""Time in a run with a `Clock`: messages have a deadline, and timers a length.
 
 Time passes in ticks that divide all these durations. Within a tick, events come in any order. As no
 bound is strict, rounding the times of any run to ticks gives another run, so none is missed.
@@ -17,14 +17,17 @@ Letters = Numbering[tuple[Envelope, int]]
 
 
 class Timeline:
-    """A timer waits in `State.later`, as a letter to oneself. It is in `State.timers` once it is due."""
+    """Advances time and schedules the timers in a world with a `Clock`.
+
+    A timer waits in `State.later`, as a message to oneself. It is in `State.timers` once it is due.
+    """
 
     def __init__(self, clock: Clock, machine: OrdersMachine, letters: Letters) -> None:
         self._clock, self._machine, self._letters = clock, machine, letters
         self._tick = gcd(clock.max_delay, *self._lengths())
 
     def _lengths(self) -> list[int]:
-        """The values that the orders give to the timer's variable. One that they compute counts as 1."""
+        """The timer lengths that the protocol can set. A computed length counts as 1."""
         setup, name = self._machine.setup, self._clock.timer
         values = [role.variables[name].body[0] for role in setup.roles.values() if name in role.variables]
         lines = (line for _, lines in self._machine.orders.blocks for line in lines)
@@ -39,7 +42,7 @@ class Timeline:
         return self._letters.values[number][1]
 
     def deadline(self, road: tuple[int, ...]) -> int:
-        """The time by which one of these letters must have arrived; 0 if there are none."""
+        """The earliest deadline of these messages; 0 if there are none."""
         return min(map(self._due, road), default=0)
 
     def can_pass(self, state: State) -> bool:
@@ -49,7 +52,7 @@ class Timeline:
         )
 
     def passed(self, state: State) -> State:
-        """One tick later. If no letter is on the road, nothing can happen before the next timer is due."""
+        """The state one tick later, or, if no message is in flight, when the next timer is due."""
         now = state.round + self._tick if state.road else self.deadline(state.later)
         due = [each for each in state.later if self._due(each) == now]
         timers = tuple(self._letters.values[each][0].sender for each in due)

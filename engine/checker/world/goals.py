@@ -30,17 +30,17 @@ from engine.checker.world.state import (
 )
 
 JAM: Final = "jam"
-"""The failure in which more letters are sent than fit on the road."""
+"""The failure in which more messages are in flight than the network can hold."""
 UNASKED: Final = "unasked"
 """The failure in which a service replies to a ticket that no client has."""
 TIMER_FLOOD: Final = "timer-flood"
 MAX_TIMERS: Final = 1_000
-"""The failure in which more timers than this are running. Only those with names can multiply."""
+"""`TIMER_FLOOD` is the failure in which more timers than this are running. Only named timers can multiply."""
 CACHED_GOALS: Final = 20_000
 _SHOWN_CALLS: Final = 10
 
 _met: dict[Hashable, int] = {}
-"""What the goals of a typed protocol see of a state in which they are met -> the work of checking them."""
+"""Caches the states that meet a typed protocol's goals: what the goals see -> the work of checking them."""
 
 
 def _listed(calls: list[str]) -> str:
@@ -64,14 +64,17 @@ class Goals(Reactions, Clients):
         self._reads_crashes = any(CRASHES in code.reads for code in codes)
         self._names_read = frozenset[str]().union(*(code.reads for code in codes))
         self.saturated_deeds = set[str]()
-        """The deeds whose count has reached its limit while no goal was broken. A later call may be missed."""
+        """The outputs whose count has reached its limit while no goal was broken.
+
+        A later call may be missed.
+        """
         self.goal_work = 0
         """The part of the machine's work that has gone into goals."""
         self._like: dict[tuple[int, Variables], int] = {}
         self._is_safe = cache(self._is_safe_alone)
 
     def violation(self, state: State) -> Failure | None:
-        """What has gone wrong for good."""
+        """The safety violation in a state, if any: a broken "never" goal, an error, or an exceeded limit."""
         if self._has_local_goals and all(map(self._is_safe, count(), self.as_goals_see(state))):
             failure = None
         else:
@@ -84,7 +87,7 @@ class Goals(Reactions, Clients):
     def _has_local_goals(self) -> bool:
         """Whether each "never" goal looks at one process at a time.
 
-        A simulation then checks each process's deeds once, and not again in every combination with the others'.
+        Each process's outputs are then checked once, and not again in every combination with the others'.
         """
         setup = self.setup
         if not setup.typed or setup.provable or setup.rounds or setup.service:
@@ -101,7 +104,10 @@ class Goals(Reactions, Clients):
         )
 
     def _is_safe_alone(self, process: int, local: int) -> bool:
-        """False if the whole state must be judged."""
+        """Whether one process, taken alone, certainly meets the "never" goals.
+
+        If not, the whole state must be judged.
+        """
         machine, values = self.machine, self.values_of(local)
         assert isinstance(machine, TypedMachine)
         if machine.has_failed(process, values) or machine.saturated_deeds(process, values):
@@ -119,7 +125,7 @@ class Goals(Reactions, Clients):
             self.goal_work += machine.meter.used - before
 
     def unmet(self, state: State) -> Failure | None:
-        """What would be wrong if the run ended here."""
+        """The failure of an "at-the-end" goal if the run ended in this state; None if all are met."""
         return self._judged("at-the-end", state)
 
     def _judged(self, when: str, state: State) -> Failure | None:
@@ -158,7 +164,10 @@ class Goals(Reactions, Clients):
         return None
 
     def _service_failure(self, when: str, state: State, history: History) -> Failure | None:
-        """Almost every history is new, but what the goals see of the processes rarely changes."""
+        """The first goal of the kind `when` that a service breaks in this state, if any.
+
+        Almost every history is new, but what the goals see of the processes rarely changes, and is cached.
+        """
         key, before = (state.locals, state.down, state.crashes), self.machine.meter.used
         if key not in self._process_views:
             self._process_views[key] = self.machine.view(
@@ -170,7 +179,11 @@ class Goals(Reactions, Clients):
         return failure
 
     def _first_failure(self, when: str, state: State) -> Failure | None:
-        """States that meet the goals are cached for all worlds, and charged as if they were checked again."""
+        """The first goal of the kind `when` that is broken in this state, if any.
+
+        States that meet a typed protocol's goals are cached for all worlds, and charged as if they were checked
+        again.
+        """
         meter, before = self.machine.meter, self.machine.meter.used
         seen = (
             tuple([own[at] for at in self.visible_places(p)]) for p, own in enumerate(self.variables(state))
@@ -204,7 +217,10 @@ class Goals(Reactions, Clients):
                 yield from self._read_by_goals.intersection(self.machine.saturated_deeds(process, values))
 
     def _views(self, when: str, state: State) -> Iterator[dict[str, Any]]:
-        """The state itself, and for the "never" goals of a typed protocol in rounds, each earlier moment."""
+        """Yields the `view` of each moment at which the goals must be checked.
+
+        That is the state itself, and for the "never" goals of a typed protocol in rounds, each earlier moment.
+        """
         yield self._view(state, self._names_read)
         if when == "never" and self.setup.typed and self.setup.rounds and self.setup.release > Release.V0_4:
             for moment in moments(self.setup, self.variables(state)):
@@ -221,7 +237,10 @@ class Goals(Reactions, Clients):
             raise self.with_deeds(error, view) from None
 
     def with_deeds(self, error: CodeError, view: dict[str, Any]) -> CodeError:
-        """An error in a goal, with the deeds that it could not handle. A service has them in its history."""
+        """Adds the outputs so far to the message of an error in a goal, which could not handle them.
+
+        A service has its outputs in its history, so its error is returned unchanged.
+        """
         if self.setup.service:
             return error
         calls = {
@@ -237,7 +256,7 @@ class Goals(Reactions, Clients):
         return self.view(state) | next((each for each in views if self._failure_in("never", each)), {})
 
     def view(self, state: State) -> dict[str, Any]:
-        """The names that a goal can read."""
+        """The names that a goal can read, with their values in this state."""
         return self._view(state, HISTORY_NAMES)
 
     def _view(self, state: State, wanted: frozenset[str]) -> dict[str, Any]:
@@ -261,14 +280,17 @@ class Goals(Reactions, Clients):
         return state._replace(locals=locals, deaf=deaf)
 
     def _visible_part(self, process: int, local: int) -> int:
-        """The first variables of this process that look the same to the goals, so that few are ever judged."""
+        """Maps a process's local state to the first one seen that looks the same to the goals.
+
+        Only these representatives are ever judged.
+        """
         values = self._variables.values[local]
         return self._like.setdefault(
             (process, tuple([values[at] for at in self.visible_places(process)])), local
         )
 
     def _visible_places(self, process: int) -> tuple[int, ...]:
-        """The places of the variables that the goals read."""
+        """The indexes of this process's variables that the goals read."""
         role = self.setup.roles[self.machine.role_ids[process]]
         read = self._read_by_goals & level_variables(role)
         return tuple(at for at, name in enumerate(role.variables) if name in read)

@@ -1,4 +1,4 @@
-"""What the clients of a service have seen: each request, reply and deed, in order."""
+"""The history of a service: each request, reply and other output, in order."""
 
 from typing import Any
 
@@ -11,7 +11,9 @@ from engine.checker.world.linearizability import Operation, conflict, is_lineari
 
 
 class History:
-    """It never changes. Equal histories of one world are the same object, so they are quick to compare.
+    """An immutable sequence of a service's requests, replies and other outputs.
+
+    Equal histories of one world are the same object, so they are quick to compare.
 
     A search makes one for almost every step, so a longer history shares all that it can with the shorter one.
 
@@ -26,7 +28,7 @@ class History:
     """
 
     def __init__(self, setup: Setup) -> None:
-        """An empty one."""
+        """Makes an empty history."""
         self._records = HistoryRecords(setup)
         self._service, self._next = self._records.service, dict[Entry, History]()
         self.entries: tuple[Entry, ...] = ()
@@ -39,7 +41,10 @@ class History:
         self.replier: int | None = None
 
     def after(self, entry: Entry) -> "History":
-        """A request, a reply or an uncounted deed that only repeats an earlier one adds nothing."""
+        """The history with one more entry.
+
+        A request, a reply or an uncounted output that only repeats an earlier one adds nothing.
+        """
         kind, values = entry.letter
         if kind == REQUEST:
             is_old = values[0] in self.requests
@@ -75,7 +80,7 @@ class History:
         return new
 
     def _repeats_deed(self, entry: Entry) -> bool:
-        """Whether it equals the latest deed of its process."""
+        """Whether an entry is an uncounted output that equals the latest output of its process."""
         if entry.letter.kind == DONE or entry.letter.kind in self._service.counted:
             return False
         for process, letter in reversed(self.entries):
@@ -84,7 +89,10 @@ class History:
         return False
 
     def names(self, wanted: frozenset[str]) -> dict[str, Any]:
-        """What the goals can read of it. Linearizability is slow, and so only there if it is wanted."""
+        """The names through which goals read this history, with their values.
+
+        `linearizable` is slow to compute, so it is included only if it is `wanted`.
+        """
         names: dict[str, Any] = {
             "requests": tuple(self.request_records.values()),
             "history": self.events,
@@ -95,7 +103,10 @@ class History:
         return names
 
     def _recent_start(self) -> int:
-        """Where the last entries by one process begin. They include all that the latest handler has added."""
+        """The index at which the last consecutive entries by one process begin.
+
+        They include all that the latest handler has added.
+        """
         start = len(self.entries)
         while start and self.entries[start - 1].process == self.entries[-1].process:
             start -= 1
@@ -105,13 +116,13 @@ class History:
 
     @cached_property
     def holding(self) -> list[Letter]:
-        """What each client that has its reply will say, if it is not done yet."""
+        """The `DONE` message of each client that has its reply, and still holds the resource."""
         tickets = (each for each in self.replies if each in self.requests and each not in self.done)
         return [Letter(DONE, (each,)) for each in tickets] if self._service.holds else []
 
     @cached_property
     def busy(self) -> set[int]:
-        """The servers to which no new client comes."""
+        """The servers that take no new client, because their current one is not `DONE` yet."""
         return {at for ticket, at in self.servers.items() if self._service.holds and ticket not in self.done}
 
     @cached_property
@@ -121,7 +132,7 @@ class History:
 
     @cached_property
     def outputs(self) -> int:
-        """The number of replies and deeds."""
+        """The number of replies and other outputs."""
         return len(self.entries) - len(self.requests) - len(self.done)
 
     @cached_property
@@ -144,11 +155,11 @@ class History:
 
     @cached_property
     def is_linearizable(self) -> bool:
-        """Raises `CodeError` if the model does."""
+        """Whether the history is linearizable to the service's model. Raises `CodeError` if the model does."""
         model = self._service.model
         return model is None or is_linearizable(self.operations, model.initial, model.apply)
 
     def conflict(self) -> list[Operation]:
-        """The replies that cannot all be true."""
+        """Answered operations that cannot be linearized together; empty if the history is linearizable."""
         model = self._service.model
         return conflict(self.operations, model.initial, model.apply) if model else []

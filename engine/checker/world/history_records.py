@@ -9,14 +9,20 @@ from engine.checker.values import Record
 
 
 class Entry(NamedTuple):
-    """`letter` is a request, a reply or a deed, at this process. The first two begin with their ticket."""
+    """One event in a history: a request, a reply or another output, at this process.
+
+    The values of a request or a reply begin with its ticket.
+    """
 
     process: int
     letter: Letter
 
 
 class HistoryRecords:
-    """The histories of a search have most of their records in common, so each is made only once."""
+    """Builds and caches the records of events and requests.
+
+    The histories of a search have most of their records in common, so each is made only once.
+    """
 
     def __init__(self, setup: Setup) -> None:
         assert setup.service is not None
@@ -24,7 +30,7 @@ class HistoryRecords:
         self.event, self.request = cache(self._event), cache(self._request)
 
     def _event(self, time: int, entry: Entry) -> Record:
-        """An item of `history`."""
+        """The record of an entry, as goals read it in `history`."""
         name, (kind, values) = self._names[entry.process], entry.letter
         fields = dict(zip(self._fields(name, kind), unboxed(values), strict=True))
         return Record(kind, {"time": time, **fields, "kind": kind, "process": name})
@@ -39,7 +45,7 @@ class HistoryRecords:
         return self._setup.roles[self._setup.cast[process]].deeds[kind].fields
 
     def _request(self, known: Record | None, event: Record) -> Record:
-        """An item of `requests`, after one more of the events with its ticket."""
+        """The record of a request, as goals read it in `requests`, after one more event with its ticket."""
         service, happened = self.service, event.fields
         if known is None:
             fields = {name: happened[name] for name in (*service.request, "process", "time")}

@@ -1,4 +1,7 @@
-"""The letters that traitors can write. They choose the contents, but cannot forge a loyal process's seal."""
+"""Enumerates the messages that Byzantine processes (traitors) can send.
+
+They choose the contents, but cannot forge a loyal process's signature.
+"""
 
 from collections.abc import Iterator, Sequence
 from itertools import permutations, product
@@ -12,10 +15,10 @@ from engine.checker.setup import SEALS, Block, Letter, Setup
 from engine.checker.world.state import Envelope
 
 MAX_LIES: Final = 500
-"""The most letters that the traitors may have to choose from."""
+"""The most messages that the traitors may have to choose from."""
 
 Chain = tuple[str, ...]
-"""The seals of a letter."""
+"""The names of a message's signers, in order."""
 
 
 def possible_lies(
@@ -25,7 +28,10 @@ def possible_lies(
     round_: int,
     invented: tuple[Letter, ...] = (),
 ) -> list[Envelope]:
-    """Those that some process has orders for. The arguments are as in `State`."""
+    """All messages that the traitors can send to a living, loyal process that has a handler for them.
+
+    `seen`, `down` and `round_` are as in `State`. `invented` adds to `Setup.forged`.
+    """
     setup, plain, odd = machine.setup, list[Envelope](), list[Envelope]()
     traitors = tuple(map(machine.names.index, setup.enemy.traitors))
     receivers = [p for p in range(machine.processes) if p not in (*traitors, *down)]
@@ -51,12 +57,15 @@ def possible_lies(
 
 
 def overheard(letter: Letter, round_: int) -> Iterator[Letter]:
-    """What `State.seen` keeps of a typed protocol's letter that reaches a traitor in this round."""
+    """The signatures that a traitor learns from a typed protocol's message, as items of `State.seen`.
+
+    `round_` is the round in which the message arrives.
+    """
     return (Letter(SEALS, (round_, seal)) for seal in seals_in(letter.values))
 
 
 def writable(setup: Setup, letters: Sequence[Letter], seen: frozenset[Letter], round_: int) -> Sequence[Letter]:
-    """Those of a typed protocol for which the traitors have all the seals."""
+    """Filters a typed protocol's messages down to those whose signatures the traitors can all make or copy."""
     if not setup.has_seals:
         return letters
     known = {seal for _, (arrival, seal) in seen if arrival <= round_}
@@ -66,7 +75,10 @@ def writable(setup: Setup, letters: Sequence[Letter], seen: frozenset[Letter], r
 def _contents(
     machine: OrdersMachine, role: str, kind: str, seen: frozenset[Letter]
 ) -> Iterator[dict[str, Any]]:
-    """The role's own values. A whole enemy can also copy those of any letter that it has seen."""
+    """Yields each combination of field values that a traitor can put in this kind of message.
+
+    They come from `Role.lies`. With `Setup.whole`, it can also copy those of any message in `seen`.
+    """
     setup, fields = machine.setup, machine.setup.letters[kind]
     names = [name for name in fields if name != SEALS]
     codes = (setup.roles[role].lies[kind][name] for name in names)
@@ -83,7 +95,10 @@ def _contents(
 
 
 def _chains(setup: Setup, kind: str, content: dict[str, Any], own: str, seen: frozenset[Letter]) -> list[Chain]:
-    """Traitors can add their seals to any initial part of a chain that they have seen on this content."""
+    """The signature chains that the traitor `own` can put on this content.
+
+    Traitors can add their signatures to any prefix of a chain that they have seen on it.
+    """
     if not setup.sealed or SEALS not in setup.letters[kind]:
         return [()]
     known: set[Chain] = {()}
@@ -99,7 +114,11 @@ def _chains(setup: Setup, kind: str, content: dict[str, Any], own: str, seen: fr
 
 
 def _odd_chains(setup: Setup, chains: list[Chain], round_: int) -> list[Chain]:
-    """A whole enemy can repeat his seal up to the round's number. Some may also leave it off."""
+    """The malformed variants of these signature chains, which a traitor can send if `Setup.whole` is set.
+
+    It can repeat its signature until the length is the round's number. In some setups, it can also leave it
+    off.
+    """
     sealed = [each for each in chains if each and setup.whole]
     padded = [each + each[-1:] * (round_ - len(each)) for each in sealed if len(each) < round_]
     return padded + [each[:-1] for each in sealed if setup.anonymous or setup.unsealed]

@@ -14,7 +14,10 @@ CONFLICT_NODES: Final = 3_000
 
 
 class Operation(NamedTuple):
-    """`asked` and `answered` are times. One without an answer may take effect at any later time, or never."""
+    """A request and its reply, with the times at which it was `asked` and `answered`.
+
+    One without an answer may take effect at any later time, or never.
+    """
 
     request: Any
     asked: int
@@ -27,12 +30,15 @@ Apply = Callable[[Any, Any], tuple[Hashable, Any]]
 
 
 def is_linearizable(operations: Sequence[Operation], initial: Hashable, apply: Apply) -> bool:
-    """The work can grow with the factorial of the number of unanswered operations."""
+    """Whether the operations are linearizable to the sequential model given by `initial` and `apply`.
+
+    The work can grow with the factorial of the number of unanswered operations.
+    """
     return _may_be_linearizable(operations, initial, apply, maxsize)
 
 
 def _may_be_linearizable(operations: Sequence[Operation], initial: Hashable, apply: Apply, nodes: int) -> bool:
-    """Also true if so many `nodes` are too few to tell.
+    """Searches for a linearization. Returns True if it finds one, or gives up after this many `nodes`.
 
     Orders that need few of the unanswered operations are tried first, since those fit anywhere.
     """
@@ -62,7 +68,7 @@ def _may_be_linearizable(operations: Sequence[Operation], initial: Hashable, app
 
 
 def conflict(operations: Sequence[Operation], initial: Hashable, apply: Apply) -> list[Operation]:
-    """Replies that cannot all be true. Empty if there are none.
+    """Answered operations that cannot be linearized together; empty if the operations are linearizable.
 
     A reply that is not needed for that is forgotten, but its request may still have taken effect. Each one
     multiplies the possible orders, so a long history keeps some replies that may not be needed.

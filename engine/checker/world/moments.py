@@ -1,8 +1,8 @@
 """Reconstructs the moments of a run in rounds, so that "never" goals see each of them.
 
-The search for traitors explores each process alone, and combines them only at dawn. So each process logs the
-order of its deeds, in `DEED_LOG`. Within a round the processes act at the same time, since no letter arrives
-before the next. At the start and at dawn they take turns.
+The search for traitors explores each process alone, and combines them only after the last round (at dawn). So
+each process logs the order of its outputs, in `DEED_LOG`. Within a round the processes act at the same time,
+since no message arrives before the next. At the start and at dawn they take turns.
 """
 
 from collections.abc import Iterator, Sequence
@@ -15,11 +15,11 @@ from engine.checker.run.machine import Variables
 from engine.checker.setup import DEED_LOG, Role, Setup
 
 MAX_MOMENTS: Final = 5_000
-"""The most ways in which the deeds of one round can overlap. That is 7 deeds each for four processes."""
+"""The most ways in which the outputs of one round can overlap. That is 7 outputs each for four processes."""
 
 
 def moments(setup: Setup, states: Sequence[Variables]) -> Iterator[Sequence[Variables]]:
-    """Everybody's variables at each moment after a deed. Only the deeds differ from those in `states`.
+    """Yields all processes' variables at each moment after an output. Only the outputs differ from `states`.
 
     Raises `CodeError` if there are too many.
     """
@@ -42,7 +42,7 @@ def moments(setup: Setup, states: Sequence[Variables]) -> Iterator[Sequence[Vari
 
 
 def _history(role: Role, last: Variables, stage: int) -> list[Variables]:
-    """A process's variables before a stage, and after each of its deeds in that stage."""
+    """A process's variables before a stage, and after each of its outputs in that stage."""
     values = dict(zip(role.variables, last, strict=True))
     log = values[DEED_LOG]
     before = sum(when < stage for when, _ in log)

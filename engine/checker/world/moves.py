@@ -28,7 +28,7 @@ _KINDS: Final = get_args(Kind)
 
 
 class Moves(Reactions, Clients):
-    """The part of `World` that knows the enemy's powers."""
+    """The part of `World` that lists the possible moves: ordinary steps, and the faults that are allowed."""
 
     def __init__(self, setup: Setup, orders: Orders, whole: Reactions | None) -> None:
         super().__init__(setup, orders, whole)
@@ -39,7 +39,7 @@ class Moves(Reactions, Clients):
         """Lies that the traitors can send besides the `forged` ones. Set it before any move."""
 
     def moves(self, state: State) -> list[Move]:
-        """All possible moves. If the run goes on by itself, the first is what happens without an enemy."""
+        """All possible moves. If the run goes on by itself, the first is what happens without faults."""
         moves = self.plain_moves(state)
         moves += self.crashes(state, moves)
         if self.enemy.asynchronous and not state.agenda:
@@ -50,7 +50,7 @@ class Moves(Reactions, Clients):
         return moves
 
     def plain_moves(self, state: State) -> list[Move]:
-        """The first of `moves`: those without a crash, and without the powers of an asynchronous enemy."""
+        """The leading part of `moves`, without crashes, partitions, and asynchronous delays and duplicates."""
         places = self.places(state.road)
         moves = [*(move for at in places for move in self.letter_moves(state, at)), *self.other_moves(state)]
         moves.sort(key=lambda move: _KINDS.index(move.kind))
@@ -72,18 +72,21 @@ class Moves(Reactions, Clients):
         return [p for p in range(self.machine.processes) if p not in state.down | state.cut_off]
 
     def places(self, road: tuple[int, ...]) -> Sequence[int]:
-        """The positions of the letters that may arrive next."""
+        """The positions of the messages in flight that may arrive next."""
         if self.enemy.channels and not self.enemy.reorders:
             channels = [self.envelope(each)[:2] for each in road]
             return [at for at, each in enumerate(channels) if channels.index(each) == at]
         return range(len(road) if self.enemy.reorders else min(1, len(road)))
 
     def traffic(self, road: tuple[int, ...]) -> Hashable:
-        """All that `other_moves` depends on in a road, unless the enemy is asynchronous."""
+        """A cache key for the messages in flight, which has all that `other_moves` reads of them.
+
+        It is not enough in an asynchronous fault model.
+        """
         return self._timeline.deadline(road) if self._timeline else bool(road)
 
     def letter_moves(self, state: State, at: int) -> list[Move]:
-        """What can happen to the letter at a position on the road, if it is its turn."""
+        """The moves that deliver, drop or delay the message at a position, which must be one of `places`."""
         if state.agenda:
             return []
         enemy, moves = self.enemy, [Move("deliver", at)]
@@ -101,7 +104,7 @@ class Moves(Reactions, Clients):
         return code is None or bool(evaluate(code, {**self.setup.constants, **names}, self.machine.meter))
 
     def other_moves(self, state: State) -> list[Move]:
-        """The moves that concern no letter on the road, without crashes."""
+        """The moves that concern no message in flight, such as timeouts, requests and lies, without crashes."""
         if state.agenda:
             return [Move("event")]
         moves = []
@@ -135,7 +138,7 @@ class Moves(Reactions, Clients):
         return range(len(state.timers if self.enemy.asynchronous or self.enemy.reliable else state.timers[:1]))
 
     def crashes(self, state: State, moves: Sequence[Move]) -> list[Move]:
-        """These moves with a crash at each moment of their reactions, if the enemy can cause one."""
+        """The variants of these moves with a crash at each point of their handlers, where one is allowed."""
         causes = ((move, self._cause(state, move)) for move in moves if state.crashes < self.enemy.crashes)
         return [
             move._replace(crash=crash)
@@ -152,21 +155,21 @@ class Moves(Reactions, Clients):
         return tuple(map(self.envelope_number, possible_lies(self.machine, seen, down, round_, self.invented)))
 
     def can_write(self, state: State, letter: Letter) -> bool:
-        """Whether the traitors have all the seals that a letter needs."""
+        """Whether the traitors can make or copy all the signatures in a message."""
         return bool(writable(self.setup, [letter], state.seen, state.round))
 
     def tricks(self, state: State, move: Move) -> int:
-        """How many of the enemy's powers a move uses. Choosing which letter comes first is free."""
+        """The number of faults in a move. Reordering messages does not count."""
         trick = move.kind in ("capture", "hold", "lie", "copy", "kill", "partition")
         trick = trick or self.is_delay(state, move)
         return trick + (move.crash is not None)
 
     def is_delay(self, state: State, move: Move) -> bool:
-        """Whether a move keeps the letters on the road waiting."""
+        """Whether a move fires a timer, or advances the clock if there is one, while messages are in flight."""
         return bool(state.road) and move.kind == ("bell" if self._timeline else "timeout")
 
     def letters_for(self, state: State, move: Move) -> tuple[int, ...]:
-        """The letters among which the subject of a move is a position; () if it concerns no letter."""
+        """The envelope numbers that `move.subject` is an index into; () if the move concerns no envelope."""
         if move.kind == "lie":
             return self.lies(state)
         if self.setup.service and move.kind in ("request", "timeout"):
@@ -174,7 +177,7 @@ class Moves(Reactions, Clients):
         return state.held if move.kind == "release" else state.road * (move.kind in (*ON_ROAD, "copy"))
 
     def _cause(self, state: State, move: Move) -> Cause | None:
-        """The arguments of `_reaction` for a move; None if nobody reacts."""
+        """The process that reacts in a move, with its local state, event and time; None if nobody reacts."""
         event: str | int
         match move.kind:
             case "deliver" | "release" | "lie":

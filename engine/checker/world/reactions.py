@@ -1,4 +1,4 @@
-"""What the processes of a world do when something happens to them. Variables and letters get numbers here."""
+"""Runs the handlers of a world's processes, caches their effects, and numbers local states and messages."""
 
 from collections.abc import Mapping
 from functools import cache, lru_cache
@@ -33,7 +33,7 @@ Cause = tuple[int, int, str | int, int]
 
 
 class AfterDeed(NamedTuple):
-    """A moment within a handler: the deed just done, the `lines` so far, and the number of the variables."""
+    """A point in a handler just after an output: its name, the `lines` so far, and the local state."""
 
     deed: str
     lines: int
@@ -41,19 +41,22 @@ class AfterDeed(NamedTuple):
 
 
 class Reactions:
-    """The first part of `World`. A reaction depends only on the process's own state, so few are computed."""
+    """The part of `World` that runs handlers. A reaction depends only on its `Cause`, so most are cached."""
 
     def __init__(self, setup: Setup, orders: Orders, whole: "Reactions | None") -> None:
-        """The numbers are shared with `whole`."""
+        """Builds the protocol's machine.
+
+        Local states and messages share their numbers with `whole`, if given.
+        """
         self.setup, self.orders, self.enemy = setup, orders, setup.enemy
         self.machine = machine = (TypedMachine if setup.typed else machine_of)(setup, orders)
         self._variables: Numbering[Variables] = whole._variables if whole else Numbering()
         self._letters: Letters = whole._letters if whole else Numbering()
         self._timeline = Timeline(setup.clock, machine, self._letters) if setup.clock else None
         self.met: set[tuple[int, int]] = set()
-        """Each process with each of the variables that it has had so far."""
+        """The (process, number of a local state) pairs that handlers have led to so far."""
         self.stopped_ignoring = False
-        """Whether a process has begun to read a kind of letter again. It may have missed some then."""
+        """Whether a process has stopped ignoring a kind of message. It may have missed some then."""
         self.traitors = tuple(map(machine.names.index, self.enemy.traitors))
         cached = lru_cache(CACHED_RUNS if setup.typed else None)
         self._react, self.effects = cached(self._reaction), cached(self._effects_of)
@@ -74,7 +77,7 @@ class Reactions:
         return self._letters.values[number][0]
 
     def envelope_number(self, envelope: Envelope) -> int:
-        """Only for a world without a clock."""
+        """The number that stands for an envelope in a `State`. Only for a world without a clock."""
         return self._letters((envelope, 0))
 
     def lines(self, cause: Cause) -> tuple[LineResult, ...]:
@@ -84,7 +87,10 @@ class Reactions:
         return len(self.lines(cause))
 
     def _event_of(self, event: str | int, round_: int) -> tuple[str, Mapping[str, Any], Envelope | None]:
-        """The block, the names that it is given, and its letter. `event` is a name, or an envelope's number."""
+        """Decodes an event into its handler's name, the values that this is given, and any envelope.
+
+        `event` is a name, or an envelope's number.
+        """
         given = {"round": min(round_, self.setup.rounds)}
         if isinstance(event, str):
             return event, given, None
@@ -97,9 +103,9 @@ class Reactions:
         return Reaction(process, name, envelope, lines)
 
     def _between_deeds(self, cause: Cause) -> tuple[AfterDeed, ...]:
-        """The moment after each deed of a reaction but the last.
+        """The point after each output of a handler but the last.
 
-        The next deed may undo it, as `leave()` undoes `enter()`, so "never" goals must see these moments too.
+        The next output may undo it, as `leave()` undoes `enter()`, so "never" goals must see these points too.
         """
         if self.setup.release == Release.V0_4:
             return ()
@@ -118,7 +124,10 @@ class Reactions:
     def _effects_of(
         self, cause: Cause, crash: int | None, stop: int | None = None
     ) -> tuple[int, tuple[int, ...], bool | None, frozenset[Letter]]:
-        """The new variables, the letters to loyal processes, the timer, and the sealed letters to traitors.
+        """Runs a handler up to any `crash`, and returns its effects.
+
+        They are the new local state, the messages to loyal processes, whether the timer now runs (None if it is
+        untouched), and the signed messages that traitors get.
 
         With `stop`, only that many lines have run so far.
         """

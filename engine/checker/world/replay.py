@@ -1,4 +1,7 @@
-"""A plan is a run whose moves name letters by envelope, not by position. It can be edited and replayed."""
+"""Converts runs to plans and back, so that they can be edited and replayed.
+
+A plan is a run whose moves name messages by envelope, not by position.
+"""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -29,7 +32,10 @@ def carried_out(world: World, plan: Iterable[Move]) -> list[Move]:
 
 
 def lifted(attack: Trace, world: World) -> Trace:
-    """An attack in `world.narrow` as a run of `world`, unless it fails only because of the narrow constants."""
+    """Replays a counterexample from `world.narrow` in the whole `world`.
+
+    It is returned unchanged if it fails only because of the narrow constants.
+    """
     moves = tuple(carried_out(world, plan_of(attack)))
     again = play(world, moves)
     if not again.failure or not attack.failure or again.failure.goal != attack.failure.goal:

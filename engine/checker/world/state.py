@@ -1,4 +1,4 @@
-"""The states and moves of a run of standing orders. `transitions` says how they follow each other."""
+"""The states and moves of a protocol's run. `transitions` says how they follow each other."""
 
 from collections.abc import Hashable
 from typing import Any, Final, Generic, Literal, NamedTuple, Self, TypeVar
@@ -14,9 +14,9 @@ Kind = Literal[
     "event", "deliver", "wake", "release", "timeout", "bell", "capture", "hold", "lie", "copy", "kill",
     "request", "partition", "heal",
 ]  # fmt: skip
-"""In the order in which a run without an enemy prefers them."""
+"""The kinds of `Move`, in the order in which a fault-free run prefers them."""
 ON_ROAD: Final = ("deliver", "capture", "hold")
-"""The moves that take a letter off the road."""
+"""The kinds of moves that take a message out of `State.road`."""
 
 
 class Envelope(NamedTuple):
@@ -30,18 +30,18 @@ class State(NamedTuple):
 
     Attributes:
         locals: each process's variables.
-        road: the letters that can arrive now, oldest first.
+        road: the messages that can arrive now, oldest first.
         timers: the processes whose timers are running, oldest first. In a service, their envelopes.
         agenda: the (process, event) pairs that come before anything else, such as the starts.
         captures, delays, holds, crashes, lies: how many the enemy has used. Unlimited captures are not counted.
         down: the processes that have crashed for good.
         round: from 1, if there are rounds. It is one more than their number once dawn is due. If there
             is a clock instead, this is the time.
-        later: the letters for the next round. With a clock, the timers that are not due yet.
-        seen: the sealed letters that the traitors have received.
-        held: the letters that the enemy holds back, oldest first.
+        later: the messages for the next round. With a clock, the timers that are not due yet.
+        seen: the sealed messages that the traitors have received.
+        held: the messages that the enemy holds back, oldest first.
         asleep: the latecomers who have not started yet.
-        deaf: the (process, kind of letter) pairs that are ignored.
+        deaf: the (process, kind of message) pairs that are ignored.
         lied_to: the processes that have had their one lie, if the enemy has no `repeats`. If it has no
             `duplicates`, also `~number` for each envelope that it has sent.
         history: that of a service.
@@ -71,12 +71,15 @@ class State(NamedTuple):
     cut_off: frozenset[int] = frozenset()
 
     def with_road(self, road: tuple[int, ...]) -> "State":
-        """Several times as fast as `_replace`."""
+        """A copy with other messages in flight. This is several times as fast as `_replace`."""
         return tuple.__new__(State, (self.locals, road, *self[2:]))
 
 
 class Cut(int):
-    """The number of lines that run before a crash, of which the last sends only its first `letters`."""
+    """A crash point in the middle of a broadcast.
+
+    Its value is the number of lines that run. `letters` is the number of messages that the last of them sends.
+    """
 
     letters: int
 
@@ -103,9 +106,9 @@ class Move(NamedTuple):
 
     Attributes:
         kind: "event" runs the first item of the agenda, "wake" starts a latecomer, "release" delivers a
-            held letter, "copy" holds back a copy of a letter, "kill" stops a process for good, and "bell"
+            held message, "copy" holds back a copy of a message, "kill" stops a process for good, and "bell"
             ends a round or lets time pass. "partition" cuts a process off, and "heal" ends that for all.
-        subject: a position on the road or in `held`, a process, or an index into `World.lies` or
+        subject: a position in `road` or in `held`, a process, or an index into `World.lies` or
             `World.requests`. For a timeout in a service, a position in `timers`.
         crash: the process crashes after this many lines of its block, or at a `Cut`; None if it does not.
     """
@@ -116,7 +119,7 @@ class Move(NamedTuple):
 
     @property
     def label(self) -> str:
-        """Its name in saved games."""
+        """The move's name in saved games."""
         return f"{self.kind} {self.subject}" + ("" if self.crash is None else f", crash after {self.crash}")
 
 
@@ -128,7 +131,7 @@ class Failure(NamedTuple):
 
 
 class Reaction(NamedTuple):
-    """A process's reaction: its `event`, the `envelope` if that is a letter, and the lines that run."""
+    """One run of a handler: its process, its `event`, any message's `envelope`, and each line's result."""
 
     process: int
     event: str
@@ -143,7 +146,7 @@ class Reaction(NamedTuple):
         return self._replace(lines=lines)
 
     def cuts(self) -> list[Cut]:
-        """The moments between two letters of one line."""
+        """The crash points between two messages that one line sends."""
         sends = (sum(isinstance(each, Send) for each in line.commands) for line in self.lines)
         return [Cut(line, letters) for line, count in enumerate(sends, 1) for letters in range(1, count)]
 

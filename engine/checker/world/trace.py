@@ -1,4 +1,4 @@
-"""Plays one run of standing orders to its end, and says whether it fails."""
+"""Plays one run of a protocol to its end, and says whether it fails."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -9,9 +9,9 @@ from engine.checker.world.state import Failure, Move, State
 from engine.checker.world.transitions import World
 
 MAX_STEPS: Final = 300
-"""After this many steps beyond the given moves, a run is cut off without a result."""
+"""The most steps beyond the given moves, after which a run is cut off without a result."""
 IDLE: Final = "idle"
-"""The failure in which the orders wait for a timer although the enemy has done nothing, with an item undone."""
+"""The failure in which a protocol waits for a timer with work left to do, although there has been no fault."""
 
 Ending = Literal["violation", "quiet", "loop", "cut", "harassed"]
 
@@ -20,8 +20,8 @@ Ending = Literal["violation", "quiet", "loop", "cut", "harassed"]
 class Trace:
     """A finished run. `states` has one more item than `moves`.
 
-    It ends at a violation, when all is quiet, when it has begun to repeat itself, or where it was cut off.
-    One that is "harassed" is the beginning of a long run in clear weather, in which lies put off the work.
+    It ends at a violation, when all is quiet, when it has begun to repeat itself, or where it was cut off. One
+    that is "harassed" is the beginning of a long run on a timely network, in which lies put off the work.
     """
 
     world: World
@@ -36,7 +36,7 @@ class Trace:
 
 
 def calm_move(world: World, state: State) -> Move | None:
-    """The next move without an enemy: the oldest letter arrives, or else the oldest timer runs out."""
+    """The next move of a fault-free run: the oldest message arrives, or else the oldest timer runs out."""
     if state.road and not state.agenda:
         # Servers that poll for a lock never leave the road empty, so its holder must not wait for that.
         departure = world.departure(state) if state.history and world.enemy.clients else None
@@ -47,7 +47,7 @@ def calm_move(world: World, state: State) -> Move | None:
 
 
 def calm_steps(world: World, state: State, in_turn: bool = False) -> Iterator[tuple[State, Move | None]]:
-    """Each state of a run without an enemy, with its next move. That is None once nothing more happens.
+    """Yields each state of a fault-free run, with its next move. That is None once nothing more happens.
 
     With `in_turn`, the timers run out in the order of their processes, however long ago they were started.
     """
@@ -62,13 +62,16 @@ def calm_steps(world: World, state: State, in_turn: bool = False) -> Iterator[tu
 
 
 def is_idle(world: World, state: State, move: Move) -> bool:
-    """Whether a move waits for a timer with work left to do, which is a failure before the first trick."""
+    """Whether a move waits for a timer with work left to do, which is a failure before the first fault."""
     waits = move.kind == "timeout" and not state.road and not state.asleep
     return waits and world.setup.prompt and world.unmet(state) is not None
 
 
 def play(world: World, given: Sequence[Move] = ()) -> Trace:
-    """Make these moves, and then let the run go on calmly. Raises `ValueError` if one is impossible."""
+    """The run that begins with these moves, and goes on without faults.
+
+    Raises `ValueError` if a move is impossible.
+    """
     states, moves = [world.initial()], list[Move]()
     ending, failure = _run(world, given, states, moves)
     # Waiting for a timer is the lesser fault, so it is reported only if nothing else goes wrong.

@@ -1,7 +1,7 @@
-"""The transition relation of standing orders under attack. The player, the search and replay all use it.
+"""The transition relation of a protocol under a fault model. The player, the search and replay all use it.
 
-It differs from the engine's other models in the enemy's powers: a crash can come between two lines, and a timer
-that runs out while letters are on the road counts as a trick.
+It differs from the engine's other models in its faults: a crash can come between two lines, and a timer that
+runs out while messages are in flight counts as a fault.
 """
 
 from collections.abc import Collection
@@ -39,23 +39,30 @@ def _without(items: tuple[int, ...], at: int) -> tuple[int, ...]:
 
 
 class World(Moves, Goals, Transitions[State]):
-    """Its methods raise `CodeError` if a card or a goal does."""
+    """A protocol under a fault model, as a transition system.
+
+    A run starts at `initial`. `moves` lists the possible steps, and `after` takes one. `violation` and `unmet`
+    check a state against the goals. The methods raise `CodeError` if a card or a goal does.
+    """
 
     def __init__(
         self, setup: Setup, orders: Orders, focus: Narrow | None = None, whole: "World | None" = None
     ) -> None:
-        """`focus` is the enemy of `narrow`. A narrow world shares its states with the `whole` one."""
+        """Builds the model of the protocol `orders` in a setup.
+
+        `focus` is the fault model of `narrow`. A narrow world shares its states with the `whole` one.
+        """
         super().__init__(setup, orders, whole)
         self.focus, self.whole = focus, whole
         self._due, self._initial = cache(self._due_for), cache(self._initial_state)
 
     @cached_property
     def narrow(self) -> "World":
-        """The same world with only the part of the enemy that is in `focus`."""
+        """The same world, with its fault model restricted to `focus`."""
         return World(self.setup.narrowed(self.focus), self.orders, whole=self) if self.focus else self
 
     def close(self) -> None:
-        """Free all that it has cached, after which it cannot be used.
+        """Free all of the world's caches, after which it cannot be used.
 
         The caches refer back to it, and the garbage collector takes several times as long to free them.
         """
@@ -75,7 +82,7 @@ class World(Moves, Goals, Transitions[State]):
         return first._replace(deaf=first.deaf.union(*deaf), history=history)
 
     def _due_for(self, event: str, down: frozenset[int]) -> tuple[tuple[int, str], ...]:
-        """The loyal processes that have orders for an event."""
+        """A (process, event) pair for each loyal process that handles the event, and is not `down`."""
         roles = enumerate(self.machine.role_ids)
         absent = {*down, *self.traitors}
         return tuple((p, event) for p, role in roles if p not in absent and self.orders[Block(role, event)])
@@ -88,7 +95,7 @@ class World(Moves, Goals, Transitions[State]):
         return changed.with_road(self.readable(changed, road) + changed.road)
 
     def change(self, state: State, move: Move) -> State:
-        """Like `after`, but the road has only the letters that the move puts on it."""
+        """The state after a move, but with only the messages in `road` that the move adds. See also `after`."""
         cause = self._cause(state, move)
         return self._after_reaction(state, move, cause) if cause else self._without_reaction(state, move)
 
@@ -168,7 +175,10 @@ class World(Moves, Goals, Transitions[State]):
         return reaction.until(stop) if stop else reaction
 
     def _failing_line(self, state: State, move: Move, cause: Cause) -> int | None:
-        """If a deed breaks a goal, and the rest of its handler would hide that, the run ends at that line."""
+        """The number of lines after which a handler must stop to show a violation; None if it runs to its end.
+
+        It stops where an output breaks a goal, if the rest of the handler would hide that.
+        """
         if not self.setup.typed or self.setup.rounds or move.crash is not None:
             return None
         process, before, _, _ = cause
@@ -186,7 +196,7 @@ class World(Moves, Goals, Transitions[State]):
         return next((each.lines for each in between if self.violation(with_variables(each.variables))), None)
 
     def readable(self, state: State, letters: tuple[int, ...]) -> tuple[int, ...]:
-        """The letters whose receivers are alive, do not ignore them, and are not beyond a partition."""
+        """The messages whose receivers are alive, do not ignore them, and are not beyond a partition."""
         if not (letters and (state.down or state.deaf or state.cut_off)):
             return letters
         return tuple(

@@ -1,4 +1,4 @@
-"""Gives immutable values Python's meaning, in which two names can hold the same list.
+"""Alias analysis: lets two names hold the same list, as in Python, although the values are immutable.
 
 The searches need immutable values, and most code cannot tell the difference. `analysis` finds the values for
 which it can: those that may be changed while something else holds them. `lowering` rewrites the checked tree so

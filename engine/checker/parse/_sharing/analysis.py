@@ -11,10 +11,10 @@ from engine.checker.parse.syntax import Action, Invoke
 
 
 class Analysis(ExpressionFlow):
-    """The result for a role's first values and the bodies of its handlers.
+    """The alias analysis of one role's initial values and handlers, which finds the values that need cells.
 
     Attributes:
-        locals: for each handler, the groups of its local variables, which include its letter's values.
+        locals: for each handler, the groups of its local variables, which include its message's values.
         in_place: the statements such as `+=` that change a value, instead of making a new one.
     """
 
@@ -23,7 +23,7 @@ class Analysis(ExpressionFlow):
         self.locals: list[Mapping[str, Group]] = []
         self.in_place: set[ast.AST] = set()
         self._result = Group()
-        """That of the helper function around the current place."""
+        """The group of the return value of the helper that is being analysed."""
         self._updates: dict[int, ast.AugAssign] = {}
         """The statements that may be `in_place`, by their index among the changes."""
         for name, value in first_values.items():
@@ -102,7 +102,7 @@ class Analysis(ExpressionFlow):
                     self._store(whole.items, value, is_new)
 
     def _update(self, node: ast.AugAssign) -> None:
-        """A statement such as `+=`."""
+        """Analyses an augmented assignment, such as `+=`."""
         joins = isinstance(node.op, ast.Add | ast.BitOr | ast.Mult) and not is_simple(node)
         use = Use.JOIN if isinstance(node.op, ast.BitOr) else Use.OPEN
         operand = node.value, use if joins else reading_of(node)
@@ -127,7 +127,10 @@ class Analysis(ExpressionFlow):
         return (self.groups[each] for each in ast.walk(place) if each in self.groups)
 
     def _is_in_place(self, node: ast.AugAssign) -> bool:
-        """Lists and tuples are one type, so it goes by how the values are written, and else by the operand."""
+        """Whether a statement such as `+=` mutates its target, as for a list, or rebinds it, as for a tuple.
+
+        Lists and tuples are one type here, so this goes by how the values are written, and else by the operand.
+        """
         written = self.groups[node.target].mutability.root.written
         if len(written) == 1:
             return True in written

@@ -23,16 +23,18 @@ _IS_MUTABLE: Final = {
     "dict": True, "list": True, "set": True, "sorted": True,
     ast.Tuple: False, "frozenset": False, "tuple": False,
 }  # fmt: skip
-"""For the nodes and functions that make a collection."""
+"""For each node type and function that makes a collection, whether that would be mutable in Python."""
 
 Operand = tuple[ast.expr, Use]
 
 
 class ExpressionFlow(ABC):
-    """Each method that takes an expression returns the group of its value.
+    """The part of the alias analysis that follows values through expressions.
+
+    Each method that takes an expression returns the group of its value.
 
     Attributes:
-        groups: that of each expression and target. Within one that is only read, just the names have one.
+        groups: the group of each expression and target. Within one that is only read, just the names have one.
         uses: how the value of each expression is used.
         operands: those that are evaluated in a row, if a later one may change an earlier one.
         constants: the expressions whose values may not be changed, with their names.
@@ -49,7 +51,7 @@ class ExpressionFlow(ABC):
         self._held = list[Group]()
         """What the names of the innermost function or comprehension hold."""
         self._assigned = list[str]()
-        """The name of each assignment so far."""
+        """The variable that each assignment so far has assigned to."""
 
     @abstractmethod
     def _invoke(self, node: Invoke) -> Group: ...
@@ -61,7 +63,7 @@ class ExpressionFlow(ABC):
 
     @contextmanager
     def _scope(self, names: Iterable[str]) -> Iterator[None]:
-        """Local names, which hold their values until the block ends."""
+        """Opens a scope of local names, which hold their values until the `with` block ends."""
         outer, start = (self._locals, self._held), len(self.sharing.changes)
         self._locals, self._held = self._locals.new_child({name: Group() for name in names}), []
         yield
@@ -72,13 +74,13 @@ class ExpressionFlow(ABC):
         self.sharing.holds += (Hold(each, slice(start, len(self.sharing.changes))) for each in groups)
 
     def _store(self, place: Group, value: Group, is_new: bool = False) -> None:
-        """A variable or a collection gets a value, which may stay there for ever."""
+        """Records that a variable or a collection gets a value, which may stay there for ever."""
         place.merge(value)
         if not is_new:
             self.sharing.holds.append(Hold(place, _ALWAYS))
 
     def _copy(self, *sources: Group) -> Group:
-        """A shallow copy."""
+        """The group of a shallow copy: a new collection that shares the items of `sources`."""
         copy = Group()
         for each in sources:
             self._store(copy.items, each.items)
@@ -92,13 +94,16 @@ class ExpressionFlow(ABC):
             yield from self._read_through(source)
 
     def _name(self, name: str) -> Group | None:
-        """None for a name that the level gives."""
+        """The group of a variable; None for a name that the level gives."""
         return self._locals.get(name) or self.variables.get(name)
 
     # Operands.
 
     def _use(self, node: ast.expr, use: Use, may_change: bool = False) -> Group:
-        """With `may_change`, code that runs before the value is used may change it."""
+        """Analyses an expression whose value is used in this way, and returns its group.
+
+        With `may_change`, code that runs before the value is used may change it.
+        """
         if isinstance(node, ast.Constant):
             return Group()
         if use in READING and not (may_change or _has_effects(node)):
@@ -117,7 +122,10 @@ class ExpressionFlow(ABC):
         return group
 
     def _read(self, node: ast.AST, use: Use) -> None:
-        """An expression that changes nothing, and passes nothing on, works on immutable copies of its names."""
+        """Records the variables that an expression reads, if it changes nothing and passes nothing on.
+
+        Such an expression works on immutable copies of them.
+        """
         if isinstance(node, ast.Name) and (group := self._name(node.id)):
             self.groups[node], self.uses[node] = group, use
         for child in ast.iter_child_nodes(node):
@@ -125,7 +133,10 @@ class ExpressionFlow(ABC):
                 self._read(child, reading_of(node))
 
     def _in_a_row(self, operands: Iterable[Operand]) -> list[Group]:
-        """Operands are held until the last is known. A starred one gives the group of its items."""
+        """Analyses operands that are evaluated from left to right, and returns their groups.
+
+        Operands are held until the last is known. A starred one gives the group of its items.
+        """
         given, groups, starts = list(operands), [], []
         last_effect = max((at for at, (node, _) in enumerate(given) if _has_effects(node)), default=0)
         for at, (node, use) in enumerate(given):
@@ -197,7 +208,7 @@ class ExpressionFlow(ABC):
 
     @staticmethod
     def _like(original: Group, new: Group) -> Group:
-        """A part of a list is a list, and that of a tuple is a tuple."""
+        """Gives `new` the mutability of `original`, and returns it: a slice of a tuple is also a tuple."""
         new.mutability.merge(original.mutability)
         return new
 
@@ -325,7 +336,7 @@ def keys_of(index: ast.expr) -> list[Operand]:
 
 
 def sources_of(node: ast.expr) -> list[ast.expr]:
-    """What a view or an iterator reads. Nothing for any other expression."""
+    """The expressions that a view or an iterator reads from; [] for any other expression."""
     if not (isinstance(node, ast.Call) and view_name(node)):
         return []
     return [node.func.value] if isinstance(node.func, ast.Attribute) else node.args
@@ -358,7 +369,7 @@ def _has_effects(node: ast.AST) -> bool:
 
 
 def _written_as(node: ast.expr) -> list[bool]:
-    """Whether it makes a mutable collection, if that is known."""
+    """[True] if an expression makes a mutable collection, [False] if an immutable one, and [] if unknown."""
     node = node.value if isinstance(node, ast.NamedExpr) else node
     maker = getattr(node.func, "id", "") if isinstance(node, ast.Call) else type(node)
     return [_IS_MUTABLE[maker]] if maker in _IS_MUTABLE else []

@@ -10,7 +10,7 @@ from typing import Final, NamedTuple, Self
 from engine.checker.parse.syntax import PROTOCOL_LIMITS
 
 ALL_LEVELS: Final = 2 * PROTOCOL_LIMITS.nesting
-"""The levels of a group that is its own item: more than any value has."""
+"""The levels of cells for a group that contains itself: more than any value has."""
 
 
 class _Merged:
@@ -55,7 +55,7 @@ class Group(_Merged):
         return root._items
 
     def merge(self, other: "Group") -> "Group":
-        """Returns this group."""
+        """Unifies two groups, and their items at every depth. Returns this group."""
         one, other = self.root, other.root
         while one is not other:
             other._parent = one
@@ -84,7 +84,7 @@ class Group(_Merged):
 
 
 class Hold(NamedTuple):
-    """A second holder has a value of `group` during a range of the changes, in the order of the code."""
+    """Records that a value of `group` has a second reference `during` a range of `Sharing.changes`."""
 
     group: Group
     during: slice
@@ -98,13 +98,16 @@ class Sharing:
         """What each place in the code changes. None if it turns out to make a new value."""
         self.holds: list[Hold] = []
         self.needed: list[Group] = []
-        """Those that need cells in any case."""
+        """The groups that need cells in any case."""
         self.views: list[tuple[Group, Group]] = []
         """Each view or iterator, with a value that it reads."""
         self._in_cells: set[Group] = set()
 
     def solve(self, groups: Iterable[Group]) -> None:
-        """Call this once everything is collected, with all the groups that the code uses."""
+        """Decides which groups need cells.
+
+        Call this once everything is collected, with all the groups that the code uses.
+        """
         places: dict[Group, list[int]] = {}
         for at, group in enumerate(self.changes):
             if group:
@@ -128,6 +131,6 @@ class Sharing:
         return bool(self._in_cells)
 
     def levels(self, group: Group) -> int:
-        """0 if its values are not in cells, 1 if they are, 2 if their items are too, and so on."""
+        """How deep a group's cells go: 0 for none, 1 for its values, 2 for their items too, and so on."""
         chain = [each in self._in_cells for each in group.inward()]
         return ALL_LEVELS if all(chain) and group.is_endless else sum(chain)

@@ -45,7 +45,10 @@ class Lowered(NamedTuple):
 def with_cells(
     first_values: Mapping[str, ast.expr], disk: frozenset[str], handlers: Sequence[Handler]
 ) -> Lowered:
-    """All the code is checked. `disk` has the variables that survive a crash."""
+    """Rewrites a role's handlers so that values that may be both shared and changed are kept in cells.
+
+    The code must be checked already. `disk` has the variables that survive a crash.
+    """
     analysis = Analysis(first_values, [each.body for each in handlers])
     if not analysis.sharing.has_cells:
         return Lowered([each.body for each in handlers], None)
@@ -63,7 +66,7 @@ class _Lowering:
         self._keys = (f"temporary .{number}" for number in count())
         self._rows = {row[0]: row for each in analysis.operands if (row := self._computed_first(each))}
         self._computed: dict[ast.AST, ast.expr] = {}
-        """What stands for the later operands of the `_rows`."""
+        """The expression that replaces each operand that has been computed early, into a temporary variable."""
         self._renamed: Mapping[str, str] = {}
         self._uses_cells = False
 
@@ -81,7 +84,10 @@ class _Lowering:
         return [at(place, load), *body]
 
     def first_sharing(self, first_values: Mapping[str, ast.expr], disk: frozenset[str]) -> ast.expr | None:
-        """Computes the first values again, in cells. A disk variable that has changed since shares nothing."""
+        """The expression for the initial value of `SHARING`; None if no variable is in cells.
+
+        It computes the initial values again, in cells. A disk variable that has changed since shares nothing.
+        """
         if not self._in_cells:
             return None
         keys = self._renamed = {name: next(self._keys) for name in self._in_cells}
@@ -123,7 +129,7 @@ class _Lowering:
     # Expressions.
 
     def _operand(self, node: ast.expr) -> ast.expr:
-        """An expression, in the form that its use needs."""
+        """Rewrites an expression, and takes its value out of its cells as far as its use needs."""
         if node in self._computed:
             return self._computed.pop(node)
         if node not in self._rows:
@@ -141,7 +147,10 @@ class _Lowering:
         return Let(keys, values, self._computed.pop(node))
 
     def _computed_first(self, operands: Sequence[ast.expr]) -> list[ast.expr]:
-        """The operands from the first that is taken out of its cells too early."""
+        """The operands that must be computed into temporary variables, since a later one may change them.
+
+        They begin with the first that would be taken out of its cells too early.
+        """
         uses = self._analysis.uses
         for index, each in enumerate(operands[:-1]):
             if self._levels(each) and uses.get(each) in _TAKEN_OUT_BY:
@@ -160,7 +169,7 @@ class _Lowering:
         return self._call(*_TAKEN_OUT_BY[use], value)
 
     def _value(self, node: ast.expr) -> ast.expr:
-        """An expression that gives a cell if its group has cells."""
+        """Rewrites an expression so that it gives a cell if its group has cells."""
         levels, use = self._levels(node), self._analysis.uses.get(node)
         match node:
             case _ if levels and node in self._analysis.constants:
@@ -182,7 +191,10 @@ class _Lowering:
         return self._call("new", (levels,), result) if levels else result
 
     def _view(self, node: ast.Call, levels: int) -> ast.expr:
-        """Its sources stay in their cells, so that it can follow their changes."""
+        """Rewrites a call that makes a view or an iterator.
+
+        Its sources stay in their cells, so that it can follow their changes.
+        """
         for each in sources_of(node):
             if each in self._analysis.uses:
                 self._analysis.uses[each] = Use.TEST
@@ -190,7 +202,7 @@ class _Lowering:
         return self._call("view", (levels, view_name(node)), *given)
 
     def _function(self, node: ast.Call, name: str) -> ast.expr:
-        """A built-in function may have to compare cells, or get them from a `*`."""
+        """Rewrites a call of a built-in function, which may have to compare cells, or get them from a `*`."""
         call = self._with_lowered_parts(node)
         levels = max(self._levels(each.value if isinstance(each, ast.Starred) else each) for each in node.args)
         if has_star(node.args) and levels > 1:
@@ -222,7 +234,7 @@ class _Lowering:
         return CellTarget(self._call("open", ("read",)), plain) if levels and is_slice else plain
 
     def _update(self, node: ast.AugAssign) -> ast.stmt:
-        """A statement such as `+=`."""
+        """Rewrites an augmented assignment, such as `+=`."""
         target, levels = node.target, self._levels(node.target)
         options = levels, type(node.op), node in self._analysis.in_place
         if isinstance(target, ast.Subscript) and self._levels(target.value):
@@ -238,7 +250,7 @@ class _Lowering:
 
 
 def _copy(node: N, **fields: Any) -> N:
-    """A node with other fields. It keeps its place, and any other attributes."""
+    """A copy of a node with these fields replaced. It keeps its source position, and any other attributes."""
     copy = type(node).__new__(type(node))
     vars(copy).update(vars(node), **fields)
     return copy

@@ -11,21 +11,21 @@ class Use(Enum):
     KEEP = auto()
     """The value itself is passed on."""
     TEST = auto()
-    """Only its truth matters."""
+    """Only the value's truth matters."""
     OPEN = auto()
-    """Its items are passed on."""
+    """The value's items are passed on."""
     INDEX = auto()
     """As `OPEN`, but an iterator is not used up."""
     JOIN = auto()
     """As `OPEN`, but the view `.items()` is a set."""
     OPEN_EACH = auto()
-    """The items of its items are passed on."""
+    """The items of the value's items are passed on."""
     PAIRS = auto()
-    """It is a dictionary, or pairs that become one."""
+    """The value is a dictionary, or pairs that become one."""
     LOOP = auto()
-    """Its items are passed on one by one, while other code runs."""
+    """The value's items are passed on one by one, while other code runs."""
     READ = auto()
-    """No part of it is passed on."""
+    """No part of the value is passed on."""
     MEASURE = auto()
     """As `READ`, but an iterator is not used up."""
     COMPARE = auto()

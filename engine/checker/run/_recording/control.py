@@ -23,7 +23,10 @@ def guards(execution: Execution, seen: set[Guard] | None = None) -> list[Executi
 
 
 def _guard(execution: Execution) -> Guard:
-    """Links the guards of a whole block at once. Every list ends with the handler, which is no condition."""
+    """The linked list of the conditions that let a statement run.
+
+    It is computed for a whole block at once. Every list ends with the handler, which is no condition.
+    """
     parent, call = execution.parent, execution.site.call
     if parent and not execution.guard:
         guard = _guard(parent)
@@ -59,7 +62,7 @@ def _exits_avoided(execution: Execution) -> Iterator[tuple[Execution, Exit]]:
 
 
 def _exits_bypassed(turn: Execution) -> Iterator[tuple[Execution, Exit]]:
-    """The conditions for a `continue` or `break` that keeps a loop from an exit that skips more."""
+    """Yields the conditions behind a `continue` or `break` that bypassed a further exit, such as a `return`."""
     last, exits = _last_inside(turn)[-1], turn.site.exits
     if isinstance(last.site.node, ast.Continue):
         is_bypass = any(each.exits & exits for each in turn.site.walk() if each.line > last.line)
@@ -116,7 +119,7 @@ def has_run(execution: Execution) -> bool:
 
 
 def _last_inside(execution: Execution) -> list[Execution]:
-    """A statement, the last one that it ran, and so on."""
+    """The path from a statement down through the last statement that ran at each level inside it."""
     call = execution.unfinished_call
     inner = [] if execution is execution.recording.interrupted else call.body if call else execution.body
     return [execution, *(_last_inside(inner[-1]) if inner else ())]

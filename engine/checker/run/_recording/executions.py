@@ -1,4 +1,7 @@
-"""One recorded run of a handler. Its `time` counts up with everything that is recorded."""
+"""The data of one recorded run of a handler: its statements, expressions and writes.
+
+Each has a `time`, which counts up with everything that is recorded.
+"""
 
 import ast
 from collections.abc import Iterator
@@ -62,21 +65,21 @@ class Execution:
 
     @property
     def outcome(self) -> bool | None:
-        """The result of its condition; None if it has none, or has not finished it."""
+        """The result of the statement's condition; None if it has none, or has not finished it."""
         if not (self.site.test and self.evaluations) or self.evaluations[0].value is ABSENT:
             return None
         return bool(self.evaluations[0].value)
 
     @property
     def calls(self) -> list[Evaluation]:
-        """Its calls of helpers."""
+        """The calls of helper functions that this statement has made."""
         if all(each.branch != "helper" for each in self.site.children):
             return []
         return [part for each in self.evaluations for part in each.walk() if part.body]
 
     @property
     def overruns(self) -> bool:
-        """Whether it begins a `while` loop that runs out of work. The machine undoes all its turns."""
+        """Whether this begins a `while` loop that runs out of work. The machine undoes all its iterations."""
         is_loop = isinstance(self.site.node, ast.While) and self is self.recording.interrupted
         return is_loop and bool(self.outcome)
 
@@ -118,7 +121,9 @@ class Write(NamedTuple):
 
 @dataclass(eq=False)
 class Recording:
-    """`names` has the values at the start. The first of the `executions` stands for the whole handler.
+    """The statements and the writes of one run of a handler.
+
+    `names` has the values at the start. The first of the `executions` stands for the whole handler.
 
     `interrupted` is the statement that a crash, an error or the end of the run has kept from taking effect.
     It may have begun with some writes to variables. Those are `undone`, and not among the `writes`.

@@ -19,7 +19,7 @@ from engine.checker.run.compiler import _NOTHING_BOUND, Body, Bound, _Compiler
 from engine.checker.values import FrozenDict
 
 _WRAPPERS: Final = ("new", "constant", "open", "open_each", "pairs", "freeze", "loop")
-"""These operations only move a value into or out of cells, so the record leaves them out."""
+"""The operations that only move a value into or out of cells, which a recording leaves out."""
 
 
 class Recorder:
@@ -55,7 +55,10 @@ recorder_of = lru_cache(maxsize=64)(Recorder)
 
 
 class _RecordingCompiler(_Compiler):
-    """`around` has the statements and the calls of helpers that are being compiled, the innermost last."""
+    """A compiler whose code reports each statement and expression to a `_RecordingFrame`.
+
+    `around` has the statements and the calls of helpers that are being compiled, the innermost last.
+    """
 
     def __init__(
         self, around: list[Site | Invoke], bound: Bound = _NOTHING_BOUND, defined: Iterable[str] = ()
@@ -141,7 +144,7 @@ class _RecordingFrame(Frame):
         self._logged = self._seen_changes = 0
 
     def begin(self, site: Site) -> None:
-        """A statement begins. The language has no recursion, so a site has one execution at a time."""
+        """Records the start of a statement. There is no recursion, so a site has one execution at a time."""
         self.catch_up()
         parent = self._latest.get(site.parent)
         block = self._open[-1].body if site.call else parent.body if parent else []
@@ -150,7 +153,7 @@ class _RecordingFrame(Frame):
         self.recording.executions.append(self.current)
 
     def enter(self, site: Site, node: ast.AST) -> None:
-        """An expression begins."""
+        """Records the start of an expression."""
         self.catch_up()
         self.current = self._latest[site]
         evaluation = Evaluation(node, self.current, next(self._clock))
@@ -158,7 +161,7 @@ class _RecordingFrame(Frame):
         self._open.append(evaluation)
 
     def leave(self, value: Any) -> None:
-        """The innermost expression has its value."""
+        """Records the value of the innermost unfinished expression."""
         self.catch_up()
         evaluation = self._open.pop()
         self.current = evaluation.execution
@@ -188,7 +191,10 @@ class _RecordingFrame(Frame):
             self.current.arguments = arguments
 
     def catch_up(self) -> None:
-        """Give the current statement the changes of cells and the log's entries since the last call."""
+        """Attributes the cell changes and log entries since the last call to the current statement.
+
+        Raises `Stop` once the log has more entries than were asked for.
+        """
         if self._changes != self._seen_changes:
             self._seen_changes = self._changes
             for name, held in self.names.items():
@@ -223,7 +229,7 @@ class _RecordingFrame(Frame):
         writes.append(Write(name, old, value, self.current, next(self._clock), entry, argument, is_in_place))
 
     def _plain(self, value: Any) -> Any:
-        """A value without cells. The handler is not charged for it."""
+        """An immutable copy of a value, without cells. The handler is not charged for it."""
         if not self._has_cells or id(value) in self._without_cells:
             return value
         if type(value) is Cell:

@@ -28,7 +28,9 @@ class Exit(Flag):
 
 @dataclass(eq=False)
 class Site:
-    """A statement. One in a helper has a site for each call. A loop has a second site for its turns.
+    """A statement at one place in a handler's tree.
+
+    A statement in a helper has a site for each call. A loop has a second site for its iterations ("turns").
 
     Attributes:
         branch: how it belongs to its `parent`.
@@ -51,7 +53,7 @@ class Site:
 
     @property
     def test(self) -> ast.expr | None:
-        """Its condition, if it has one."""
+        """The statement's condition, if it has one."""
         return None if self.is_loop else getattr(self.node, "test", None)
 
     @cached_property
@@ -61,7 +63,7 @@ class Site:
 
     @cached_property
     def conditional_calls(self) -> set[ast.AST]:
-        """Its calls of helpers that may run more or less often than it does."""
+        """The statement's calls of helpers that may be skipped or repeated, as in a comprehension."""
         nodes = (e for e in _own_nodes(self.node) if isinstance(e, _CONDITIONAL) or getattr(e, "ops", ())[1:])
         return {part for each in nodes for part in _own_nodes(each) if isinstance(part, Invoke)}
 
@@ -72,7 +74,7 @@ class Site:
 
     @cached_property
     def command(self) -> str:
-        """The name of the output, `send` or timer command that it calls; "" if none."""
+        """The name of the output, `send`, `stop` or timer command that the statement calls; "" if none."""
         match self.node:
             case Action(name=name) | ast.Expr(
                 ast.Call(ast.Name("stop" | "start_timer" | "cancel_timer" as name))
@@ -88,7 +90,7 @@ class Site:
 
     @cached_property
     def exits(self) -> Exit:
-        """How it can skip the statements after it."""
+        """The ways in which this statement can skip the statements after it."""
         own: dict[type, Exit] = {ast.Continue: Exit.CONTINUE, ast.Break: Exit.BREAK, ast.Return: Exit.RETURN}
         found = Exit.STOP if self.command == "stop" else own.get(type(self.node), Exit.NONE)
         for each in self.children:
@@ -96,7 +98,7 @@ class Site:
         return found
 
     def beyond_parent(self, exits: Exit) -> Exit:
-        """Those of this statement's exits that also skip what follows its parent."""
+        """Filters this statement's `exits` down to those that also skip what follows its parent."""
         if self.branch == "helper":
             return exits & Exit.STOP
         if self.branch == "turn":
@@ -105,7 +107,7 @@ class Site:
 
     @cached_property
     def changes(self) -> frozenset[str]:
-        """The names that it may assign to or change, also through a local name for the same collection."""
+        """The names that the statement may assign to or change, also through a local alias."""
         assigned, changed = set[str](), set[str]()
         for node in _own_nodes(self.node):
             match node:
