@@ -52,7 +52,7 @@ class Program:
         roles: the level's, with the player's variables after their own.
         variables: role -> the names of the player's variables.
         headings: the line of each handler's heading. A missing `restart` has that of `start`, which it runs.
-        cards, messages: as in `Setup`.
+        cards, letters: as in `Setup`.
         is_guarded: always true, since shared values behave as in Python.
     """
 
