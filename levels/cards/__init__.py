@@ -1,4 +1,4 @@
-"""Standing orders: the edits, attacks, explanations and checks of a night.
+"""Card levels ("standing orders"): the edits, attacks, explanations and checks of each stage, or night.
 
-`engine.checker` lists the five steps from orders to the screen.
+The orders are compiled and searched by `engine.checker`.
 """

@@ -19,7 +19,7 @@ class Toggle(NamedTuple):
 
     @property
     def label(self) -> str:
-        """Its name in saved games."""
+        """The name of this move in saved games."""
         sender, receiver, letter = self.envelope
         return " ".join(map(str, ("toggle", sender, "to", receiver, letter.kind, *letter.values)))
 
@@ -47,7 +47,10 @@ def starts_drafted(night: Night) -> bool:
 
 
 def first_draft(world: World) -> Trace:
-    """A traitor with one letter for each receiver starts with the first that his role lists."""
+    """The run with which a night's table opens.
+
+    A traitor with one letter for each receiver starts with the first that his role lists.
+    """
     trace, first = board_run(world), dict[int, Switch]()
     for each in () if world.enemy.repeats else switches(trace):
         first.setdefault(each.envelope.receiver, each)

@@ -10,14 +10,20 @@ SILENCE: Final = "silence"
 
 
 class Tally(NamedTuple):
-    """`sections` has the title that each row of the `table` is under, or ""."""
+    """A filled table, divided into sections.
+
+    `sections` has the title that each row of the `table` is under, or "".
+    """
 
     table: FilledTable
     sections: tuple[str, ...]
 
 
 def tally(night: Night, trace: Trace, steps: int | None = None) -> Tally | None:
-    """After this many `steps`, or else at the end. None if there is no table. Raises `CodeError`."""
+    """The night's table after this many `steps`, or else at the end; None if there is none.
+
+    Raises `CodeError`.
+    """
     table, sections = _filled(night, trace, steps)
     if table and not trace.world.enemy.repeats:
         table = table._replace(rows=tuple((label, tuple(map(_one_box, row))) for label, row in table.rows))
@@ -25,7 +31,7 @@ def tally(night: Night, trace: Trace, steps: int | None = None) -> Tally | None:
 
 
 def _one_box(cell: Cell) -> Cell:
-    """Letters that exclude each other share a box. It shows the chosen one, and switches to the next."""
+    """Merge a cell's mutually exclusive lies into one box, which shows one and switches to the next."""
     if not (boxes := cell.boxes):
         return cell
     at = next((at for at, each in enumerate(boxes) if each.switch.is_on), -1)

@@ -36,7 +36,11 @@ class Refutation(Problem):
 
 
 def lint(nights: Sequence[Night]) -> tuple[list[Problem], list[Problem]]:
-    """The unknown names; and doubts, and the parts that can never apply. Each key is reported once."""
+    """Check a level statically, and return its errors and its warnings.
+
+    Errors are unknown names. Warnings are likely typos, and parts that can never apply. Each key is reported
+    once.
+    """
     if nights[0].par:
         return [], []  # A puzzle is cut out of a level, and keeps the parts that only its other nights use.
     first, names = dict[Path, Problem](), list(unknown_names(nights))
@@ -47,7 +51,10 @@ def lint(nights: Sequence[Night]) -> tuple[list[Problem], list[Problem]]:
 
 
 def problems_of(night: Night, last_night: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[Problem]:
-    """Each has the path of the key to change. Raises `Stopped` if the limits cancel the search."""
+    """Check a night's claims, and yield each problem with the path of the key to change.
+
+    Raises `Stopped` if the limits cancel the search.
+    """
     try:
         yield from (each.below(("night", night.number - 1)) for each in _problems(night, last_night, limits))
     except CodeError as error:
@@ -58,7 +65,7 @@ def _problems(night: Night, last_night: Orders, limits: SearchLimits) -> Iterato
     attacks: list[Trace] = []
 
     def judged(orders: Orders) -> Verdict:
-        """Also runs the diagnoses, the table and the figures, to find mistakes in their code."""
+        """Judge orders, and run the diagnoses, table and figures on any attack, to find their mistakes."""
         verdict = verdicts_of(night)(orders, limits)
         if limits.stopped:
             raise Stopped
@@ -130,7 +137,10 @@ def fails_again(orders: Orders, attacks: list[Trace]) -> bool:
 def _impossibility_problems(
     night: Night, judged: Callable[[Orders], Verdict], known: list[Trace]
 ) -> Iterator[Problem]:
-    """The hints need a design for each goal. No design, and no single edit to one, may hold."""
+    """Check a night that claims to be impossible.
+
+    The hints need a design for each goal. No design, and no single edit to one, may hold.
+    """
     designs = (night.solution, *night.wrong.values())
     attacks = filter(None, (judged(each).attack for each in designs))
     for goal in set(night.impossible) - {each.failure.goal for each in attacks if each.failure}:
@@ -144,7 +154,10 @@ def _impossibility_problems(
 
 
 def _shorter(night: Night) -> Iterator[tuple[tuple[Edit, ...], Orders]]:
-    """The solution without one line; then also with a setting changed, or another line deleted or replaced."""
+    """Yield shorter variants of the solution, each with its edits.
+
+    The first lack one line. The rest also have another line changed, moved, deleted or replaced.
+    """
     shortened = [
         (each, each.applied_to(night.solution))
         for each in edits(night, night.solution)

@@ -9,7 +9,10 @@ from levels.format.orders.night import MAX_LINES, Night
 
 
 class Edit(NamedTuple):
-    """Adds `line` at index `at`, deletes it there, moves it from there, or changes that line to it."""
+    """One change to a block of orders.
+
+    Adds `line` at index `at`, deletes it there, moves it from there, or changes that line to it.
+    """
 
     kind: Literal["add", "delete", "change", "up", "down"]
     block: Block
@@ -31,7 +34,7 @@ class Edit(NamedTuple):
 
     @property
     def label(self) -> str:
-        """Its name in saved games."""
+        """The name of this move in saved games."""
         return f"{self.kind} {self.block} {self.at + 1} {self.line.card}:{self.line.setting}"
 
     def text(self, night: Night) -> str:
@@ -75,7 +78,7 @@ def move_out(night: Night, orders: Orders, block: Block, at: int, upwards: bool)
 
 
 def next_setting(changes: Sequence[Edit], orders: Orders) -> Edit:
-    """Of the changes to one line, the one to the setting after its own."""
+    """Choose among the changes to one line the one that cycles to its next setting."""
     return min(changes, key=lambda each: each.line.setting < orders[each.block][each.at].setting)
 
 
@@ -96,7 +99,11 @@ def edit_towards(night: Night, orders: Orders, wanted: Orders) -> Edit | None:
 
 
 def _towards(wanted: Orders, orders: Orders, block: Block) -> Edit:
-    """Delete the lines that are too many, sort the others, add the missing ones, and correct the settings."""
+    """The next edit that brings a block closer to the `wanted` orders.
+
+    Extra lines are deleted first, then the others are sorted, missing ones are added, and settings are
+    corrected.
+    """
     lines, goal = orders[block], [line.card for line in wanted[block]]
     cards = [line.card for line in lines]
     for at in reversed(range(len(cards))):

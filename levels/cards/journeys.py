@@ -35,14 +35,14 @@ class Journey:
 
 
 def reactions_of(trace: Trace) -> tuple[Reaction | None, ...]:
-    """For each step, with only the lines that run before a crash."""
+    """The handler's reaction in each step, or None, with only the lines that run before a crash."""
     steps = zip(trace.states, trace.moves, strict=False)
     whole = ((trace.world.reaction(state, move), move) for state, move in steps)
     return tuple(each and each.until(move.crash) for each, move in whole)
 
 
 def statements_of(program: Program, trace: Trace, step: int) -> list[str]:
-    """The statements of a typed protocol between which a crash can come in a step, each in different words."""
+    """A distinct label for each statement of a typed protocol before which a step can crash."""
     world, state, texts = trace.world, trace.states[step], program.text.split("\n")
     machine, reaction = world.machine, world.reaction(state, trace.moves[step])
     assert isinstance(machine, TypedMachine)
@@ -59,7 +59,9 @@ def statements_of(program: Program, trace: Trace, step: int) -> list[str]:
 
 
 def journeys_of(trace: Trace, reactions: Sequence[Reaction | None]) -> tuple[Journey, ...]:
-    """A letter is late if it is held, or if a timer runs out while it is on the road.
+    """Follow each message of a run from its sending to its end.
+
+    A letter is late if it is held, or if a timer runs out while it is on the road.
 
     With a clock, letters and timers overlap in any run, and every letter arrives within the promised time.
     """

@@ -1,4 +1,4 @@
-"""Makes the later tricks of a run again, after an earlier one has changed the run.
+"""Reapplies the later tricks of a run, after an earlier one has changed the run.
 
 They are moves of their own, so that a trick in a saved game keeps its meaning.
 """

@@ -48,13 +48,16 @@ def _loyal_words(world: World) -> set[tuple[str, str]]:
 
 
 class LieForm:
-    """The lies of one step. Each part offers the values that fit the parts above it.
+    """A form for choosing one of a step's lies. Each part offers the values that fit the parts above it.
 
     Values are sorted. The order of the moves would give away which lies the night is about.
     """
 
     def __init__(self, night: Night, trace: Trace, lies: Sequence[Trick], *, resend: bool = False) -> None:
-        """With `resend`, the first row offers the letters that the traitors can copy, and no other row does."""
+        """Split the `lies` into their parts.
+
+        With `resend`, the first row offers the letters that the traitors can copy, and no other row does.
+        """
         self._night, self._trace = night, trace
         self._seen = trace.states[lies[0].at].seen
         self._copies = {lie: letter for lie in lies if resend and (letter := self._original(lie))}
@@ -107,7 +110,10 @@ class LieForm:
         return {**copy, _FROM: names[sender], _TO: names[receiver], _LETTER: letter.kind, **dict(fields)}
 
     def fill(self, wanted: Mapping[str, Any]) -> tuple[Trick, list[Part]]:
-        """A lie and its rows. Each part has the wanted value if that is possible, or else its first new lie."""
+        """Choose the lie that best fits the `wanted` values, and return it with its rows.
+
+        A part whose wanted value is impossible gets its first value that makes a new lie.
+        """
         left, parts, at = list(self.lies), list[Part](), 0
         while at < len(keys := list(self.lies[left[0]])):
             key, at = keys[at], at + 1
@@ -154,7 +160,10 @@ class LieForm:
         return any(map(self.missing_seals, self.lies))
 
     def _rank(self, value: Any) -> tuple[Any, ...]:
-        """Short before long, processes and seen letters in the order of the chart, and an empty value last."""
+        """The sort key of a part's value.
+
+        Short before long, processes and seen letters in the order of the chart, and an empty value last.
+        """
         names = self._trace.world.machine.names
         if value is None:
             return False, -1

@@ -9,7 +9,10 @@ from levels.cards.tricks import Trick
 
 
 class Switch(NamedTuple):
-    """`trick` tells the lie, or takes it back if it `is_on`. `step` is its arrival, as a table reads it."""
+    """A lie that the player can turn on or off.
+
+    `trick` tells the lie, or takes it back if it `is_on`. `step` is its arrival, as a table reads it.
+    """
 
     envelope: Envelope
     step: Record
@@ -18,7 +21,10 @@ class Switch(NamedTuple):
 
 
 def switches(trace: Trace) -> list[Switch]:
-    """In the order of the traitors. There are none unless the night has rounds, and no lie can repeat."""
+    """A switch for each possible lie in a run, in the order of the traitors.
+
+    There are none unless the night has rounds, and no lie can repeat.
+    """
     world, found = trace.world, dict[Envelope, Switch]()
     if (world.enemy.duplicates and world.enemy.repeats) or not world.setup.rounds:
         return []

@@ -29,7 +29,10 @@ def is_built_in(level: Level) -> bool:
 
 
 def code_of(level: Level, night: Night, orders: Orders) -> OrdersCode:
-    """Raises `NoPuzzleError`, or `Stopped` if the search is cancelled."""
+    """Encode breakable orders as a friend code.
+
+    Raises `NoPuzzleError`, or `Stopped` if the search is cancelled.
+    """
     if not (night.attack_wins or is_built_in(level)):
         raise NoPuzzleError(OWN_LEVEL)
     puzzle_par(night, orders)
@@ -43,7 +46,10 @@ def code_of(level: Level, night: Night, orders: Orders) -> OrdersCode:
 
 
 def _orders_in(number: int, night: Night) -> Orders | None:
-    """The blocks that are not open are the same for every player."""
+    """Decode the orders in a friend code's number; None if it is invalid.
+
+    The blocks that are not open are the same for every player.
+    """
     orders = night.solution
     for block in night.open:
         digits, lines = (None, *night.offered(block)), list[Line]()
@@ -57,7 +63,7 @@ def _orders_in(number: int, night: Night) -> Orders | None:
 
 
 def level_of(code: OrdersCode) -> Level:
-    """Raises `FriendCodeError`."""
+    """The version of a built-in level that a friend code was made for. Raises `FriendCodeError`."""
     versions = (each for each in _versions(code.level) if code.version_of(each.play_digest) == code.version)
     if (level := next(versions, None)) is None:
         raise FriendCodeError("this code is for a level that your game lacks: you both need the same release")

@@ -30,7 +30,10 @@ class Box(NamedTuple):
 
 
 class Cell(NamedTuple):
-    """A lie that has been told is among the `marks`, even if it has a box."""
+    """One cell of the table: the steps that it lists, its text, and the lies that it offers.
+
+    A lie that has been told is among the `marks`, even if it has a box.
+    """
 
     marks: tuple[Mark, ...]
     says: str
@@ -38,7 +41,7 @@ class Cell(NamedTuple):
 
 
 class FilledTable(NamedTuple):
-    """Each row has a label, and a cell for each heading."""
+    """A night's table, filled in from a run. Each row has a label, and a cell for each heading."""
 
     headings: tuple[str, ...]
     rows: tuple[tuple[str, tuple[Cell, ...]], ...]
@@ -46,11 +49,11 @@ class FilledTable(NamedTuple):
 
     @property
     def boxes(self) -> list[Box]:
-        """Row by row, from the left."""
+        """All the boxes of the table, row by row, from the left."""
         return [box for _, row in self.rows for cell in row for box in cell.boxes]
 
     def sentences(self) -> Iterator[str]:
-        """The same in words, column by column."""
+        """The table's contents in words, column by column."""
         for at, heading in enumerate(self.headings):
             yield from (
                 f"{heading} / {label}: {words}" for label, row in self.rows if (words := _words(row[at]))
@@ -62,12 +65,18 @@ def _words(cell: Cell) -> str:
 
 
 def outcome_table(night: Night, trace: Trace) -> FilledTable | None:
-    """None if the night has no table, or it has no columns for this run. Raises `CodeError`."""
+    """Fill in a night's table from a run.
+
+    Returns None if the night has no table, or it has no columns for this run. Raises `CodeError`.
+    """
     return _filled(night, trace, None)[0]
 
 
 def _filled(night: Night, trace: Trace, steps: int | None) -> tuple[FilledTable | None, tuple[str, ...]]:
-    """With each row's section. The cells are as after this many `steps`, but rows and columns as at the end."""
+    """Fill in a night's table, and return it with each row's section.
+
+    The cells are as after this many `steps`, but rows and columns as at the end.
+    """
     if (table := night.table) is None:
         return None, ()
     names, meter, state = names_of(trace), Meter(MAX_WORK), trace.states[-1 if steps is None else steps]

@@ -17,7 +17,7 @@ from levels.format.orders.night import Par
 from levels.stage.job_limits import run_search
 
 _PROOF: Final = SearchLimits(states=8_000)
-"""A proof is not worth a long wait."""
+"""The limits of the search that proves a par minimal, which is not worth a long wait."""
 
 
 def par_of(attack: Trace, limit: float = inf) -> Par | None:

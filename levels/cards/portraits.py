@@ -20,7 +20,7 @@ class Portrait(NamedTuple):
 
 
 def portraits(night: Night, cast: Mapping[str, str], names: Mapping[str, Any]) -> tuple[Portrait, ...]:
-    """The processes in the order of the cast, and then the bystanders. Raises `CodeError`.
+    """A portrait of each process in the order of the cast, and then of each bystander. Raises `CodeError`.
 
     `names` are those that a goal can read.
     """

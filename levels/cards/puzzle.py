@@ -23,7 +23,7 @@ _COPIED: Final = ("source", "slow", "to_self", "words", "letters", "roles", "car
 
 
 class NoPuzzleError(Exception):
-    """The message says why, in one sentence without a full stop."""
+    """A protocol cannot become a puzzle. The message says why, in one sentence without a full stop."""
 
 
 @lru_cache(maxsize=16)
@@ -36,7 +36,10 @@ def survive_calm(night: Night, orders: Orders) -> bool:
 
 
 def puzzle_par(night: Night, orders: Orders) -> Par:
-    """Searches for an attack. Raises `NoPuzzleError`, or `Stopped` if the search is cancelled."""
+    """Search for an attack on orders, and return its par.
+
+    Raises `NoPuzzleError`, or `Stopped` if the search is cancelled.
+    """
     if night.attack_wins:
         raise NoPuzzleError("tonight's orders are already a puzzle")
     if not survive_calm(night, orders):
@@ -45,7 +48,7 @@ def puzzle_par(night: Night, orders: Orders) -> Par:
 
 
 def attack_par(night: Night, orders: Orders, limit: float = inf) -> Par:
-    """The same for orders that are known to work in calm weather. For `limit`, see `par_of`."""
+    """The par of an attack on orders that are known to work without faults. For `limit`, see `par_of`."""
     verdict = verdicts_of(night)(orders)
     if verdict.holds:
         raise NoPuzzleError("these orders hold, so there is no attack to find")

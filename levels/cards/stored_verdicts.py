@@ -52,6 +52,9 @@ def with_store(level: Level, store: VerdictStore) -> Level:
 
 @lru_cache(maxsize=32)
 def _stored(night: Night, store: VerdictStore, digest: str) -> Night:
-    """Cached, so that all games with one store share the verdicts that are already in memory."""
+    """A copy of a night that looks up its verdicts in a store.
+
+    The copy is cached, so that all games with one store share the verdicts that are already in memory.
+    """
     copied = {each.name: getattr(night, each.name) for each in fields(night)}
     return _StoredNight(**copied, original=night, store=store, digest=digest)

@@ -26,25 +26,28 @@ _LONGEST_WAIT: Final = 4
 
 
 class Trick(NamedTuple):
-    """Makes `move` in place of the move with index `at`. A lie is inserted before it instead."""
+    """One intervention in a run by the attacking player.
+
+    Makes `move` in place of the move with index `at`. A lie is inserted before it instead.
+    """
 
     at: int
     move: Move
 
     @property
     def label(self) -> str:
-        """Its name in saved games."""
+        """The name of this move in saved games."""
         return f"step {self.at + 1}: {self.move.label}"
 
     @property
     def kind(self) -> str:
-        """ "crash", "capture", "delay" if something else comes first, "copy" or "lie"."""
+        """The kind of fault: "crash", "capture", "copy", "lie", or "delay" if something else comes first."""
         if self.move.crash is not None or self.move.kind == "kill":
             return "crash"
         return self.move.kind if self.move.kind in ("capture", "copy", "lie") else "delay"
 
     def applied_to(self, trace: Trace) -> Trace:
-        """Later tricks are kept as far as they still fit."""
+        """The run that results from this trick. Later tricks are kept as far as they still fit."""
         old, new = trace.states[self.at + 1], trace.world.after(trace.states[self.at], self.move)
         moves = [*trace.moves[: self.at], self.move]
         if "lie" in (self.move.kind, trace.moves[self.at].kind):
@@ -161,14 +164,17 @@ def _with_letter_tricks(trace: Trace, start: int, old: Trace) -> Trace:
 
 
 def _letter_text(night: Night, world: World, number: int) -> str:
-    """Between two processes, it is clear who writes to whom."""
+    """The words for a message, with its sender and receiver if there are more than two processes."""
     (sender, receiver, letter), names = world.envelope(number), world.machine.names
     route = f" from {night.name(names[sender])} to {night.name(names[receiver])}"
     return world.machine.words(letter) + route * (len(names) > 2)
 
 
 def tricks(trace: Trace) -> Iterator[Trick]:
-    """The other moves of each step. A letter can only be captured, or cause a crash, where it arrives."""
+    """Every trick that the player can use in a run.
+
+    A letter can only be captured, or cause a crash, where it arrives.
+    """
     for at, (state, made) in enumerate(zip(trace.states, trace.moves, strict=False)):
         # A mistake in a card ends the list for this step. `check` reports it.
         with suppress(CodeError):
@@ -280,7 +286,10 @@ def _plain(move: Move) -> Move:
 
 
 def next_delay(delays: Sequence[Trick], trace: Trace) -> list[Trick]:
-    """Those that delay the letter of their step, by holding it, or else first by what costs nothing."""
+    """The tricks that delay the message of their step, by holding it or by letting something else go first.
+
+    Holds are preferred, unless the network is asynchronous.
+    """
     arrivals = [each for each in delays if trace.moves[each.at].kind in (*ON_ROAD, "release")]
     arrivals.sort(key=lambda each: each.move.kind == "release")  # Other held letters stay held if they can.
     holds = [each for each in arrivals if each.move.kind == "hold"]

@@ -19,12 +19,18 @@ class Verdicts:
         self._known: dict[Orders, Verdict] = {}
 
     def __call__(self, orders: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> Verdict:
-        """Raises `Stopped` if the search is cancelled through `job_limits`."""
+        """The verdict on orders, from the cache or a new search.
+
+        Raises `Stopped` if the search is cancelled through `job_limits`.
+        """
         known: Verdict | None = known_result(orders) or self._known.get(orders)
         return known or run_search(partial(self._search, orders), limits)
 
     def _search(self, orders: Orders, limits: SearchLimits) -> Verdict:
-        """A search that was cancelled, or had other limits than a player's, is cached only if it finished."""
+        """Search for a verdict, and cache it.
+
+        A search that was cancelled, or had other limits than a player's, is cached only if it finished.
+        """
         verdict = self._night.verdict(orders, limits)
         if verdict.holds is not None or (limits.states == DEFAULT_LIMITS.states and not limits.stopped):
             if len(self._known) >= MAX_CACHED:

@@ -8,14 +8,17 @@ from levels.page.explain.narrator import Narrator
 
 @dataclass(frozen=True)
 class AttackClock(ProtocolClock):
-    """`narrator` knows the run's turning point, and the steps that concern it."""
+    """Plays the enemy's attack as a film.
+
+    `narrator` knows the run's turning point, and the steps that concern it.
+    """
 
     narrator: Narrator = field(kw_only=True)
     length: int = field(kw_only=True)
 
     @property
     def is_whole(self) -> bool:
-        """False if a program has cut its frames."""
+        """Whether the clock still has all its frames. A program may have cut some."""
         return len(self.frames) == self.length
 
 

@@ -1,4 +1,4 @@
-"""Verifies what a transcript claims for a try under earlier rules, if today's give it less.
+"""Verifies a transcript's claims under earlier releases' rules, when today's rules give a try less credit.
 
 Earlier rules never add what is not claimed, so a mark is the one that the player's game has shown.
 """
@@ -22,7 +22,7 @@ _NO_SEARCH: Final = SearchLimits(stop=lambda: True)
 
 
 class Claims:
-    """The claims of one transcript."""
+    """Checks the wins, weathers and records that one transcript claims against earlier rules."""
 
     def __init__(self, page: Page, tries: Sequence[SavedTry]) -> None:
         self._page, self._tries = page, tries

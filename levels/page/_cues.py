@@ -1,4 +1,4 @@
-"""Turns a failing run into cues, which can be played on edited code too."""
+"""Turns a failing run into cues: a script of its events, which can be replayed on edited code too."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence

@@ -1,4 +1,4 @@
-"""Chooses the enemy that attacks a protocol, and reports how far it is.
+"""Chooses the enemy that attacks a protocol, and reports its progress.
 
 The usual enemy is the compiled one. The slower one, of version 0.5.0, judges the packs that were handed out
 with it, and stands in when the player asks for it because Deno does not work.
@@ -23,7 +23,7 @@ _IS_SLOWER: Final = ContextVar("is_slower", default=False)
 
 @contextmanager
 def slower_enemy(is_wanted: bool = True) -> Iterator[None]:
-    """Within this block and thread, the slower enemy judges every page, even from inside a move."""
+    """Make the slower enemy judge every page within this block and thread, even from inside a move."""
     token = _IS_SLOWER.set(is_wanted)
     try:
         yield
@@ -42,7 +42,7 @@ def is_stand_in(enemy: EnemyKind, page: Page) -> bool:
 
 @contextmanager
 def reporting_progress(on_progress: Callable[[float], None]) -> Iterator[None]:
-    """Within this block and thread, the usual enemy reports the part of its attack that is done, up to 1."""
+    """Report the usual enemy's progress, from 0 to 1, to a callback within this block and thread."""
     token = ON_PROGRESS.set(on_progress)
     try:
         yield

@@ -11,11 +11,14 @@ from engine.grammar import quantity
 from levels.format.page.page import Page
 
 _MAX_INLINE: Final = 320
-"""A list of inputs with more characters is left to the briefing."""
+"""The most characters in a list of inputs that is shown inline. A longer one is left to the briefing."""
 
 
 def proved_inputs(page: Page) -> list[dict[str, str]]:
-    """Each set of inputs, with its values as text. A service has `requests`, each with its ticket first."""
+    """The sets of inputs that a proof covers, with their values as text.
+
+    A service has `requests`, each with its ticket first.
+    """
     usual = page.weathers[0].setups
     return [_values(page, each) for each in (*usual, *edge_cases(usual[0], page.release))]
 
@@ -29,13 +32,13 @@ def _values(page: Page, setup: Setup) -> dict[str, str]:
 
 
 def counted_inputs(page: Page) -> str:
-    """Such as "6 sets of inputs"."""
+    """The words for how many inputs a proof covers, such as "6 sets of inputs"."""
     unit, of = ("list", "requests") if page.is_service else ("set", "inputs")
     return f"{quantity(len(proved_inputs(page)), unit)} of {of}"
 
 
 def proved_label(page: Page) -> str:
-    """The shortest form, such as "proved for 6 inputs"."""
+    """A short label for a proof and its scope, such as "proved for 6 inputs"."""
     sets = proved_inputs(page)
     return f"proved for {quantity(len(sets), 'input')}" if sets[0] else "proved"
 

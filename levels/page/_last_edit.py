@@ -13,7 +13,7 @@ from levels.page.rulings import Ruling
 
 
 def compared(story: Story, edited: Program, crashes: Sequence[int] = ()) -> SideBySide:
-    """A failing run on its own code and on an edited version."""
+    """Replay a failing run side by side on its own code and on an edited version."""
     setup = story.trace.world.setup
     return SideBySide(Version(story.program, setup), Version(edited, setup), cues_of(story), crashes)
 

@@ -25,14 +25,17 @@ def awaits_proof(ruling: Ruling) -> bool:
 def with_proof(
     ruling: Ruling, limits: SearchLimits = DEFAULT_LIMITS, store: VerdictStore | None = None
 ) -> Ruling:
-    """The ruling with the full exact search. Raises `Stopped` or `EnemyUnavailableError`."""
+    """Judge a ruling's protocol again, with the full exact search.
+
+    Raises `Stopped` or `EnemyUnavailableError`.
+    """
     with reusing_replies():
         found = rule(ruling.page, ruling.text, limits, store, effort=ruling.effort)
     return replace(found, follows_win=bool(ruling.verdict.holds))
 
 
 def with_cached_proof(win: Ruling, store: VerdictStore) -> Ruling:
-    """The win with the proofs that the store has. It never searches."""
+    """Add to a win any proofs that the store already has, without searching."""
     if awaits_proof(win):
         with suppress(Stopped):
             found = with_proof(win, SearchLimits(stop=lambda: True), store)

@@ -11,7 +11,7 @@ _NEVER_RAN: Final = "never ran"
 
 
 def with_ranks(data: Mapping[str, Any], program: Program) -> dict[str, Any]:
-    """A verdict's data, with each such line replaced by its rank among the lines that have code."""
+    """A verdict's data, with each line that never ran replaced by its rank among the lines that have code."""
     if _NEVER_RAN not in data:
         return dict(data)
     lines, layout = _layout(program)
@@ -20,7 +20,10 @@ def with_ranks(data: Mapping[str, Any], program: Program) -> dict[str, Any]:
 
 
 def with_lines(data: Any, program: Program) -> Any:
-    """The reverse of `with_ranks`. None if the data is damaged, or the code is split into lines differently."""
+    """Turn the ranks from `with_ranks` back into this program's line numbers.
+
+    Returns None if the data is damaged, or the code is split into lines differently.
+    """
     if not isinstance(data, dict) or _NEVER_RAN not in data:
         return data
     lines, layout = _layout(program)

@@ -19,7 +19,10 @@ _MAX_INLINED: Final = 7
 
 
 class Quorum(NamedTuple):
-    """`depth` is the number of keys that lead from a variable to the collection or counter."""
+    """A threshold with which a protocol compares a counter, or the size of a collection.
+
+    `depth` is the number of keys that lead from a variable to the collection or counter.
+    """
 
     size: int
     depth: int
@@ -31,7 +34,7 @@ _Place = tuple[str, int]
 
 
 def quorums(program: Program, role: str, constants: Mapping[str, Any]) -> dict[str, frozenset[Quorum]]:
-    """Variable -> the sizes, of it or of an entry, at which a comparison changes its result.
+    """Map each variable of a role to the sizes, of it or of an entry, at which a comparison flips.
 
     `constants` are all the names that keep their values. A comparison with anything else is left out.
     """
@@ -60,7 +63,10 @@ def quorums(program: Program, role: str, constants: Mapping[str, Any]) -> dict[s
 
 
 def _place(node: ast.AST, depth: int = 0) -> _Place:
-    """The name is "" unless the expression is a variable or an entry of one."""
+    """The variable that an expression reads, and the number of keys applied to it.
+
+    The name is "" unless the expression is a variable or an entry of one.
+    """
     match node:
         case ast.Name(name):
             return name, depth
@@ -72,7 +78,10 @@ def _place(node: ast.AST, depth: int = 0) -> _Place:
 
 
 def _aliases(handler: Code) -> Iterator[tuple[str, _Place]]:
-    """Each local name, which has a dot, with what it stands for."""
+    """Yield each local name of a handler, and the variable or entry that it stands for.
+
+    Local names are those with a dot in them.
+    """
     for node in handler.nodes:
         match node:
             case ast.Assign([ast.Name(name) | CellTarget(then=ast.Name(name))], value) if "." in name:

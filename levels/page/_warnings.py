@@ -7,7 +7,7 @@ from levels.page.rulings import Ruling, read
 
 
 def warnings_in(page: Page, text: str) -> list[CodeError]:
-    """Those of a `tidied` text, by line. A text with an error has none."""
+    """The warnings for a `tidied` protocol, in line order. A text with an error has none."""
     try:
         return warnings_of(read(page, text))
     except CodeError:

@@ -44,7 +44,7 @@ _DROP_RULE: Final = (
 
 
 class Section(NamedTuple):
-    """Each item is a term, which may be empty, and its text."""
+    """A titled part of the briefing. Each item is a term, which may be empty, and its text."""
 
     title: str
     items: tuple[tuple[str, str], ...]
@@ -146,7 +146,10 @@ def _names(page: Page) -> Iterator[tuple[str, str]]:
 
 
 def _weathers(page: Page) -> Iterator[tuple[str, str]]:
-    """A rule that includes an earlier weather's refers to that weather instead of repeating it."""
+    """The title and the rule of each weather.
+
+    A rule that includes an earlier weather's refers to that weather instead of repeating it.
+    """
     earlier: list[tuple[Weather, list[str]]] = []
     for weather in page.weathers:
         own = re.split(r"(?<=\.) ", weather.rule)
@@ -291,7 +294,7 @@ def _model(page: Page) -> Iterator[tuple[str, str]]:
 
 
 def proof(page: Page) -> Iterator[str]:
-    """Exactly what the enemy tries."""
+    """The paragraphs of "What a win proves", which say exactly what the enemy tries."""
     last, words = page.weathers[-1], page.file.words
     if page.scored.service:
         yield from _service_rules(page, page.scored.service)

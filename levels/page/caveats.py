@@ -11,7 +11,7 @@ from levels.page.rulings import Ruling
 
 
 def caveats(ruling: Ruling) -> Iterator[str]:
-    """One or two sentences for each such limit."""
+    """Describe each of the checker's limits that may have affected a ruling, in a sentence or two."""
     if ruling.mistake or ruling.verdict.error:
         return
     yield from _unproved(ruling)
@@ -27,7 +27,10 @@ def caveats(ruling: Ruling) -> Iterator[str]:
 
 
 def _watches_deaths(setup: Setup) -> bool:
-    """The search for broken "never" goals takes a dead process for a silent one, unlike such a goal."""
+    """Whether processes can die, and a safety goal reads which are alive.
+
+    The search for safety violations treats a dead process as a silent one, which such a goal does not.
+    """
     codes = (code for goal in setup.goals if goal.when == "never" for code in (goal.fails, goal.each) if code)
     return bool(setup.enemy.deaths) and any("alive" in code.attributes for code in codes)
 

@@ -39,7 +39,7 @@ def level_mistake(error: CodeError) -> str:
 
 
 def summary(ruling: Ruling) -> str:
-    """The result, as the end of a sentence about the protocol."""
+    """Describe a ruling as the end of a sentence about its protocol, such as "wins"."""
     if error := ruling.verdict.error:
         return level_mistake(error)
     if ruling.mistake or ruling.program is None:
@@ -53,7 +53,7 @@ def summary(ruling: Ruling) -> str:
 
 
 def problems_of(page: Page, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[Problem]:
-    """Each problem has the path of the key to change.
+    """Check a page's claims, and yield each problem with the path of the key to change.
 
     Raises `Stopped` if the limits cancel a search, with a `Problem` that says which.
     """
@@ -98,7 +98,7 @@ def problems_of(page: Page, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[P
 
 @contextmanager
 def _searching(page: Page, path: tuple[str | int, ...], subject: str) -> Iterator[None]:
-    """If the search in this block is stopped, say what it was about, and in which weather."""
+    """Add to a `Stopped` from this block what was being searched, and in which weather."""
     try:
         yield
     except Stopped as stopped:
@@ -113,7 +113,10 @@ def _described(page: Page, at: int) -> str:
 
 
 def _cheat_problems(page: Page, solutions: Sequence[Program], limits: SearchLimits) -> Iterator[Problem]:
-    """Only the first cheat that wins, since a win takes a full search."""
+    """Report a cheat that wins, and any role that seems to lack `writes_to`.
+
+    Only the first such cheat is reported, since a win takes a full search.
+    """
     runs = calm_runs(page, solutions)
     for what, text, remedy in cheats(page, solutions, runs):
         with _searching(page, ("goals",), f"a usual cheat ({what.rstrip(',')})"):
@@ -129,7 +132,7 @@ def _cheat_problems(page: Page, solutions: Sequence[Program], limits: SearchLimi
 
 
 def _map_problems(page: Page, runs: Sequence[Trace]) -> Iterator[Problem]:
-    """A role that knows its neighbours, and whose solutions write only to them, is meant to have a map."""
+    """Report each role that lacks `writes_to`, although the solutions write only to its known neighbours."""
     cast, people = page.scored.cast, runs[0].world.view(runs[0].states[0])
     names = list(cast)
     letters = (run.world.envelope(each) for run in runs for state in run.states for each in state.road)
@@ -145,7 +148,10 @@ def _map_problems(page: Page, runs: Sequence[Trace]) -> Iterator[Problem]:
 
 
 def _name_errors(page: Page, rulings: Sequence[Ruling]) -> Iterator[CodeError]:
-    """Tries the names on each scored run, and on one without letters or writes."""
+    """The errors in the conditions that give a protocol its real name.
+
+    They are tried on each scored run, and on one without messages or writes.
+    """
     costs = [each.cost for each in rulings if each.cost]
     costs.append(ServiceCost() if page.is_service else Cost((), 0, ()))
     for cost in costs:

@@ -20,7 +20,10 @@ _NEEDS_OTHERS: Final = "add a goal that one process cannot meet alone, or hide a
 
 
 class Cheat(NamedTuple):
-    """`what` is the subject of a sentence. `remedy` is what the page probably lacks, if this wins."""
+    """A lazy protocol that should not win.
+
+    `what` is the subject of a sentence. `remedy` is what the page probably lacks, if this wins.
+    """
 
     what: str
     text: str
@@ -28,7 +31,7 @@ class Cheat(NamedTuple):
 
 
 class _Act(NamedTuple):
-    """Under this heading, and if the condition holds, a cheat makes these calls."""
+    """The calls that a cheat makes in the handler with this `heading`, if the `condition` holds."""
 
     heading: str
     condition: str
@@ -44,7 +47,7 @@ def calm_runs(page: Page, solutions: Iterable[Program]) -> list[Trace]:
 
 
 def cheats(page: Page, solutions: Sequence[Program], runs: Sequence[Trace]) -> Iterator[Cheat]:
-    """Laziest first. A kind of cheat is left out if one of the solutions is as lazy."""
+    """Generate a page's cheats, laziest first. A kind is left out if one of the solutions is as lazy."""
     service = page.file.service
     silent = [each for each in solutions if not _SEND.search(without_comments(each.text))]
     if any(not each.headings for each in solutions):
@@ -73,7 +76,10 @@ def cheats(page: Page, solutions: Sequence[Program], runs: Sequence[Trace]) -> I
 
 
 def _at_once(runs: Sequence[Trace]) -> list[str]:
-    """Each ignores its inputs. It has one answer for all, one for each request, or the deeds of one run."""
+    """The texts of cheats that act at once, and ignore their inputs.
+
+    Each has one answer for all requests, one for each request, or the outputs of one run.
+    """
     answers = [list(_answers(run)) for run in runs]
     same = (_text([act._replace(condition="True")]) for own in answers for act in own)
     by_request = (_text([*own, own[-1]._replace(condition="True")]) for own in answers if own)
@@ -82,7 +88,10 @@ def _at_once(runs: Sequence[Trace]) -> list[str]:
 
 
 def _own_inputs(run: Trace) -> Iterator[str]:
-    """Each process does its deeds at the start, with an input for each argument of the same type."""
+    """The texts of cheats in which each process outputs its own input at the start.
+
+    The input replaces each argument of the same type in the run's outputs.
+    """
     setup, people, deeds = run.world.setup, run.world.view(run.states[0]), list(_deeds(run))
     for known in sorted({each for role in setup.roles.values() for each in role.inputs}):
         acts = []
@@ -96,7 +105,7 @@ def _own_inputs(run: Trace) -> Iterator[str]:
 
 
 def _answers(run: Trace) -> Iterator[_Act]:
-    """For each request of a service: the deeds of the server that replies to it, and its reply."""
+    """For each request in a run, the act that repeats its reply and the replying server's other outputs."""
     if (history := run.states[-1].history) is None:
         return
     service, entries = run.world.service, history.entries
@@ -114,7 +123,10 @@ def _answers(run: Trace) -> Iterator[_Act]:
 
 
 def _acts_by_process(run: Trace, reads_inputs: bool) -> Iterator[_Act]:
-    """Each process does all its deeds at the start. A server gives the run's last reply to every request."""
+    """The acts with which each process gives all its outputs from a run at the start.
+
+    A server gives the run's last reply to every request.
+    """
     setup, people, last = run.world.setup, run.world.view(run.states[0]), list(_answers(run))[-1:]
     deeds = list(_deeds(run))
     for process, (name, role) in enumerate(setup.cast.items()):
@@ -127,7 +139,7 @@ def _acts_by_process(run: Trace, reads_inputs: bool) -> Iterator[_Act]:
 
 
 def _deeds(run: Trace) -> Iterator[tuple[int, Letter]]:
-    """Each deed with its process, in order."""
+    """The outputs of a run in order, each with its process. Replies are left out."""
     if history := run.states[-1].history:
         yield from (each for each in history.entries if each.letter.kind not in (REQUEST, REPLY, DONE))
         return
@@ -152,7 +164,7 @@ def _condition(values: Iterable[tuple[str, Any]]) -> str:
 
 
 def _text(acts: Iterable[_Act]) -> str:
-    """Of several acts with the same heading and condition, the first counts."""
+    """Write acts as a protocol. If several have the same heading and condition, the first counts."""
     handlers: dict[str, dict[str, tuple[str, ...]]] = {}
     for heading, condition, calls in acts:
         handlers.setdefault(heading, {}).setdefault(condition, calls)

@@ -1,4 +1,4 @@
-"""After a win: what the winning protocol cannot survive."""
+"""Builds the runs of the finale, which shows after a win what the winning protocol cannot survive."""
 
 from collections.abc import Iterable, Iterator
 from functools import partial
@@ -19,7 +19,7 @@ from levels.stage.job_limits import run_search
 
 
 def finale_run(ruling: Ruling, limits: SearchLimits = DEFAULT_LIMITS) -> Trace | None:
-    """For a win: the enemy's attack in the finale, or the calm run in which the player is to stop a process."""
+    """The run that opens a win's finale: the enemy's attack, or a calm run in which to stop a process."""
     program, setups = ruling.program, ruling.page.finale
     if program is None or not setups:
         return None

@@ -25,7 +25,7 @@ from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 
 MAX_CRASH_POINTS: Final = 16
-"""With edited code, each crash of an attack is also tried after up to so many lines."""
+"""The number of positions in an edited handler at which a crash from an attack is also tried."""
 MAX_OWN_TIME: Final = 2_000
 """The milliseconds at the end of a live run that its film shows."""
 
@@ -46,13 +46,16 @@ def _film(page: Page, title: str, clock: ProtocolClock, frames: Sequence[Moment]
 
 
 def live_setups(page: Page) -> list[Setup]:
-    """Those of the attack or the last weather, which differ in inputs and traitors. The scored come first."""
+    """The setups in which a protocol can run live, those with the scored inputs first.
+
+    They come from the page's attack or its last weather, and differ in inputs and traitors.
+    """
     setups = page.target.setups if page.target else page.weathers[-1].setups[::-1]
     return sorted(setups, key=lambda each: each.constants != page.scored.constants)
 
 
 def live_clock(page: Page, program: Program, setup: Setup | None = None) -> ProtocolClock:
-    """The traitors' lies are those of all the last weather's inputs."""
+    """The clock that runs a protocol live. Its traitors have the lies of all the last weather's inputs."""
     setup = program.within(setup or live_setups(page)[0])
     if setup.enemy.traitors:
         setup = replace(setup, forged=situations(program, page.weathers[-1].setups)[0].forged)
@@ -72,7 +75,7 @@ def storm_film(page: Page, program: Program, title: str) -> Film:
 
 
 def own_film(page: Page, clock: ProtocolClock, moments: Sequence[Moment]) -> Film:
-    """The end of a live run, of which the history has only these moments."""
+    """A film of the end of a live run, with the frames between the saved `moments` computed again."""
     frames = list[Moment]()
     for moment, following in pairwise(moments):
         while following.time >= moments[-1].time - MAX_OWN_TIME:
@@ -114,7 +117,7 @@ def _last_word(moment: Moment, caption: Caption) -> Moment:
 
 
 def same_attack(page: Page, story: Story, program: Program) -> Film:
-    """The steps of a failing run with edited code, as far as it allows them, and then a calm time."""
+    """A film of a failing run replayed on edited code, as far as that allows, and then without faults."""
     if program.text == story.program.text:
         return attack_film(page, story, "The same attack, on the same code")
     clock, both = live_clock(page, program, story.trace.world.setup), compared(story, program)
@@ -140,7 +143,10 @@ def same_attack(page: Page, story: Story, program: Program) -> Film:
 
 
 def _with_other_crash_points(cues: list[Cue]) -> Iterator[list[Cue]]:
-    """An edit moves the lines of a handler, so its crash may belong after another."""
+    """Yield the cues, and then variants with one of the last three crashes moved.
+
+    An edit moves the lines of a handler, so its crash may belong after another.
+    """
     yield cues
     for at in [at for at, cue in enumerate(cues) if cue.crashes][-3:]:
         for lines in range(MAX_CRASH_POINTS):
@@ -148,7 +154,10 @@ def _with_other_crash_points(cues: list[Cue]) -> Iterator[list[Cue]]:
 
 
 def _outcome(performance: Performance, missing: str) -> tuple[str, Caption]:
-    """For the title and the end of an attack that breaks no goal now. `missing` is the work that is left."""
+    """The title's ending and the last caption for an attack that no longer breaks a goal.
+
+    `missing` is the work that is left.
+    """
     if missing:
         return "the work is not done", Caption(f"The faults are over, but so far: {missing}", is_stuck=True)
     no_proof = "That is no proof: run it to meet a new attack."

@@ -1,4 +1,4 @@
-"""Evaluates a page's goals on deeds that its own protocols never do, as a student's protocol will.
+"""Fuzzes a page's goals with outputs that its own protocols never give, but a student's protocol may.
 
 A goal that indexes a list with a deed's argument works for the author's solution, and fails for a wrong one.
 This is a test, so it can miss such a mistake. The game then reports it when a protocol meets it.
@@ -34,7 +34,10 @@ class _Call(NamedTuple):
 
 
 def goal_errors(page: Page, runs: Iterable[Trace]) -> list[CodeError]:
-    """The first error of each piece of the level's code. The deeds in `runs` are the usual ones."""
+    """Fuzz the goals, and return the first error in each piece of the level's code.
+
+    `runs` supply the usual outputs, which are also mutated.
+    """
     usual = list(dict.fromkeys(call for run in runs for call in _calls_in(run)))
     setups = [setup for weather in page.weathers for setup in weather.setups]
     errors: dict[tuple[str | int, ...], CodeError] = {}
@@ -71,7 +74,7 @@ def _known_values(setup: Setup) -> list[Any]:
 
 
 def _with_history(error: CodeError, state: State) -> CodeError:
-    """In a service, says which replies and deeds came last."""
+    """Add a service's latest outputs to an error's message."""
     if state.history is None:
         return error
     calls = [
@@ -164,7 +167,7 @@ class _Walk:
         return self._with(state, process, tuple(values.values()))
 
     def _after_entry(self, state: State, calls: Sequence[_Call], actors: Collection[int]) -> State:
-        """In a service: a request, one of these calls, or a reply to any request with odd values."""
+        """Extend a service's history by a request, one of these calls, or a reply with odd values."""
         world, rng = self._world, self._rng
         history, requests = world.history(state), world.requests(state)
         if requests and len(actors) > 1 and (not history.requests or rng.random() < 0.3):
@@ -178,7 +181,7 @@ class _Walk:
         return state._replace(history=history.after(Entry(process, Letter(kind, values))))
 
     def _candidates(self) -> list[_Call]:
-        """Usual calls, or those with one argument changed, or calls with any arguments."""
+        """The outputs to choose from: the usual ones, one with a changed argument, or wholly random ones."""
         rng, chance = self._rng, self._rng.random()
         if self._usual and chance < 0.4:
             return list(self._usual)

@@ -64,7 +64,9 @@ def _with_page(level: Level, page: Page) -> Level:
 
 
 def under_rule(rule: ProofRule, passed: int, verdict: Verdict) -> tuple[int, Verdict]:
-    """If a win lacks a proof that it needs, `holds` becomes None, and `passed` stops at that weather.
+    """Apply a pack's proof rule to a verdict and its number of passed weathers.
+
+    If a win lacks a proof that it needs, `holds` becomes None, and `passed` stops at that weather.
 
     If the first two weathers lack one, it stops at the second, whose proof would also count for a calm run.
     """

@@ -22,7 +22,10 @@ from levels.page.certify import level_mistake
 from levels.page.rulings import Ruling, rule, tidied, without_comments
 
 MAX_PAR: Final = 50
-"""Nobody wants to lose the same letter a hundred times by hand."""
+"""The most moves that a puzzle's known attack may take.
+
+Nobody wants to lose the same letter a hundred times by hand.
+"""
 _COPIED: Final = ("source", "slow", "words", "roles", "goals", "weather", "records")
 """The keys that a puzzle takes from its level. The others have solutions, or give them away."""
 
@@ -34,7 +37,7 @@ def shared_text(text: str) -> str:
 
 
 def why_no_puzzle(ruling: Ruling) -> str:
-    """The reason for a `NoPuzzleError`, if that needs no further search; or ""."""
+    """Why a ruling cannot become a puzzle, as far as that is known without a further search; or ""."""
     if ruling.page.is_service:
         return "a level with clients cannot become a puzzle"
     if ruling.weather.setups[0].enemy.reliable or ruling.page.scored.has_seals:
@@ -60,7 +63,11 @@ def why_no_puzzle(ruling: Ruling) -> str:
 
 
 def typed_puzzle_file(level: Level, text: str, origin: str, title: str) -> dict[str, Any]:
-    """Like `puzzle_file`. The puzzle has the weather, inputs and traitors of the enemy's attack."""
+    """The content of a level file whose task is to break this protocol.
+
+    `origin` says where the protocol comes from. The puzzle has the weather, inputs and traitors of the enemy's
+    attack. Raises `NoPuzzleError`.
+    """
     page, text = page_of(level), shared_text(text)
     if puzzle_release(text, page.scored, page.public) == Release.V0_5:
         page = under_release(page, Release.V0_5)

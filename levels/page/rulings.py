@@ -55,7 +55,7 @@ from levels.stage.turns import Stopped
 
 MAX_CACHED: Final = 256
 LONGER: Final = 10
-"""Each longer attack has this many times the effort of the last."""
+"""The factor by which the effort grows with each longer attack."""
 
 _COMMENT: Final = re.compile(
     r"""(?ms)^[ ]*(?P<quotes>"{3}|'{3}).*?(?P=quotes)"""
@@ -70,7 +70,7 @@ _ON_RESULT: ContextVar[Callable[[int, Result], None] | None] = ContextVar("on_re
 
 @dataclass(frozen=True, eq=False)
 class Ruling:
-    """The result of one text.
+    """The result of judging one protocol against a page.
 
     Attributes:
         program: None if the text or the level has a mistake.
@@ -104,7 +104,7 @@ class Ruling:
 
     @property
     def weather(self) -> Weather:
-        """The first weather that it does not survive, or else the last."""
+        """The first weather that the protocol does not survive, or else the last."""
         return self.page.weathers[min(self.passed, len(self.page.weathers) - 1)]
 
     @property
@@ -119,7 +119,7 @@ class Ruling:
 
     @property
     def lacks_proof(self) -> bool:
-        """Whether it would win, if the page did not need a proof."""
+        """Whether the protocol would win, if the page did not need a proof."""
         return self.verdict.holds is None and bool(self.tested)
 
     @property
@@ -129,12 +129,15 @@ class Ruling:
 
     @property
     def best(self) -> dict[str, int]:
-        """The records."""
+        """The page's best known score in each measure."""
         return self.page.records
 
     @property
     def scores(self) -> dict[str, int]:
-        """For the measures that have a record. Letters cannot be counted if it `keeps_sending`."""
+        """The protocol's score in each measure that has a record.
+
+        Messages cannot be counted if it `keeps_sending`.
+        """
         if self.cost is None:
             return {}
         scores = {**self.cost.scores, **self.own_scores}
@@ -144,12 +147,12 @@ class Ruling:
 
     @property
     def records(self) -> frozenset[str]:
-        """The measures in which it equals or beats the record."""
+        """The measures in which the protocol equals or beats the record."""
         return frozenset(each for each, score in self.scores.items() if score <= self.best[each])
 
     @property
     def error(self) -> CodeError | None:
-        """The `mistake`, or else the one that ends the failing run."""
+        """The error in the protocol's code: the `mistake`, or else one that ends the failing run."""
         if self.program and self.verdict.attack and (found := Story(self.program, self.verdict.attack).mistake):
             return CodeError(found[1], found[0])
         return self.mistake
@@ -161,7 +164,7 @@ class Ruling:
 
     @property
     def title(self) -> str:
-        """The comment on its first line, or else its real name."""
+        """The protocol's name: the comment on its first line, or else its real name."""
         first = self.text.lstrip().partition("\n")[0]
         is_own_comment = first.startswith("#") and first not in self.page.file.page.starter
         own = first.lstrip("# ") if is_own_comment else ""
@@ -191,7 +194,7 @@ def _is_unassigned(character: str) -> bool:
 
 
 def tidied(text: str) -> str:
-    """A text as it is judged and saved. One that is too long stays too long."""
+    """Clean a text into the form in which it is judged and saved. One that is too long stays too long."""
     return cleaned(text)[: MAX_CHARACTERS + 1]
 
 
@@ -208,12 +211,12 @@ def without_comments(text: str) -> str:
 
 @lru_cache(maxsize=16)
 def read(page: Page, text: str) -> Program:
-    """Raises `CodeError`."""
+    """Parse and check a protocol for a page. Raises `CodeError`."""
     return program_of(text, replace(page.scored, release=page.release), page.public)
 
 
 def fingerprint(program: Program) -> str:
-    """The same for texts that differ only in comments and layout."""
+    """A hash of a program's syntax trees, equal for texts that differ only in comments and layout."""
     codes = [(name, code) for role in program.roles.values() for name, code in role.variables.items()]
     codes += ((f"{block} {own[0].origin[2:]}", own[0]) for block, own in program.cards.items())
     kept = [sorted(role.kept) for role in program.roles.values()]
@@ -223,7 +226,7 @@ def fingerprint(program: Program) -> str:
 
 @contextmanager
 def reporting(on_result: Callable[[int, Result], None]) -> Iterator[None]:
-    """Within this block and thread, a search reports each weather's result, even from inside a move."""
+    """Report each weather's result to a callback within this block and thread, even from inside a move."""
     token = _ON_RESULT.set(on_result)
     try:
         yield
@@ -241,7 +244,10 @@ def rule(
     *,
     full_proof: bool = True,
 ) -> Ruling:
-    """`text` is `tidied`. If `rough`, a failing run need not be short.
+    """Judge a protocol: parse it, search each of the page's fault models for a failing run, and score a win.
+
+    `text` must be `tidied`. An error in it, or in the level's code, is returned in the ruling. Verdicts are
+    cached in memory, and in the `store` if there is one. If `rough`, a failing run need not be short.
 
     Stars and marks do without the `full_proof`. The slower enemy and a page that needs proofs always have it.
 
@@ -277,7 +283,10 @@ def rule(
 
 
 def _rejected(page: Page, text: str, error: CodeError) -> Ruling:
-    """An error's origin is empty while the text is parsed, and otherwise says whose code has failed."""
+    """The ruling for an error, which blames either the protocol or the level.
+
+    An error's origin is empty while the text is parsed, and otherwise says whose code has failed.
+    """
     if error.origin[:1] in ((), (IN_PROTOCOL,)):
         return Ruling(page, text, mistake=error)
     return Ruling(page, text, verdict=Verdict(None, 0, error=error))
@@ -311,7 +320,10 @@ def as_typed(ruling: Ruling, text: OrdersText) -> Ruling:
 def rule_file(
     page: Page, file: str, limits: SearchLimits = DEFAULT_LIMITS, effort: int = 1, *, full_proof: bool = True
 ) -> Ruling:
-    """Raises `LevelErrors` for a mistake in the code (an `ErrorInRun` if a run causes it), or `Stopped`."""
+    """Read a protocol from a file, and judge it with `rule`.
+
+    Raises `LevelErrors` for a mistake in the code (an `ErrorInRun` if a run causes it), or `Stopped`.
+    """
     text = read_text(file)
     ruling = rule(page, tidied("\n".join(text.lines)), limits, effort=effort, full_proof=full_proof)
     if error := ruling.error:
@@ -328,7 +340,10 @@ def _judged(
     store: VerdictStore | None,
     options: Options,
 ) -> tuple[int, Verdict]:
-    """A store is asked even if the result is known here, since it expects a `put` for each miss."""
+    """The number of weathers passed and the verdict, from the store, the cache or a new search.
+
+    A store is asked even if the result is known here, since it expects a `put` for each miss.
+    """
     setups = [each for own in weathers for each in own]
     key = _cache_key(page, program, setups[0].simulation, limits, options)
 
@@ -359,7 +374,10 @@ def _judged(
 def _cache_key(
     page: Page, program: Program, simulation: Simulation, limits: SearchLimits, options: Options
 ) -> str:
-    """All that a verdict depends on. Keep each release's keys as they were, or its wins are searched again."""
+    """The cache key of a verdict, which covers all that it depends on.
+
+    Keep each release's keys as they were, or its wins are searched again.
+    """
     asked = f"{limits.states} {options.effort} {options.needs_proof} {options.shortens}"
     asked += f" {options.enemy} {options.full_proof}"
     outside_digest: tuple[object, ...] = simulation.playbook, brief(simulation.inputs)

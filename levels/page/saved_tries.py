@@ -128,7 +128,10 @@ def _is_consistent(page: Page, passed: int, verdict: Verdict) -> bool:
 
 
 def _fails(run: Trace) -> bool:
-    """Work that is undone where a run stops is a failure only if it stays undone when the run goes on."""
+    """Whether a saved run really fails.
+
+    Work that is undone where a run stops is a failure only if it stays undone when the run goes on.
+    """
     world, last = run.world, run.states[-1]
     if run.ending == "violation" or world.violation(last):
         return run.ending == "violation" and run.failure == world.violation(last)

@@ -27,7 +27,10 @@ class Fact(NamedTuple):
 
 
 def facts_of(night: Night, trace: Trace) -> list[Fact]:
-    """The most telling fact comes first. The enemy uses few tricks, so each of them tends to matter."""
+    """The facts that explain a failing run, the most telling first.
+
+    The enemy uses few tricks, so each of them tends to matter.
+    """
     if not trace.moves:
         return []
     run = _Facts(night, trace)
@@ -55,7 +58,7 @@ class _Facts:
         return self._machine.words(letter.envelope.letter)
 
     def _from(self, letter: Journey) -> str:
-        """With more than two processes, the sender needs naming."""
+        """The words for a message, with its sender's name if there are more than two processes."""
         return f"{self._name(letter.envelope.sender)}'s " * (self._machine.processes > 2) + self._words(letter)
 
     def _lines(self, step: int) -> list[str]:

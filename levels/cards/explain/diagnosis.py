@@ -24,7 +24,7 @@ from levels.format.orders.night import NEAR_MISS, Diagnosis, Night
 MAX_WORK: Final = 1_000_000
 """The most operations that all diagnoses together may spend on one run."""
 MAX_WITNESSES: Final = 6
-"""A diagnosis that depends on more steps than this counts them, rather than names them."""
+"""The most steps that a diagnosis points to. One that depends on more counts them, rather than names them."""
 _NOTHING: Final = Code("", (), frozenset())
 
 
@@ -78,7 +78,10 @@ def names_of(trace: Trace) -> dict[str, Any]:
 
 
 def diagnose(night: Night, trace: Trace) -> Explanation:
-    """Uses the first diagnosis that holds for some step, with the last such step. Raises `CodeError`."""
+    """Explain a run with the level's first diagnosis that fits a step, or else from the run alone.
+
+    If a diagnosis fits several steps, the last is used. Raises `CodeError`.
+    """
     goal, item = trace.failure or (NEAR_MISS, None)
     names, meter = names_of(trace), Meter(MAX_WORK)
     steps = names["steps"]
@@ -134,7 +137,10 @@ def _origins(
 
 
 def _marked(diagnosis: Diagnosis, step: Mapping[str, Any]) -> int | None:
-    """The last use of its card that ran, or else the first that did not, or else the line that stopped."""
+    """The index of the line that a diagnosis highlights in a step.
+
+    That is the last use of its card that ran, or else the first that did not, or else the line that stopped.
+    """
     ran = [at for at, card in enumerate(step["ran"]) if card == diagnosis.line]
     unreached = [at for at, card in enumerate(step["cards"]) if card == diagnosis.line and not step["captured"]]
     return next(iter([*ran[-1:], *unreached, *[len(step["ran"]) - 1] * step["stopped"]]), None)
@@ -185,7 +191,10 @@ def alters_run(trace: Trace, block: Block, at: int) -> bool:
 
 
 def _result(world: World, trace: Trace) -> object:
-    """The failure, the letters sent in time to arrive, and what the goals see at the end, after these moves."""
+    """Replay a trace's moves in another world, and return an outcome to compare.
+
+    It has the failed goal, the messages sent in time to arrive, and what the goals see at the end.
+    """
     run, rounds = play(world, possible_part(world, trace.moves)), world.setup.rounds
     steps = zip(reactions_of(run), run.states, strict=False)
     in_time = (each for each, state in steps if each and (each.event == START or not 0 < rounds <= state.round))

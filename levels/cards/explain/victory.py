@@ -18,7 +18,7 @@ from levels.stage.job_limits import run_search
 
 _QUICK: Final = SearchLimits(states=200)
 _SHOWS: Final = SearchLimits(states=10_000)
-"""An illustration is not worth waiting for."""
+"""The limits of a search for an illustration, which is not worth waiting for."""
 
 
 def victory_runs(night: Night, orders: Orders, last_attack: Trace | None) -> tuple[Trace, ...]:
@@ -41,7 +41,7 @@ def _shown(night: Night, orders: Orders) -> tuple[Trace, ...]:
 
 
 def _hardest_run(night: Night, orders: Orders, last_attack: Trace | None) -> Trace:
-    """The orders face the last attack again, or one on a wrong design if that is a harder test."""
+    """Replay the last attack on these orders, or an attack on a wrong design if that is a harder test."""
     runs = [play(World(night.setups[0], orders))]
     for attack in (last_attack, *(night.verdict(each, _QUICK).attack for each in night.wrong.values())):
         if attack:

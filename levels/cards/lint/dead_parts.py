@@ -29,7 +29,7 @@ def dead_parts(nights: Sequence[Night]) -> Iterator[Problem]:
 
 
 def _cards_in(night: Night, block: Block) -> set[str]:
-    """Those that the player may write in a block, or that are fixed in it."""
+    """The cards that the player may write in a block, or that are fixed in it."""
     return {line.card for line in (*night.offered(block), *night.solution[block], *night.given.get(block, ()))}
 
 

@@ -28,7 +28,11 @@ class Process(NamedTuple):
 
 
 Meaning = str | Process | None
-"""A text that names a `CARD`, an `EVENT` or a process (`NAME`); a `STEP`; a `Process`; or anything else."""
+"""What an expression stands for.
+
+That is a text that names a `CARD`, an `EVENT` or a process (`NAME`); a `STEP`; a `Process`; or None for
+anything else.
+"""
 Scope = Mapping[str, Meaning]
 
 _OF_STEP: Final = {"cards": CARD, "ran": CARD, "event": EVENT, "sent": EVENT, "who": NAME, "sender": NAME}
@@ -208,7 +212,7 @@ class _Reader:
 
 
 def _missing_tonight(nights: Sequence[Night]) -> Iterator[Problem]:
-    """A constant that only other nights or enemies define reads as None."""
+    """Report each constant that a night reads but only other nights or enemies define. It would be None."""
     constants = {name for night in nights for setup in night.setups for name in setup.constants}
     for night in nights:
         used = {*night.hand, *(line.card for _, lines in night.solution.blocks for line in lines)}

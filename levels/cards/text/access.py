@@ -11,7 +11,7 @@ from levels.format.orders.night import Night
 
 @dataclass(frozen=True)
 class Access:
-    """The names of one role in one night.
+    """The names that one role's code may read and change in one night.
 
     Attributes:
         constants: those that its code may read, including the names in the cast.
@@ -46,11 +46,14 @@ class Access:
         return cls(frozenset(constants), frozenset(secrets), frozenset(judged), frozenset(records))
 
     def vocabulary(self, given: Iterable[str], variables: Iterable[str]) -> Vocabulary:
-        """It includes the secrets, so that `check` can say why they are refused."""
+        """The names that the parser accepts.
+
+        They include the secrets, so that `check` can say why those are refused.
+        """
         return Vocabulary({*self.constants, *self.secrets, *given}, tuple(variables))
 
     def check(self, code: Code) -> None:
-        """Raises `CodeError`."""
+        """Raise `CodeError` if code reads a secret or a record, or changes a record other than by adding."""
         for name, node in assignments(code.body):
             if name in self.records and not _adds(node):
                 raise CodeError(cannot_be_undone(name), node.lineno)

@@ -17,12 +17,18 @@ from levels.io.errors import LevelErrors
 from levels.io.file_errors import file_error
 
 LIMITS: Final = SearchLimits(states=8 * MAX_STATES)
-"""Cards reset the variables that they no longer need. Free code rarely does, so it has more states."""
+"""The search limits for a player's file, which are higher than for cards.
+
+Cards reset the variables that they no longer need. Free code rarely does, so it has more states.
+"""
 
 
 @dataclass(frozen=True)
 class Checked:
-    """With `drops_own_letters`, the orders hold only if letters to oneself are dropped, as they once were."""
+    """The verdict on a player's file.
+
+    With `drops_own_letters`, the orders hold only if letters to oneself are dropped, as they once were.
+    """
 
     level: Level
     program: Program
@@ -31,7 +37,10 @@ class Checked:
 
 
 def check(level: Level, text: OrdersText, number: int | None = None, limits: SearchLimits = LIMITS) -> Checked:
-    """`number` overrides the night that the file names. Raises `LevelErrors`, also if code fails as it runs."""
+    """Parse a player's file, and search for an attack on it.
+
+    `number` overrides the night that the file names. Raises `LevelErrors`, also if code fails as it runs.
+    """
     line, written = text.night() or (0, None)
     try:
         night = night_of(level, written if number is None else number)

@@ -30,14 +30,20 @@ class Section(NamedTuple):
 
 @dataclass(frozen=True)
 class OrdersText:
-    """`lines` are indented with spaces only, and `margins` as in the file. Its methods raise `LevelErrors`."""
+    """The text of a player's file.
+
+    `lines` are indented with spaces only, and `margins` as in the file. Its methods raise `LevelErrors`.
+    """
 
     name: str
     lines: tuple[str, ...]
     margins: tuple[str, ...] = field(default=(), compare=False)
 
     def message_for(self, error: CodeError, line: int) -> str:
-        """If tabs and spaces are mixed, an editor with wider tabs shows nothing wrong with the indentation."""
+        """An error's message, with a note if it is about indentation that mixes tabs and spaces.
+
+        An editor with wider tabs shows nothing wrong in that case.
+        """
         if not isinstance(error, IndentError):
             return str(error)
         heading = max((at for at in self._unindented() if at < line), default=1)
@@ -54,7 +60,7 @@ class OrdersText:
         return LevelErrors([error_at_line(self.name, text, line, len(text) - len(text.lstrip()) + 1, message)])
 
     def code(self, line: int) -> str:
-        """A line; "" if it is blank or a comment."""
+        """The text of the line with this number; "" if it is blank or a comment."""
         text = straightened(self.lines[line - 1])
         return "" if text.lstrip().startswith("#") else text
 
@@ -70,7 +76,7 @@ class OrdersText:
         return found[0] if found else None
 
     def sections(self, example: str) -> list[Section]:
-        """`example` is a heading, for the messages."""
+        """Split the file at its headings. `example` is a valid heading, for error messages."""
         starts, sections = [0, *self._unindented()], []
         for start, end in zip(starts, [*starts[1:], len(self.lines) + 1], strict=True):
             text, body = self.code(start) if start else "", range(start + 1, end)
@@ -89,7 +95,7 @@ class OrdersText:
 
 
 def read_text(file: str) -> OrdersText:
-    """Raises `LevelErrors`."""
+    """Read a player's file. Raises `LevelErrors` if it is unreadable, too large, empty or not plain text."""
     raw = read_file(file, MAX_BYTES)
     if len(raw) > MAX_BYTES:
         raise file_error(file, f"orders may have at most {MAX_BYTES:,} bytes: shorten this file")
@@ -103,7 +109,10 @@ def read_text(file: str) -> OrdersText:
 
 
 def text_of(text: str, name: str) -> OrdersText:
-    """A tab counts as four spaces, and a no-break space as one. A terminal's colour codes are dropped."""
+    """Split a text into lines, and normalise their whitespace.
+
+    A tab counts as four spaces, and a no-break space as one. A terminal's colour codes are dropped.
+    """
     lines = re.split(r"\r\n|\r|\n", _COLOUR_CODE.sub("", text).replace("\N{NO-BREAK SPACE}", " "))
     spaced = (_INDENT.sub(lambda found: " " * len(found[0].expandtabs(4)), line, count=1) for line in lines)
     margins = tuple(line.removesuffix(line.lstrip()) for line in lines)

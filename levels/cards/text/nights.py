@@ -7,14 +7,17 @@ from levels.io.file_errors import file_error
 
 
 def writable(level: Level) -> list[Night]:
-    """Raises `LevelErrors` if there is none."""
+    """The nights for which the player writes orders. Raises `LevelErrors` if there is none."""
     if nights := [night for night in nights_of(level) if not night.attack_wins]:
         return nights
     raise file_error("", f"{level.id} has no night that is won by writing orders")
 
 
 def night_of(level: Level, number: int | None) -> Night:
-    """By default, the last that orders can win, if possible with several open blocks. Raises `LevelErrors`."""
+    """The night with this number, which must take orders.
+
+    The default is the last that orders can win, if possible with several open blocks. Raises `LevelErrors`.
+    """
     nights = writable(level)
     if number is None:
         return max(nights, key=lambda night: (not night.impossible, len(night.open) > 1, night.number))

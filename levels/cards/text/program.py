@@ -22,7 +22,7 @@ MAX_VARIABLES: Final = 20
 """The most steps in a block, and the most variables that a file may add to a role."""
 
 IN_FILE: Final = "the player's file"
-"""With a line's number, the `Code.origin` of the player's own code."""
+"""The first item in the `Code.origin` of the player's own code. The second is the line number."""
 
 _DECLARATION: Final = re.compile(r"\s*([A-Za-z_][A-Za-z0-9_]*)\s*=(?!=)(.+)")
 _RESERVED: Final = ("me", "sender", "round", "name", "alive")
@@ -47,7 +47,7 @@ class Program:
 
 
 def program_of(text: OrdersText, night: Night) -> Program:
-    """Raises `LevelErrors`."""
+    """Parse a player's file into orders for a night. Raises `LevelErrors`."""
     reader = _Reader(text, night)
     steps = reader.blocks()
     fixed = Orders() | {block: night.solution[block] for block in night.headings if block not in night.open}
@@ -92,7 +92,7 @@ def _with_code(night: Night, cards: Mapping[str, Card], memory: Mapping[str, Map
 
 
 class _Reader:
-    """Raises `LevelErrors` at the first mistake."""
+    """Parses and checks the sections of a player's file. Raises `LevelErrors` at the first mistake."""
 
     def __init__(self, text: OrdersText, night: Night) -> None:
         self._text, self._night, self._setup = text, night, night.setups[0]

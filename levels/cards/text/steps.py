@@ -31,7 +31,7 @@ def steps_of(code: Sequence[ast.stmt], cards: Mapping[Line, Code]) -> tuple[Step
 def _steps(
     code: Sequence[ast.stmt], cards: Sequence[tuple[Line, Code]], guards: tuple[ast.expr, ...]
 ) -> Iterator[Step]:
-    """All `guards` must be true for the code to run."""
+    """Split statements into steps, each of which runs only if all the `guards` are true."""
 
     def step(lines: range, body: Sequence[ast.stmt], card: Line | None = None) -> Step:
         for guard in reversed(guards):
@@ -59,7 +59,10 @@ def _steps(
 
 
 def _begins_with(code: Sequence[ast.stmt], card: Code) -> bool:
-    """Two cards with a comment between them are not a third card that has the code of both."""
+    """Whether statements begin with a card's code.
+
+    Two cards with a comment between them are not a third card that has the code of both.
+    """
     start = code[: len(card.body)]
     same = bool(start) and list(map(ast.dump, start)) == list(map(ast.dump, card.body))
     return same and (len(start) == 1 or len(_span(start)) <= len(card.source.strip().splitlines()))

@@ -82,7 +82,7 @@ def saved_text(level: Level, path: Path) -> list[str]:
 
 
 def create(path: Path, content: bytes) -> bool:
-    """False if the name is taken. Raises `LevelErrors`."""
+    """Write a new file, and return False if the name is taken. Raises `LevelErrors`."""
     try:
         with path.open("xb") as stream:
             stream.write(content)

@@ -27,13 +27,16 @@ from levels.page.rulings import Ruling, rule, tidied
 _COPIED: Final = ("source", "slow", "words", "roles", "goals", "weather", "service", "simulation")
 """The keys that a dare takes from its level. The others have solutions, or are about other code."""
 _SPARE_DECISIONS: Final = 40
-"""The limit is this much more than three times the par."""
+"""The moves that a dare allows beyond three times its par."""
 _MAX_GOAL: Final = 400
 _SILENT: Final = "this protocol fails even if the traitor sends nothing"
 
 
 class Dare(NamedTuple):
-    """`weather` is an index among the page's, and `situation` among that weather's `setups_in`."""
+    """A flawed protocol for a friend to break, with a known attack on it.
+
+    `weather` is an index into the page's weathers, and `situation` into that weather's `setups_in`.
+    """
 
     protocol: str
     weather: int
@@ -42,13 +45,16 @@ class Dare(NamedTuple):
 
 
 def setups_in(page: Page, weather: int) -> tuple[Setup, ...]:
-    """The listed situations, then those with inputs that the enemy makes up, and then the edge cases."""
+    """All the setups of a weather: the listed ones, those with generated inputs, and then the edge cases."""
     listed = page.weathers[weather].setups
     return *listed, *listed[0].with_generated_inputs, *edge_setups(listed)
 
 
 def ruling_on(level: Level, text: str) -> Ruling:
-    """The slower enemy stands in if the usual one cannot run. Raises `Stopped` if the search is cancelled."""
+    """Judge a protocol, with the slower enemy if the usual one cannot run.
+
+    Raises `Stopped` if the search is cancelled.
+    """
     with suppress(EnemyUnavailableError):
         return rule(page_of(level), tidied(text))
     with slower_enemy():
@@ -56,7 +62,7 @@ def ruling_on(level: Level, text: str) -> Ruling:
 
 
 def why_no_dare(ruling: Ruling) -> str:
-    """The reason for a `NoPuzzleError`, if that needs no further search; or ""."""
+    """Why a ruling cannot become a dare, as far as that is known without a further search; or ""."""
     attack = ruling.verdict.attack
     if ruling.mistake:
         return "this protocol has a mistake in its code"
@@ -98,7 +104,10 @@ def dare_of(ruling: Ruling) -> Dare:
 
 
 def _place_of(ruling: Ruling, failed: Setup) -> tuple[int, int]:
-    """The weather and situation. A player cannot be limited to twins, so they get a later weather's lies."""
+    """The indices of the weather and situation in which a player can repeat an attack.
+
+    A player cannot be limited to twins, so they get a later weather's lies.
+    """
     inputs = ruling.page.file.page.inputs
     for weather in range(ruling.passed, len(ruling.page.weathers)):
         for situation, each in enumerate(setups_in(ruling.page, weather)):

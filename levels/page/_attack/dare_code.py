@@ -21,12 +21,12 @@ from levels.page.rulings import Ruling
 DARE_NIGHT: Final = 31
 """Marks the code of a dare, since a page has no nights."""
 MAX_BYTES: Final = MAX_PROTOCOL_BYTES + 400
-"""With the attack. A line has no room for much more."""
+"""The largest compressed dare, including its attack. A line has no room for much more."""
 FORGED: Final = "this code has a protocol that no game could have sent"
 
 
 def dare_code(level: Level, ruling: Ruling) -> OrdersCode:
-    """Raises `NoPuzzleError`."""
+    """Encode a broken protocol and the attack on it as a friend code. Raises `NoPuzzleError`."""
     if not is_built_in(level):
         raise NoPuzzleError(OWN_LEVEL)
     dare = dare_of(ruling)

@@ -21,11 +21,11 @@ from levels.page._attack.progress import position_after
 
 _PROOF_STEPS: Final = 6_000
 _SHORT_PROOF_STEPS: Final = 500
-"""For a network that repeats messages, where a proof is either tiny or out of reach."""
+"""The budget for a proof in a network that repeats messages, where one is either tiny or out of reach."""
 _REPLAY_STEPS: Final = 200_000
 _SIMULATED_STEPS: Final = 75_000
 _MAX_CALLS: Final = 2
-"""A reason lists no more."""
+"""The most outputs that the reason for a dead end lists."""
 
 
 class DeadEnd(NamedTuple):
@@ -48,7 +48,7 @@ class DeadEnd(NamedTuple):
         return "The enemy found no way from here in the moves left. That is no proof."
 
     def way_back(self, undo: str) -> str:
-        """`undo` says how to undo a move, as in "press u"."""
+        """Tell the player how far to go back. `undo` says how to undo a move, as in "press u"."""
         if self.last_way is None:
             return f"To go back, {undo}."
         when = f"after move {self.last_way}" if self.last_way else "at the start"
@@ -64,7 +64,7 @@ class _Outlook(NamedTuple):
 
 @dataclass(frozen=True)
 class Lookout:
-    """Judges the positions of an attack. Unless it `simulates`, it is quick, and reports only proofs."""
+    """Detects dead ends in an attack. Unless it `simulates`, it is quick, and reports only proofs."""
 
     target: Target
     simulates: bool = True
@@ -100,7 +100,10 @@ class Lookout:
                 yield DeadEnd(made, proof, next(earlier, None))
 
     def _search(self, made: Attack, lines: Sequence[Attack], is_cancelled: Callable[[], bool]) -> _Outlook:
-        """The cheapest methods come first. The position is replayed, since threads cannot share a world."""
+        """Search for a win after the moves `made`, or for a proof that there is none.
+
+        The cheapest methods come first. The position is replayed, since threads cannot share a world.
+        """
         if _follows(made, lines):
             return _Outlook(True)
         now, limit = position_after(self.target, made), self.target.table.limit
@@ -139,7 +142,7 @@ def _follows(made: Attack, lines: Sequence[Attack]) -> bool:
 
 
 def _reason(now: Position, states: Collection[State]) -> str:
-    """What holds in all the states that can follow a position, and the powers that are spent."""
+    """Say why a win is impossible: the powers that are spent, and what holds in all reachable `states`."""
     spent = []
     if "crash" in verbs(now) and not can_crash(now):
         spent.append("you have no crash left")

@@ -1,4 +1,4 @@
-"""An attack that is one number for each receiver, sent in the first round. The other rounds need no moves."""
+"""Plays out an attack in which the traitor only sends each receiver one number, in the first round."""
 
 from collections.abc import Mapping
 
@@ -10,7 +10,7 @@ from engine.checker.setup import Letter
 
 
 def lies_in(now: Position, kind: str) -> dict[int, int]:
-    """Receiver -> the last number that the traitor has sent it in the first round."""
+    """Map each receiver to the last number that the traitor has sent it in the first round."""
     events = (each.act.event for each in now.steps if each.before.round == 1)
     return {
         receiver: letter.values[0]

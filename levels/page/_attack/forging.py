@@ -51,7 +51,7 @@ class Form:
         return f"{self.message.kind}({', '.join(self.forge.now.setup.letters[self.message.kind])})"
 
     def typed(self, text: str) -> "Form":
-        """The form with the message in a text. Raises `DecisionError`."""
+        """A copy of the form, with its message parsed from a text. Raises `DecisionError`."""
         if (message := checked_lie(self.forge.now, text)).kind != self.message.kind:
             raise DecisionError(f"this form is for {self.heading}")
         return replace(self, message=message)
@@ -76,7 +76,7 @@ class Form:
         return list(seals_in(self.message.values[field]))
 
     def with_number(self, row: Row, number: int) -> "Form | None":
-        """None unless the row is a field with a number, and this one is not too large."""
+        """A copy of the form with a number in a row; None if the row is not numeric or the number too large."""
         if row.field is None or type(self.message.values[row.field]) is not int or number > MAX_NUMBER:
             return None
         return self._with(row.field, number)
@@ -103,7 +103,7 @@ class Form:
 
 
 def blank_forms(page: Page, now: Position) -> list[Form]:
-    """One for each traitor and kind of letter. If only one process reads it, that is its receiver."""
+    """A new form for each traitor and kind of message. If only one process reads that kind, it is selected."""
     forms = []
     for forge in (forge_of(page, now, each) for each in now.world.traitors):
         for message in forge.templates():

@@ -15,20 +15,26 @@ Attack = tuple[Decision, ...]
 
 
 class Advice(NamedTuple):
-    """Undo so many decisions, and then make the `rest`. That is empty if the enemy has found no attack."""
+    """A hint: take back `undo` decisions, and then make the `rest`, which is empty if no attack was found."""
 
     undo: int
     rest: Attack
 
 
 class Adviser:
-    """Remembers the attacks that it has found, so that a player who follows one is led to its end."""
+    """Finds hints for an attack.
+
+    It remembers the attacks that it has found, so that a player who follows one is led to its end.
+    """
 
     def __init__(self, target: Target) -> None:
         self._target, self.found = target, list[Attack]()
 
     def advice(self, made: Attack, is_cancelled: Callable[[], bool] = bool) -> Advice:
-        """Raises `EnemyUnavailableError`, unless the page's own solution can stand in."""
+        """Find a way to win after the moves `made`, undoing some if necessary.
+
+        Raises `EnemyUnavailableError`, unless the page's own solution can stand in.
+        """
         if following := [each for each in self.found if each[: len(made)] == made]:
             return Advice(0, min(following, key=len)[len(made) :])
         known = list(filter(None, (self._target.solution, *self.found[-2:])))

@@ -12,11 +12,17 @@ from engine.checker._by_hand.rules import attempt, crash_points, verbs
 from engine.checker.world.state import Envelope
 
 _SMALL_CAST: Final = 5
-"""In a larger one, only pairs are offered a talk, and only single processes a cut."""
+"""The most loyal processes for which groups of any size are offered.
+
+With more, only pairs are offered a talk, and only single processes a cut.
+"""
 
 
 class Item(NamedTuple):
-    """A process, a message, or the end of the round or of the faults. `at` counts those of one kind."""
+    """Something to select: a process, a message, or the end of the round or of the faults.
+
+    `at` is its index among those of its kind.
+    """
 
     kind: Literal["process", "in flight", "end", "received", "earlier"]
     at: int = 0
@@ -24,7 +30,9 @@ class Item(NamedTuple):
 
 
 def items(now: Position, quiet: Collection[str] = ()) -> list[Item]:
-    """In the order of the board. Messages that would have an effect come first, and past ones last.
+    """All that can be selected, in the board's order.
+
+    Messages that would have an effect come first, and past ones last.
 
     Those in flight are left out if their kind is `quiet`.
     """
@@ -47,7 +55,7 @@ def items(now: Position, quiet: Collection[str] = ()) -> list[Item]:
 
 
 def first_item(now: Position, quiet: Collection[str] = ()) -> Item:
-    """The one to select at first: the traitor, or else the first about which anything can be decided."""
+    """The item to select at first: the traitor, or else the first about which anything can be decided."""
     every = items(now, quiet)
     traitors = (each for each in every if is_traitor(now, each))
     return next(traitors, None) or next((each for each in every if options(now, each)), every[0])
@@ -81,7 +89,7 @@ def options(now: Position, item: Item) -> list[Decision]:
 
 
 def process_options(now: Position) -> list[Decision]:
-    """Those about any process."""
+    """The possible decisions about all loyal processes, without duplicates."""
     return list(dict.fromkeys(each for p in now.loyal for each in options(now, Item("process", p))))
 
 
@@ -105,7 +113,7 @@ def _about_process(now: Position, process: int) -> Iterator[Decision]:
 
 
 def _distinct(now: Position, decisions: Iterator[Decision]) -> Iterator[Decision]:
-    """Those that are possible, without a talk that does no more than one in a smaller group."""
+    """Keep the decisions that are possible, except a talk that does no more than one in a smaller group."""
     seen = set[object]()
     for decision in decisions:
         if after := attempt(now, decision):

@@ -1,4 +1,4 @@
-"""How far the player's attack is. A saved game has it as a `write` move whose first line marks it."""
+"""Tracks the player's attack. A saved game stores it as a `write` move whose first line marks it."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -15,11 +15,13 @@ _MARKS: Final = _UNAIDED, _HINTED
 
 @dataclass(frozen=True)
 class Progress:
-    """Attributes:
-    decisions: those on the board.
-    best: the shortest attack that has broken the starter; empty until one has.
-    is_hinted: whether the enemy has shown a decision.
-    unaided: the length of the best attack before that; 0 if there was none.
+    """The player's current attack, and their best so far.
+
+    Attributes:
+        decisions: those on the board.
+        best: the shortest attack that has broken the starter; empty until one has.
+        is_hinted: whether the enemy has shown a decision.
+        unaided: the length of the best attack before that; 0 if there was none.
     """
 
     decisions: tuple[Decision, ...] = ()
@@ -42,14 +44,14 @@ def attack_text(decisions: Sequence[Decision], is_hinted: bool = False) -> str:
 
 
 def advanced(target: Target, now: Position, decision: Decision) -> Position:
-    """Like `decide`, within the page's limit."""
+    """The position after one more decision. Raises `DecisionError` if it is illegal or over the move limit."""
     if not now.is_over and len(now.decisions) >= target.table.limit:
         raise DecisionError(f"an attack may have {target.table.limit} moves, so undo some")
     return decide(now, decision)
 
 
 def position_after(target: Target, decisions: Sequence[Decision]) -> Position:
-    """Raises `DecisionError`."""
+    """Replay decisions from the start, and return the position that they reach. Raises `DecisionError`."""
     now = target.start()
     for each in decisions:
         now = advanced(target, now, each)

@@ -14,7 +14,10 @@ _MAX_EDITS: Final = 8
 _TRIES_PER_DECISION: Final = 10
 _OBSTRUCTIVE: Final = ("cut", "hold", "kill", "lose", "repeat")
 _RARELY: Final = 0.2
-"""Those decisions mostly waste a move, so making them often would flatter a page."""
+"""The weight of an obstructive decision.
+
+These mostly waste a move, so making them often would make a page seem harder than it is.
+"""
 _SAMPLES: Final = 3
 _SAMPLE_LENGTH: Final = 8
 
@@ -36,7 +39,7 @@ def random_attack(page: Page, now: Position, length: int, rng: Random) -> Positi
 
 
 def random_decision(page: Page, now: Position, rng: Random) -> Decision:
-    """One of a random kind. It need not be possible."""
+    """Choose a random decision of a random kind. It need not be possible."""
     kinds = sorted(verbs(now))
     [verb] = rng.choices(kinds, [_RARELY if each in _OBSTRUCTIVE else 1 for each in kinds])
     messages = now.repeatable if verb == "repeat" else now.in_flight

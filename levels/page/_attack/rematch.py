@@ -20,7 +20,7 @@ from levels.page.rulings import Ruling
 
 
 class Rematch(NamedTuple):
-    """The `end` of an attack on a `fix`. The decisions that are no longer possible are `skipped`."""
+    """The result of replaying an attack on a `fix`. The decisions that are no longer possible are `skipped`."""
 
     fix: Program
     end: Position
@@ -28,7 +28,7 @@ class Rematch(NamedTuple):
 
 
 def rematch(target: Target, attack: Sequence[Decision], fix: Program) -> Rematch:
-    """Raises `CodeError`."""
+    """Replay an attack on a fix, skipping the decisions that it makes impossible. Raises `CodeError`."""
     now, skipped = target.start(fix), []
     for decision in attack:
         if now.is_over:
@@ -43,7 +43,10 @@ def rematch(target: Target, attack: Sequence[Decision], fix: Program) -> Rematch
 
 
 def with_own_attack(ruling: Ruling, attack: Sequence[Decision]) -> Ruling:
-    """A fix that the player's attack still breaks fails by that run, even if the enemy has missed it."""
+    """Replace a ruling with a failure if the player's own attack still breaks their fix.
+
+    That run counts even if the enemy has missed it.
+    """
     page, target = ruling.page, ruling.page.target
     if not (target and attack and ruling.program) or ruling.passed < target.weather:
         return ruling

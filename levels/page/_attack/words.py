@@ -46,14 +46,14 @@ _EVENTS: Final = {START: "starts", RESTART: "restarts", TIMER: "times out", DAWN
 
 
 def message_words(message: Letter, fields: Sequence[str] = ()) -> str:
-    """As in "VOTE(1, owl)", or with the names of its `fields`."""
+    """Format a message, as in "VOTE(1, owl)", with the names of its `fields` if they are given."""
     texts = field_texts(*message)
     named = [f"{name}={text}" for name, text in zip(fields, texts, strict=False)] or texts
     return f"{message.kind}({', '.join(named)})" if texts else message.kind
 
 
 def label(now: Position, decision: Decision) -> str:
-    """A decision as a command, in the position before it."""
+    """The words for a decision, as in "Cut off Anna". `now` is the position before it."""
     verb, words, text = decision
     if verb in ("deliver", "hold", "lose", "repeat"):
         messages = now.repeatable if verb == "repeat" else now.in_flight
@@ -79,7 +79,7 @@ def refusal(error: DecisionError) -> str:
 
 
 def _effects(now: Position, step: Transition) -> tuple[Sequence[Effect], Sequence[Effect]]:
-    """Those of all the statements of a step's handler, and of those that change something."""
+    """The effects of all the statements of a step's handler, and of only those that change something."""
     (process, event, _), machine = step.act, now.world.machine
     assert isinstance(machine, TypedMachine)
     given = {"round": min(step.before.round, now.setup.rounds)}
@@ -113,7 +113,7 @@ def _removals(now: Position, step: Transition, verb: str) -> Iterator[str]:
 
 
 def _assignments(effects: Sequence[Effect]) -> list[str]:
-    """As in "sets leading = True". A collection is only named, since the board shows it."""
+    """Describe assignments, as in "sets leading = True". A collection is only named, as the board shows it."""
     values = {name: value for each in effects for name, value in each.assigned.items() if name.isidentifier()}
     simple = {name: each for name, each in values.items() if not isinstance(each, tuple | frozenset | dict)}
     texts = [f"sets {name} = {abbreviated(each, _MAX_REMOVED)}" for name, each in simple.items()]
@@ -235,7 +235,7 @@ def item_words(now: Position, item: Item) -> str:
 
 
 def surroundings(now: Position) -> Iterator[str]:
-    """The round, the letters and the clients."""
+    """Describe the current round, the messages in flight or received by a traitor, and the clients."""
     if now.setup.rounds and not now.is_over:
         yield f"It is round {now.state.round} of {now.setup.rounds}."
     messages = [each for each in items(now) if each.kind in ("in flight", "received")]
@@ -276,7 +276,7 @@ def score(page: Page, now: Position) -> str:
 
 
 def briefing(page: Page) -> Iterator[tuple[str, str]]:
-    """Each paragraph, with its heading."""
+    """The heading and the text of each paragraph of an attack's briefing."""
     assert page.target is not None
     table = page.target.table
     yield from (("", " ".join(each.split())) for each in table.story.split("\n\n"))

@@ -1,4 +1,4 @@
-"""Step 4 for a typed protocol: says what went wrong in a run.
+"""Explains what went wrong in a run of a protocol that the player has typed.
 
 `story` retells the run as its processes see it. `_why` records its dependencies, and answers questions from
 that record. `narrator` puts the text together, and `_focus` chooses the steps to show of a long run.

@@ -1,4 +1,4 @@
-"""The story of an attack by hand, as far as it has got."""
+"""Builds the `Story` of an attack that the player is making by hand, up to its latest move."""
 
 from collections import Counter
 from collections.abc import Collection
@@ -17,7 +17,10 @@ WAIT: Final = "a wait"
 
 
 class AttackStory(Story):
-    """Has every step in the order in which it was played, so a step keeps its number from move to move."""
+    """The story of an attack by hand.
+
+    It has every step in the order in which it was played, so a step keeps its number from move to move.
+    """
 
     def __init__(self, program: Program, now: Position) -> None:
         self._now = now
@@ -30,7 +33,7 @@ class AttackStory(Story):
         return max(acting, key=lambda each: (each.process in preferred, each.number), default=self.steps[-1])
 
     def _worth_telling(self, scenes: list[Scene]) -> list[Scene]:
-        """The faults stop only where the player has said so."""
+        """Keep every scene, but mark the end of the faults only where the player has chosen it."""
         scenes, now = [each for each in scenes if each.event != CALM], self._now
         if now.previous and now.decision and now.decision.verb == "calm" and now.previous.steps:
             last = len(now.previous.steps) - 1
@@ -38,7 +41,11 @@ class AttackStory(Story):
         return scenes
 
     def _scene(self, at: int, reaction: Reaction) -> Scene:
-        """The `World` needs a handler for a crash to interrupt, but the player has not triggered that one."""
+        """Build the scene of a move.
+
+        A crash before a handler's first effect becomes a `WAIT` scene: the `World` needs a handler for a crash
+        to interrupt, but the player has not triggered that one.
+        """
         if self.trace.moves[at].crash != 0:
             return super()._scene(at, reaction)
         process = reaction.process
@@ -49,7 +56,10 @@ class AttackStory(Story):
         return scene
 
     def _mark_losses(self) -> None:
-        """A message is lost if it has neither arrived nor is in flight. Of equal ones, those are the oldest."""
+        """Mark as lost each message that has not arrived and is not in flight.
+
+        Among equal messages, the oldest count as the lost ones.
+        """
         world = self.trace.world
         waiting = Counter(map(world.envelope, (*self._now.in_flight, *self._now.state.later)))
         for letter in reversed(self._letters):
@@ -61,7 +71,11 @@ class AttackStory(Story):
 
 
 def _trace_so_far(now: Position) -> Trace:
-    """Unlike `Position.trace`, it replays nothing. A state's road has only the message that arrives next."""
+    """Build a trace from the recorded steps of an attack.
+
+    Unlike `Position.trace`, this replays nothing. In each state, the network has only the message that arrives
+    next.
+    """
     states, moves = list[State](), list[Move]()
     for act, state, _ in now.steps:
         move = move_for(now.world, state, act)

@@ -20,7 +20,7 @@ from levels.page.explain._why.quotes import Quotes
 from levels.page.explain.story import as_call
 
 _MAX_VALUE: Final = 44
-"""A longer value or message is only named."""
+"""The most characters of a value or message that are shown. A longer one is only named."""
 _MAX_ACTIONS: Final = 3
 _LITERALS: Final = (ast.Constant, ast.Tuple, ast.List)
 _TRIGGERS: Final = {START: "begins", RESTART: "restarts", DAWN: "sees the dawn", TIMER: "times out"}
@@ -36,7 +36,10 @@ class Edit(NamedTuple):
 
 
 class Difference(NamedTuple):
-    """Where two versions part: the index of the cue, or None, and the line of the condition, or 0."""
+    """A description of where two versions of a protocol diverge.
+
+    `at` is the index of that cue, or None. `line` is that of the condition that makes the difference, or 0.
+    """
 
     text: str
     at: int | None = None
@@ -57,7 +60,7 @@ def _diff(old: str, new: str) -> "SequenceMatcher[str]":
 
 
 def difference(both: SideBySide, unit: str = "step", attack: str = "the previous attack") -> Difference:
-    """The first step in which the versions act differently, or else the first with another value.
+    """Describe the first step in which the versions act differently, or else the first where a value differs.
 
     `unit` is the word for what the cues' numbers count.
     """
@@ -82,7 +85,10 @@ def difference(both: SideBySide, unit: str = "step", attack: str = "the previous
 
 
 def _when(cues: Sequence[Cue], at: int, unit: str) -> str:
-    """A start or restart has no number if the old code did nothing in it."""
+    """The words for when a cue happens, as in "In step 4".
+
+    A start or restart has no number if the old code did nothing in it.
+    """
     number = max(each.number for each in cues[: at + 1])
     return f"{'In' if cues[at].number else 'After'} {unit} {number}" if number else "At the start"
 
@@ -180,7 +186,7 @@ def _condition(pair: Pair) -> tuple[int, str]:
 
 
 def _result(test: Execution, quotes: Quotes) -> str:
-    """As in " In line 33, `last >= mine` is false (last is 2, mine is 3)."."""
+    """A sentence on a condition's result, as in " In line 33, `a >= b` is false (a is 2, b is 3)."."""
     operand, _ = deciding(test.evaluations[0])
     parts = operand.parts if isinstance(operand.node, ast.Compare) else []
     sides = ((quotes.of_node(e.node), readable(e.value)) for e in parts if not isinstance(e.node, _LITERALS))

@@ -9,7 +9,7 @@ from levels.page.explain._why.record import is_lie
 from levels.page.explain.story import DEATH, Scene
 
 MAX_SHOWN: Final = 30
-"""A run of up to this many steps is shown whole. In a longer one, only cited steps can add to this."""
+"""The number of steps that are chosen from a long run. Only cited steps can add to this."""
 
 
 def cited_steps(inquiry: Inquiry) -> set[int]:

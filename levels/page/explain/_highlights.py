@@ -14,10 +14,12 @@ from levels.page.explain.narrator import Narrator
 
 
 class Highlights(NamedTuple):
-    """Attributes:
-    variables: those that the explanation rests on, the most telling first.
-    entry: the item of a collection that is lost or missing; None if there is none.
-    victims: the processes for which the goal fails.
+    """The parts of a failing run to emphasise.
+
+    Attributes:
+        variables: those that the explanation rests on, the most telling first.
+        entry: the item of a collection that is lost or missing; None if there is none.
+        victims: the processes for which the goal fails.
     """
 
     variables: tuple[str, ...] = ()
@@ -45,7 +47,7 @@ def summary_without_code(narrator: Narrator) -> list[str]:
 
 
 def _victims(narrator: Narrator) -> frozenset[int]:
-    """Those who do the wrong deeds, or else all for whom a goal is unmet in the end."""
+    """The processes whose outputs break the goal, or else all for which a goal is unmet at the end."""
     story, world = narrator.story, narrator.story.trace.world
     if acts := (narrator.clients and narrator.clients.culprits) or deeds.breaking_steps(story):
         return frozenset(each.process for each in acts)

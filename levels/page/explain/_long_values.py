@@ -1,4 +1,4 @@
-"""Keeps the text of a step short, although its values have many seals."""
+"""Shortens the text of a step whose values are long, such as certificates with many signatures."""
 
 from typing import Any, Final
 
@@ -9,7 +9,10 @@ _MAX_WHOLE: Final = 60
 
 
 def changed_entry(name: str, old: Any, new: Any) -> tuple[str, str]:
-    """A variable and its new value. Of a long dictionary, the one entry that has changed, as in "votes[1]"."""
+    """The name and the new value of a variable, as text.
+
+    If only one entry of a long dictionary has changed, they are those of that entry, as in "votes[1]".
+    """
     text = readable(new)
     if len(text) > _MAX_WHOLE and isinstance(old, dict) and isinstance(new, dict) and old.keys() <= new.keys():
         keys = [key for key in new if key not in old or old[key] != new[key]]

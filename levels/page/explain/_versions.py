@@ -23,7 +23,10 @@ from levels.page.explain.story import as_call
 
 
 class Version:
-    """A protocol, with each process's variables and running timers, and the seals that traitors have seen."""
+    """One version of a protocol, and its state during a replay.
+
+    The state is each process's variables and running timers, and the signatures that traitors have seen.
+    """
 
     def __init__(self, program: Program, setup: Setup) -> None:
         self.program, self.setup = program, program.within(setup)
@@ -33,7 +36,7 @@ class Version:
         self._seen = frozenset[Letter]()
 
     def response(self, cue: Cue, round_: int) -> "Response":
-        """What a step would do now."""
+        """What this version would do on a cue. Nothing changes until the result is passed to `take`."""
         given = self.machine.fields_of(cue.sender, cue.letter) if cue.letter else {}
         expired = {cue.letter.values[0] if cue.letter else None} if cue.event == TIMER else set()
         running = self.timers[cue.process] - expired
@@ -72,7 +75,7 @@ class Response:
 
     @cached_property
     def effects(self) -> tuple[Sequence[Effect], Sequence[Effect]]:
-        """Those of the whole handler, as in `TypedMachine.effects`."""
+        """The effects of the whole handler, ignoring any crash, as `TypedMachine.effects` returns them."""
         return self.version.machine.effects(self.cue.process, self.before, self.cue.event, self.given)
 
     @property
@@ -95,7 +98,7 @@ class Response:
 
     @cached_property
     def timers(self) -> frozenset[Any]:
-        """The names of those that are running afterwards."""
+        """The names of the timers that are running after the step."""
         timers = self.running
         for each in (command for line in self._changes for command in line.commands):
             if isinstance(each, RestartTimer | CancelTimer):
@@ -151,7 +154,7 @@ class Pair(NamedTuple):
 
     @property
     def changed_messages(self) -> list[tuple[Envelope, Envelope]]:
-        """Those with another value in a field that both versions have."""
+        """The matched messages that differ in the value of a field that both versions have."""
         return [(old, new) for old, new in self.matched if self._has_changed(old.letter, new.letter)]
 
     def _has_changed(self, old: Letter, new: Letter) -> bool:
@@ -245,7 +248,7 @@ class SideBySide:
         return Letter(min(fitting)[1], lie.values) if fitting else None
 
     def _responses(self, old: Response, cue: Cue, round_: int) -> list[Response]:
-        """The new version's step with each moment that its crash could have, the nearest first."""
+        """The new version's response for each point at which it could crash, nearest to the old one first."""
         response, lines = self.new.response(cue, round_), cue.lines
         if lines is None:
             return [response]
@@ -259,7 +262,10 @@ class SideBySide:
         return [self.new.response(cue._replace(lines=each), round_) for each in points]
 
     def _pair(self, at: int, old: Response, new: Response) -> Pair:
-        """Matches messages by receiver and kind, in any order. Equal ones are matched first."""
+        """Pair two responses, matching their messages by receiver and kind.
+
+        The order of sending does not matter, and equal messages are matched first.
+        """
         matched, dropped, added = [], [], list(new.sent)
         for message in sorted(old.sent, key=lambda each: each not in new.sent):
             alike = [

@@ -27,7 +27,10 @@ class Reply(NamedTuple):
 
 
 class Client(NamedTuple):
-    """`asked` has the step and the server of each arrival of its request. A repeated reply is left out."""
+    """One client's request, and the replies to it.
+
+    `asked` has the step and the server of each arrival of its request. A repeated reply is left out.
+    """
 
     ticket: Any
     request: str
@@ -36,7 +39,10 @@ class Client(NamedTuple):
 
 
 class ClientView:
-    """`rows` has every client, and `culprits` the steps whose replies or deeds break the goal together."""
+    """A run of a service, as its clients see it.
+
+    `rows` has every client, and `culprits` the steps whose outputs break the goal together.
+    """
 
     def __init__(self, story: Story) -> None:
         self._story, self._history = story, story.trace.world.history(story.trace.states[-1])
@@ -58,7 +64,10 @@ class ClientView:
         self.rows = [self._client(each) for each in self._history.requests.values()]
 
     def _needed_outputs(self, goal: str) -> list[int]:
-        """Each reply or deed is erased in turn, and stays so if the last step still breaks the goal."""
+        """The indices in the history of the outputs that are needed to break a goal.
+
+        Each output is erased in turn, and stays erased if the last step still breaks the goal.
+        """
         entries, last = self._history.entries, self._story.steps[-1]
         outputs = [at for at, each in enumerate(entries) if each.letter.kind not in CLIENT_EVENTS]
         kept = list(range(len(entries)))
@@ -89,7 +98,7 @@ class ClientView:
         return Client(ticket, self._words(request), asked, replies)
 
     def _words(self, request: Letter) -> str:
-        """As in "write owl": the level's name for the operation, if it has one, and its values."""
+        """Describe a request by its operation's name, if it has one, and its values, as in "write owl"."""
         known = (
             pair for row in self._service.requests for pair in zip(self._service.operations, row, strict=True)
         )
@@ -135,7 +144,9 @@ def _value(reply: tuple[Any, ...]) -> str:
 
 
 def _possible_replies(operations: Sequence[Operation], last: Operation, model: Model) -> tuple[list[Any], bool]:
-    """What `last` could get after the replies before it, and whether that is all. Short orders come first.
+    """The replies that `last` could get from a linearizable service, and whether that list is complete.
+
+    They agree with the replies given before its own. Short orders of requests are tried first.
 
     A request without a reply by then may have taken effect or not.
     """

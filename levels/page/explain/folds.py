@@ -14,7 +14,7 @@ _TIMES_SHOWN: Final = 2
 
 
 def folds(story: Story, named: Collection[int]) -> list[range]:
-    """The numbers of steps in each of which a process runs the same lines as in two earlier steps.
+    """The ranges of steps to hide, because in each step a process runs the same lines as twice before.
 
     The steps that are `named`, those that sent their letters, and the last step are never among them.
     """

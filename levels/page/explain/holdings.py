@@ -25,7 +25,10 @@ class Holding(NamedTuple):
 
 
 def holdings(story: Story, named: Collection[int] = ()) -> list[Holding]:
-    """Leaves out traitors, absent processes, and steps with no change or deed unless they are `named`."""
+    """List each process's variables at the start, and after each step with a change, an output or a fault.
+
+    The `named` steps are listed too. Traitors and absent processes are left out.
+    """
     changing: dict[str, set[str]] = {role: set() for role in story.machine.role_ids}
     for step in story.steps:
         changing[story.machine.role_ids[step.process]].update(story.changes(step), story.erased(step))

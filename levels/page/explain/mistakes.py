@@ -16,7 +16,7 @@ from levels.page.explain.story import DEATH, Story
 
 
 def kind_of_mistake(story: Story) -> str:
-    """Each kind says what happens in the run. It does not say which line is wrong."""
+    """Classify a failing run in one sentence, which says what happens, but not which line is wrong."""
     failure = story.trace.failure
     assert failure is not None
     if story.mistake:
@@ -57,7 +57,7 @@ def _lies(story: Story) -> Iterator[str]:
 
 
 def _heeded_lies(story: Story) -> Iterator[str]:
-    """What is true of the traitors' letters that have an effect, the rarest first."""
+    """The classifications that fit the traitors' messages that have an effect, the rarest first."""
     lies = [each.letter.envelope for each in story.steps if each.letter and is_lie(each) and not is_idle(each)]
     seals = [list(seals_in(each.letter.values)) for each in lies]
     if story.trace.ending == "harassed":

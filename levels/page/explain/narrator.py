@@ -35,6 +35,8 @@ _MAX_CHANGED = 50
 
 
 class Narrator:
+    """Puts a `Story` into words: each step, what went wrong, and why."""
+
     def __init__(self, page: Page, story: Story) -> None:
         self.story, self.words, self._page = story, page.file.words, page
         self._steps, self.votes = story.steps, page.file.page.votes
@@ -120,7 +122,11 @@ class Narrator:
         return list(map(self._cut, found))
 
     def _assignment(self, scene: Scene, places: range, at: int, name: str) -> str:
-        """Seals make values long, so only the last of these lines that assigns to a variable is told."""
+        """The words for an assignment, as in "term = 2".
+
+        Signatures make values long, so where a level has them, this is "" for all but the last assignment to
+        the variable in `places`.
+        """
         story, value = self.story, scene.lines[at].assigned[name]
         if not story.trace.world.setup.has_seals:
             return f"{name} = {readable(value)}"
@@ -130,7 +136,7 @@ class Narrator:
         return " = ".join(changed_entry(name, old, value))
 
     def _cut(self, text: str) -> str:
-        """A service's log may have thousands of entries."""
+        """Shorten a text if the run is of a service, whose log may have thousands of entries."""
         return short(text, _MAX_ACTION) if self.story.service else text
 
     def sentence(self, scene: Scene) -> str:
@@ -177,6 +183,7 @@ class Narrator:
                 yield f"     ({quantity(len(fold), 'step')} left out)"
 
     def _nothing(self, scene: Scene) -> str:
+        """The words for a step without any action, as in "nothing changes"."""
         block = Block(self.story.machine.role_ids[scene.process], scene.event)
         if scene.crashed or (self.story.mistake and scene is self._steps[-1]):
             return ""
@@ -293,7 +300,7 @@ class Narrator:
 
     @property
     def holdings(self) -> list[Holding]:
-        """Who held what. The steps that the facts are about are included."""
+        """Each process's variables whenever they change, and in the steps that the summary describes."""
         return holdings(self.story, {each.step for each in self._inquiry.summary.findings})
 
     @property
@@ -319,7 +326,9 @@ class Narrator:
         return self._inquiry.overview.step if self.story.trace.failure else self._steps[0]
 
     def line_of(self, scene: Scene) -> int | None:
-        """The last line that does something in a step, or that a crash prevents, or else the heading.
+        """The line to highlight for a step.
+
+        That is the last line that does something or that a crash prevents, or else the handler's heading.
 
         In the step that breaks a promise, it is the line of the last deed.
         """

@@ -27,9 +27,11 @@ def _atoms(value: Any) -> set[Any]:
 
 
 class Servers:
-    """Attributes:
-    log: the collection that best shows what becomes of the requests; "" if none changes.
-    labels: the short variables that change, such as a role and a term. The most telling come first.
+    """The variables and steps by which to compare the servers of a service.
+
+    Attributes:
+        log: the collection that best shows what becomes of the requests; "" if none changes.
+        labels: the short variables that change, such as a role and a term. The most telling come first.
     """
 
     def __init__(self, story: Story) -> None:
@@ -50,7 +52,10 @@ class Servers:
         )
 
     def _is_short(self, name: str) -> bool:
-        """A word, a number, or a tuple of a fixed size without any request in it, such as a ballot."""
+        """Whether a variable only holds short words, numbers, or tuples such as ballots.
+
+        The tuples must have a fixed size, and no request in them.
+        """
         values = [self._story.first_values(self.processes[0])[name], *(each for _, each in self._taken[name])]
         if any(isinstance(each, dict | frozenset) or len(readable(each)) > _MAX_SHORT for each in values):
             return False
@@ -77,7 +82,7 @@ class Servers:
         return self._story.variables(process, trace.world.variables(trace.states[at])[process])
 
     def scenes(self, named: Collection[int]) -> list[Scene]:
-        """Those that matter: faults, restarts, replies, changes of the log, and the steps that are `named`.
+        """The scenes that matter: faults, restarts, replies, changes of the log, and the `named` steps.
 
         So does the step before each in which its server took a new word or flag, as on becoming the leader.
         If no variable changes, there is nothing to show.

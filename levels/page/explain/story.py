@@ -41,7 +41,10 @@ HEAL: Final = "heal"
 
 @dataclass(eq=False)
 class Sent:
-    """A letter. `scene` is None if a traitor wrote it. `lost` tells a lost letter from one in transit.
+    """A message that was sent, and what became of it.
+
+    `scene` is the step that sent it, or None if a traitor wrote it. `lost` tells a lost message from one in
+    transit.
 
     One that a partition stops is `lost`, and `blocked` is the index of the state after that move, or else 0.
     """
@@ -55,7 +58,7 @@ class Sent:
 
 @dataclass(eq=False)
 class Scene:
-    """One step.
+    """One step of a process, or an event that concerns all of them, such as a partition.
 
     Attributes:
         at: the index of its move in the trace.
@@ -86,29 +89,35 @@ class Scene:
 
     @property
     def is_repeat(self) -> bool:
-        """Whether the enemy has copied its letter."""
+        """Whether the step reads a duplicate of a message that has already arrived."""
         return self.letter is not None and self.letter.arrivals[0] is not self
 
 
 def as_call(letter: Letter) -> str:
-    """A request, a reply or a deed, as in "reply(47, [owl])"."""
+    """Format a request, a reply or an output as a call, as in "reply(47, [owl])"."""
     return f"{letter.kind}({', '.join(map(readable, letter.values))})"
 
 
 def _block(letters: list[Sent], state: State, at: int) -> None:
+    """Mark the messages that cross the state's partition as blocked by move `at`."""
     for letter in (each for each in letters if not each.blocked):
         if (letter.envelope.sender in state.cut_off) != (letter.envelope.receiver in state.cut_off):
             letter.blocked = at + 1
 
 
 def _is_on_time(state: State, move: Move) -> bool:
-    """The oldest letter arrives first, and the oldest timer runs out only when the road is empty."""
+    """Whether a move could happen in a timely network.
+
+    There the oldest message arrives first, and the oldest timer fires only when no message is in flight.
+    """
     if move.kind == "timeout":
         return not state.road and move.subject == state.timers[0]
     return move.kind != "deliver" or state.road[move.subject] == state.road[0]
 
 
 class Story:
+    """A trace as a list of scenes, with queries about what each one reads, changes and sends."""
+
     def __init__(self, program: Program, trace: Trace) -> None:
         assert isinstance(trace.world.machine, TypedMachine)
         self.program, self.trace, self.machine = program, trace, trace.world.machine
@@ -144,13 +153,16 @@ class Story:
         return self._with_fewer_partitions(scenes)
 
     def _is_needed(self, scene: Scene) -> bool:
-        """A service's goals read its whole history, and its views show the variables of all servers."""
+        """Whether a scene is shown even if the last step does not depend on it.
+
+        A service's goals read its whole history, and its views show the variables of all servers.
+        """
         if self.service:
             return scene.crashed or scene.before != scene.after or self.adds_to_history(scene)
         return scene.crashed or bool(self.deeds(scene))
 
     def _without_idle_retries(self, scenes: list[Scene]) -> Iterator[Scene]:
-        """Waiting clients keep asking. That a server ignores one of them is shown once."""
+        """Drop the retries that a server ignores, except the first of each request at each server."""
         ignored = set[tuple[int, Letter | None]]()
         for scene in scenes:
             has_effect = scene.crashed or any(line.assigned or line.commands for line in scene.lines)
@@ -161,7 +173,7 @@ class Story:
             yield scene
 
     def _with_fewer_partitions(self, scenes: list[Scene]) -> list[Scene]:
-        """Drop those that stop no letter of these scenes, and merge equal ones with no step between them."""
+        """Drop partitions that stop none of these scenes' messages, and merge equal ones that are adjacent."""
         stops = {letter.blocked - 1 for each in scenes for letter in each.sent}
         states, kept, is_cut = self.trace.states, list[Scene](), False
         for scene in scenes:
@@ -262,7 +274,11 @@ class Story:
                 yield letter.scene
 
     def _source(self, envelope: Envelope, round_: int) -> Sent:
-        """Of equal letters, prefer those still on their way: in calm weather the oldest, else the newest."""
+        """Find the sent message that a delivery belongs to, or make one if a traitor wrote it.
+
+        Among equal messages, those still in flight come first: the newest in an asynchronous network or in
+        rounds, and otherwise the oldest.
+        """
         world = self.trace.world
         is_calm = not (world.enemy.asynchronous or world.setup.rounds)
         equal = [each for each in self._letters[:: 1 if is_calm else -1] if each.envelope == envelope]
@@ -272,7 +288,11 @@ class Story:
         return equal[0] if equal else Sent(envelope, None)
 
     def _mark_losses(self) -> None:
-        """Letters count as lost only in liveness failures. Otherwise they may still be in transit."""
+        """Decide which messages are `lost`.
+
+        Unless a partition stops it, a message counts as lost only in a liveness failure. Otherwise it may still
+        be in transit.
+        """
         calm = next((each.at for each in self.scenes if each.event == CALM), -1)
         if self.trace.ending == "harassed":  # What is still on the road arrives after the last step.
             calm = -1
@@ -328,7 +348,10 @@ class Story:
         return tuple(map(str, code[0].origin[2:])) if code else ()
 
     def named(self, receiver: int, letter: Letter) -> str:
-        """As in "VOTE(agrees=True)". A receiver without a handler for it borrows the names of the first."""
+        """Format a message with the receiver's names for its fields, as in "VOTE(agrees=True)".
+
+        If the receiver has no handler for it, the names come from the protocol's first handler for it.
+        """
         names = self._field_names(receiver, letter.kind) or self.program.letters[letter.kind]
         fields = (f"{name}={text}" for name, text in zip(names, field_texts(*letter), strict=True))
         return f"{letter.kind}({', '.join(fields)})" if names else letter.kind
@@ -383,20 +406,23 @@ class Story:
         return [call for line in scene.lines for call in self.deeds_of_line(scene, line)]
 
     def deeds_of_line(self, scene: Scene, line: Effect) -> list[str]:
-        """A reply counts as a deed."""
+        """The outputs that a line gives, formatted as calls. A reply to a client counts as one."""
         sends = (each for each in line.commands if isinstance(each, Send))
         outputs = [as_call(each.payload) for each in sends if each.receiver == CLIENT]
         return outputs or self.done(scene.process, line.assigned, only_last=True)
 
     def is_retry(self, scene: Scene) -> bool:
-        """Whether its request has arrived before, at any server."""
+        """Whether a scene handles a request that has arrived before, at any server."""
         history = self.trace.states[scene.at].history
         if scene.event != REQUEST or not scene.call or not history:
             return False
         return scene.call.values[0] in history.requests
 
     def is_late(self, scene: Scene) -> bool:
-        """In a service, whether its letter arrives after a timeout, or after a newer one from its sender."""
+        """Whether a scene's message arrives after a timeout, or after a newer one from its sender.
+
+        Only the messages of a service count as late.
+        """
         letter = scene.letter
         if not (self.service and letter and letter.scene) or scene.is_repeat:
             return False
@@ -406,7 +432,7 @@ class Story:
         return is_overtaken or any(each.event == TIMER for each in since)
 
     def cut_off(self, scene: Scene) -> list[str]:
-        """Who is beyond a partition after a scene."""
+        """The names of the processes that a partition cuts off after a scene."""
         return [self.names[each] for each in sorted(self.trace.states[scene.at + 1].cut_off)]
 
     def deeds_in(self, process: int, values: Variables) -> list[str]:
@@ -418,7 +444,7 @@ class Story:
 
     @property
     def mistake(self) -> tuple[int, str] | None:
-        """The line and the message, if the run ends because the code fails."""
+        """The line and the text of the error, if the run ends because the code raises one."""
         errors = (line.assigned.get(ERROR) for scene in self.scenes for line in scene.lines)
         return next(filter(None, errors), None) or self.restart_mistake
 

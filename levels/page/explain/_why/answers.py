@@ -36,7 +36,10 @@ class Finding(NamedTuple):
 
 
 class Answer(NamedTuple):
-    """The `title` repeats the question. The board goes to `step` and `line`, unless they are 0."""
+    """The findings that answer one question.
+
+    The `title` repeats the question. The board goes to `step` and `line`, unless they are 0.
+    """
 
     title: str
     findings: tuple[Finding, ...]

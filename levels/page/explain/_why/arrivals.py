@@ -1,4 +1,4 @@
-"""Why did a message or a timeout not come? What became of those that were sent, and why no more were."""
+"""Explains why a message or timeout did not come: what became of those sent, and why no more were sent."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
@@ -12,7 +12,7 @@ from levels.page.explain._why.record import is_idle
 from levels.page.explain.story import DEATH, Sent
 
 _MAX_LETTERS: Final = 4
-"""So many of one sender's different messages are spelled out."""
+"""The most distinct messages from one sender that are described in full."""
 
 
 def why_awaited(say: Phrases, question: Awaited) -> Answer:
@@ -32,7 +32,7 @@ def why_awaited(say: Phrases, question: Awaited) -> Answer:
 
 
 def _waiting_chain(say: Phrases, findings: Sequence[Finding], asked: set[Question]) -> Iterator[Finding]:
-    """While the living senders wait for just one other message, ask about that in turn."""
+    """Follow a chain of waiting senders, for as long as the live ones wait for just one other message."""
     links = (
         part.question for each in findings if each.line for part in each.parts if part.question not in asked
     )
@@ -102,7 +102,7 @@ def _from_sender(say: Phrases, question: Awaited, never: Never) -> Iterator[Find
 
 
 def fates(say: Phrases, letters: Iterable[Sent], until: int) -> Iterator[Finding]:
-    """For each different message: when it was sent, and what became of its copies."""
+    """Say when each distinct message was sent, and what became of its copies."""
     alike = dict[object, list[Sent]]()
     for each in letters:
         alike.setdefault(each.envelope, []).append(each)
@@ -136,6 +136,7 @@ def _fate(say: Phrases, same: list[Sent], until: int) -> Phrase:
 
 
 def loss(say: Phrases, letter: Sent) -> str:
+    """The words for how a message was lost, as in "is stopped by the partition"."""
     if letter.blocked:
         return "is stopped by the partition"
     return "is lost" if say.story.trace.states[-1].down.isdisjoint(letter.envelope[:2]) else "never arrives"

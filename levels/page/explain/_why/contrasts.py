@@ -1,4 +1,4 @@
-"""Why do these two differ? Follows both back, side by side, to where their inputs first differ."""
+"""Explains why two statements have different results, by tracing both back to where their inputs differ."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -28,7 +28,7 @@ _MAX_DIFFERENCES: Final = 6
 
 
 class Difference(NamedTuple):
-    """The same place on both sides."""
+    """A variable, field or item that has different values for the two statements being compared."""
 
     one: Value
     other: Value
@@ -56,6 +56,7 @@ def set_by_enemy(record: Record, value: Value) -> int:
 
 
 def further_back(record: Record, difference: Difference) -> Differ | None:
+    """The question about the statements that produced the differing values; None unless there are two."""
     one, other = (producer(record, each) for each in difference)
     return Differ(one, other) if one and other and one is not other else None
 
@@ -68,7 +69,7 @@ def parting_step(record: Record, difference: Difference) -> int:
 
 
 def contrast(say: Phrases, difference: Difference) -> Phrase:
-    """As in "told[Anna]: Carla has 2, and Bruno has False"."""
+    """The words for both sides of a difference, as in "told[Anna]: Carla has 2, and Bruno has False"."""
     places = [replace(each, path=each.path[:-1]) if is_member(each) else each for each in difference]
     one, other = map(say.record.read, places)
     sides = list[Phrase]()

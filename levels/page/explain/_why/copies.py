@@ -33,6 +33,7 @@ class Trail(NamedTuple):
 
 
 def trail(record: Record, value: Value) -> Trail:
+    """Trace a value back through the assignments and messages that copied it."""
     wanted, statements = record.read(value), list[Execution]()
     place: Value | None = value
     while place:
@@ -76,7 +77,7 @@ def sent_as(record: Record, field: Value, sender: Execution) -> list[Evaluation]
 
 
 def copied_from(record: Record, expressions: Iterable[Evaluation], wanted: Any) -> Value | None:
-    """The one place that expressions can have taken a value from."""
+    """The variable, field or item from which expressions copied `wanted`; None unless there is just one."""
     carriers = _carriers(record, expressions, wanted)
     first = next(carriers, None)
     return first if first and all(e and replace(e, time=first.time) == first for e in carriers) else None
@@ -91,7 +92,7 @@ def _function(node: ast.AST) -> str:
 
 
 def _computes(expression: Evaluation, wanted: Any) -> bool:
-    """Whether a count, or a `+=` or the like, makes a value. An operand may equal that by chance."""
+    """Whether `enumerate`, `+=` or the like computes `wanted`. An operand may then equal it by chance."""
     node, value = expression.node, expression.value
     if _function(node) == "enumerate" and is_collection(value):
         return any(number == wanted for number, _ in value)

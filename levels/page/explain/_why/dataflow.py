@@ -63,13 +63,14 @@ def reads(record: Record, expressions: Iterable[Evaluation]) -> Iterator[Value]:
 
 
 def operands_of(execution: Execution) -> list[Evaluation]:
-    """A statement's expressions. For a turn of a `for` loop, the collection."""
+    """The expressions that a statement evaluated. For an iteration of a `for` loop, that is the collection."""
     if isinstance(execution.site.node, ast.For) and execution.parent and not execution.site.is_loop:
         return execution.parent.evaluations
     return execution.evaluations
 
 
 def written_from(change: Change) -> list[Evaluation]:
+    """The expressions that a write was computed from; none if the change is a reset by a crash."""
     write = change.write
     return [] if write is None else [write.argument] if write.argument else operands_of(write.execution)
 
@@ -83,7 +84,7 @@ def ending(call: Evaluation) -> Execution:
 
 
 class _Alias(NamedTuple):
-    """A local name stands for the `original`. The `binding` made it so, and chose it with these `keys`."""
+    """A local name for the collection `original`. The statement `binding` selected it with these `keys`."""
 
     original: Value
     binding: Execution
@@ -91,7 +92,7 @@ class _Alias(NamedTuple):
 
 
 def _aliases(record: Record, value: Value) -> Iterator[_Alias]:
-    """What a local name is only another name for, then what that is another name for, and so on."""
+    """Follow the chain of aliases from a local name to the collection that it refers to."""
     while is_local(value.name) and is_collection(whole := record.read(replace(value, path=()))):
         binding = next(filter(_is_binding, record.writes(value)), None)
         given = written_from(binding) if binding else []
@@ -159,7 +160,7 @@ class _Tracer:
         return list(dict.fromkeys(found))
 
     def _behind(self, recording: Recording, value: Value) -> list[Value]:
-        """Queue what made a local variable. Any other place is returned."""
+        """Queue the statements that computed a local variable. Any other value is returned as an input."""
         for alias in _aliases(self._record, value):
             self.statements.append(alias.binding)  # It is shown, but only its keys are read there.
             self._queue += alias.keys
@@ -191,6 +192,7 @@ class _Tracer:
 
 
 def inputs(record: Record, expressions: Sequence[Evaluation]) -> Inputs:
+    """Trace expressions back to the variables and fields that they depend on within their step."""
     tracer = _Tracer(record)
     for each in expressions:
         tracer.leave_out(each.execution)

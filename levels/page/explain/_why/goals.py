@@ -19,7 +19,10 @@ from levels.page.explain.story import Scene, Story
 
 
 class Missing(NamedTuple):
-    """One of the `processes` has to give one of the `outputs`, in the step with the number `since` or later."""
+    """The output that a stalled run is waiting for.
+
+    One of the `processes` has to give one of the `outputs`, in step number `since` or later.
+    """
 
     processes: list[int]
     outputs: frozenset[str]
@@ -68,7 +71,10 @@ def living(story: Story) -> list[int]:
 
 
 def missing_in(story: Story, says: Template) -> Missing:
-    """`says` is the level's sentence for the failure, so that this is about the process that it names."""
+    """Find the output that a stalled run lacks, and the processes that could give it.
+
+    `says` is the level's sentence for the failure, so that the result is about the process that it names.
+    """
     failure, history, alive = story.trace.failure, story.trace.states[-1].history, living(story)
     assert failure is not None
     item = _simple_values(failure.item)
@@ -94,9 +100,9 @@ def missing_in(story: Story, says: Template) -> Missing:
 
 
 def given_by_others(record: Record, says: Template, process: int) -> list[Execution]:
-    """The calls by others of the very output that a process lacks.
+    """The statements with which other processes gave the output that `process` lacks.
 
-    It is the only one that, if the process gave it too, would end the failure or change the level's sentence.
+    That is the only output that would end the failure, or change the level's sentence, if the process gave it.
     """
     story, last = record.story, record.story.trace.states[-1]
     calls = dict[tuple[str, Any], list[Execution]]()
@@ -128,7 +134,7 @@ def _simple_values(value: Any) -> list[Any]:
 
 
 def _mentioned(story: Story, says: Template, names: dict[str, Any]) -> Iterator[Any]:
-    """The values in the level's sentence, in a view of the processes."""
+    """The values that the level's sentence for the failure mentions, when it is evaluated with `names`."""
     assert story.trace.failure is not None
     item = story.trace.failure.item
     names["it"] = names.get(item.name, item) if isinstance(item, Process) else item

@@ -1,4 +1,4 @@
-"""Why this value? The line that wrote it or each of its items, and the lines that could have, but did not."""
+"""Explains a value: the lines that wrote it or its items, and the lines that could have but did not."""
 
 import ast
 from collections.abc import Iterator, Sequence
@@ -33,7 +33,7 @@ from levels.page.explain._why.record import Change, is_lie
 from levels.page.explain._why.statements import reasons, why_trigger
 
 _MAX_CHANGES: Final = 8
-"""So many changes of a collection are listed, and so many lines of a trail. A link leads to the rest."""
+"""The most changes of a collection, or lines of a trail, that are listed. A link leads to the rest."""
 
 
 def why_value(say: Phrases, value: Value) -> Answer:
@@ -81,7 +81,7 @@ def _first_value(say: Phrases, value: Value) -> Finding:
 
 
 def effect(value: Value, change: Change) -> str:
-    """As in "changes term from 1 to 2"."""
+    """The words for what a change does to a value, as in "changes term from 1 to 2"."""
     name = place_name(value)
     if is_member(value) and isinstance(member := value.path[-1], Member):
         item, owner = shown(member.value), place_name(replace(value, path=value.path[:-1]))
@@ -115,7 +115,7 @@ def _written(say: Phrases, value: Value, change: Change) -> Iterator[Finding]:
 
 
 def _items(say: Phrases, value: Value, changes: Sequence[Change]) -> Iterator[Finding]:
-    """The last changes of a collection, in their order."""
+    """Describe the latest changes of a collection, oldest first."""
     if len(changes) > _MAX_CHANGES:
         *changes, _ = changes
         before = replace(value, step=changes[-1].step, time=changes[-1].time)
@@ -154,7 +154,7 @@ def _earlier(say: Phrases, value: Value, changes: Sequence[Change]) -> Iterator[
 
 
 def _copies(say: Phrases, value: Value) -> Iterator[Finding]:
-    """The lines that passed a value on, if there are more than the one that has been told."""
+    """List the lines that copied a value on its way here, except the last, which the caller describes."""
     held = say.record.read(value)
     found = Trail([], None) if held is ABSENT else trail(say.record, value)
     if earlier := found.statements[1:]:
@@ -172,7 +172,7 @@ def _copies(say: Phrases, value: Value) -> Iterator[Finding]:
 
 
 def origin(say: Phrases, found: Trail) -> Phrase:
-    """Where a trail ends, as in "from Anna's input favourite"."""
+    """The words for where a copied value first came from, as in "from Anna's input favourite"."""
     place = found.origin
     if place is None or not (is_local(place.name) or say.record.is_variable(place.process, place.name)):
         step = say.record.step_of(last := found.statements[-1])

@@ -39,7 +39,7 @@ class Telling(NamedTuple):
 
 
 class Inquiry:
-    """Steps are given by their numbers."""
+    """Answers questions about one run. Steps are identified by their numbers."""
 
     def __init__(self, story: Story, telling: Telling) -> None:
         self.record, self._telling = Record(story), telling
@@ -51,7 +51,7 @@ class Inquiry:
 
     @cached_property
     def summary(self) -> Answer:
-        """The first screen. A run that does not fail has no findings."""
+        """The explanation shown first, before any question. A run that does not fail has no findings."""
         ending = [finding(self._telling.ending)] * bool(self._telling.ending)
         return Answer(
             "Why is the promise broken?", (*self.overview.findings, *ending), self.overview.step.number
@@ -81,16 +81,19 @@ class Inquiry:
         raise TypeError(question)
 
     def value(self, process: int, name: str, step: int) -> Question:
-        """Why a variable has its value after a step."""
+        """The question of why a variable has its value after a step."""
         return Value(process, name, step)
 
     def message(self, step: int) -> Question | None:
-        """Why a step gets its message or its timeout, if it has one."""
+        """The question of why a step gets its message or timeout; None if it has neither."""
         scene = self.record.step(step)
         return Trigger(step) if scene.letter or scene.event == TIMER else None
 
     def line(self, step: int, line: int) -> Question | None:
-        """Why a line runs in a step, or does not; None unless it begins a statement of that step's handler."""
+        """The question of why a line runs in a step, or does not.
+
+        It is None unless the line begins a statement of that step's handler.
+        """
         scene = self.record.step(step)
         if ran := [each for each in self.record.executions(scene) if each.line == line]:
             return Ran(ran[-1])
@@ -110,7 +113,7 @@ class Inquiry:
         return tests_in(self._say, self.record.step(step))
 
     def about(self, step: int) -> Answer:
-        """A step line by line, with links to all that it does, skips and holds."""
+        """Describe a step line by line, with links to its actions, its skipped lines and its variables."""
         return Answer(f"What happens in step {step}?", tuple(self._about(self.record.step(step))), step)
 
     def _about(self, step: Scene) -> Iterator[Finding]:

@@ -16,13 +16,20 @@ from levels.page.explain.facts.faults import overtakings
 from levels.page.explain.story import HEAL, PARTITION, Scene, Sent, Story
 
 _MAX_SPELLED_OUT: Final = 3
-"""If there are more faults of one kind, only their steps are listed. Choosing among them would be a guess."""
+"""The most faults of one kind that are described in full.
+
+If there are more, only their steps are listed, because choosing among them would be a guess.
+"""
 
 
 def crashes(
     say: Phrases, words: Callable[[Scene], str], told: Collection[Question | None] = ()
 ) -> Iterator[Finding]:
-    """Each crash in its `words`. Without a disk, nothing could have been saved, so they are only listed."""
+    """Describe each crash, using `words`.
+
+    Crashes are only listed if there are many, or if no crashed process has a disk, since then nothing could
+    have been saved.
+    """
     crashed = [each for each in say.story.steps if each.crashed]
     if len(crashed) > _MAX_SPELLED_OUT or not any(say.story.role(each.process).has_disk for each in crashed):
         for process in dict.fromkeys(each.process for each in crashed):
@@ -73,7 +80,10 @@ def _lie(say: Phrases, step: Scene, letter: Sent) -> Phrase:
 
 
 def losses(say: Phrases, receivers: Collection[int], wanted: Any = None) -> Iterator[Finding]:
-    """The messages to these processes of which no copy arrives. Of many, first those with a `wanted` value."""
+    """Describe the messages to `receivers` of which no copy arrives.
+
+    If there are many, only those that contain `wanted` can be described in full.
+    """
     arrived = {each.envelope for each in say.record.senders if not each.lost}
     lost = dict[object, list[Sent]]()
     for each in say.record.senders:
@@ -97,7 +107,10 @@ def losses(say: Phrases, receivers: Collection[int], wanted: Any = None) -> Iter
 
 
 def _no_retry(say: Phrases, letter: Sent) -> Phrase:
-    """That no message of this kind follows a lost one, if that is so, and its sender is still running."""
+    """The words ", and not sent again" for a lost message.
+
+    They are left out if its sender has stopped, or later sends that receiver another message of the same kind.
+    """
     (sender, receiver, (kind, _)), trace = letter.envelope, say.story.trace
     later = range(say.record.step_of(say.record.senders[letter]).number + 1, END)
     sent = (each.envelope for step in say.record.steps_of(sender, later) for each in step.sent)
@@ -147,7 +160,10 @@ def _partitions(story: Story) -> Iterator[str]:
 
 
 def sole_move(say: Phrases, numbers: Collection[int]) -> tuple[Scene, str] | None:
-    """The enemy's strongest kind of move in these steps, if it makes only one such move."""
+    """The step and label of the most serious fault in these steps; None unless it is the only one of its kind.
+
+    A crash of a process with a disk ranks first, then a traitor's message, and then a duplicate.
+    """
     steps = list(map(say.record.step, numbers))
     kinds = {
         "a crash": [each for each in steps if each.crashed and say.story.role(each.process).has_disk],

@@ -1,4 +1,4 @@
-"""Why not? Every line that could have done something, with all that stood in its way."""
+"""Explains why something did not happen: each line that could have done it, and what prevented that."""
 
 import ast
 from collections import defaultdict
@@ -28,7 +28,7 @@ from levels.page.explain.story import DEATH, Scene
 
 _MAX_INDIRECT = 3
 _MAX_COMPARED = 6
-"""If a condition stands in the way more often, its values are taken to vary."""
+"""The most evaluations of a blocking condition that are compared. With more, its values are assumed to vary."""
 
 
 def why_never(say: Phrases, question: Never) -> Answer:
@@ -40,7 +40,7 @@ def why_never(say: Phrases, question: Never) -> Answer:
 
 
 def not_run(say: Phrases, question: Never, in_full: bool = False) -> Iterator[Finding]:
-    """For each line: what stopped it, when it did run, or which event it waited for in vain."""
+    """Say for each of a question's lines what blocked it, when it did run, or which event it never got."""
     if not question.sites:
         yield finding(f"No line of {say.names[question.process]}'s code can {question.action}.")
     told = list[list[Execution]]()
@@ -72,7 +72,7 @@ def not_run(say: Phrases, question: Never, in_full: bool = False) -> Iterator[Fi
 
 
 def skipped(say: Phrases, question: Never, time: int) -> Iterator[Finding]:
-    """Only what stopped each line, up to a time in the last of the steps."""
+    """Say what blocked each of a question's lines, up to `time` in the last of its steps."""
     for sites in _by_line(question):
         blocked, ran = _attempts(say, question, sites)
         for same in blocked:
@@ -114,7 +114,7 @@ def _attempts(
 
 
 def _obstacle(say: Phrases, subject: Phrase, same: Sequence[Execution], ran: Sequence[Execution]) -> Finding:
-    """One condition, with the values of the last time that it stood in the way."""
+    """Describe a condition that blocked a line, with its values on the last such occasion."""
     last, record = same[-1], say.record
     steps = list(map(record.step_of, same))
     verb = (
@@ -156,7 +156,10 @@ def _values_in(say: Phrases, test: Execution) -> list[Phrase]:
 
 
 def _not_tested(say: Phrases, test: Execution) -> Phrase:
-    """The operands after the deciding one. They were not computed, so only their variables are known."""
+    """A sentence on the operands of a condition that short-circuiting skipped.
+
+    They were not evaluated, so only their variables are known.
+    """
     skipped = deciding(test.evaluations[0])[1] if test.outcome is not None else []
     texts = [code(text) for each in skipped if (text := say.quotes.of_node(each))]
     step = say.record.step_of(test)
@@ -167,7 +170,7 @@ def _not_tested(say: Phrases, test: Execution) -> Phrase:
 
 
 def _names_in(node: ast.AST) -> Iterator[str]:
-    """Without those in the bodies of helpers."""
+    """The names in a syntax tree, except those in the bodies of helper functions."""
     if isinstance(node, ast.Name):
         yield node.id
     for each in ast.iter_child_nodes(node):
@@ -223,7 +226,10 @@ def _awaited(say: Phrases, question: Never, absent: Sequence[str]) -> Phrase:
 
 
 def afterwards(say: Phrases, question: Never) -> Iterator[Finding]:
-    """The steps that ran other handlers, and the way to ask why these handlers did not run more often."""
+    """The end of a "why not" answer: the steps that ran other handlers, and links to further questions.
+
+    The links ask why the question's own handlers did not run more often.
+    """
     if len(question.steps) == 1:
         return
     process, who = question.process, say.names[question.process]
@@ -246,6 +252,7 @@ def deaths(say: Phrases, steps: Iterable[Scene]) -> Iterator[Finding]:
 
 
 def more_events(say: Phrases, process: int, events: Sequence[str], until: int) -> Iterator[Finding]:
+    """Offer links that ask why a process got no more of these events."""
     links = [
         Part("timeout" if each == TIMER else each, Awaited(process, each, until))
         for each in events

@@ -9,12 +9,12 @@ from engine.checker.run._recording.executions import ABSENT
 from engine.checker.values import items_of
 
 Path = tuple[Any, ...]
-"""Keys, indices and `Member`s."""
+"""The way from a collection to an item nested in it: a sequence of keys, indices and `Member`s."""
 
 
 @dataclass(frozen=True)
 class Member:
-    """An item that is known by its value, wherever it is. A list can have a second `copy` of it."""
+    """A path element that selects an item by its value, not its position. `copy` numbers equal items."""
 
     value: Any
     copy: int = 1
@@ -41,7 +41,7 @@ def lookup(value: Any, path: Path) -> Any:
 
 
 def keys_of(collection: Any) -> list[Any]:
-    """The step of a path to each item; none for a simple value."""
+    """The path element for each item of a collection; empty for any other value."""
     if isinstance(collection, dict):
         return list(collection)
     seen, keys = Counter[Any](), []
@@ -52,7 +52,7 @@ def keys_of(collection: Any) -> list[Any]:
 
 
 def paths_to(value: Any, wanted: Any) -> Iterator[Path]:
-    """Where a value has another, or is it."""
+    """The paths at which `wanted` occurs in a value. The empty path means that it is the value itself."""
     if type(value) is type(wanted) and value == wanted:
         yield ()
     elif isinstance(value, frozenset):
@@ -76,7 +76,7 @@ def differences(one: Any, other: Any) -> Iterator[Path]:
 
 
 def overlap(one: Path, other: Path) -> bool:
-    """Whether one path leads into the other."""
+    """Whether one path is a prefix of the other."""
     pairs = zip(one, other, strict=False)
     return all(getattr(this, "value", this) == getattr(that, "value", that) for this, that in pairs)
 

@@ -25,7 +25,7 @@ Phrase = str | Part | Sequence["Phrase"]
 MAX_VALUE: Final = 60
 _MAX_LISTED: Final = 6
 _MAX_ENTRIES: Final = 2
-"""If a line reads more entries of one collection, the collection is shown instead."""
+"""The most entries of one collection that are shown separately. With more, the collection is shown instead."""
 _EVENTS: Final = {
     START: "begins", TIMER: "times out", RESTART: "restarts", DAWN: "sees the dawn", DEATH: "stops for good",
     WAIT: "is waiting",
@@ -55,20 +55,20 @@ def code(text: str) -> Part:
 
 
 def joined(phrases: Sequence[Phrase], word: str = "and") -> Phrase:
-    """As in "a, b and c"."""
+    """Join phrases into a list, as in "a, b and c"."""
     gaps = [*[", "] * (len(phrases) - 2), f" {word} ", ""][-len(phrases) :]
     return [[each, gap] for each, gap in zip(phrases, gaps, strict=False)]
 
 
 def shortened(phrases: Sequence[Phrase], most: int = _MAX_LISTED) -> Phrase:
-    """As `joined`, but a long list has only its last items, and says so."""
+    """Join phrases like `joined`, but cut a long list to its last items, and say so."""
     if len(phrases) <= most + 1:
         return joined(phrases)
     return [joined(phrases[-most:]), f" (the last {most} of {len(phrases)})"]
 
 
 def step_links(questions: dict[int, Question]) -> Phrase:
-    """As in "steps 3 and 5". Each number asks its question."""
+    """List step numbers, as in "steps 3 and 5", each as a link to its question."""
     if len(questions) == 1:
         return [Part(f"step {number}", each) for number, each in questions.items()]
     return ["steps ", shortened([Part(str(number), questions[number]) for number in sorted(questions)])]
@@ -79,7 +79,7 @@ def steps_named(steps: Iterable[Scene]) -> Phrase:
 
 
 def handlers_named(steps: Iterable[Scene]) -> Phrase:
-    """As in "on start (step 1) or on VOTE (steps 3 and 5)"."""
+    """List steps by their event, as in "on start (step 1) or on VOTE (steps 3 and 5)"."""
     events = dict[str, list[Scene]]()
     for each in steps:
         events.setdefault(each.event, []).append(each)
@@ -87,12 +87,12 @@ def handlers_named(steps: Iterable[Scene]) -> Phrase:
 
 
 def shown(value: Any, beside: Any = ABSENT) -> str:
-    """A value in short. It keeps the part in which it differs from the one `beside` it."""
+    """Abbreviate a value, keeping the part in which it differs from `beside`."""
     return abbreviated(value, MAX_VALUE) if beside is ABSENT else abbreviated(value, MAX_VALUE, beside)
 
 
 def place_name(value: Value, relation: str = "in") -> str:
-    """As in "votes[1]", or "Bruno in acks"."""
+    """The name of a variable or of an item in it, as in "votes[1]" or "Bruno in acks"."""
     text = value.name.rpartition(".")[2].strip()
     for key in value.path:
         if isinstance(key, Member):
@@ -106,7 +106,10 @@ def is_member(value: Value) -> bool:
 
 
 class Phrases:
-    """`crashes` is the level's verb for a crash."""
+    """Puts the values, messages and steps of a recorded run into words.
+
+    `crashes` is the level's verb for a crash.
+    """
 
     def __init__(self, record: Record, crashes: str) -> None:
         self.record, self.story, self.crashes = record, record.story, crashes
@@ -115,7 +118,7 @@ class Phrases:
     # Values.
 
     def value(self, value: Value, beside: Any = ABSENT) -> Part:
-        """As in "term = 2", "Bruno in acks" or "no votes[1]"."""
+        """Describe a variable or item with its value, as in "term = 2", "Bruno in acks" or "no votes[1]"."""
         held = self.record.read(value)
         if is_member(value):
             text = place_name(value, "not in" if held is ABSENT else "in")
@@ -127,7 +130,10 @@ class Phrases:
         return Part(text, value if can_ask else None)
 
     def value_behind(self, value: Value, execution: Execution) -> Phrase:
-        """A value that a statement depends on. One that has changed since it was read is given both ways."""
+        """Describe a value that a statement depends on.
+
+        If it has changed since it was read, both values are given.
+        """
         changes = self.record.changes(now := replace(value, time=execution.time))
         since = list(takewhile(lambda each: each[:2] > (value.step, value.time), changes))
         if since and (write := since[-1].write):
@@ -135,7 +141,10 @@ class Phrases:
         return self.value(value)
 
     def places(self, values: Iterable[Value]) -> list[Value]:
-        """Each place once. Names whose values go without saying, such as `me` and `OTHERS`, are left out."""
+        """Select the variables and items worth showing, each once.
+
+        Names whose values go without saying, such as `me` and `OTHERS`, are left out.
+        """
         by_name = dict[str, dict[object, Value]]()
         for each in values:
             if self._is_news(each):
@@ -209,7 +218,7 @@ class Phrases:
         return _EVENTS[step.event]
 
     def opening(self, step: Scene) -> Phrase:
-        """As in "In step 4, Anna reads Bruno's VOTE(yes=True)"."""
+        """The start of a sentence about a step, as in "In step 4, Anna reads Bruno's VOTE(yes=True)"."""
         return ["In ", steps_named([step]), f", {self.names[step.process]} ", self.event(step)]
 
     def action(self, execution: Execution) -> tuple[str, str]:

@@ -1,4 +1,4 @@
-"""The kinds of question. A `step` is the number of one, and a `process` the index of one."""
+"""The kinds of question about a run. Steps are identified by number, and processes by index."""
 
 import sys
 from dataclasses import dataclass, replace

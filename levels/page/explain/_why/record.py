@@ -25,7 +25,7 @@ from levels.page.explain.story import Scene, Sent, Story
 
 
 class Change(NamedTuple):
-    """A name, or an item in it, gets a value. Without a `write`, a crash resets it."""
+    """One change to a variable, or to an item in it. `write` is None if a crash has reset it."""
 
     step: int
     time: int
@@ -36,12 +36,16 @@ class Change(NamedTuple):
 
 @cache_by_identity()
 def _recordings_in(world: World) -> dict[object, Recording]:
-    """A cache for the latest world. An attack by hand makes a record after each move, mostly of old steps."""
+    """The cache of handler recordings for a world.
+
+    Only the latest world's is kept. An attack by hand makes a new `Record` after each move, mostly of steps
+    that were recorded before.
+    """
     return {}
 
 
 class Record:
-    """Made by running the handler of each step again.
+    """Every statement and variable change in a run, recorded by running each step's handler again.
 
     Attributes:
         recordings: those of the steps in which a handler runs.
@@ -132,7 +136,7 @@ class Record:
         return [each for each in self.commands(step) if self.story.deeds_of_line(step, step.lines[each.entry])]
 
     def handlers(self, process: int) -> dict[str, Site]:
-        """Event -> the site of its whole handler."""
+        """Map each event that a process handles to the root site of its handler."""
         role = self.story.machine.role_ids[process]
         return {block.event: each.root for block, each in self._recorders.items() if block.role == role}
 
@@ -151,7 +155,7 @@ class Record:
         return next((each for each in starts if (each.arguments or ())[:1] == name), None)
 
     def signings(self, step: Scene) -> list[Execution]:
-        """For a traitor's message, the statements with which loyal processes first sent the seals in it."""
+        """The statements with which loyal processes first sent the signatures in a traitor's message."""
         wanted = set(seals_in(step.letter.envelope.letter.values)) if step.letter and is_lie(step) else set()
         found = list[Execution]()
         for letter, sender in self.senders.items() if wanted else ():
@@ -214,6 +218,7 @@ class Record:
                 yield each._replace(old=old, new=new)
 
     def read(self, value: Value) -> Any:
+        """What a variable, field or item holds at the value's step and time, or `ABSENT`."""
         if last := next(self.writes(value), None):
             return lookup(last.new, value.path)
         if self.is_variable(value.process, value.name):

@@ -1,4 +1,4 @@
-"""What a run takes back: an entry that a reply has confirmed, or a number that had risen."""
+"""Finds progress that a run undoes: a confirmed log entry that is lost, or a number that goes back down."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -20,7 +20,10 @@ _MAX_SETBACKS: Final = 2
 
 
 class Loss(NamedTuple):
-    """`step` is the number of the first in which a server gives the entry up, or 0 if none does."""
+    """A lost log entry, and the findings that tell how it was lost.
+
+    `step` is the number of the first step in which a server drops the entry, or 0 if none does.
+    """
 
     entry: Any
     findings: list[Finding]
@@ -28,7 +31,7 @@ class Loss(NamedTuple):
 
 
 def lost_entry(say: Phrases, steps: Sequence[Scene]) -> Loss | None:
-    """An entry with a request's data, which is in the log in an earlier of these steps, but not in the last."""
+    """Find an entry with a request's data that is in the log in one of these steps, but not in the last."""
     story, record = say.story, say.record
     if not (steps and story.service) or story.service.holds:  # A lock's queue is meant to lose its entries.
         return None

@@ -1,4 +1,4 @@
-"""Why did this line run, and why did this step happen?"""
+"""Explains why a line ran, and why a step happened."""
 
 import ast
 from collections.abc import Iterable, Iterator, Sequence
@@ -16,7 +16,7 @@ from levels.page.explain._why.record import is_idle, is_lie
 from levels.page.explain.story import Scene
 
 _MAX_BEHIND: Final = 6
-"""So many lines are shown for the local variables and helpers behind one line. Links lead to the others."""
+"""The most lines shown to explain one line's local variables and helper calls. Links lead to the others."""
 
 
 def with_values(values: Sequence[Phrase]) -> Phrase:
@@ -24,7 +24,7 @@ def with_values(values: Sequence[Phrase]) -> Phrase:
 
 
 def test_of(say: Phrases, execution: Execution) -> tuple[str, list[Evaluation]]:
-    """The text and the expressions of a statement. Of a condition, only the operand that decides it."""
+    """The text and the expressions of a statement. For a condition, only the deciding operand is returned."""
     if execution.outcome is not None:
         operand, _ = deciding(execution.evaluations[0])
         if text := say.quotes.of_node(operand.node):
@@ -48,7 +48,10 @@ def result_of(say: Phrases, execution: Execution) -> str:
 
 
 def statement(say: Phrases, execution: Execution, without: str = "") -> Finding:
-    """As in "Line 17: `yes == 3` is false, with yes = 2." The variable `without` is not among the values."""
+    """Describe a statement and its values, as in "Line 17: `yes == 3` is false, with yes = 2".
+
+    The variable `without` is left out of the values.
+    """
     text, expressions = test_of(say, execution)
     return finding(
         f"Line {execution.line}: ",
@@ -62,7 +65,7 @@ def statement(say: Phrases, execution: Execution, without: str = "") -> Finding:
 
 
 def latest(executions: Iterable[Execution]) -> list[Execution]:
-    """Only the last run of each statement with each result, so that a loop is not told turn by turn."""
+    """Keep only the last execution of each statement with each result, so that loops are not spelled out."""
     found = dict[object, Execution]()
     for each in executions:
         key = each.line, getattr(each.site.node, "col_offset", 0), each.outcome
@@ -91,7 +94,7 @@ def reasons(say: Phrases, execution: Execution, without: str = "") -> list[Findi
 
 
 def _callers(execution: Execution) -> Iterator[Execution]:
-    """The statements that have called the helpers around one."""
+    """The statements whose helper calls led to this one, innermost first."""
     while execution.parent:
         if execution.site.call:
             yield execution.parent
@@ -148,7 +151,7 @@ def why_trigger(say: Phrases, question: Trigger) -> Answer:
 
 
 def forgery(say: Phrases, step: Scene) -> Iterator[Finding]:
-    """That a traitor wrote a step's message, and where the seals of others in it come from."""
+    """Say that a traitor wrote a step's message, if so, and where it got other processes' signatures."""
     if not (step.letter and is_lie(step)):
         return
     sender = say.names[step.letter.envelope.sender]
@@ -168,7 +171,7 @@ def copied_seals(say: Phrases, step: Scene) -> Iterator[Finding]:
 
 
 def shared_seals(say: Phrases, steps: Iterable[Scene]) -> Iterator[Finding]:
-    """That traitors share their seals, if one of them uses another's in these steps."""
+    """Say that traitors share their signatures, if one of them uses another's in these steps."""
     traitors = {say.names[each] for each in say.story.trace.world.traitors}
     for envelope in (each.letter.envelope for each in steps if each.letter and is_lie(each)):
         sender = say.names[envelope.sender]

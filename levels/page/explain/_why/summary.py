@@ -1,4 +1,4 @@
-"""The first screen of a failing run: what broke the promise, what that read, and what the enemy did."""
+"""Summarises a failing run for its first screen: the outputs at fault, their inputs, and the enemy's moves."""
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
@@ -99,7 +99,7 @@ def _in_order(findings: Sequence[Finding], crashes: Sequence[Finding]) -> list[F
 
 
 def _flood(say: Phrases, command: str) -> Summary:
-    """How often each line adds to the messages or the timers."""
+    """Summarise a run with too many messages or timers, by how often each line adds to them."""
     record, lines = say.record, dict[int, list[Execution]]()
     for each in (e for step in say.story.steps for e in record.commands(step) if e.site.command == command):
         lines.setdefault(each.line, []).append(each)
@@ -129,7 +129,10 @@ def _error(say: Phrases) -> Summary:
 
 
 def _stall(say: Phrases, says: Template) -> Summary:
-    """Every line that could give the missing output, with what stopped it. None of them is singled out."""
+    """Summarise a run that lacks an output: every line that could give it, and what blocked each.
+
+    None of the lines is singled out.
+    """
     record, missing, alive = say.record, missing_in(say.story, says), living(say.story)
     found = Summary(say.story.steps[-1], "the last step", waiting=missing.processes)
     if not missing.processes:
@@ -176,7 +179,7 @@ def _never(say: Phrases, missing: Missing, process: int) -> Never:
 
 
 def _violation(say: Phrases, outputs: Sequence[Execution]) -> Summary:
-    """The outputs that break the goal together, and what they depend on."""
+    """Summarise a safety violation: the outputs that break the goal together, and what they depend on."""
     record, last = say.record, say.story.steps[-1]
     if not outputs:
         return Summary(last, "the promise breaks", [finding(say.opening(last), ".", step=last.number)])
@@ -207,7 +210,10 @@ def _violation(say: Phrases, outputs: Sequence[Execution]) -> Summary:
 
 
 def _pair(say: Phrases, outputs: Sequence[Execution]) -> Differ | None:
-    """Two different outputs of the same handler, in different steps. Replies are meant to differ."""
+    """Find two different outputs of the same handler, in different steps.
+
+    Replies are ignored, since they are meant to differ.
+    """
     for other, one in product(reversed(outputs[-_MAX_OUTPUTS:]), outputs):
         is_comparable = one.site.ancestry[0] is other.site.ancestry[0] and one.recording is not other.recording
         if is_comparable and one.site.command != REPLY and say.action(one) != say.action(other):
@@ -216,7 +222,10 @@ def _pair(say: Phrases, outputs: Sequence[Execution]) -> Differ | None:
 
 
 def _disagreement(say: Phrases, pair: Differ) -> Summary | None:
-    """Where two processes differ. This suits rounds, in which both have heard all that they ever will."""
+    """Summarise two conflicting outputs by where their inputs differ; None if they do not.
+
+    This suits synchronous rounds, in which both processes have heard all that they ever will.
+    """
     if not (inputs := differing_inputs(say.record, pair)):
         return None
     first, readers = inputs[0], [each.process for each in inputs[0]]
@@ -235,7 +244,10 @@ def _disagreement(say: Phrases, pair: Differ) -> Summary | None:
 
 
 def _output(say: Phrases, output: Execution, is_alone: bool) -> Iterator[Finding]:
-    """An output with the variables behind it. If that says little, the sender of its message follows."""
+    """Describe an output and the variables that it depends on.
+
+    If that says little, also describe the statement that sent its step's message.
+    """
     step = say.record.step_of(output)
     yield _described(say, output, say.does(output))
     yield from indented(copied_seals(say, step))

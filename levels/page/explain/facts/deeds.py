@@ -1,4 +1,4 @@
-"""Finds the deeds that break a promise, and the steps that led to them."""
+"""Finds the outputs ("deeds") that break a goal, and the steps that led to them."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -70,7 +70,10 @@ def _lines_until_deed(story: Story, step: Scene) -> int | None:
 
 
 def source_of(story: Story, step: Scene) -> Sent | None:
-    """The letter that a step reads. If it counts replies, the process's own letter that they go back to."""
+    """The message that led to a step's output, or None.
+
+    That is the message that it reads or, if it counts replies, the process's own message that they answer.
+    """
     letter = step.letter
     if letter and tallies(story, step, _lines_until_deed(story, step)):
         while letter and letter.envelope.sender != step.process:

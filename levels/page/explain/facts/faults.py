@@ -18,7 +18,7 @@ def is_captured(story: Story, letter: Sent) -> bool:
 
 
 def overtakings(story: Story) -> Iterator[str]:
-    """The last step's letter overtakes another, and the goal would not fail if that one were read first."""
+    """Say that the last step's message overtakes another, if the goal would hold with that one read first."""
     last = story.steps[-1]
     if not (story.is_violation and last.letter and last.letter.scene) or story.trace.world.setup.rounds:
         return

@@ -15,7 +15,7 @@ _TRIGGERS: Final = {START: "begins", TIMER: "times out", RESTART: "restarts", DA
 
 
 class Fact(NamedTuple):
-    """A sentence, and the step that it is about. An explanation has one fact on each `topic` of a step."""
+    """A sentence about a run, with the step that it describes and its `topic`."""
 
     step: Scene
     text: str
@@ -23,7 +23,7 @@ class Fact(NamedTuple):
 
 
 def short(text: str, limit: int = _MAX_VALUE) -> str:
-    """A text of at most `limit` characters, whose values have lost only whole items."""
+    """Shorten a text to at most `limit` characters, dropping only whole items from its values."""
     return shortened(text, limit)
 
 
@@ -43,7 +43,7 @@ def request_words(story: Story, step: Scene) -> str:
 
 
 def opening(story: Story, step: Scene) -> str:
-    """As in "In step 4, Anna reads Bruno's VOTE True"."""
+    """The start of a sentence about a step, as in "In step 4, Anna reads Bruno's VOTE True"."""
     start = f"In step {step.number}, {story.names[step.process]}"
     if step.call and step.event in CLIENT_EVENTS:
         return f"{start} gets {short(as_call(step.call))}"
@@ -55,7 +55,7 @@ def opening(story: Story, step: Scene) -> str:
 
 
 def request_of(step: Scene) -> Sent | None:
-    """The letter to which the one that a step reads is a reply."""
+    """The request that a step's message answers: the message that its sender was handling, if any."""
     return step.letter.scene.letter if step.letter and step.letter.scene else None
 
 
@@ -73,7 +73,7 @@ def _has_grown(old: Any, new: Any) -> bool:
 
 
 def uses(story: Story, step: Scene, lines: int | None = None) -> Iterator[tuple[bool, str, Any]]:
-    """For each variable in each line that runs: whether the line is a condition, the name, and its value."""
+    """Yield each variable that a step's lines read, as (whether the line is a condition, name, value)."""
     handler = story.program.cards.get(str(Block(story.machine.role_ids[step.process], step.event)))
     if not handler:
         return
@@ -89,7 +89,7 @@ def uses(story: Story, step: Scene, lines: int | None = None) -> Iterator[tuple[
 
 @lru_cache(maxsize=64)
 def _names_by_line(code: Code) -> dict[tuple[int, bool], list[str]]:
-    """(line, whether it is a condition) -> the names that it reads."""
+    """Map each (line, whether it is a condition) to the names that it reads."""
     found: dict[tuple[int, bool], list[str]] = {}
     for node in code.nodes:
         if isinstance(node, ast.stmt):
@@ -99,7 +99,11 @@ def _names_by_line(code: Code) -> dict[tuple[int, bool], list[str]]:
 
 
 def _names_in(node: ast.AST) -> Iterator[str]:
-    """Leaves out nested statements, which have lines of their own, and names that are only assigned to."""
+    """The names that a statement reads.
+
+    Nested statements are left out, since they have lines of their own, and so are names that are only assigned
+    to.
+    """
     if isinstance(node, ast.Name):
         yield node.id
     for child in ast.iter_child_nodes(node):

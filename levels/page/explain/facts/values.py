@@ -67,7 +67,7 @@ def overwrites(story: Story, acts: list[Scene]) -> Iterator[Fact]:
 
 
 def mixed_replies(story: Story, acts: list[Scene]) -> Iterator[Fact]:
-    """One of these steps, or its origin, tests a tally that has replies to two different letters."""
+    """Find a tally of replies to two different messages, tested in one of these steps or in its origin."""
     sources = filter(None, (deeds.source_of(story, each) for each in acts))
     for step in (*reversed(acts), *(deeds.first_sending(story, each) for each in sources)):
         request = request_of(step)
@@ -103,7 +103,9 @@ def _counted(story: Story, step: Scene, name: str) -> Iterator[Scene]:
 
 
 def _differ(one: Sent, other: Sent) -> bool:
-    """Letters that one step sends count as the same, since each receiver may get its own version.
+    """Whether two messages are different requests.
+
+    Those that one step sends count as the same, since each receiver may get its own version.
 
     So do letters that differ only in their seals.
     """
