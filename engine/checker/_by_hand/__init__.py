@@ -1,4 +1,4 @@
-"""An attack on a typed protocol by hand, in moves that are large enough to think in.
+"""Lets the player attack a typed protocol by hand, in moves such as "deliver", "cut" and "crash".
 
 - `decisions` and `literals` read and write them as text.
 - `rules` turns each into steps of the `World`, which lead from one `position` to the next.

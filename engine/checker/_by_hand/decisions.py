@@ -1,4 +1,4 @@
-"""A decision of the attacker, and its text. Levels, saved games and plain mode all use that text."""
+"""Parses and formats the attacker's moves. Levels, saved games and plain mode all use this text."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -21,10 +21,10 @@ USAGE: Final[Mapping[str, str]] = {
     "round": "",
     "calm": "",
 }
-"""Each verb, with what follows it."""
+"""The arguments that each verb takes."""
 
 _ITEM: Final = re.compile(r"(?i)\s*(lie\b[^\n]*|[^;\n]+)")
-"""A lie takes the rest of its line, since a word in it may have a semicolon."""
+"""Matches one move of a script. A lie takes the rest of its line, since it may contain a semicolon."""
 
 
 class DecisionError(Exception):
@@ -32,7 +32,7 @@ class DecisionError(Exception):
 
 
 class Decision(NamedTuple):
-    """`words` follow the verb, and `message` is the text of a lie."""
+    """One move of the attacker. `words` follow the verb, and `message` is the text of a lie."""
 
     verb: str
     words: tuple[str, ...] = ()
@@ -46,7 +46,7 @@ class Decision(NamedTuple):
 
 
 def parse_decision(text: str) -> Decision:
-    """Raises `DecisionError`. Only `rules` can tell whether the words are right."""
+    """Parse one move, or raise `DecisionError`. Its arguments are checked later, by `rules`."""
     head, _, message = text.partition(":") if text.lower().split()[:1] == ["lie"] else (text, "", "")
     verb, *words = head.replace(",", " ").split() or [""]
     if ";" in head:
@@ -57,7 +57,7 @@ def parse_decision(text: str) -> Decision:
 
 
 def parse_script(text: str) -> tuple[Decision, ...]:
-    """Decisions are separated by line breaks or semicolons. Raises `DecisionError`."""
+    """Parse moves that are separated by line breaks or semicolons. Raises `DecisionError`."""
     return tuple(parse_decision(each) for each in _ITEM.findall(text) if each.strip())
 
 

@@ -17,7 +17,7 @@ from engine.checker.search.fault_models import is_timely
 from engine.checker.world.state import State
 
 _CALM_STEPS: Final = 100
-"""The extra charge for a calm run, which is watched for longer than the steps that it counts."""
+"""The steps charged for the move "calm", whose run is watched for more steps than it counts itself."""
 
 
 def is_enumerable(now: Position) -> bool:
@@ -26,7 +26,7 @@ def is_enumerable(now: Position) -> bool:
 
 
 def win_within(start: Position, moves: int) -> Position | None:
-    """The shortest win with at most so many more moves, or None if there is none."""
+    """The shortest win within `moves` more moves, or None if there is none."""
     is_pool = _is_pool(start)
     seen, layer = set[Hashable](), [start]
     for _ in range(moves):
@@ -85,7 +85,11 @@ def _is_pool(now: Position) -> bool:
 
 
 def _key(now: Position, is_pool: bool) -> Hashable:
-    """What the future depends on, apart from a pool's messages. A crash can rewrite the last steps."""
+    """A key that equivalent positions share.
+
+    It leaves out the messages in flight if they are a pool. While a crash is possible, the key is the whole
+    list of moves, since a crash can rewrite the last steps.
+    """
     if can_crash(now):
         return now.decisions
     in_flight = () if is_pool else now.in_flight

@@ -1,4 +1,7 @@
-"""The messages that a traitor can start from, and the ways to change one. No name has any meaning here."""
+"""Drafts the messages that a traitor can send, and offers ways to edit them.
+
+Nothing here depends on how a protocol names its messages or fields.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
@@ -42,7 +45,7 @@ def inbox(now: Position) -> list[Envelope]:
 
 @dataclass(frozen=True)
 class Forge:
-    """What one traitor can write in a position. `inputs` are all the values of the level's inputs."""
+    """Drafts and edits the lies of one traitor in a position. `inputs` has all the level's input values."""
 
     now: Position
     traitor: int
@@ -79,7 +82,10 @@ class Forge:
 
     @cached_property
     def _genuine(self) -> list[Letter]:
-        """Messages that the protocol has written, the most useful first. The traitor's seal is the sender's."""
+        """Messages that the protocol has written, the most useful first.
+
+        In each, the traitor's seal replaces that of the sender.
+        """
         sent = [each for _, each in sent_so_far(self.now)]
         echoes = (self._echo(each.letter, self.now.names[each.sender]) for each in reversed(sent))
         return list(dict.fromkeys((*reversed(list(self._honest())), *echoes)))
@@ -95,7 +101,10 @@ class Forge:
         return can_make(value, self.now.setup.enemy.traitors, self.held)
 
     def _writable(self, value: Any) -> Any:
-        """A certificate loses the seals that the traitor lacks. Elsewhere, its own take their place."""
+        """A copy of a value without the seals that the traitor cannot produce.
+
+        They are dropped from a certificate, and replaced by the traitor's own seal anywhere else.
+        """
         if _is_certificate(value):
             return type(value)(filter(self._can_write, value))
         return resealed(value, self._name, self._can_write)
@@ -117,7 +126,7 @@ class Forge:
         return self.now.setup.has_seals and values[:1] in ([()], [frozenset()])
 
     def seals(self, message: Letter, field: int) -> list[Seal]:
-        """Those to offer for a certificate: all that are held, and the traitors' own, also on this message."""
+        """The seals to offer for a certificate: all held ones, and the traitors' own, also on this message."""
         sample = next((e for e in self._samples(message.kind) if has_seals(e.values[field])), message)
         sample = Letter(sample.kind, resealed(sample.values, self._name, lambda _: False))
         for at, value in enumerate(message.values):
@@ -138,7 +147,7 @@ class Forge:
         return list(items_of(frozenset(self._like(genuine or {None}))))
 
     def _like(self, values: set[Any]) -> Iterator[Any]:
-        """These simple values, and the level's others of their kinds. None may stand for any."""
+        """Yield these simple values, and the level's other values of the same kinds. None counts as a word."""
         names = self.now.names
         words = [*words_in(self.inputs), *words_in(tuple(self.now.setup.constants.values()))]
         sent = [word for each in self._genuine for word in each.values if type(word) is int]
@@ -158,7 +167,7 @@ class Forge:
     def changed(self, message: Letter, field: int, value: Any) -> Letter:
         """A message with another value in a field. The traitor's own seals on the old one are made again.
 
-        One that stands in a certificate with loyal seals stays as it is, like those.
+        A seal that is in a certificate with loyal seals stays as it is, like those.
         """
         values = (
             value if at == field else self._sealed_again(each, message.values, field, value)
@@ -180,7 +189,7 @@ class Forge:
 
 
 def with_seal(certificate: Iterable[Any] | None, seal: Seal, more: bool) -> Any:
-    """A list or a set with one copy of a seal more, or one fewer."""
+    """A copy of a list or set of seals, with `seal` added if `more`, or else removed once."""
     seals = list(certificate) if isinstance(certificate, tuple | frozenset) else []
     if more:
         seals.append(seal)

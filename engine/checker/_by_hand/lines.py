@@ -17,19 +17,22 @@ from engine.checker.world.acts import BELL, DEATH, HEAL, PARTITION, Act, act_of
 from engine.checker.world.trace import Trace
 
 Line = Sequence[Act | Decision]
-"""An act names its message by content, so it keeps its meaning when something before it changes."""
+"""A line of play: single steps and whole decisions, in order.
+
+An act names its message by content, so it keeps its meaning when something before it changes.
+"""
 
 _CALM: Final = Decision("calm")
 _MAX_WORK: Final = 30_000
-"""After so many steps, the shortest line so far is taken."""
+"""The number of steps after which the search settles for the shortest line so far."""
 MAX_MOVES: Final = 400
-"""A run is followed no further."""
+"""The most steps of a failing run that are followed."""
 _MAX_LEFT_OUT: Final = 2
-"""A talk is tried for two processes, and for all but so many."""
+"""The most processes that a "talk" shortcut leaves out, unless it is between just two."""
 
 
 def win_like(start: Position, trace: Trace) -> Position | None:
-    """The `shortest_win` for a failing run, which is played only until calm weather would do the rest."""
+    """A short win that follows a failing run, but only until the protocol would fail without more faults."""
     steps = zip(trace.states, trace.moves[:MAX_MOVES], strict=False)
     acts = [
         act_of(trace.world, state, move)._replace(crash=move.crash)
@@ -47,12 +50,15 @@ def win_like(start: Position, trace: Trace) -> Position | None:
 
 
 def shortest_win(start: Position, line: Line) -> Position | None:
-    """The broken position that a line leads to, with as few decisions as are easily found; or None."""
+    """The winning position that a line leads to, in as few decisions as are easily found; or None."""
     return _Search().shortest(start, line)
 
 
 class _Search:
-    """Plays lines, and counts the work. Its `calm` gives up on a protocol early, so a win must be confirmed."""
+    """Shortens winning lines within a limit on work.
+
+    Its version of the move "calm" gives up on a protocol early, so each win must be confirmed.
+    """
 
     def __init__(self) -> None:
         self._work, self._fails = 0, dict[object, bool]()
@@ -112,7 +118,10 @@ class _Search:
 
 
 def _shortcuts(now: Position, line: Line, after: Position) -> Iterator[Line]:
-    """The line without its first item, which leads to `after`, or with one decision in place of several."""
+    """Yield shorter variants of a line: without its first item, or with one decision in place of several.
+
+    `after` is the position after that first item.
+    """
     if after is now or after.decision is None:
         return
     yield line[1:]
@@ -163,7 +172,7 @@ def _decisions_for(now: Position, act: Act) -> Iterator[Decision]:
 
 
 def _decision_for(now: Position, act: Act) -> Decision | None:
-    """None if the step happens by itself, or cannot happen."""
+    """The decision that causes a step, or None if the step happens by itself or cannot happen."""
     process, event, _ = act
     if event in (START, RESTART, DAWN):
         return None

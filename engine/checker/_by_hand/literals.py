@@ -16,7 +16,7 @@ MAX_NUMBER: Final = 1_000_000_000
 
 
 def message_text(message: Letter, names: Collection[str]) -> str:
-    """The `names` of processes need no quotes."""
+    """Format a message as `parse_message` reads it. The `names` of processes get no quotes."""
 
     def listed(values: Any) -> str:
         return ", ".join(map(text, items_of(values)))
@@ -36,7 +36,7 @@ def message_text(message: Letter, names: Collection[str]) -> str:
 
 
 def parse_message(text: str) -> Letter:
-    """A bare name is a string. Raises `ValueError`, with a message for the player."""
+    """Parse a message, in which a bare name is a string. Raises `ValueError`, with a text for the player."""
     if len(text) > MAX_LENGTH:
         raise ValueError(f"a letter may have {MAX_LENGTH:,} characters")
     try:

@@ -16,11 +16,12 @@ from engine.checker.world.acts import Act
 
 
 def about(now: Position, verb: str, processes: Iterable[int], *more: str) -> Decision:
+    """A decision whose arguments are the names of these processes, and then `more`."""
     return Decision(verb, (*(now.names[each] for each in processes), *more))
 
 
 def process_of(now: Position, word: str) -> int:
-    """Case matters only if two names differ in nothing else."""
+    """The index of the process with this name. Case matters only if two names differ in nothing else."""
     alike = [name for name in now.names if name.lower() == word.lower()]
     if not alike:
         raise DecisionError(f"the processes are {', '.join(now.names)}")
@@ -33,7 +34,7 @@ def _address(now: Position, message: int) -> tuple[int, int, str]:
 
 
 def about_message(now: Position, verb: str, messages: Sequence[int], at: int) -> Decision:
-    """The inverse of `message_index`."""
+    """A decision that applies `verb` to `messages[at]`. This is the inverse of `message_index`."""
     sender, receiver, kind = address = _address(now, messages[at])
     number = 1 + sum(_address(now, each) == address for each in messages[:at])
     return about(now, verb, (sender, receiver), kind, *[str(number)] * (number > 1))
@@ -68,7 +69,10 @@ def timer_choices(now: Position) -> dict[Decision, Act]:
 
 
 def client_choices(now: Position) -> dict[Decision, Act]:
-    """All that the clients of a service can do: new ones first, by their operation, and others by ticket."""
+    """A decision for each thing that a service's clients can do now.
+
+    New clients come first, and are named by their operation. The others are named by their ticket.
+    """
     if not (history := now.state.history):
         return {}
     world = now.world

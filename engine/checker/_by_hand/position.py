@@ -24,7 +24,7 @@ class Transition(NamedTuple):
 
 @dataclass(frozen=True, eq=False)
 class Position:
-    """Nothing changes a position or its run. Messages are the numbers of their envelopes.
+    """The state of an attack by hand. Neither it nor its run ever changes. Messages are envelope numbers.
 
     Attributes:
         withheld: the kinds of decision that the attacker must do without.
@@ -106,7 +106,7 @@ class Position:
         return self.apart | self.state.cut_off
 
     def is_held(self, at: int) -> bool:
-        """Whether the message at this index of `in_flight` is."""
+        """Whether the attacker is holding back the message at this index of `in_flight`."""
         messages = self.run.network.in_flight
         return messages[:at].count(messages[at]) < self.held.count(messages[at])
 
@@ -122,7 +122,7 @@ class Position:
     # Steps. They are not checked here.
 
     def without(self, at: int) -> "Position":
-        """Takes a message out of those in flight."""
+        """This position without the message at this index of `in_flight`."""
         run, held = self.run.fork(), list(self.held)
         message = run.network.in_flight.pop(at)
         if self.is_held(at):
@@ -134,7 +134,7 @@ class Position:
         return self.without(at).after(Act(self.world.envelope(message).receiver, message))
 
     def after(self, act: Act) -> "Position":
-        """Takes a step, and all that is due at once after it, such as a restart."""
+        """The position after a step, and after all that is then due at once, such as a restart."""
         return replace(self, interruptible={})._after_one(act)._caught_up()
 
     def _caught_up(self) -> "Position":

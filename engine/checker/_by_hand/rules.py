@@ -19,7 +19,7 @@ from engine.checker.world.state import Envelope
 from engine.grammar import quantity
 
 MAX_TALK: Final = 100
-"""A talk ends after so many messages, since some protocols never fall silent."""
+"""The most messages that one "talk" move delivers, since some protocols never fall silent."""
 
 
 class HarmlessCalmError(DecisionError):
@@ -62,14 +62,14 @@ def decide(now: Position, decision: Decision) -> Position:
 
 
 def attempt(now: Position, decision: Decision) -> Position | None:
-    """Like `decide`, but None if it is impossible."""
+    """The position after a decision, or None if the decision is impossible."""
     with suppress(DecisionError):
         return decide(now, decision)
     return None
 
 
 def follow(now: Position, decisions: Iterable[Decision]) -> Position:
-    """Makes each decision that is possible when its turn comes."""
+    """The position after these decisions. Any that is impossible when its turn comes is skipped."""
     for decision in decisions:
         now = attempt(now, decision) or now
     return now
@@ -84,7 +84,7 @@ def _loyal(now: Position, name: str) -> int:
 
 
 def _subject(now: Position, decision: Decision, *lengths: int) -> int:
-    """The process that a decision with one of these numbers of words begins with."""
+    """The loyal process that a decision names first. Its number of arguments must be among `lengths`."""
     if len(decision.words) not in lengths:
         raise decision.misuse()
     return _loyal(now, decision.words[0])
@@ -194,7 +194,10 @@ def _crash(now: Position, decision: Decision) -> Position:
 
 
 def _idlest_event(now: Position, process: int) -> Event | None:
-    """In the `World`, a crash interrupts a handler. This is the one that would have done the least."""
+    """The possible event whose handler would do the least in a process, or None if there is none.
+
+    A crash needs such an event, because in the `World` it always interrupts a handler.
+    """
     asked = {each.event for each in now.run.acts}
     retries = (each for each in client_choices(now).values() if each.event in asked)
     messages = (
@@ -205,7 +208,10 @@ def _idlest_event(now: Position, process: int) -> Event | None:
 
 
 def crash_points(now: Position, process: int) -> Sequence[int]:
-    """If a process has just taken a step: the numbers of statements after which it can crash instead."""
+    """The numbers of statements after which a crash can interrupt the step that a process has just taken.
+
+    Empty if it has not just taken one.
+    """
     if (before := now.interruptible.get(process)) is None:
         return ()
     event = now.steps[len(before.steps)].act.event
@@ -251,7 +257,7 @@ def readers(now: Position, kind: str) -> list[int]:
 
 
 def checked_lie(now: Position, text: str) -> Letter:
-    """The message in a text. Raises `DecisionError` unless the traitors can write it."""
+    """Parse a traitor's message. Raises `DecisionError` unless the traitors can write it."""
     try:
         kind, values = parse_message(text)
     except ValueError as error:
@@ -296,7 +302,7 @@ def calmed(now: Position) -> Position:
 
 
 def _calm_rest(run: Run) -> tuple[list[Act], bool]:
-    """The steps without faults, and whether they break a goal or leave one unmet."""
+    """The steps that follow if the faults stop now, and whether they break a goal or leave one unmet."""
     before = len(run.acts)
     try:
         fails = bool(Recovery().outcome(run))

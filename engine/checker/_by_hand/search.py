@@ -14,21 +14,21 @@ from engine.checker.replay.plans import Plan, plan_of
 from engine.checker.world.acts import Act
 
 _FAILURES: Final = 6
-"""The best of so many failing runs is taken."""
+"""The most failing runs that one search asks the simulator for."""
 _MAX_STEPS: Final = 150
-"""Nobody would play a longer one by hand."""
+"""The length of the longest failing run that is used. Nobody would play a longer one by hand."""
 _HEAL: Final = Decision("heal")
 
 
 def searched_wins(now: Position, is_cancelled: Callable[[], bool] = bool) -> list[Position]:
-    """The broken positions that the simulator reaches from this one. Raises `EnemyUnavailableError`."""
+    """The winning positions that the simulator reaches from this one. Raises `EnemyUnavailableError`."""
     return list(simulated_wins(now, is_cancelled))
 
 
 def simulated_wins(
     now: Position, is_cancelled: Callable[[], bool] = bool, max_steps: int = maxsize
 ) -> Iterator[Position]:
-    """Like `searched_wins`, but it searches only as far as the caller reads, and for about `max_steps`."""
+    """Lazily yield the winning positions that the simulator reaches within about `max_steps`."""
     world, heal, seen = now.world, [_HEAL] * bool(now.apart), set[tuple[Act, ...]]()
     opening, in_flight = plan_of(world, now.run.acts), list(map(world.envelope, now.in_flight))
 
@@ -49,7 +49,7 @@ def _acts(now: Position, plan: Plan) -> Iterator[Act]:
 
 
 def known_wins(now: Position, lines: Iterable[Sequence[Decision]]) -> list[Position]:
-    """Those that the rest of a known attack leads to, from any of its decisions on."""
+    """The winning positions that are reached by playing any tail of a known attack from here."""
     rests = rests_of(now, lines)
     return list(filter(None, (shortest_win(now, each) for each in rests if follow(now, each).is_broken)))
 

@@ -16,27 +16,30 @@ class Attacker(Protocol):
 
     @property
     def steps(self) -> int:
-        """The total so far."""
+        """The number of steps simulated so far."""
 
     @property
     def saturated(self) -> set[str]:
-        """The counted deeds that have reached their limit."""
+        """The counted outputs that have reached their limit."""
 
     @property
     def never_ran(self) -> tuple[int, ...]:
         """The lines of the protocol that no run has reached, if that is known."""
 
     def glance(self, weather: Weather) -> Counterexample | None:
-        """A few runs, which find most mistakes."""
+        """Try a few runs, which find most mistakes."""
 
     def test(self, weather: Weather) -> Counterexample | None:
-        """The attack that each weather gets, unless a small exact search has proved it."""
+        """Run the standard attack, which each fault model gets unless a small exact search has proved it."""
 
     def test_inputs(self, generated: Weather, effort: int) -> Counterexample | None:
-        """An attack with the inputs that a level generates."""
+        """Attack with the inputs that a level generates."""
 
     def test_longer(self, weather: Weather, effort: int, has_failed: bool) -> Counterexample | None:
-        """The attack on the hardest weathers that pass without a proof, even if a harder one `has_failed`."""
+        """Run the long attack, which is for the hardest fault models that pass without a proof.
+
+        `has_failed` says that a harder one has already failed.
+        """
 
     def shortened(self, found: Counterexample) -> Counterexample:
         """A failing run without needless steps."""

@@ -10,14 +10,17 @@ _NONSENSE: Final = ("banana", "turnip", "walrus")
 
 
 class Candidate(NamedTuple):
-    """A `word` that the enemy can back, and the `inputs` of a twin who knows no other."""
+    """A value (`word`) that the enemy can promote, and the `inputs` of a process that knows no other."""
 
     word: Any
     inputs: Mapping[str, Any]
 
 
 def candidates(setup: Setup) -> list[Candidate]:
-    """Two rivals, with the setup's own first, and a word that nobody wants. Empty without `choices`."""
+    """Three values to promote: up to two rival inputs, the setup's own first, and then nonsense words.
+
+    Empty if the level has no `choices`.
+    """
     if (choices := setup.simulation.choices) is None:
         return []
     own = {name: setup.constants[name] for name in choices}
@@ -29,7 +32,7 @@ def candidates(setup: Setup) -> list[Candidate]:
 
 
 def is_divided(setup: Setup) -> bool:
-    """Whether its own inputs have rivals in them."""
+    """Whether a setup's inputs contain at least two rival values."""
     return len(_words(tuple(setup.constants[name] for name in setup.simulation.choices or ()), setup)) > 1
 
 

@@ -46,7 +46,7 @@ _DISAGREEMENT: Final = (
 
 
 def greeting_for(translation: Translation) -> dict[str, Any]:
-    """The first message to a worker."""
+    """The first message to a worker, which makes it load the translated protocol."""
     return {"task": "load", **translation.data, "rules": RULES}
 
 
@@ -54,7 +54,10 @@ def greeting_for(translation: Translation) -> dict[str, Any]:
 def compiled_attacker(
     setup: Setup, orders: Orders, is_cancelled: Callable[[], bool], on_steps: Callable[[int], None]
 ) -> Iterator["CompiledAttacker"]:
-    """An attacker for all the setups of this one's level. `on_steps` gets the total after each job."""
+    """Provide an attacker for every setup of a level, and stop its workers afterwards.
+
+    `on_steps` gets the total number of steps after each job.
+    """
     machine = TypedMachine(setup, orders)
     translation = translated(machine)
     with Workers(greeting_for(translation), is_cancelled) as workers:
@@ -66,7 +69,7 @@ def _length(found: Counterexample) -> int:
 
 
 class CompiledAttacker:
-    """An `Attacker`. Its methods raise `EnemyUnavailableError`.
+    """The `Attacker` that runs the simulator in JavaScript. Its methods raise `EnemyUnavailableError`.
 
     Each job has a seed of its own, and the first failure by number counts, however the jobs share the cores.
     """
@@ -78,7 +81,7 @@ class CompiledAttacker:
         self._unreached = dict(enumerate(translation.lines))
         self._setup_data, self._seeds = cache(setup_data), count(1)
         self._targeted_seeds = count(-1, -1)
-        """These are separate, so that all other jobs are the same as under the rules of 0.6.0."""
+        """Separate seeds for the targeted jobs, so that all others keep the seeds that they had in 0.6.0."""
         self._has_tried_outages = False
         self.steps, self.saturated = 0, set[str]()
 

@@ -27,8 +27,9 @@ FLAGS: Final = (
 IGNORED_VARIABLES: Final = ("DENO_", "NODE_", "NPM_", "JSR_", "OTEL_", "RUST_", "FORCE_COLOR", "SSLKEYLOGFILE")
 """The prefixes of the environment variables that would configure Deno."""
 REPLY_MARK: Final = "\x1e"
+"""The character that begins each reply. It is also defined in js/deno_host.js."""
 EXIT_CODE_OF_EXCEPTION: Final = 70
-"""These two are also in js/deno_host.js."""
+"""A worker's exit code after an exception in the JavaScript. It is also defined in js/deno_host.js."""
 ADDRESS_SPACE: Final = 128 * 2**30
 """A limit on virtual memory that is enough for Deno."""
 REINSTALL: Final = "reinstall Strategikon, or run `pip install --force-reinstall deno` in its environment."
@@ -43,7 +44,7 @@ def cpu_seconds() -> float:
 
 
 class DenoHost:
-    """The `Host` of the terminal."""
+    """The `Host` that runs each worker as a Deno process. It is used everywhere but in a browser."""
 
     def __init__(self) -> None:
         self._children: list[_Child] = []

@@ -46,7 +46,7 @@ class Host(Protocol):
 
 
 def workers_for(cores: int, memory: int) -> int:
-    """One worker for each core, as long as they fit in half of the memory, which is in bytes."""
+    """The number of workers to run: one for each core, as long as they fit in half of `memory` bytes."""
     return max(1, min(cores, memory // 2 // WORKER_BYTES, MAX_WORKERS))
 
 

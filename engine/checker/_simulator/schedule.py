@@ -13,11 +13,14 @@ from engine.checker.setup import Setup
 
 GLANCE_STEPS: Final = 12_000
 TEST_STEPS: Final = 60_000
-"""The steps in short runs of each weather, before and after the small exact search."""
+"""The steps in short runs of each fault model, before and after the small exact search."""
 LONGER_STEPS: Final = 1_400_000
 """The steps of the longer attack. A tested win gets twice as many."""
 AFTER_FAILURE_SHARE: Final = 0.125
-"""The part of them that a milder weather gets if a harder one has failed, and the player waits to see why."""
+"""The share of `LONGER_STEPS` that a fault model gets if a harder one has failed.
+
+It is small because the player is waiting to see that failure.
+"""
 INPUT_STEPS: Final = 4_000
 """The steps for each generated input."""
 JOB_STEPS: Final = 70_000
@@ -25,44 +28,52 @@ JOB_STEPS: Final = 70_000
 FIXED_JOB_STEPS: Final = 150_000
 """The most steps in a job that usually ends much sooner by itself."""
 OUTAGE_JOBS: Final = 4
-"""In the longer attack, the outages are shared among so many jobs."""
+"""The number of jobs that share the outages in the longer attack."""
 TIMELY_SHARE: Final = 0.25
-"""The part of its steps that a timely weather gets, since the enemy has far fewer choices in it."""
+"""The share of the usual steps that a timely fault model gets, since it leaves far fewer choices."""
 PLAYBOOK_SHARE: Final = 0.25
+"""The share of an asynchronous attack that goes to the level's known attacks."""
 AFTER_OUTAGES_SHARE: Final = 0.25
-"""The parts of an asynchronous attack that go to the playbook, and in the longer one, to runs after outages."""
+"""The share of the longer asynchronous attack that goes to runs after outages."""
 BALLOT_STEPS: Final = 140_000
+"""The steps of the strategy "ballots" in the standard attack, if a level has traitors on `links`."""
 HARASSMENT_STEPS: Final = 120_000
-"""On a page with traitors on `links`: each weather's first steps in ballots, and those in which a traitor goes
-on lying after the weather has cleared."""
+"""The steps of the standard attack in which a traitor goes on lying after the other faults have stopped."""
 HARASSMENT_SHARE: Final = 0.12
 CONSENSUS_SHARES: Final = {"ballots": 0.6, "schedules": 0.05}
 MILD_CONSENSUS_SHARES: Final = {"ballots": 0.04, "schedules": 0.02}
 BROADCAST_SHARES: Final = {"ballots": 0.1, "schedules": 1}
-"""The parts of the longer attack on such a page. Consensus has several heavy weathers, and is hardly broken by
-random schedules. So most of its steps go to ballots, in the weather whose traitors can tell any lie."""
+"""Each strategy's share of the longer attack, if a level has traitors on `links`.
+
+Consensus has several costly fault models, and random schedules rarely break it. So most of its steps go to
+ballots, in the fault model whose traitors can tell any lie.
+"""
 TARGETED_SHARES: Final = {"races": 0.2, "stalling": 0.15, "underLoad": 0.15, "lookalikes": 0.15}
-"""The steps of the strategies that follow the longer attack, each as a part of that attack's."""
+"""The steps of each strategy that follows the longer attack, as a share of that attack's steps."""
 STRINGS_PER_STEP: Final = 200
 LONGER_STRINGS_PER_STEP: Final = 2
-"""A job ends once it has made so many extra strings for each step that it was given. Only the longer attack has
-the lower limit, so padding does not hide a bug that the first attacks find."""
+"""How many extra strings a job may make for each step that it was given, before it ends.
+
+Only the longer attack has the lower limit, so padding does not hide a bug that the first attacks find.
+"""
 RETRY_STEPS: Final = 100_000
+"""The steps that the strategy "ballots" gets to find a shorter failure than its first."""
 RETRIED_LENGTH: Final = 60
+"""The length above which it retries. A run through many views cannot be shrunk to the first view."""
 RETRIES_SHORTENED: Final = 3
-"""Ballots get so many steps to improve on a failure of theirs that is longer than this, and the best few of
-their failures are shortened. A run that has wandered through many views cannot be cut down to the first."""
+"""How many of the shortest failures from those retries are shrunk."""
 DIVIDED_WEIGHT: Final = 6
-"""A setup whose inputs differ gets so many times the ballots of one in which all are alike."""
+"""How many times more steps of "ballots" a setup gets if its inputs differ than if they are all alike."""
 CONTINUATION_ROUNDS: Final = 16
 CONTINUATION_STEPS: Final = 25_000
-"""A search from a player's position gives each strategy so many jobs, of so many steps."""
+"""The jobs that each strategy gets in a search from a player's position, and the steps in each."""
 
 
 class Job(NamedTuple):
-    """`strategy` is one in `js/search/strategies.js`. With outages, it gets only one `part` of them.
+    """A worker's unit of work: attack a setup for some steps, with a strategy of `js/search/strategies.js`.
 
-    With `shorter_than`, it returns the shortest failure that it finds, instead of the first.
+    A job of outages tries only one `part` of them. With `shorter_than`, a job returns the shortest failure that
+    it finds, instead of the first.
     """
 
     setup: Setup
@@ -74,11 +85,15 @@ class Job(NamedTuple):
 
 
 def glance(weather: Weather) -> list[Job]:
+    """The jobs of the first, brief attack on a fault model."""
     return _ballots(weather, GLANCE_STEPS) + _short_runs(weather, GLANCE_STEPS)
 
 
 def usual(weather: Weather, has_tried_outages: bool) -> list[Job]:
-    """The outages are the same in each asynchronous weather, so only the first gets them."""
+    """The jobs of the standard attack on a fault model.
+
+    The outages are the same in each asynchronous fault model, so only the first gets them.
+    """
     first = weather[0]
     jobs = _in_turn([_ballots(weather, BALLOT_STEPS), _harassment(weather, HARASSMENT_STEPS)])
     jobs += _short_runs(weather, TEST_STEPS)
@@ -96,6 +111,7 @@ def for_inputs(generated: Weather, effort: int) -> list[Job]:
 
 
 def longer(weather: Weather, effort: int, has_failed: bool = False) -> list[Job]:
+    """The jobs of the long attack on a fault model. It gets fewer steps if a harder one `has_failed`."""
     first, enemy = weather[0], weather[0].enemy
     steps = _longer_steps(effort, has_failed)
     if enemy.asynchronous:
@@ -150,7 +166,7 @@ def continuations(setup: Setup) -> list[Job]:
 
 
 def retries(jobs: Sequence[Job], failed: Job, length: int) -> list[Job]:
-    """Those that look for a shorter failure than one that a job has found, with any traitor."""
+    """The jobs that look for a shorter failure than the one of this `length`, with any choice of traitor."""
     if failed.strategy != "ballots" or length <= RETRIED_LENGTH:
         return []
     setups = list(dict.fromkeys(each.setup for each in jobs if is_divided(each.setup) or each is failed))
@@ -158,7 +174,7 @@ def retries(jobs: Sequence[Job], failed: Job, length: int) -> list[Job]:
 
 
 def steps_of_a_tested_win(weathers: Sequence[Weather], effort: int) -> int:
-    """About as many as the driver asks for if it finds neither a failure nor a proof. At least 1."""
+    """Estimate the steps that the driver asks for if it finds neither a failure nor a proof. At least 1."""
     jobs, attacked = list[Job](), [each for each in weathers if not is_calm(each[0])]
     for at, weather in enumerate(attacked):
         jobs += glance(weather) + usual(weather, has_tried_outages=True)
@@ -182,7 +198,7 @@ def _harassment(weather: Weather, steps: int) -> list[Job]:
 
 
 def _ballots(weather: Weather, steps: int) -> list[Job]:
-    """None, unless the page has traitors on `links`."""
+    """The jobs of the strategy "ballots". There are none unless the level has traitors on `links`."""
     if weather[0].simulation.choices is None or not weather[0].enemy.reliable:
         return []
     weights = [DIVIDED_WEIGHT if is_divided(each) else 1 for each in weather]
@@ -205,7 +221,11 @@ def _short_runs(weather: Weather, steps: int) -> list[Job]:
 
 
 def _share(setup: Setup, weather: Weather, steps: int) -> int:
-    """A traitor's own inputs are not varied, so equal shares would neglect the traitor who can do most harm."""
+    """One setup's share of a fault model's steps.
+
+    With open lies, each choice of traitors gets the same total. A traitor's own inputs are not varied, so equal
+    shares for all setups would neglect the traitor who can do most harm.
+    """
     if not setup.has_open_lies:
         return steps // len(weather)
     inputs = Counter(each.enemy.traitors for each in weather)

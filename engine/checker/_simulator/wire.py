@@ -16,7 +16,7 @@ from engine.checker.values import FrozenDict, items_of
 from engine.checker.world.state import Envelope
 
 _LIST, _SET, _DICT, _SEAL = 1, 2, 3, 4
-"""A collection or a seal is an array that begins with its kind, as in `js/language/values.js`."""
+"""The tags that begin the array for a collection or a seal, as in `js/language/values.js`."""
 _MAKERS: Final[dict[int, Any]] = {
     _LIST: tuple,
     _SET: frozenset,
@@ -40,7 +40,7 @@ def decoded(data: Any) -> Any:
 
 
 def _letters(letters: Iterable[Letter]) -> list[Any]:
-    """Each is a list of its kind and its values."""
+    """Encode each message as a list of its kind and its values."""
     return [encoded((kind, *values)) for kind, values in letters]
 
 
@@ -100,7 +100,11 @@ def _service_data(service: Service) -> dict[str, Any]:
 
 
 def plan_data(plan: Plan) -> list[Any]:
-    """In JavaScript, every event has a sender and a letter. One that has only a name is its process's own."""
+    """Encode a plan as JSON data.
+
+    In JavaScript every event has a sender and a message, so an event that has only a name is encoded as a
+    message from its process to itself.
+    """
     steps = []
     for id_, process, event, crash, origin in plan:
         own = Letter(event, (None,) * (event == TIMER)) if isinstance(event, str) else event.letter

@@ -26,7 +26,7 @@ _cores: ContextVar[int | None] = ContextVar("cores", default=None)
 _new_host: Callable[[], Host] = DenoHost
 _is_reusing: ContextVar[bool] = ContextVar("is_reusing", default=False)
 _recent: deque[tuple[bytes, str]] = deque(maxlen=RECENT_REPLIES)
-"""The latest replies in this process, each after the digest of its greeting and job."""
+"""The latest replies in this process, as (digest of the greeting and job, reply)."""
 
 
 @contextmanager
@@ -41,7 +41,7 @@ def cores(count: int) -> Iterator[None]:
 
 @contextmanager
 def reusing_replies() -> Iterator[None]:
-    """In this context, a job that has run recently gets the same reply again, without a worker.
+    """Answer recently run jobs from a cache within this context, instead of sending them to a worker.
 
     A verdict with a proof needs most of the jobs that the verdict without one has just run.
     """
@@ -108,7 +108,7 @@ class Workers:
                 self._receive(POLL_SECONDS)
 
     def _request(self, job: str) -> tuple[bytes, _Request]:
-        """Send a job unless its reply is known, and return the request after the job's digest."""
+        """Send a job unless its reply is cached, and return its digest and its request."""
         digest = sha256((self._greeting + job).encode()).digest()
         if digest in self._known:
             return digest, _Request(self._known[digest])

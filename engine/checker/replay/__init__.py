@@ -1,5 +1,5 @@
-"""Replays in the `World` what a simulator or an exact search has found. The simulator itself is in `_enemy`.
+"""Confirms a failing run from the simulator or an exact search, by replaying it in the `World`.
 
-A failing run arrives as one of `plans`. It is followed in a `_run`, and `recovery` checks that
-the work gets done once the faults stop. `counterexample` then makes the `Trace` that the player sees.
+The run arrives as a `Plan` (`plans`), whose steps are taken in a `Run` (`_run`). `recovery` checks that the
+work gets done once the faults stop, and `counterexample` makes the `Trace` that the player sees.
 """

@@ -1,6 +1,6 @@
-"""Decides whether a traitor who goes on lying has put off the work for too long after the weather has cleared.
+"""Decides whether a traitor who goes on lying delays progress for too long after the other faults stop.
 
-In clear weather, letters arrive in order, and time passes only when the road is empty. The oldest timer then
+From then on, messages arrive in order, and time passes only when the network is empty. The oldest timer then
 runs out, unless every timer has been restarted since time last passed. A lie takes no time, and reaches all who
 can read it, as if it were gossiped. So a protocol need not pass on what it hears to keep its processes in step.
 """
@@ -14,12 +14,15 @@ from engine.checker.setup import TIMER, Block
 from engine.checker.world.acts import Act
 
 MAX_WAITS: Final = 50
-"""The work must get done before time has passed so often."""
+"""How often time may pass before unfinished work counts as a failure."""
 _SHOWN_PERIODS: Final = 2
 
 
 def harassed(run: Run) -> list[Act] | None:
-    """If the run fails like this, its first acts: enough to show the lies at work twice."""
+    """The start of a run in which continued lies prevent progress, or None if the run is not of that kind.
+
+    It is long enough to show the lies at work twice.
+    """
     if not run.world.enemy.keeps_lying or len(waits := _waits(run)) < MAX_WAITS:
         return None
     lies = (at for at, act in enumerate(run.acts) if _is_lie(run, act) and at < waits[-1])
@@ -38,7 +41,7 @@ def _readers(run: Run, lie: int) -> set[int]:
 
 
 def _private_lies(run: Run) -> Iterator[int]:
-    """The index of each lie that does not reach all its readers in a row."""
+    """The index of each lie that does not reach all its readers in consecutive steps."""
     world = run.world
 
     def content(numbered: tuple[int, Act]) -> object:
@@ -52,7 +55,7 @@ def _private_lies(run: Run) -> Iterator[int]:
 
 
 def _waits(whole: Run) -> list[int]:
-    """The indexes of the acts before which time passes, since the last that was not as in clear weather."""
+    """The indexes of the acts before which time passes, in the last stretch of timely, in-order steps."""
     world, run, private = whole.world, Run(whole.world), set(_private_lies(whole))
     waits, restarted = list[int](), set[int]()
     for at, act in enumerate(whole.acts):

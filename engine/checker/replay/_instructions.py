@@ -1,4 +1,4 @@
-"""The parts of a play."""
+"""One instruction of a scripted attack (see `playbook`), such as "crash S1"."""
 
 from typing import NamedTuple
 

@@ -19,7 +19,7 @@ class ConfirmedPlan(Plan):
 
 
 def replayed_once(world: World, plan: Plan) -> tuple[Run, RunEnd]:
-    """As `replayed`, but a confirmed plan gives the run that confirmed it, in that run's own world."""
+    """The run of a plan, and how it ends. A `ConfirmedPlan` returns its saved run, in that run's own world."""
     return (plan.run, plan.outcome) if isinstance(plan, ConfirmedPlan) else replayed(world, plan)
 
 

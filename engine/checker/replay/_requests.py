@@ -11,7 +11,10 @@ MAX_WAITING: Final = 5
 
 
 def allows_bursts(setup: Setup) -> bool:
-    """Whether the simulator may exceed `MAX_WAITING`. The check for linearizability would take too long."""
+    """Whether the simulator may exceed `MAX_WAITING`.
+
+    It never may if linearizability is checked, since that would take too long.
+    """
     has_no_model = setup.service is not None and not setup.service.model
     return has_no_model and setup.enemy.asynchronous and setup.release >= Release.V0_7
 

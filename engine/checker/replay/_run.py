@@ -16,7 +16,10 @@ from engine.checker.world.state import Move
 from engine.checker.world.transitions import World
 
 LONG_RUN: Final = 250
-"""After so many steps, it is no failure to outgrow a limit of the language. The enemy can fill any log."""
+"""The length beyond which a run may outgrow a limit of the language without failing.
+
+Given enough steps, the enemy can fill any log.
+"""
 
 
 class RunEnd(IntEnum):
@@ -24,7 +27,7 @@ class RunEnd(IntEnum):
 
     FINISHES = 0
     ENDLESS = 1
-    """It neither ends nor repeats itself, and work is left undone."""
+    """The run neither ends nor repeats itself, and work is left undone."""
     STUCK = 2
     VIOLATION = 3
 
@@ -63,7 +66,7 @@ class Network:
 
 
 class Run:
-    """A run's state, network and acts so far. The messages are never on the road of the state.
+    """A run's state, network and acts so far. Its messages are in `network`, never in `State.road`.
 
     A step raises `FailingRunError`, `AbandonedRunError` or `OutOfStepsError`.
     """
@@ -118,12 +121,12 @@ class Run:
             self.catch_up()
 
     def timeouts(self) -> list[Act]:
-        """One for each timer that is running, oldest first."""
+        """The timeout of each running timer, oldest first."""
         world = self.world
         return [Act(world.owner_of(each), each if world.setup.service else TIMER) for each in self.state.timers]
 
     def timer_of(self, process: int) -> Event | None:
-        """The event of its oldest timer."""
+        """The timeout event of a process's oldest timer, or None if it has none running."""
         return next((each.event for each in self.timeouts() if each.process == process), None)
 
     def may_crash(self, process: int) -> bool:

@@ -6,11 +6,11 @@ from typing import Final
 from engine.checker.world.transitions import World
 
 OPERATIONS_PER_STEP: Final = 400
-"""So many operations of the protocol's code count as one more step, so heavy handlers get fewer steps."""
+"""How many operations of the protocol's code count as one more step. So heavy handlers get fewer steps."""
 
 
 class OutOfStepsError(Exception):
-    """Ends whatever is using a budget."""
+    """Raised when a `Budget` is used up, or its search is cancelled."""
 
 
 class Budget:
@@ -22,7 +22,7 @@ class Budget:
         return self._world.machine.meter.used - self._world.goal_work
 
     def spend(self, steps: int = 1) -> None:
-        """Raises `OutOfStepsError`."""
+        """Count steps. Raises `OutOfStepsError` soon after the limit is passed or the search is cancelled."""
         self.steps += steps
         if self.steps >= self._next_check:
             self._next_check = self.steps + 16
@@ -31,6 +31,6 @@ class Budget:
                 raise OutOfStepsError
 
     def stop_if_cancelled(self) -> None:
-        """For work that must not be cut short by the limit. Raises `OutOfStepsError`."""
+        """Raise `OutOfStepsError` if the search is cancelled. This is for work that the limit must not end."""
         if self._is_cancelled():
             raise OutOfStepsError

@@ -38,7 +38,10 @@ def simulated_world(setup: Setup, orders: Orders) -> World:
 
 
 def with_deaths(world: World, plan: Plan) -> Plan | None:
-    """A plan with the deaths that make it fail, if any do. It prefers a deadlock to a run that is cut."""
+    """Extend a plan with the permanent crashes that make it fail, or return None if none do.
+
+    A run that gets stuck or breaks a goal is preferred to an endless one.
+    """
     endless = None
     for dead in possible_deaths(world):
         longer = [*plan, *(PlannedStep(-1 - process, process, DEATH, None) for process in sorted(dead))]
@@ -51,7 +54,10 @@ def with_deaths(world: World, plan: Plan) -> Plan | None:
 
 
 def trace_of(found: Counterexample, orders: Orders) -> Trace:
-    """Replays it in the `World`, which must agree that every move is possible and that the run fails."""
+    """Turn a counterexample into the `Trace` that the player sees.
+
+    It is replayed in the `World`, which must agree that every move is possible and that the run fails.
+    """
     run, outcome = replayed_once(simulated_world(found.setup, orders), found.plan)
     simulated, world = run.world, World(found.setup, orders)
     harassment = outcome is RunEnd.ENDLESS and harassed(run)
@@ -80,7 +86,10 @@ def trace_of(found: Counterexample, orders: Orders) -> Trace:
 
 
 def _replay(world: World, acts: list[Act], is_violation: bool) -> Replay:
-    """The steps of different processes are reordered if that saves delays, and no goal can tell."""
+    """Turn acts into moves of the `World`.
+
+    The steps of different processes are reordered if that saves delays, and no goal can tell.
+    """
     replay = Replay(world, in_order=world.setup.service is not None)
     if not world.enemy.asynchronous:
         replay.continue_calmly(acts)
@@ -107,7 +116,10 @@ def translated(acts: Sequence[Act], source: World, target: World) -> list[Act]:
 
 
 def _trace_in_rounds(world: World, acts: list[Act]) -> Trace:
-    """Within a round the processes cannot affect each other, so each reads all of its messages in one go."""
+    """The trace of a run in synchronous rounds.
+
+    Within a round the processes cannot affect each other, so each reads all of its messages in one go.
+    """
     moves, lies = [], []
     groups = groupby(acts, key=lambda act: isinstance(act.event, int))
     for _, event, _ in (

@@ -99,7 +99,10 @@ def _next_act(
 
 
 def _client_act(run: Run, server: int, letter: Letter, tickets: dict[Any, Letter]) -> Act | None:
-    """`tickets` has the request that each of the plan's tickets stands for in this run."""
+    """The act for a client's planned message, or None if it is impossible now.
+
+    `tickets` has the request that each of the plan's tickets stands for in this run.
+    """
     ticket = letter.values[0]
     request = tickets.get(ticket)
     if letter.kind == DONE:
@@ -119,7 +122,7 @@ def _renumbered(run: Run, request: Letter) -> Letter | None:
 
 
 def _next_in_order(run: Run, is_timeout: bool) -> Act | None:
-    """In a timely weather, the enemy has no choice of message or timer."""
+    """The next timeout or delivery in a timely fault model, which fixes their order; or None."""
     if is_timeout:
         _deliver_all(run)
         if run.network.in_flight or not run.state.timers:
@@ -139,7 +142,10 @@ def _deliver_all(run: Run) -> None:
 
 
 def _message(run: Run, step: PlannedStep, envelope: Envelope, sent: dict[int, tuple[int, ...]]) -> int | None:
-    """The message that its origin has sent this time, or else an equal one from any other step."""
+    """The message that a planned step delivers in this run, or None if it cannot arrive.
+
+    That is the one that the step's origin has sent this time, or else an equal one from any other step.
+    """
     world, message = run.world, run.world.envelope_number(envelope)
     if envelope.sender in world.traitors:
         return message if world.can_write(run.state, envelope.letter) else None

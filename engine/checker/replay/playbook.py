@@ -1,4 +1,4 @@
-"""A level's known attacks. A play names no message or variable, so it fits code that it was not written for.
+"""Parses a level's known attacks (plays). They name no message or variable, so they fit any protocol.
 
 A play is a list of instructions, such as "timeout Anna; deliver Anna S1 S2; crash S1".
 """
@@ -32,7 +32,7 @@ Play = tuple[Instruction, ...]
 
 
 def parse_play(text: str, names: Sequence[str], service: Service | None = None) -> Play:
-    """Raises `CodeError`."""
+    """Parse a scripted attack on the processes with these `names`. Raises `CodeError`."""
     verbs = {**dict.fromkeys(service.operations, 1), **_SERVICE_VERBS, **_VERBS} if service else _VERBS
     play = []
     for verb, *processes in filter(None, map(str.split, re.split(r"[;\n]", text))):

@@ -23,16 +23,19 @@ from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 
 TIMEOUTS_PER_STEP: Final = 2
-"""A recovery gets at least so many timeouts, and as many messages in a row, for each step before it. A process
-may have that far to catch up. This too is multiplied by `PATIENCE` before it counts against a protocol."""
+"""The timeouts, and the messages in a row, that a recovery is allowed for each step before it.
+
+A process may have that far to catch up. Like the fixed limits, which apply if they are larger, this is
+multiplied by `PATIENCE` before it counts against a protocol.
+"""
 SERVICE_HURRY: Final = 4
-"""A service gets this many times fewer timeouts, since its clients ask again after each."""
+"""What the limit on timeouts is divided by for a service, whose clients ask again after each timeout."""
 _WATCHED_SHARE: Final = 0.15
-"""A recovery is watched, to see that its work stays done, unless that has already added this to the steps."""
+"""The largest share of the steps that is spent on checking that finished work stays done."""
 
 
 def calm_rest(run: Run, patience: int = 1) -> Trace:
-    """What happens if the faults stop now."""
+    """The trace of what happens if the faults stop now."""
     return _followed(run, patience, WATCHED_STEPS).trace
 
 
@@ -64,13 +67,16 @@ def _runs_out_of_room(run: Run, rest: Trace) -> bool:
 
 
 class Recovery:
-    """Judges the runs of one world, and remembers the states that recover."""
+    """Checks whether the runs of one world recover once the faults stop, and caches the states that do."""
 
     def __init__(self) -> None:
         self._finishing, self.steps, self._watched = set[State](), 0, 0
 
     def outcome(self, run: Run, patience: int = PATIENCE) -> RunEnd:
-        """If the calm run breaks a goal, its steps are taken in `run`, which raises `FailingRunError`."""
+        """How a run ends if the faults stop now.
+
+        If that breaks a goal, the steps are taken in `run` itself, which raises `FailingRunError`.
+        """
         if _start(run) in self._finishing:
             return RunEnd.FINISHES
         may_watch = self._watched <= _WATCHED_SHARE * run.budget.steps
@@ -94,7 +100,7 @@ class Recovery:
         return RunEnd.ENDLESS
 
     def check(self, run: Run, dead: frozenset[int]) -> None:
-        """Raises `FailingRunError` if a copy of the run does not recover without these processes."""
+        """Raise `FailingRunError` unless a copy of the run recovers after the `dead` processes have stopped."""
         run = run.fork()
         for process in sorted(dead):
             if process in run.world.mortals(run.state.down):

@@ -1,6 +1,12 @@
-"""Step 3: attacks a world, and returns a verdict with any run that fails.
+"""Step 3: searches a protocol's runs, and returns a verdict with any run that fails.
 
-Start with `driver` for a typed protocol, and `verdicts` for cards. `simulation` tries random runs. Of the
-exact searches, `simplest_attack` is the general one, and `asynchronous` and `rounds` are faster for their kinds
-of enemy.
+Start with `driver` for a typed protocol. It alternates between the random runs of `engine.checker._simulator`
+and the exact search that `prover` chooses. For cards, start with `verdicts`. The exact searches are:
+
+- `simplest_attack`, the general one for cards, with `graph` and `reductions`.
+- `asynchronous`, for networks that lose, delay and duplicate any message.
+- `rounds`, for synchronous rounds with Byzantine processes.
+- `reliable_links`, for typed protocols on networks that only delay and reorder.
+
+`calm_runs` plays a protocol without faults, and `costs` measures such a run.
 """

@@ -1,6 +1,6 @@
 """Makes the setups for a level's edge cases: inputs with ties, repeats, zeros or empty values.
 
-They form a weather of their own, so the usual inputs keep their steps, their seeds and their lies.
+They form a fault model of their own, so the usual inputs keep their steps, their seeds and their lies.
 """
 
 from collections.abc import Sequence
@@ -26,7 +26,7 @@ def edge_cases(setup: Setup, release: Release) -> tuple[Setup, ...]:
 
 
 def edge_setups(weather: Sequence[Setup]) -> list[EdgeSetup]:
-    """Combine each edge case with each of a weather's choices of traitors."""
+    """Combine each edge case with each of a fault model's choices of traitors."""
     found = list[EdgeSetup]()
     for number, case in enumerate(edge_cases(weather[0], weather[0].release)):
         for usual in {each.enemy.traitors: each for each in weather}.values():

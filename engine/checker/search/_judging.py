@@ -1,4 +1,4 @@
-"""Judges a calm run within the limits of a verdict."""
+"""Judges a fault-free run within the limits of a verdict."""
 
 from engine.checker._releases import Release
 from engine.checker.search.asynchronous.progress import (
@@ -13,7 +13,9 @@ from engine.checker.world.transitions import World
 
 
 def judged_from(world: World, start: State, effort: int = 1) -> CalmRun:
-    """A run that is cut gets more time. If it then fails without ending, the shorter one is returned.
+    """Follow the fault-free run from `start`, and again with higher limits if it is cut off.
+
+    If it then still fails without ending, the shorter run is returned.
 
     `effort` multiplies the steps for which finished work is watched.
     """

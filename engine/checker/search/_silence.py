@@ -11,11 +11,14 @@ from engine.checker.world.state import Move
 from engine.checker.world.transitions import World
 
 SILENT_HOURS: Final = "silent_hours"
-"""Its name in the code of a level's measures."""
+"""The name of this measure in a level's code."""
 
 
 def silent_hours(setup: Setup, orders: Orders) -> int | None:
-    """The most that the work takes, whoever is silent. None if any such run does not finish."""
+    """The longest time to finish, in message delays, over each choice of one silent process.
+
+    None if any such run does not finish.
+    """
     worst = 0
     for name in (each for each in setup.cast if each not in setup.away):
         hours = _hours(World(replace(setup, enemy=Enemy(traitors=(name,))), orders))
@@ -26,7 +29,10 @@ def silent_hours(setup: Setup, orders: Orders) -> int | None:
 
 
 def _hours(world: World) -> int | None:
-    """A letter takes an hour, or none if it is to oneself. Timers run side by side, and letters come first."""
+    """The simulated hours until the goals are met, or None if the run fails or does not finish.
+
+    A message takes an hour, or none if it is to oneself. Timers run side by side, and messages win ties.
+    """
     state, now = world.initial(), 0
     arrivals, timeouts = list[int](), dict[int, int]()
     for _ in range(PATIENT_STEPS):

@@ -1,4 +1,4 @@
-"""Plays a typed protocol while nothing goes wrong."""
+"""Runs a typed protocol without faults. The code calls such a run "calm"."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
@@ -17,7 +17,7 @@ from engine.checker.world.transitions import World
 
 
 def calm_run(world: World, given: Sequence[Move] = (), patience: int = 1) -> Trace:
-    """Make these moves, and go on calmly until the road is empty and the work is done.
+    """Make the `given` moves, and go on without faults until the network is empty and the work is done.
 
     A run that neither ends nor repeats itself fails. `patience` multiplies the limits that decide this.
     """
@@ -38,7 +38,7 @@ def calm_run_from(
     in_turn: bool = False,
     on_step: Callable[[], None] | None = None,
 ) -> Trace:
-    """The rest of a calm run, until its work is first done. See `Limits` for `timeouts` and `letters`."""
+    """The rest of a fault-free run, until its work is first done. See `Limits` for `timeouts` and `letters`."""
     return follow(world, start, Limits(timeouts, letters, PATIENT_STEPS, watched=0), in_turn, on_step).trace
 
 
@@ -58,7 +58,7 @@ def abridged(run: Trace) -> Trace:
 
 
 def judged_run(world: World) -> Trace:
-    """The run in calm weather, in which the work must also stay done."""
+    """The fault-free run as a verdict judges it: the work must get done, and stay done."""
     return abridged(judged_from(world, world.initial()).trace)
 
 
@@ -66,7 +66,7 @@ def board_run(world: World, given: Sequence[Move] = ()) -> Trace:
     """The run that an attacking player sees after these moves. A typed protocol's ends as its judge says.
 
     Once its work is done, one more timer runs out, so that the player can still interfere after that. If that
-    alone breaks a goal, it is left out: such a protocol does not fail in calm weather.
+    alone breaks a goal, it is left out: such a protocol passes the fault-free check.
     """
     if not world.setup.typed:
         return play(world, given)

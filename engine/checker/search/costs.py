@@ -18,7 +18,7 @@ TIMEOUT_HOURS: Final = 10
 
 
 class Journey(NamedTuple):
-    """A letter of a calm run. It arrives in this `hour`."""
+    """A message of a fault-free run, with the `hour` in which it arrives. An hour is one message delay."""
 
     sender: str
     receiver: str
@@ -26,7 +26,7 @@ class Journey(NamedTuple):
 
 
 class Cost(NamedTuple):
-    """The letters between different processes, the hour of the last deed, and who changes a disk, each time."""
+    """A run's messages between processes, the hour of its last output, and who made each disk write."""
 
     letters: tuple[Journey, ...]
     hours: int
@@ -38,15 +38,17 @@ class Cost(NamedTuple):
 
 
 class ServiceCost(NamedTuple):
-    """Each is the most that one request costs in the second half of the script. The first half is a warm-up.
+    """The worst cost of one request to a service, by each measure.
+
+    Only the second half of the script counts. The first half is a warm-up.
 
     Attributes:
         letters, hours, writers: as in `Cost`, from the hour in which the client first asks.
-        size: the number of values in a letter.
+        size: the number of values in a message.
         growth: how much larger that is for the last of these requests than for the first.
         failover: the hours of one more request, after a death. 0 if the level has no deaths.
-        failover_letters, failover_size: the number of letters for that request, and the size of the largest.
-        all_letters: the letters of the whole run, including the warm-up.
+        failover_letters, failover_size: the number of messages for that request, and the size of the largest.
+        all_letters: the messages of the whole run, including the warm-up.
     """
 
     letters: tuple[Journey, ...] = ()
@@ -68,7 +70,7 @@ class ServiceCost(NamedTuple):
 
 
 class _HandlerCall(NamedTuple):
-    """What a handler does in this `hour`. `outputs` are its replies and deeds, in a service."""
+    """What a handler does in this `hour`. `outputs` are what it adds to the history of a service."""
 
     hour: int
     event: str
@@ -80,7 +82,10 @@ class _HandlerCall(NamedTuple):
 
 
 def scored_run(world: World) -> Trace:
-    """The calm run. If a service can lose a server, the one that replied last dies before the last request."""
+    """The fault-free run.
+
+    If a service can lose a server, the one that replied last dies before the last request.
+    """
     run = judged_run(world)
     if run.failure or not (world.setup.service and world.enemy.deaths):
         return run
@@ -92,7 +97,7 @@ def scored_run(world: World) -> Trace:
 
 
 def keeps_sending(run: Trace) -> bool:
-    """Whether letters still go out long after the end of a calm run, if it is left to go on."""
+    """Whether messages still go out long after the end of a fault-free run, if it is left to go on."""
     states = _afterwards(run, 2 * MAX_LETTERS)
     if run.world.violation(states[-1]):
         return bool(states[-1].road)  # A flood jams it.
@@ -100,13 +105,13 @@ def keeps_sending(run: Trace) -> bool:
 
 
 def sends_after_end(run: Trace) -> bool:
-    """Whether a timer makes one process write to another after the end of a calm run."""
+    """Whether a timer makes one process write to another after the end of a fault-free run."""
     letters = (run.world.envelope(each) for state in _afterwards(run, MAX_LETTERS)[1:] for each in state.road)
     return any(each.sender != each.receiver for each in letters)
 
 
 def _afterwards(run: Trace, steps: int) -> list[State]:
-    """The last state of a calm run, and those that follow if it is left to go on, up to any violation."""
+    """The last state of a fault-free run, and those that follow if it is left to go on, up to any violation."""
     states = []
     for state, _ in islice(calm_steps(run.world, run.states[-1]), steps + 1):
         states.append(state)
@@ -116,7 +121,10 @@ def _afterwards(run: Trace, steps: int) -> list[State]:
 
 
 def cost_of(run: Trace) -> Cost | None:
-    """A letter takes an hour, or none if it is to oneself. None if the run needs a timer, or never ends."""
+    """The cost of a fault-free run, or None if it fails, needs a timer or never ends.
+
+    A message takes an hour, or none if it is to oneself.
+    """
     if run.failure or run.ending != "quiet":
         return None
     steps = list(_steps(run))
@@ -128,14 +136,14 @@ def cost_of(run: Trace) -> Cost | None:
 
 
 def last_round(run: Trace) -> int:
-    """The round of a calm run's last deed, where dawn counts as the last round. 0 without rounds."""
+    """The round of a fault-free run's last output, where dawn counts as the last round. 0 without rounds."""
     world, pairs = run.world, pairwise(run.states)
     rounds = (old.round for old, new in pairs if world.as_goals_see(old) != world.as_goals_see(new))
     return min(max(rounds, default=0), world.setup.rounds)
 
 
 def service_cost(run: Trace) -> ServiceCost | None:
-    """For the `scored_run` of a service. None if it never ends, or leaves a request without a reply."""
+    """The cost of a service's `scored_run`. None if it fails, never ends, or leaves a request unanswered."""
     script, history = run.world.service.script, run.world.history(run.states[-1])
     if run.failure or run.ending != "quiet" or len(history.replies) < len(script):
         return None
@@ -162,7 +170,7 @@ def service_cost(run: Trace) -> ServiceCost | None:
 
 
 def _request_cost(request: Letter, steps: Sequence[_HandlerCall]) -> ServiceCost:
-    """The steps go from the client's first try to that of the next client."""
+    """The cost of one request, given the steps from its client's first try to that of the next client."""
     start, ticket = steps[0].hour, request.values[0]
     replied = (e.hour for e in steps for kind, values in e.outputs if kind == REPLY and values[0] == ticket)
     sent = [letter for each in steps for letter in each.letters]
@@ -175,7 +183,7 @@ def _request_cost(request: Letter, steps: Sequence[_HandlerCall]) -> ServiceCost
 
 
 def _count(values: Iterable[Any]) -> int:
-    """The simple values among these, and inside them."""
+    """Count the scalars among these values, including those inside collections."""
     count = 0
     for value in values:
         if isinstance(value, FrozenDict):
@@ -188,7 +196,10 @@ def _count(values: Iterable[Any]) -> int:
 
 
 def _steps(run: Trace) -> Iterator[_HandlerCall]:
-    """A request or a timeout comes when the road is empty, and so after all earlier steps."""
+    """Yield each handler call of a run, with its simulated time.
+
+    A request or a timeout comes when the network is empty, and so after all earlier steps.
+    """
     world, machine = run.world, run.world.machine
     clocks, due = [0] * machine.processes, dict[Envelope, list[int]]()
     for state, move in zip(run.states, run.moves, strict=False):

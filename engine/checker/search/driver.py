@@ -1,14 +1,14 @@
-"""Gives each weather its verdict on a typed protocol: it fails, is proved, or is only tested.
+"""Gives each fault model its verdict on a typed protocol: it fails, is proved, or is only tested.
 
-A weather is a fault model, with a setup for each input. All of the policy is in `_Driver.run`:
+A `Weather` is a fault model, with a setup for each input. All of the policy is in `_Driver.run`:
 
-1. From the mildest weather up, the simulator attacks. A small exact search in between saves most of that work
-   for a small protocol. The first failure ends this.
-2. From the hardest weather down, the full exact search tries to prove what is only tested. A proof also holds
-   for each milder weather whose runs are all among those of the harder one.
+1. From the mildest fault model up, the simulator attacks. A small exact search in between saves most of that
+   work for a small protocol. The first failure ends this.
+2. From the hardest fault model down, the full exact search tries to prove what is only tested. A proof also
+   holds for each milder fault model whose runs are all among those of the harder one.
 3. The simulator attacks for longer wherever a proof is missing, or has bounds.
-4. The edge cases get a shorter attack of their own. A weather stays proved only if they are proved too.
-5. If the calm run was cut, it is only tested, unless a harder weather has a proof without bounds.
+4. The edge cases get a shorter attack of their own. A fault model stays proved only if they are proved too.
+5. If the fault-free run was cut, it is only tested, unless a harder fault model has a proof without bounds.
 
 Every limit counts work, and every choice is seeded, so a verdict is the same on every machine.
 """
@@ -49,7 +49,7 @@ class Options:
         effort: multiplies the simulator's steps.
         needs_proof: whether the exact search uses all of its limits, even if a proof is out of reach.
         shortens: whether a failing run is made as short as possible.
-        on_result: called with a weather's number whenever its result changes.
+        on_result: called with a fault model's number whenever its result changes.
         enemy: the simulator. "python" is the slower one of version 0.5.0, which needs no JavaScript.
         full_proof: whether the full exact search follows the small one. `needs_proof` implies it.
         on_progress: called with the part of the simulator's steps that is done, from 0 to 1, if that is known.
@@ -70,7 +70,9 @@ class Options:
 def check(
     weathers: Sequence[Weather], orders: Orders, limits: SearchLimits, options: Options
 ) -> tuple[int, Verdict]:
-    """The number of weathers before the first that fails, and the verdict. It `holds` if none fails.
+    """Judge a typed protocol under each fault model, from the mildest to the hardest.
+
+    Return how many come before the first that fails, and the verdict, which `holds` if none fails.
 
     Raises `EnemyUnavailableError` if the compiled simulator cannot run.
     """
@@ -105,7 +107,7 @@ def _attacker(
 
 
 class _CancelledError(Exception):
-    """The limits have stopped the search. The argument is the number of the weather that it was in."""
+    """The limits have stopped the search. The argument is the number of the fault model that it was in."""
 
 
 class _Driver:
@@ -123,9 +125,12 @@ class _Driver:
         self._results: list[Result] = []
         self._failure: Counterexample | Trace | None = None
         self._late_violation: Trace | None = None
-        """A calm run that breaks a goal after its work is done. It is shown if the next weather passes."""
+        """A fault-free run that breaks a goal after its work is done.
+
+        It is shown if the next fault model passes.
+        """
         self._gave_up: dict[int, GaveUp] = {}
-        """The weathers whose full search has reached its limits."""
+        """The fault models whose full search has reached its limits."""
 
     def run(self) -> Verdict:
         self._test_each_weather()
@@ -142,7 +147,10 @@ class _Driver:
                 return
 
     def _prove_what_is_tested(self) -> None:
-        """With rounds it goes up instead: no proof carries over, but giving up does."""
+        """Try to prove each fault model that is only tested, from the hardest down.
+
+        With rounds it goes up instead: no proof carries over, but giving up does.
+        """
         numbers = range(len(self._results))
         for number in numbers if self._weathers[0][0].rounds else reversed(numbers):
             if self._result(number) == "tested" and not is_calm(self._weathers[number][0]):
@@ -172,7 +180,7 @@ class _Driver:
                 survived.append(number)
 
     def _test_edges(self, edges: Weather, is_proved: bool, is_brief: bool) -> Finding:
-        """Attack a weather's edge cases, and try to prove them if it `is_proved` for the usual inputs."""
+        """Attack a fault model's edge cases, and try to prove them if it `is_proved` for the usual inputs."""
         options = self._options
         found = self._attacker.glance(edges) or (self._prover.small_search(edges) if is_proved else GaveUp())
         if isinstance(found, GaveUp) and is_proved and (options.needs_proof or options.full_proof):
@@ -182,7 +190,11 @@ class _Driver:
         return found
 
     def _settle_calm(self) -> None:
-        """A calm run that was not followed to its end is among the runs that a proof without bounds covers."""
+        """Settle the result of a fault-free run that is only tested so far.
+
+        It fails if it broke a goal after finishing, unless the next fault model fails. Otherwise any proof
+        without bounds covers it, even if it was not followed to its end.
+        """
         if self._result(0) != "tested" or not is_calm(self._weathers[0][0]):
             return
         proved = [own[0] for number, own in enumerate(self._weathers) if self._result(number) == "proved"]
@@ -192,11 +204,14 @@ class _Driver:
             self._record(0, Proved())
 
     def _result(self, number: int) -> Result | None:
-        """None if a milder weather fails, or this one has not had its turn."""
+        """A fault model's result so far. None if a milder one fails, or this one has not had its turn."""
         return self._results[number] if number < len(self._results) else None
 
     def _calm(self, weather: Weather) -> Trace | Proved | GaveUp:
-        """Checks the one run of each input. That is a proof, unless the run of a listed input is cut."""
+        """Check the one fault-free run of each input.
+
+        That is a proof, unless a listed input's run is cut off.
+        """
         listed = *weather, *edge_setups(weather)
         worlds = [World(setup, self._orders) for setup in (*listed, *weather[0].with_generated_inputs)]
         runs = [judged_from(world, world.initial(), self._options.effort) for world in worlds]
@@ -217,7 +232,7 @@ class _Driver:
         return (self._attacker.test(weather) or found) if isinstance(found, GaveUp) else found
 
     def _has_unproved_runs(self, number: int) -> bool:
-        """Whether a weather has passed so far, and has runs that no proof covers."""
+        """Whether a fault model has passed so far, and has runs that no proof covers."""
         setup, result = self._weathers[number][0], self._result(number)
         if is_calm(setup) or result in (None, "fails"):
             return False
@@ -266,7 +281,10 @@ class _Driver:
                 self._options.on_result(number, result)
 
     def _in_mildest_weather(self, number: int, found: Counterexample) -> tuple[int, Counterexample]:
-        """The run without needless steps, in the first weather whose faults are enough for it."""
+        """Shorten a failing run, and move it to the mildest fault model that allows it.
+
+        Return the number of that fault model, and the run.
+        """
         found = self._attacker.shortened(found)
         for milder, weather in enumerate(self._weathers[:number]):
             if self._has_unproved_runs(milder) and includes(found.setup, weather[0]):

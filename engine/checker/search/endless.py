@@ -11,11 +11,14 @@ from engine.checker.world.acts import Event, act_of
 from engine.checker.world.transitions import World
 
 REPEATS: Final = 2_000
-"""A counter that gets this far is taken to have no end. The simulator's longest outage goes beyond it."""
+"""The repeats after which a counter is taken to be unbounded. The simulator's longest outage is longer."""
 
 
 def has_endless_states(world: World) -> bool:
-    """Whether the state space looks infinite. It repeats each message and timeout that a calm run offers."""
+    """Whether the state space looks infinite.
+
+    It repeats each message and timeout that a fault-free run offers.
+    """
     steps, calm = Steps(world, world.setup.bounds), calm_run(world)
     locals = list(steps.initial)
     for state, move in zip(calm.states, calm.moves, strict=False):

@@ -21,13 +21,13 @@ def largest_variable(world: World) -> str:
 
 
 def grew_without_crashing(world: World) -> bool:
-    """Whether that variable belongs to a process that cannot crash."""
+    """Whether the variable that has had the most values belongs to a process that cannot crash."""
     count, process, _ = _most_varied(world)
     return count > 1 and not (world.enemy.crashes and world.machine.names[process] in world.enemy.victims)
 
 
 def _most_varied(world: World) -> tuple[int, int, str]:
-    """The number of values, the process and the name."""
+    """The variable that has had the most values, as (number of values, process, name)."""
     values = defaultdict[tuple[int, str], set[object]](set)
     for process, number in world.met:
         names = world.setup.roles[world.machine.role_ids[process]].variables

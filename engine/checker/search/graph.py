@@ -1,7 +1,7 @@
 """The states of a `World` as integers, with its transitions cached. Only the search uses this.
 
-A move changes the variables of one process, and adds letters to the end of the road. So its result does not
-depend on the other processes or letters, and what `World` computes for one state holds for many.
+A move changes the variables of one process, and appends messages to those in flight. So its result does not
+depend on the other processes or messages, and what `World` computes for one state holds for many.
 """
 
 from collections.abc import Hashable, Sequence
@@ -24,9 +24,11 @@ _COUNT_BITS: Final = 7
 
 Road = tuple[int, ...]
 Node = int
-"""A state without the order of its road. Its fields are, from the lowest bits: the number of its control part
-(everything but `locals` and `road`), each of its `locals`, and, if the enemy reorders, how often each
-envelope is on the road."""
+"""A state packed into an integer, without the order of its messages in flight.
+
+Its fields are, from the lowest bits: the number of its control part (everything but `locals` and `road`), each
+of its `locals`, and, if the enemy reorders, how many copies of each envelope are in flight.
+"""
 Served = tuple[str, int]
 """Whose turn a step is, for fairness: the kind of its move, and the envelope or the process."""
 
@@ -38,11 +40,13 @@ def served(state: State, move: Move) -> Served:
 
 @dataclass(slots=True)
 class Step:
-    """A move, from any state in which it has the same cause. A move for a letter leaves out its position.
+    """A cached transition, valid in any state in which its move has the same cause.
+
+    A move for a message leaves out the message's position.
 
     Attributes:
         change: what it adds to the node.
-        silences: whether a process stops reading, so that letters may leave the road.
+        silences: whether a process stops reading, so that messages may leave the network.
         notable: whether it changes anything that a goal can see.
     """
 
@@ -59,9 +63,9 @@ class Graph:
     def __init__(self, world: World) -> None:
         self._world, self._reorders = world, world.enemy.reorders
         self.postpones_crashes = crashes_can_wait(world)
-        """Whether most crashes wait until all letters on the road are for one process."""
+        """Whether most crashes wait until all messages in flight are for one process."""
         self.takes_turns = take_turns(world)
-        """Whether only the receiver of the oldest letter may act."""
+        """Whether only the receiver of the oldest message may act."""
         self.runs_out_of_lies = False
         """Whether a step has used the last of `ANY` lies. A further one might have broken a goal."""
         # A step can add `road + 1` copies of a letter to a full road.
@@ -72,15 +76,15 @@ class Graph:
         self._masks: dict[int, int] = {}
         """Envelope -> the part of a node on which its arrival depends."""
         self._offers: dict[tuple[int, Hashable], list[tuple[list[Move], int]]] = {}
-        """(control part, traffic) -> groups of moves that concern no letter on the road, with masks."""
+        """(control part, traffic) -> groups of moves that concern no message in flight, with masks."""
         self._steps: dict[Hashable, tuple[Step, ...]] = {}
         self._unread: dict[int, tuple[frozenset[int], int]] = {}
         """Control part -> the envelopes that nobody reads, and a mask without their fields."""
         self._clients, self._twins = clients(world), twins(world)
         self._fields = Numbering[tuple[Envelope, Hashable]]()
-        """Numbers the road's fields. Equal letters from different twins share one."""
+        """Numbers the network's fields. Equal messages from different twins share one."""
         self._parts = [self._mask(each) for each in self._twins]
-        """For each twin, the part of a node with the control part, its variables and the letters to it."""
+        """For each twin, the part of a node with the control part, its variables and the messages to it."""
         self._twin_part = reduce(or_, self._parts, _MASK)
         self._client_part = reduce(or_, map(self._mask, self._clients), _MASK)
         self._unit, self._refunds = cache(self._unit_of), cache(self._refunds_for)
@@ -90,7 +94,7 @@ class Graph:
         self._representative, self._representatives = cache(self._first_like), dict[Hashable, Node]()
 
     def node(self, state: State, road: Road) -> Node:
-        """The order of the timers never limits the enemy, so it is left out."""
+        """Pack a state into an integer. The order of the timers never limits the enemy, so it is left out."""
         control = self._controls(State((), (), tuple(sorted(state.timers)), *state[3:]))
         fields = (local << shift for local, shift in zip(state.locals, self._shifts, strict=True))
         return control + sum(fields) + sum(map(self._unit, road))
@@ -100,7 +104,7 @@ class Graph:
         return State(locals, road, *self._controls.values[node & _MASK][2:])
 
     def steps(self, node: Node, road: Road) -> list[tuple[int, tuple[Step, ...]]]:
-        """The steps from a state, in groups, each with the position of its letter or else 0."""
+        """The steps from a state, in groups, each with the position of its message or else 0."""
         known, masks, found = self._steps, self._masks, []
         postpone = self.postpones_crashes and len(set(map(masks.get, road))) > 1
         turn = self.takes_turns and road and not self._controls.values[node & _MASK].agenda and masks[road[0]]
@@ -123,7 +127,10 @@ class Graph:
         return found
 
     def _letter_steps(self, node: Node, envelope: int, postpone: bool) -> tuple[Step, ...]:
-        """With `postpone`, the only crashes are those between two letters that the receiver sends."""
+        """The steps that the arrival of one message can cause.
+
+        With `postpone`, the only crashes are those between two messages that the receiver sends.
+        """
         state = self.state(node, (envelope,))
         steps = self._learn(node, state, self._world.letter_moves(state, 0))
         if not postpone:
@@ -131,11 +138,11 @@ class Graph:
         return tuple(each for each in steps if each.move.crash is None or each.sent not in ((), steps[0].sent))
 
     def silenced(self, node: Node) -> Node:
-        """A node without the letters that nobody reads."""
+        """A node without the messages that nobody reads."""
         return node & (self._unread.get(node & _MASK) or self._find_unread(node))[1]
 
     def without_finished_clients(self, node: Node) -> Node:
-        """In a node with an empty road, forget the variables that will never be used again."""
+        """In a node with an empty network, forget the variables that will never be used again."""
         part = node & self._client_part
         return node - part + self._forgotten(part)
 
@@ -156,9 +163,9 @@ class Graph:
         return [other - control for other in others - {control}]
 
     def key(self, node: Node, road: Road) -> Hashable:
-        """The same value for states that the search need not tell apart.
+        """A key that is equal for states that the search need not tell apart.
 
-        It leaves out the order of letters as far as the enemy can change it, and which twin is which.
+        It leaves out the order of messages as far as the enemy can change it, and which twin is which.
         """
         node += self._sorting(node & _MASK)
         if not self._reorders:
@@ -173,7 +180,7 @@ class Graph:
         return tuple(sorted(road, key=None if self._reorders else lambda each: self._world.envelope(each)[:2]))
 
     def _sorting_of(self, control: int) -> int:
-        """What to add to a node to sort the letters for the next round, if their order does not matter."""
+        """What to add to a node to sort the messages for the next round, if their order does not matter."""
         if not (self._world.setup.whole and (self._reorders or self._world.enemy.channels)):
             return 0
         state = self._controls.values[control]
@@ -243,7 +250,11 @@ class Graph:
         return self._unread.setdefault(node & _MASK, (unread, mask))
 
     def _other_moves(self, state: State) -> list[tuple[list[Move], int]]:
-        """A whole enemy has many lies, and most have the same result. Those to one process form a group."""
+        """The moves that concern no message in flight, in groups, each with the mask that it depends on.
+
+        An unrestricted enemy has many lies, and most have the same result, so those to one process form a
+        group.
+        """
         world, groups = self._world, dict[Hashable, tuple[list[Move], int]]()
         for move in world.other_moves(state):
             mask = self._mask(world.actor(state, move))
@@ -252,9 +263,9 @@ class Graph:
         return list(groups.values())
 
     def _learn(self, node: Node, state: State, moves: Sequence[Move]) -> tuple[Step, ...]:
-        """These moves and their crashes, without those that have the same result as an earlier one.
+        """Compute the steps for these moves and their crashes, except those with an earlier one's result.
 
-        The earlier one never has more tricks. For example, a letter that changes nothing need not be captured.
+        The earlier one never has more faults. For example, a message that changes nothing need not be captured.
         """
         world, steps = self._world, dict[Hashable, Step]()
         seen, before = world.as_goals_see(state), node % (1 << self._road_shift)

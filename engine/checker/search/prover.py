@@ -1,4 +1,4 @@
-"""Runs the exact search that fits a weather, for each of its inputs."""
+"""Runs the exact search that fits a fault model, for each of its inputs."""
 
 import gc
 from collections.abc import Sequence
@@ -33,9 +33,9 @@ from engine.oracle.question import SearchLimits
 SHORTENING: Final = 1_500
 """The limit in states on the search for a shorter failure: with the same input, and again with the others."""
 OUT_OF_REACH: Final = 15
-"""That limit shrinks for every this many steps of the failure, since the search cannot get so far."""
+"""The steps of a failure that add 1 to the divisor of `SHORTENING`, since the search cannot get so deep."""
 COLLECTED: Final = 5_000
-"""After a search of this many states, its memory is freed before the next begins."""
+"""The number of searched states after which memory is freed before the next search."""
 
 
 @dataclass(frozen=True)
@@ -62,7 +62,7 @@ Finding = Counterexample | Proved | GaveUp
 class Prover:
     """Runs exact searches on one protocol. Each gets the full limits.
 
-    `states` is their total, and `saturated` has the counted deeds that have reached their limit.
+    `states` is their total, and `saturated` has the counted outputs that have reached their limit.
     """
 
     def __init__(self, orders: Orders, limits: SearchLimits) -> None:
@@ -81,6 +81,10 @@ class Prover:
         return GaveUp() if setups[0].bounds else self._for_each_input(setups, SMALL_SEARCH)
 
     def full_search(self, setups: Sequence[Setup], may_stop_early: bool) -> Finding:
+        """Prove the protocol in one fault model, find a failing run, or give up at the limits.
+
+        If `may_stop_early`, an asynchronous state space that looks infinite gets only a short search.
+        """
         if not setups[0].provable:
             return GaveUp()
         if setups[0].rounds:
@@ -123,7 +127,11 @@ class Prover:
         return Proved()
 
     def _for_each_input(self, setups: Sequence[Setup], plain_states: int | None) -> Finding:
-        """With `plain_states`, a search without the costly reductions gets so many states."""
+        """Search each input until one is not proved.
+
+        Renamings of a proved input are skipped. `plain_states` selects the search without the costly
+        reductions, and is its limit in states.
+        """
         left = list(setups)
         while left:
             found, world = self._one_input(left.pop(0), plain_states)
@@ -134,7 +142,10 @@ class Prover:
         return Proved()
 
     def _one_input(self, setup: Setup, plain_states: int | None) -> tuple[Finding, World]:
-        """Uses small limits on time and values first, and the full ones if its failure is not confirmed."""
+        """Search one input, and return the finding with the world that was searched.
+
+        It uses small limits on time and values first, and the full ones if its failure is not confirmed.
+        """
         for has_full_limits in (False, True):
             searched = sliced(setup) if has_full_limits or plain_states else _with_small_limits(sliced(setup))
             search = self._search(searched, plain_states or self._limits.states)
@@ -184,7 +195,7 @@ class Prover:
         return found
 
     def _confirmed(self, setup: Setup, searched: World, acts: list[Act]) -> Counterexample | None:
-        """Replays a failure in the simulator. None if the work is only slow, or the run too long to count."""
+        """Confirm a failure by replaying it. None if the work is only slow, or the run too long to count."""
         world = simulated_world(setup, self._orders)
         with suppress(AbandonedRunError):
             plan = with_deaths(world, plan_of(world, unsliced(acts, searched, world)))
@@ -196,7 +207,10 @@ class Prover:
         return ExactSearch(World(setup, self._orders), self._limits_with_progress(states), 0)
 
     def free_memory(self) -> None:
-        """A search's caches refer to each other, and the garbage collector is paused while it runs."""
+        """Collect the garbage of earlier searches, if they were large.
+
+        A search's caches refer to each other, and the garbage collector is paused while it runs.
+        """
         if self.states - self._collected > COLLECTED:
             self._collected = self.states
             gc.collect()
@@ -213,7 +227,9 @@ class Prover:
 
 
 def _with_small_limits(setup: Setup) -> Setup:
-    """With the smaller limits of cards on values and work. If no run reaches those, none reaches larger ones.
+    """A copy of a setup with the smaller limits of cards on values and work.
+
+    If no run reaches those, none reaches larger ones.
 
     A process that is explored alone can often fill a list that stays short in every real run.
     """
@@ -224,5 +240,8 @@ def _with_small_limits(setup: Setup) -> Setup:
 
 @lru_cache(maxsize=100)
 def _with_card_limits(code: Code) -> Code:
-    """Cached, because the runs of a handler are cached by its identity."""
+    """A copy of code with the limits of cards.
+
+    It is cached, because a handler's runs are cached by identity.
+    """
     return replace(code, limits=CARD_LIMITS)

@@ -14,7 +14,7 @@ from engine.oracle.question import SearchLimits
 RUNS: Final = 16
 TRICKS: Final = 12
 MAX_STEPS: Final = 120
-"""The number of runs, and the most tricks and steps in each."""
+"""The number of runs, and the most faults and steps in each."""
 
 
 def random_attack(world: World, limits: SearchLimits, runs: int = RUNS, seed: int = 0) -> Trace | None:
@@ -27,12 +27,15 @@ def random_attack(world: World, limits: SearchLimits, runs: int = RUNS, seed: in
 
 
 def _fails(trace: Trace) -> bool:
-    """An enemy without limits can always jam the road."""
+    """Whether a run fails other than by overfilling the network, which unlimited faults can always do."""
     return trace.failure is not None and trace.failure.goal != JAM
 
 
 def _random_moves(world: World, rng: Random) -> Iterator[Move]:
-    """The enemy likes to repeat its last trick, which finds the limit of any counter."""
+    """Yield the moves of one random run.
+
+    It tends to repeat its last fault, to find the limit of any counter.
+    """
     state, eagerness, habit = world.initial(), rng.choice((0.2, 0.5, 0.9)), rng.random()
     last, left = None, TRICKS
     # Some tricks hide what others would find. For example, a dead process never runs out of retries.
@@ -62,7 +65,7 @@ def _kind(trick: Move) -> str:
 
 
 def _shrunk(world: World, plan: list[Move]) -> Trace:
-    """Leaves out each step that the failure does not need, or else its trick."""
+    """Shorten a failing plan: leave out each step that it does not need, or else that step's fault."""
     for at in reversed(range(len(plan))):
         plain = Move("deliver" if plan[at].kind in ON_ROAD else plan[at].kind, plan[at].subject)
         for shorter in (plan[:at], plan[:at] + plan[at + 1 :], [*plan[:at], plain, *plan[at + 1 :]]):

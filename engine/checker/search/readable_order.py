@@ -11,9 +11,9 @@ _Plans = dict[int | None, list[tuple[int, Move]]]
 
 
 def tidied(trace: Trace) -> Trace:
-    """The same run with an early crash and few overtakings, unless that changes its failure or adds tricks.
+    """The same run with an early crash and few overtakings, unless that changes its failure or adds faults.
 
-    Each process takes its own steps in the same order, and the oldest letter that is due arrives first.
+    Each process takes its own steps in the same order, and the oldest message that is due arrives first.
     """
     world, plans = trace.world, _plans(trace)
 
@@ -30,7 +30,10 @@ def tidied(trace: Trace) -> Trace:
 
 
 def _plans(trace: Trace) -> _Plans:
-    """A crash before the first line becomes the end of the same process's reaction before it."""
+    """Split a run into the moves of each process.
+
+    A crash before a handler's first line is moved to the end of the same process's previous handler.
+    """
     plans: _Plans = defaultdict(list)
     lines = dict[int | None, int]()
     for state, move in zip(trace.states, trace.moves, strict=False):

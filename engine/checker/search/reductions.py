@@ -1,4 +1,4 @@
-"""Finds the differences between runs that the search may ignore, by reading the orders and the goals.
+"""Finds the differences between runs that the search may ignore, by reading the protocol and the goals.
 
 All results are conservative. For example, code that computes its receivers has no clients and no twins.
 """
@@ -20,9 +20,9 @@ _SAFE_IN_TURNS: Final = (*_ALWAYS_SAFE, "traitors", "lies", "duplicates")
 
 
 def clients(world: World) -> tuple[int, ...]:
-    """The processes that get letters only as answers to their own.
+    """The processes that get messages only as answers to their own.
 
-    Once a client has no letter under way and no timer, it never acts again.
+    Once a client has no message under way and no timer, it never acts again.
     """
     lists = [_receivers(world, name) for _, _, code in _lines(world) for name, _ in code.sends]
     if _is_timed(world) or world.setup.typed or not _has_only(world, *_SAFE_FOR_CLIENTS) or None in lists:
@@ -34,7 +34,7 @@ def clients(world: World) -> tuple[int, ...]:
 def twins(world: World) -> tuple[int, ...]:
     """Processes of one role that can swap places in any run (symmetry reduction), or none.
 
-    A road that keeps its order tells them apart, and so does fairness in a run that never ends.
+    A network that keeps its order tells them apart, and so does fairness in a run that never ends.
     """
     setup, enemy, machine = world.setup, world.enemy, world.machine
     if not _any_order_ends(world):
@@ -49,7 +49,7 @@ def twins(world: World) -> tuple[int, ...]:
 
 
 def crashes_can_wait(world: World) -> bool:
-    """Whether it is enough to try a crash once the victim's letters are the last on the road.
+    """Whether it is enough to try a crash once the victim's messages are the last in flight.
 
     Until then, nobody can tell a dead process from a slow one (partial-order reduction).
     """
@@ -59,7 +59,7 @@ def crashes_can_wait(world: World) -> bool:
 
 
 def take_turns(world: World) -> bool:
-    """Whether it is enough to let each process read all of a round's letters before the next one begins.
+    """Whether it is enough to let each process read all of a round's messages before the next one begins.
 
     What they send waits for the next round, so they cannot affect each other (partial-order reduction). The
     exception is a seal, which traitors can use as soon as they have seen it.
@@ -80,7 +80,7 @@ def _is_timed(world: World) -> bool:
 
 
 def _any_order_ends(world: World) -> bool:
-    """Whether the enemy chooses freely among all letters, and every run ends."""
+    """Whether the enemy chooses freely among all messages, and every run ends."""
     free = _has_only(world, *_SAFE_IN_ANY_ORDER) and not _is_timed(world)
     free = free and (world.setup.whole or not world.setup.targets)
     return world.enemy.reorders and free and not world.machine.may_loop()
@@ -121,13 +121,13 @@ def _are_alike(world: World, group: list[str]) -> bool:
 
 
 def _lines(world: World) -> Iterator[tuple[str, str, Code]]:
-    """The role, event and code of each line of the orders."""
+    """The role, event and code of each line of the protocol."""
     for block, lines in world.orders.blocks:
         yield from ((block.role, block.event, world.setup.cards[card][setting]) for card, setting in lines)
 
 
 def _receivers(world: World, name: str) -> tuple[str, ...] | None:
-    """Those whom `send(name, ...)` reaches without being asked; None if that depends on the run."""
+    """The processes that `send(name, ...)` reaches other than as a reply; None if that depends on the run."""
     value = () if name == _SENDER else world.setup.constants.get(name)
     if isinstance(value, str):
         return (value,)

@@ -16,7 +16,10 @@ from engine.oracle.question import SearchLimits
 
 MAX_STATES: Final = 30_000
 MAX_BACKLOG: Final = 32
-"""It gives up at so many states, or so many messages in flight. Early timeouts can pile up any number."""
+"""The states, and the messages in flight, at which the search gives up.
+
+Early timeouts can pile up any number of messages.
+"""
 
 
 class ReliableSearch:
@@ -57,7 +60,9 @@ class ReliableSearch:
         return None
 
     def _stall(self) -> State | None:
-        """The latest states come first, so that most others are one delivery away from one that finishes.
+        """A visited state from which the fault-free run fails, or None.
+
+        The latest states come first, so that most others are one delivery away from one that finishes.
 
         It is enough that each state gets the work done once, for the reason given in `progress`.
         """

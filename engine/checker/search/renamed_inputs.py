@@ -69,7 +69,10 @@ class _Renaming:
         yield all(map(self._is_kept, machine.runs))
 
     def _is_kept(self, run: HandlerRun) -> bool:
-        """The renamed run must read the same names, so that it stands for as many states."""
+        """Whether a handler does the same, apart from the renaming, when it is given renamed values.
+
+        The renamed run must read the same names, so that it stands for as many states.
+        """
         twin = run_handler(run.code, self._values(run.names))
         log = [
             (line, assigned and self._values(assigned), command, arguments and self.of(arguments))
@@ -79,5 +82,8 @@ class _Renaming:
 
 
 def _without_locals(log: Iterable[Statement]) -> list[Statement]:
-    """No search reads a local variable, and one that is in a cell would never compare equal."""
+    """A handler's log without its assignments to local variables.
+
+    No search reads a local variable, and one that is in a cell would never compare equal.
+    """
     return [each._replace(assigned={k: v for k, v in each.assigned.items() if "." not in k}) for each in log]

@@ -1,8 +1,8 @@
-"""Searches every run of standing orders for the simplest one that fails.
+"""Searches every run of a protocol of cards for the simplest one that fails.
 
-The simplest run has the fewest tricks, and then the fewest steps and overtakings. Besides breaking a "never"
-goal, a run fails if it leaves work undone after the enemy's last trick: by falling quiet, or by going round for
-ever although every letter arrives and every timer runs out (weak fairness).
+The simplest run has the fewest faults, and then the fewest steps and overtakings. Besides breaking a "never"
+goal, a run fails if it leaves work undone after the enemy's last fault: by falling quiet, or by going round for
+ever although every message arrives and every timer runs out (weak fairness).
 """
 
 from collections.abc import Hashable, Iterator, Sequence
@@ -18,36 +18,36 @@ from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
 
 Key = Hashable
-"""See `Graph.key`."""
+"""What identifies a state in the search. See `Graph.key`."""
 Edges = dict[Key, list[tuple[Served, Key]]]
 _Route = tuple[int, Node, Road, Key, Step | None, int]
-"""A rank and its state, the key of the state before, the step from there, and its letter's position."""
+"""A rank and its state, the key of the state before, the step from there, and its message's position."""
 _TRICK: Final = 1 << 40
 _STEP: Final = 1 << 20
-"""A rank counts tricks and steps in these units, and overtakings in ones."""
+"""The weights of a fault and of a step in a rank. A message that overtakes another weighs 1."""
 _STATE_BITS: Final = 1024
-"""A node grows with the number of different letters. It counts as one more state for each so many bits."""
+"""How many bits of a node count as one more state. A node grows with the number of different messages."""
 
 
 class SimplestSearch:
-    """Dijkstra's algorithm over the states, by (tricks, steps, overtakings)."""
+    """Dijkstra's algorithm over the states, by (faults, steps, overtakings)."""
 
     def __init__(self, world: World, limits: SearchLimits, earlier: int) -> None:
-        """`earlier` is the number of states that other searches have used of the same limits."""
+        """Prepare a search. `earlier` is how many states of these limits other searches have used."""
         self._world, self._graph, self._limits, self._earlier = world, Graph(world), limits, earlier
         self._routes: dict[Key, _Route] = {}
         """The simplest known way to each state."""
         self._queue, self._ranks = dict[int, list[Key]](), list[int]()
         """The keys that wait at each rank, and a heap of those ranks."""
         self._edges: Edges = {}
-        """The steps without tricks from each state that needs as many tricks as the current one."""
+        """The steps without faults from each state that needs as many faults as the current one."""
         self._size = 0
         """The memory that the routes take, in states."""
         self._may_loop = world.machine.may_loop()
         self.visited, self.stopped, self.grew = 0, False, ""
 
     def run(self) -> Trace | None:
-        """The simplest failing run. None means that the orders hold, unless `stopped` is set."""
+        """The simplest failing run. None means that the protocol is correct, unless `stopped` is set."""
         world, routes, limits, layer = self._world, self._routes, self._limits, 0
         if (calm := play(world)).failure:
             return calm
@@ -146,7 +146,7 @@ class SimplestSearch:
         return None
 
     def _always_waiting(self, states: Sequence[State]) -> set[Served]:
-        """What must get its turn in a fair cycle. Some things need a road that is empty at times."""
+        """What must get its turn in a fair cycle. Some things need a network that is empty at times."""
         calm = any(not each.road for each in states)
 
         def waiting(state: State) -> Iterator[Served]:
@@ -158,7 +158,7 @@ class SimplestSearch:
         return set.intersection(*(set(waiting(each)) for each in states))
 
     def _lasso(self, start: Key, cycle: Edges, undone: Key) -> Trace:
-        """A run into a fair cycle. If a calm run escapes from it, the enemy goes round it once."""
+        """A run into a fair cycle. If a fault-free run escapes from it, the enemy goes round it once."""
         world, moves = self._world, self._path(start)
         if (calm := play(world, moves)).failure:
             return calm

@@ -19,6 +19,7 @@ from engine.checker.world.transitions import World
 
 
 def sliced(setup: Setup) -> Setup:
+    """A copy of a setup whose roles do not record the variables that affect nothing."""
     roles = {id_: replace(role, unrecorded=_unread(setup, id_, role)) for id_, role in setup.roles.items()}
     return replace(setup, roles=roles)
 

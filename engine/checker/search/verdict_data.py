@@ -100,7 +100,10 @@ def _worlds(setups: Sequence[Setup]) -> list[tuple[Setup, Narrow | None]]:
 
 
 def _name(failure: Failure) -> str:
-    """A process is named without its variables: those that no goal reads depend on the order of the search."""
+    """A text that identifies a failure.
+
+    A process is named without its variables: those that no goal reads depend on the order of the search.
+    """
     return repr((failure.goal, getattr(failure.item, "name", failure.item)))
 
 
@@ -132,7 +135,10 @@ def _checked(lie: Letter, world: World) -> Letter:
 
 
 def _replayed(attack: Mapping[str, Any], setups: Sequence[Setup], orders: Orders) -> Trace:
-    """`trace.play` would not do: it continues after the last move, so it would extend a loop or leave it."""
+    """Rebuild a saved attack's trace by replaying exactly its moves.
+
+    `trace.play` would continue after the last move, and so extend a loop or leave it.
+    """
     whole = _world_at(attack, setups, orders)
     lies = (Letter(kind, _value(values)) for kind, values in attack.get("invented", ()))
     whole.invented = tuple(_checked(each, whole) for each in lies)

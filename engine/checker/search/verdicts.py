@@ -1,4 +1,4 @@
-"""Decides whether standing orders hold in every run."""
+"""Decides whether a protocol of cards meets its goals in every run. Typed protocols share its `Verdict`."""
 
 import gc
 from collections.abc import Iterator, Sequence
@@ -19,23 +19,28 @@ from engine.checker.world.transitions import World
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 
 STATE_FACTOR: Final = 5
-"""These states are smaller and quicker than those of the other searches, so a limit allows more of them."""
+"""The factor on a limit in states, since the checker's states are smaller and quicker than the oracle's."""
 
 Result = Literal["proved", "tested", "fails"]
-"""The verdict on one weather. "tested" means that the simulator found no failing run, and there is no proof."""
+"""The verdict on one fault model.
+
+"tested" means that the simulator found no failing run, and there is no proof.
+"""
 
 
 @dataclass(frozen=True)
 class Verdict:
-    """`holds` is None if the search was stopped, reached its limit, or met an `error` in the level's code.
+    """The result of checking a protocol.
+
+    `holds` is None if the search was stopped, reached its limit, or met an `error` in the level's code.
 
     `grew` says what kept a search from ending, if that is known. The rest is for typed protocols.
 
     Attributes:
-        undecided: the numbers of the weathers that are only tested, if a harder one fails; or of the one in
+        undecided: the numbers of the fault models that are only tested, if a harder one fails; or of the one in
             which the search was stopped.
-        saturated: the deeds that were counted to their limit.
-        results: one for each weather, up to the first that fails.
+        saturated: the outputs that were counted to their limit.
+        results: one for each fault model, up to the first that fails.
         simulated: the number of steps that the simulator has taken.
         never_ran: of a win that is only tested, the lines of the protocol that no simulated run has reached.
     """
@@ -54,7 +59,10 @@ class Verdict:
 
 @contextmanager
 def gc_paused() -> Iterator[None]:
-    """A search makes many tuples and no garbage. Collections would take about half of its time."""
+    """Pause the garbage collector.
+
+    A search makes many tuples and no garbage, so collections would waste about half of its time.
+    """
     enabled = gc.isenabled()
     gc.disable()
     try:
@@ -66,7 +74,7 @@ def gc_paused() -> Iterator[None]:
 
 @gc_paused()
 def verdict(setups: Sequence[Setup], orders: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> Verdict:
-    """Whether orders hold in all these setups. The attack is the first that is found, in this order:
+    """Judge a protocol of cards in all these setups. The attack is the first that is found, in this order:
 
     1. Each narrow enemy looks for a simple run.
     2. Each whole enemy tries every run, or every one within its bounds.
@@ -110,7 +118,10 @@ class _Searches:
         return lifted(found, world) if found and world.focus else found
 
     def any_attack(self, setup: Setup) -> Trace | None:
-        """Ignored letters leave the road. If a process could read them later after all, search again."""
+        """Search a setup for any attack within its bounds.
+
+        Ignored messages leave the network. If a process could read them later after all, it searches again.
+        """
         found = self.attack(world := World(setup, self._orders, setup.searched))
         if not found and setup.whole and world.narrow.stopped_ignoring:
             return self.any_attack(setup.keeping_ignored)

@@ -51,7 +51,8 @@ export async function handle(message) {
 }
 
 /**
- * It ends with the first failure, unless it is to find one that is shorter than another.
+ * Runs an attack job, and returns its reply. It ends with the first failure, unless it is to find one that is
+ * shorter than another.
  * @param {World} world
  * @param {Attack} job
  */

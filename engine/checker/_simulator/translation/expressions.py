@@ -23,7 +23,7 @@ _COMPARISONS: Final[Mapping[type, str]] = {
     ast.Lt: "less", ast.LtE: "atMost", ast.Gt: "greater", ast.GtE: "atLeast",
 }  # fmt: skip
 _KINDS: Final = {"str": 0, "list": 1, "tuple": 1, "set": 2, "frozenset": 2, "dict": 3, "bool": -1, "int": -2}
-"""As `isInstance` takes them."""
+"""The number that stands for each type in the runtime's `isInstance`."""
 _CELL_FUNCTIONS: Final = {
     "new": "create", "open_each": "openEach", "set_item": "setItem", "arguments": "builtinArguments",
 }  # fmt: skip
@@ -47,7 +47,7 @@ class ExpressionWriter(ABC):
         self._locals: dict[str, str] = {}
         self._always_set = set[str]()
         self._count = 0
-        """That of its JavaScript variables."""
+        """The number of JavaScript variables that the function uses so far."""
         self._cost = 0
 
     @abstractmethod
@@ -60,7 +60,7 @@ class ExpressionWriter(ABC):
         return f"v{self._count}"
 
     def _variable(self, name: str) -> str:
-        """Code that can be read or assigned to."""
+        """The JavaScript for a variable, which can be read or assigned to."""
         if name in self._places:
             return f"{'cells_' if name in self._in_cells else 'variables'}[{self._places[name]}]"
         if "." in name or name.endswith("'"):
@@ -87,7 +87,7 @@ class ExpressionWriter(ABC):
         return cost, code
 
     def _maybe(self, write: Callable[[Any], str], node: ast.AST) -> str:
-        """An expression that may not run, and so charges for itself."""
+        """Translate an expression that may be skipped, so that its cost is charged only if it runs."""
         cost, code = self._costed(lambda: write(node))
         return f"(frame.left -= {cost}, {code})"
 
@@ -158,7 +158,7 @@ class ExpressionWriter(ABC):
         return self._collection(node)
 
     def test(self, node: ast.AST) -> str:
-        """The truth of an expression, as a Boolean."""
+        """Translate an expression as a condition, whose result is a JavaScript Boolean."""
         match node:
             case ast.BoolOp(op, [first, *others]):
                 self._cost += 1
@@ -172,12 +172,12 @@ class ExpressionWriter(ABC):
         return f"[{', '.join(map(self.value, nodes))}]"
 
     def _watch(self, node: ast.AST, left: str, right: str) -> list[str]:
-        """A step that tells the search how far apart two numbers are."""
+        """The code that tells the search how far apart two numbers are. Empty outside the player's code."""
         number = self._tables.comparisons
         return [self._call("watch", number(place_of(node)), left, right)] if self._is_watched else []
 
     def _applied(self, function: str, left: str, right: str, node: ast.AST, has_threshold: bool) -> str:
-        """A call of an operator, which may begin with "!"."""
+        """A call of the runtime's `function` for an operator. A "!" before its name negates the result."""
         steps = list[str]()
         if has_threshold and self._is_watched:
             left, right = self._kept(left, steps), self._kept(right, steps)
@@ -198,7 +198,7 @@ class ExpressionWriter(ABC):
         return f"({' && '.join(tests)})"
 
     def _slice(self, node: ast.AST, owner: ast.expr, bounds: ast.Slice) -> str:
-        """A fixed bound, as in `log[-6:]`, is a threshold for the length."""
+        """Translate a slice. A fixed bound, as in `log[-6:]`, is reported as a threshold for the length."""
         steps = list[str]()
         whole, given = self._kept(self.value(owner), steps), []
         for bound in (bounds.lower, bounds.upper, bounds.step):
@@ -232,7 +232,7 @@ class ExpressionWriter(ABC):
         return _sequence([*steps, self._call("call", builtin, given, *options)])
 
     def _lazy_call(self, name: str, item: ast.expr, loops: Sequence[ast.comprehension], default: Any) -> str:
-        """As in Python, the generator runs only as far as the function reads it."""
+        """Translate `any`, `all` or `next` of a generator, which stops early as it does in Python."""
         if name == "next":
             otherwise = "...given" if default else ""
             loop = self._loops(loops, lambda: f"return {self.value(item)};")
@@ -330,12 +330,12 @@ class ExpressionWriter(ABC):
         return f"if ({self.test(tests[0])}) {self._block(lambda: self._tested(tests[1:], body))}"
 
     def _block(self, body: Callable[[], str]) -> str:
-        """Statements in braces, which charge for themselves."""
+        """Wrap statements in braces, with a charge for their cost."""
         cost, code = self._costed(body)
         return f"{{ {self._call('charge', cost)}; {code} }}"
 
     def _each(self, items: ast.expr, turn: Callable[[str], str]) -> str:
-        """A loop. `turn` writes the statements for an item."""
+        """Translate a loop over `items`. `turn` writes its body, given the variable that holds the item."""
         item = self._temporary()
         if isinstance(items, ast.GeneratorExp):
             outer = self._locals.copy()
@@ -377,7 +377,10 @@ class ExpressionWriter(ABC):
         return _sequence(steps)
 
     def _place(self, node: ast.AST, steps: list[str]) -> tuple[str, list[str]]:
-        """The variable and the keys of a place. The steps that compute the keys are added to `steps`."""
+        """Split a target such as `a[i][j]` into its variable and keys.
+
+        The code that computes the keys is added to `steps`.
+        """
         match node:
             case ast.Subscript(owner, index):
                 root, keys = self._place(owner, steps)
@@ -411,7 +414,7 @@ def _listed(items: Iterable[str]) -> str:
 
 
 def _is_fixed(node: ast.AST) -> bool:
-    """Whether it is a number or a constant, or the negative of one."""
+    """Whether a node is a number or a named constant, or the negative of one."""
     node = node.operand if isinstance(node, ast.UnaryOp) else node
     return isinstance(node, ast.NamedExpr) or (isinstance(node, ast.Constant) and not _is_no_number(node))
 

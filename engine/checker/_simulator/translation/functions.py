@@ -12,18 +12,18 @@ from engine.checker.parse.syntax import Action, Code, Invoke
 from engine.checker.run._operations import ENDLESS_TURNS
 
 _NOTE: Final = "if (frame.notesLines) commands.note();"
-"""A crash can come after each statement."""
+"""The code that marks the end of a statement, where a crash can come."""
 _COMMANDS: Final = {"send": "send", "start_timer": "startTimer", "cancel_timer": "cancelTimer"}
 
 
 def expression_function(tables: Tables, code: Code, places: Mapping[str, int]) -> str:
-    """A function without parameters, for a goal or a variable's first value."""
+    """Translate a goal or a variable's initial value to a function without parameters."""
     writer = _FunctionWriter(tables, places, (), is_watched=False)
     return writer.function((), lambda: f"return {writer.value(code.body[0])};")
 
 
 def handler_function(tables: Tables, code: Code, places: Mapping[str, int], is_watched: bool) -> str:
-    """A function of the values of the handler's letter."""
+    """Translate a handler to a function whose parameters are the fields of its message."""
     loads = (each for each in code.body if isinstance(each, LoadCells))
     writer = _FunctionWriter(tables, places, [name.id for each in loads for name in each.variables], is_watched)
     return writer.function([f".{name}" for name in code.origin[2:]], lambda: writer.statements(code.body))
@@ -62,7 +62,7 @@ class _FunctionWriter(ExpressionWriter):
         return "\n".join(lines)
 
     def _noted(self, code: str) -> str:
-        """A value that ends a statement."""
+        """Wrap an expression so that it marks the end of a statement once its value is computed."""
         value = self._temporary()
         return f"({value} = {code}, frame.notesLines && commands.note(), {value})"
 

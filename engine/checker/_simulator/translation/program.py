@@ -17,14 +17,20 @@ from engine.checker.setup import CRASHES, DEED_LOG, Setup
 
 @dataclass(frozen=True)
 class Translation:
-    """`data` is JSON, and has the module's text as "code". `lines` has those of each block of the protocol."""
+    """A protocol in the form that the simulator loads.
+
+    `data` is JSON, and has the module's text as "code". `lines` has the line numbers of each basic block.
+    """
 
     data: dict[str, Any]
     lines: list[set[int]]
 
 
 def translated(machine: TypedMachine) -> Translation:
-    """It serves every setup of the machine's level, since those differ only in their constants and faults."""
+    """Translate a machine's protocol, with its level's goals and model, to JavaScript.
+
+    The result serves every setup of the level, since those differ only in their constants and faults.
+    """
     translator, setup = _Translator(), machine.setup
     model = setup.service.model.apply if setup.service and setup.service.model else None
     assert model is None or isinstance(model, ModelFunction)
@@ -61,7 +67,7 @@ def _zeros() -> list[int]:
 
 
 class _Translator:
-    """The data refers to each function by its index in the module's list."""
+    """Collects the functions of a JavaScript module, and builds the data that refers to them by index."""
 
     def __init__(self) -> None:
         self.tables, self._functions = Tables(), list[str]()

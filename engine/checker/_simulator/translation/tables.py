@@ -8,7 +8,7 @@ from engine.checker.world.state import Numbering
 
 
 class Tables:
-    """What the functions of one module have in common.
+    """The symbol tables that all the functions of one generated module share.
 
     Attributes:
         texts: the strings in the code.
@@ -34,7 +34,7 @@ class Tables:
         return f"{function}({', '.join(map(str, arguments))})"
 
     def define(self, code: str) -> str:
-        """The name of a constant of the module. Equal code is defined once."""
+        """Define a constant of the module, and return its name. Equal code is defined once."""
         return f"d{self.definitions(code)}"
 
     def constant(self, value: object) -> str:
@@ -45,7 +45,7 @@ class Tables:
 
 
 def place_of(node: ast.AST) -> tuple[int, ...]:
-    """The same for all the copies of a node in a helper function."""
+    """A node's span in the source, which is the same for all copies of a node in a helper function."""
     return tuple(
         getattr(node, each, 0) or 0 for each in ("lineno", "col_offset", "end_lineno", "end_col_offset")
     )

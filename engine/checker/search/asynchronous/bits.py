@@ -1,4 +1,4 @@
-"""A set of letters is an integer, with a bit for the number of each envelope."""
+"""Sets of messages as integers, with a bit for the number of each envelope."""
 
 from collections.abc import Iterator
 

@@ -1,7 +1,7 @@
-"""Makes the calm runs of `progress` from many states at once, for a typed protocol.
+"""Checks a typed protocol's liveness as `progress` does, but from many states at once.
 
-A process is in a group of states, which is split only when they send different letters or do different deeds.
-Most groups shrink to one state at the first timeout, when their process begins a new attempt.
+A process is in a group of states, which is split only when they send different messages or do different
+outputs. Most groups shrink to one state at the first timeout, when their process begins a new attempt.
 """
 
 from collections import defaultdict
@@ -30,15 +30,18 @@ def united(options: Collection[Options]) -> Collection[Options]:
 
 class BulkProgress:
     def __init__(self, steps: Steps, progress: Progress, spend: Callable[[int], None]) -> None:
-        """`steps` must have no bounds."""
+        """Prepare to check liveness with these `steps`, which must have no bounds."""
         self._steps, self._progress, self._spend = steps, progress, spend
         self._groups, self._members = Numbering[frozenset[int]](), list[int]()
-        """`_members` has one state of each group."""
+        """The numbered groups of states, and one member of each."""
         self._split, self._step = cache(self._split_up), cache(self._steps_of)
         self._known: dict[tuple[Groups, int], bool] = {}
 
     def finishes(self, options: Options) -> bool:
-        """True if every calm run does, whoever dies. Otherwise they must be tried one by one."""
+        """Whether the fault-free run from each combination of these states surely finishes, whoever dies.
+
+        After False, they must be tried one by one.
+        """
         if self._steps.late_victims:
             return False
         for groups in product(*map(self._split, options)):
@@ -59,7 +62,7 @@ class BulkProgress:
         return groups
 
     def _steps_of(self, group: int, event: Event) -> list[tuple[int, tuple[int, ...]]]:
-        """Each next group, with the letters sent."""
+        """Each group that an event can lead to from this one, with the messages sent."""
         if self._steps.locals[self._members[group]].down:
             return [(group, ())]
         after = defaultdict[tuple[int, ...], set[int]](set)
@@ -86,7 +89,7 @@ class BulkProgress:
         return True
 
     def _after_timeout(self, groups: Groups, process: int) -> Iterator[Groups | None]:
-        """None if the letters do not come to an end."""
+        """Yield each result of a timeout and all the messages that it causes, or None if they do not end."""
         receivers, step = self._steps.receivers, self._step
         branches: list[tuple[list[int], list[Event], int]] = [(list(groups), [TIMER], 0)]
         while branches:

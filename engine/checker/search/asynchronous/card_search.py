@@ -1,4 +1,4 @@
-"""Puts the parts of the search together, from the quickest to the most thorough."""
+"""Searches a protocol of cards in an asynchronous network, from the quickest method to the most thorough."""
 
 from collections.abc import Callable, Iterable
 from contextlib import suppress
@@ -20,9 +20,9 @@ from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
 
 NARROW_STATES: Final = 4_000
-"""How long a narrow enemy looks for a simple run. It never grants a win."""
+"""The limit in states on the first search, for a simple run with few faults. It never grants a win."""
 STEPS_PER_STATE: Final = 32
-"""A step is looked up in a table, so this many count as one state of the limits."""
+"""How many steps count as one state in the limits. A step is cheap, since it is looked up in a table."""
 
 
 class LimitError(Exception):
@@ -31,7 +31,7 @@ class LimitError(Exception):
 
 class AsynchronousSearch:
     def __init__(self, world: World, limits: SearchLimits, earlier: int) -> None:
-        """`earlier` is the number of states that other searches have used of the same limits."""
+        """Prepare a search. `earlier` is how many states of these limits other searches have used."""
         self._world, self._limits, self._earlier, self._steps_taken = world, limits, earlier, 0
         self.visited, self.stopped, self.grew = 0, False, ""
 
@@ -62,7 +62,7 @@ class AsynchronousSearch:
                 raise LimitError
 
     def simple_attack(self) -> Trace | None:
-        """The run with the fewest tricks, if it needs no held letter and at most two early timers."""
+        """The run with the fewest faults, if it needs no held message and at most two early timers."""
         world = self._world
         narrow = replace(world.setup, enemy=replace(world.enemy, asynchronous=False, any_time=False, delays=2))
         limits = replace(self._limits, states=min(NARROW_STATES, self._limits.states))
@@ -89,7 +89,7 @@ class AsynchronousSearch:
         return None
 
     def _unbounded(self, steps: Steps) -> Callable[[Iterable[int]], Locals]:
-        """Translates the states of other steps into those without bounds."""
+        """A function that maps the states of `steps` to the same states without bounds."""
         free = cache(lambda local: self._free.number(steps.locals[local]._replace(written=0, spare=0)))
         return lambda locals: tuple(map(free, locals))
 
@@ -103,7 +103,7 @@ class AsynchronousSearch:
         return None
 
     def _is_stuck(self, locals: Locals) -> bool:
-        """Whether a calm run from here fails. One that goes on and on leaves the orders undecided."""
+        """Whether a fault-free run from here fails. An endless one leaves the verdict undecided."""
         found = self._progress.failure(locals)
         if found and found[1] is Outcome.ENDLESS and not self.stopped:
             self.stopped, self.grew = True, "after the enemy stops, the run neither ends nor gets the work done"

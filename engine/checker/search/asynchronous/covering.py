@@ -1,4 +1,4 @@
-"""An index that finds out whether a known state allows all that a new one does."""
+"""Subsumption: finds out whether a known state allows all that a new one does."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -9,9 +9,11 @@ from engine.checker.search.asynchronous.steps import Locals
 
 
 class Cover:
-    """An entry covers a state if it has all of its letters, and each of its processes' states as an option.
+    """An index of known states, which tells whether any of them covers a new one.
 
-    Each letter and each option has a bitmap of the entries that include it, so a query is one intersection.
+    An entry covers a state if it has all of its messages, and each of its processes' states as an option.
+
+    Each message and each option has a bitmap of the entries that include it, so a query is one intersection.
     """
 
     def __init__(self) -> None:
@@ -27,7 +29,7 @@ class Cover:
             self._with_letter[letter] |= bit
 
     def covers(self, locals: Locals, road: int, first: int = 0) -> bool:
-        """Whether an entry does, from the `first` on."""
+        """Whether any entry, from number `first` on, covers this state."""
         entries = -1
         for local in locals:
             entries &= self._with_option[local]

@@ -24,7 +24,7 @@ from engine.checker.world.acts import Act
 from engine.checker.world.transitions import World
 
 LOST_ATTEMPTS: Final = 3
-"""`late_attack` begins after up to so many attempts of each bounded process."""
+"""The most attempts that each bounded process loses before `late_attack` begins its search."""
 WITHOUT_GRAPH: Final = 20_000
 """The limit in states if a process's local graph is too large for the reductions. Such a search rarely ends."""
 SMALL_SEARCH: Final = 1_000
@@ -42,7 +42,7 @@ class _Path(NamedTuple):
 class ExactSearch(AsynchronousSearch):
     """Explores every run within the bounds.
 
-    An attack is a list of acts that break a goal, at once or in a calm run. Methods raise `LimitError`.
+    An attack is a list of acts that break a goal, at once or in a fault-free run. Methods raise `LimitError`.
     """
 
     @property
@@ -63,14 +63,14 @@ class ExactSearch(AsynchronousSearch):
         self._earlier = -self.visited
 
     def wait_longer(self) -> None:
-        """Give each calm run `PATIENCE` times as long. Call this before any search."""
+        """Give each fault-free run `PATIENCE` times as long. Call this before any search."""
         self._progress = self._patient_progress()
 
     def _patient_progress(self) -> Progress:
         return Progress(self._free, self._spend, PATIENCE * MAX_TIMEOUTS, PATIENCE * MAX_LETTERS)
 
     def _stuck(self, locals: Locals, outcomes: Collection[Outcome]) -> tuple[Doomed, Outcome] | None:
-        """The first calm run from a state that ends in one of these ways."""
+        """The first fault-free run from a state that ends in one of these ways."""
         deaths = self._progress.deaths(locals) if outcomes and self._free.urgent(locals) is None else ()
         ends = ((doomed, self._progress.outcome(locals, doomed)) for doomed in deaths)
         return next((each for each in ends if each[1] in outcomes), None)
@@ -79,14 +79,16 @@ class ExactSearch(AsynchronousSearch):
         return bool(self._free.violation(locals) or self._stuck(locals, outcomes))
 
     def plain_attack(self) -> list[Act] | None:
-        """Every run within the bounds, without the reductions that need the graph of each process alone."""
+        """Search all runs within the bounds for an attack, without the reductions that need local graphs."""
         steps = self._bounded if self._world.setup.bounds else self._free
         safety = Safety(steps, self._spend, ALL - {"relevance", "symmetry"})
         broken = safety.violation()
         return broken.run() if broken else self._unfinished(safety, steps, merges=False)
 
     def exhaustive_attack(self) -> list[Act] | None:
-        """Safety is checked in every state within the bounds, and liveness in every state within bounds of 1.
+        """Search for an attack with all reductions.
+
+        Safety is checked in every state within the bounds, and liveness in every state within bounds of 1.
 
         Beyond those, liveness is checked in one representative of each merged state.
         """
@@ -103,7 +105,7 @@ class ExactSearch(AsynchronousSearch):
         return self._search(self._bounded, merges=True)
 
     def late_attack(self) -> list[Act] | None:
-        """Safety alone, with bounds of one, after each bounded process has lost its first few attempts.
+        """Search for a safety violation, with bounds of 1, after bounded processes lose their first attempts.
 
         It finds attempts that clash only later, such as the ballots 1, 3, 5 and 2, 5.
         """
@@ -148,14 +150,14 @@ class ExactSearch(AsynchronousSearch):
         return performed(self._free, acts)[0]
 
     def length(self, acts: list[Act]) -> int:
-        """The steps of an attack, with those of the calm run that follows it."""
+        """The number of steps in an attack, including the fault-free run that follows it."""
         return len(acts) + len(self._calm_after(acts))
 
     def _calm_after(self, acts: list[Act]) -> list[Act]:
         return self._calm_after_state(performed(self._free, acts)[1])
 
     def _calm_after_state(self, locals: Locals) -> list[Act]:
-        """The acts of a calm run that fails, if there is one."""
+        """The acts of a fault-free run that fails, if there is one."""
         calm = list[Act]()
         if not self._free.violation(locals) and (found := self._stuck(locals, _UNFINISHED)):
             self._progress.outcome(locals, found[0], calm)

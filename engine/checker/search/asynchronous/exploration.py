@@ -1,9 +1,9 @@
-"""Explores each process alone, under every letter that anybody could send it. That includes every real run.
+"""Explores each process alone, under every message that anybody could send it. That includes every real run.
 
-A process never gets the answer to a letter that it has not sent. To use that, each `Local.written` of a bounded
-process is a context: the runs in which it has sent nothing else. Each state and letter has a bit for each
-context in which it can occur. A state reads a letter only if that fits its own process's context, and both fit
-one context of every other bounded process.
+A process never gets the answer to a message that it has not sent. To use that, each `Local.written` of a
+bounded process is a context: the runs in which it has sent nothing else. Each state and message has a bit for
+each context in which it can occur. A state reads a message only if that fits its own process's context, and
+both fit one context of every other bounded process.
 """
 
 from collections import defaultdict
@@ -25,11 +25,14 @@ LocalGraph = dict[int, dict[Event, tuple[Step, ...]]]
 _ANY_RUN: Final = 1
 """The context without restrictions."""
 _EDGES_PER_STEP: Final = 16
-"""Following this many known edges counts as one step of work."""
+"""How many known edges can be followed for one step of work."""
 
 
 class Room(NamedTuple):
-    """Limits on the states, the steps taken and the interpreter's work. No run may reach all those states."""
+    """Limits on an exploration's states, steps and interpreter work.
+
+    The states include some that no real run reaches.
+    """
 
     states: int
     steps: int
@@ -37,7 +40,7 @@ class Room(NamedTuple):
 
 
 class Edge(NamedTuple):
-    """A step between packed states. `bit` is its letter's, or -1. `label` numbers what it does."""
+    """A step between packed states. `bit` is its message's, or -1. `label` numbers what it does."""
 
     event: Event
     bit: int
@@ -67,7 +70,7 @@ class Exploration:
         self._plan, self._taken = cache(self._plan_of), 0
 
     def run(self, room: Room) -> bool:
-        """Sweeps over the states until nothing changes. False at a limit."""
+        """Sweep over the states until nothing changes. Return False if a limit is reached first."""
         before, changed = dict[Event, int](), set[int]()
         while True:
             changed |= self._spread_contexts()
@@ -85,7 +88,10 @@ class Exploration:
                     return False
 
     def _spread_contexts(self) -> set[int]:
-        """Marks each process's letters with its contexts, and the others' first states. Returns new ones."""
+        """Mark each process's messages, and the others' initial states, with its contexts.
+
+        Return the initial states that have changed.
+        """
         everything, steps = [_ANY_RUN] * len(self._first), self.steps
         for process, contexts in self._contexts.items():
             everything = [own | sum(contexts.values()) * (p != process) for p, own in enumerate(everything)]
@@ -98,7 +104,7 @@ class Exploration:
         return set(new)
 
     def _plan_of(self, header: int, contexts: int) -> list[tuple[str, int, int, dict[int, _Row]]]:
-        """Each kind of event that a state can get, with its possible letters, the fields used, and the rows."""
+        """For each kind of event that a state can get: its possible messages, the fields used, and rows."""
         own, steps = self.packing.header(header), self.steps
         process, needed = own.process, [_ANY_RUN]
         for other, known in self._contexts.items():
@@ -117,7 +123,7 @@ class Exploration:
         ]
 
     def _expand(self, state: int, news: int, changed: set[int], queue: list[int]) -> None:
-        """Follows the edges for the `news`, or all if the state has `changed`."""
+        """Follow a state's edges for the messages in `news`, or all of them if the state has `changed`."""
         states, of_event, contexts, count = self.states, self._of_event, self.states[state], 1
         is_changed = state in changed
         changed.discard(state)
@@ -161,7 +167,7 @@ class Exploration:
         return [e for _, letters, used, rows in plan for e in rows[state & used].edges if letters & e.bit]
 
     def graph(self, representatives: dict[int, int] | None = None) -> LocalGraph:
-        """With `representatives`, each state is replaced by its own."""
+        """The explored graph. If `representatives` are given, each state is replaced by its representative."""
         graph, local_of, packed = LocalGraph(), self.packing.local, self.packing.packed
         for state in dict.fromkeys(representatives.values() if representatives else self.states):
             graph[local := local_of(state)] = {}

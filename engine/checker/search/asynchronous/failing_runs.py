@@ -18,7 +18,7 @@ MAX_RENUMBERED: Final = 20_000
 
 
 def performed(steps: Steps, acts: Sequence[Act]) -> tuple[list[Act], Locals]:
-    """Those of the acts that are possible in turn, up to the first violation, and the state after them."""
+    """Perform each act that is possible, up to the first violation. Return those acts and the final state."""
     locals, road, done = steps.initial, 0, []
     for act in acts:
         process, event, crash = act
@@ -57,7 +57,10 @@ def shrunk(
 
 
 def with_fewer_timeouts(steps: Steps, acts: list[Act], fails: Callable[[Locals], object]) -> list[Act]:
-    """Leaving out a timeout renumbers the later ballots. Each letter is replaced by the one in its place."""
+    """Remove the timeouts that a failing run does not need.
+
+    That renumbers the later ballots, so each message is replaced by the one that is now sent in its place.
+    """
     work = 0
     while True:
         for left_out in _timeouts_to_leave_out(acts):
@@ -72,7 +75,10 @@ def with_fewer_timeouts(steps: Steps, acts: list[Act], fails: Callable[[Locals],
 
 
 def _timeouts_to_leave_out(acts: Sequence[Act]) -> Iterator[list[int]]:
-    """Many before few. Rivals may have to lose equally many, so that their ballots stay in the same order."""
+    """Yield the indexes of timeouts to try removing together, in large groups first.
+
+    Rivals may have to lose equally many, so that their ballots stay in the same order.
+    """
     timeouts = defaultdict[int, list[int]](list)
     for at, act in enumerate(acts):
         timeouts[act.process] += [at] * (act.event == TIMER)
@@ -97,12 +103,12 @@ def _renumbered(steps: Steps, acts: Sequence[Act], left_out: Collection[int]) ->
 
 
 def unsafe_run(steps: Steps, acts: Sequence[Act]) -> Trace:
-    """The run for acts that break a "never" goal."""
+    """The shortened trace for acts that break a safety ("never") goal."""
     return play(steps.world, Replay(steps.world).moves_for(shrunk(steps, acts, steps.violation)[0]))
 
 
 def unfinished_run(steps: Steps, progress: Progress, acts: Sequence[Act]) -> Trace:
-    """The run for acts after which a calm run fails."""
+    """The shortened trace for acts after which a fault-free run fails."""
 
     def fails(locals: Locals) -> bool:
         found = steps.urgent(locals) is None and progress.failure(locals)

@@ -1,6 +1,6 @@
-"""Finds the letters that change nothing in a state, mostly without running their handler.
+"""Finds the messages that change nothing in a state, mostly without running their handler.
 
-A handler that ignores an old letter has usually read one variable. It ignores that letter in every state in
+A handler that ignores an old message has usually read one variable. It ignores that message in every state in
 which that variable has the same value.
 """
 
@@ -13,18 +13,18 @@ from engine.checker.search.asynchronous.bits import bits_of
 from engine.checker.world.transitions import World
 
 _Letters = dict[Variables, int]
-"""The values of some variables -> letters, as bits."""
+"""The values of some variables -> messages, as bits."""
 
 
 class IdleLetters:
     def __init__(self, world: World) -> None:
         self._world, self._given = world, cache(self._given_by)
         self._idle = defaultdict[tuple[int, str], dict[tuple[int, ...], _Letters]](dict)
-        """For each process and kind, by the places of the variables that were read."""
+        """The ignored messages for each process and kind, by the indexes of the variables that were read."""
         self._active = defaultdict[tuple[int, str], _Letters](dict)
 
     def active(self, process: int, values: Variables, kind: str, letters: int) -> int:
-        """Those of the letters, which are all of one kind, that make a line run."""
+        """The subset of `letters`, which are all of one kind, that a process with these values reacts to."""
         machine, idle, known = self._world.machine, self._idle[process, kind], self._active[process, kind]
         active = known.get(used := _at(values, machine.used_by(process, kind)), 0)
         for places, ignored in idle.items():

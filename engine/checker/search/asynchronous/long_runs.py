@@ -15,7 +15,7 @@ LENGTH: Final = 400
 PHASE: Final = 25
 """The number of runs, the most steps in each, and the steps between changes of strategy."""
 OUTAGE: Final = 200
-"""In one run of three, a process hears nothing for this many timeouts."""
+"""The number of timeouts for which a process hears nothing, in one run of three."""
 
 
 def long_runs(steps: Steps, runs: int = RUNS, seed: int = 0) -> Iterator[tuple[list[Act], Locals]]:
@@ -38,7 +38,10 @@ def long_runs(steps: Steps, runs: int = RUNS, seed: int = 0) -> Iterator[tuple[l
 
 
 class _Run:
-    """It takes no more steps after a violation, and never stops before a start or a restart."""
+    """A random run in progress.
+
+    It takes no more steps after a violation, and never stops before a start or a restart.
+    """
 
     def __init__(self, steps: Steps) -> None:
         self._steps, self.locals, self.acts = steps, steps.initial, list[Act]()

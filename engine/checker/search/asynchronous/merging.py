@@ -14,7 +14,10 @@ _EDGES_PER_STEP: Final = 32
 
 
 def representatives(explored: Exploration, spend: Callable[[int], None]) -> dict[int, int]:
-    """Each packed state -> the first of its class. A path among those is possible in the real states too."""
+    """Map each packed state to the first of its equivalence class.
+
+    A path among those is possible in the real states too.
+    """
     states = list(explored.states)
     index, size = {state: at for at, state in enumerate(states)}, len(states)
     # An edge's signature is its label plus its target's class. Silent edges within a class are left out.
@@ -42,7 +45,7 @@ def representatives(explored: Exploration, spend: Callable[[int], None]) -> dict
 
 
 def _first_classes(explored: Exploration) -> list[int]:
-    """By the timer, the event that is due, and what the goals see."""
+    """The initial partition of the states: by process, timer, the event that is due, and what the goals see."""
     steps, packing, number = explored.steps, explored.packing, Numbering[Hashable]()
     seen = [fields(steps.world.visible_places(process)) for process in range(len(steps.initial))]
     known, classes = dict[int, int](), []

@@ -1,9 +1,9 @@
-"""Checks that the work gets done once the enemy stops, wherever that is.
+"""Checks liveness: that the work gets done once the faults stop, from any state.
 
-The letters that are under way then are lost. From there on the run is calm: the timers run out in turn, and
-after each, all letters arrive in order. Asking for more would be asking for what FLP proves impossible.
+The messages that are under way then are lost. From there on the run is calm: the timers run out in turn, and
+after each, all messages arrive in order. Asking for more would be asking for what FLP proves impossible.
 
-For a typed protocol, it is enough that the work gets done once from every state. Its goals read only deeds,
+For a typed protocol, it is enough that the work gets done once from every state. Its goals read only outputs,
 which accumulate, so in a finite search every run has a last one. What is met after that stays met.
 """
 
@@ -17,13 +17,15 @@ from engine.checker.search.asynchronous.steps import DEATH, Act, Event, Locals, 
 from engine.checker.setup import TIMER
 
 MAX_TIMEOUTS: Final = 100
+"""The number of timeouts after which a fault-free run is cut off."""
 SHOWN_TIMEOUTS: Final = 2
 """How often each timer runs out in the part that is shown of an endless run."""
 MAX_LETTERS: Final = 300
-"""A calm run is given up after this many timeouts, or after this many letters without one."""
+"""The number of messages without a timeout after which a fault-free run is cut off."""
 PATIENCE: Final = 10
+"""The factor by which those limits grow before a run that is cut off counts against a typed protocol."""
 PATIENT_STEPS: Final = 32_000
-"""Before that counts against a typed protocol, the run gets this many times as long, up to this many steps."""
+"""The most steps in such an extended run."""
 
 Doomed = frozenset[int]
 """The processes that die: at once by the enemy's `deaths`, or else at their next event."""
@@ -33,7 +35,7 @@ class Outcome(Enum):
     FINISHES = auto()
     FAILS = auto()
     ENDLESS = auto()
-    """It neither ends nor repeats itself, and work is left undone."""
+    """The run neither ends nor repeats itself, and work is left undone."""
 
 
 class Progress:
@@ -44,7 +46,10 @@ class Progress:
         timeouts: int = MAX_TIMEOUTS,
         letters: int = MAX_LETTERS,
     ) -> None:
-        """`steps` must have no bounds, which a calm run may exceed. `timeouts` and `letters` limit that run."""
+        """Prepare to follow fault-free runs, each within the limits `timeouts` and `letters`.
+
+        `steps` must have no bounds, since such a run may exceed them.
+        """
         self._steps, self._spend, self._timeouts, self._letters = steps, spend, timeouts, letters
         self._known: dict[tuple[Locals, int, Doomed], Outcome] = {}
         self._deaths, self._blank = cache(self._possible_deaths), cache(self._blank_of)
@@ -67,7 +72,7 @@ class Progress:
         return found
 
     def failure(self, locals: Locals) -> tuple[Doomed, Outcome] | None:
-        """The first calm run from a state that fails, or else the first that is endless."""
+        """The first fault-free run from a state that fails, or else the first that is endless."""
         endless = None
         for doomed in self.deaths(locals):
             if (outcome := self.outcome(locals, doomed)) is Outcome.FAILS:
@@ -77,7 +82,7 @@ class Progress:
         return endless
 
     def outcome(self, locals: Locals, doomed: Doomed, log: list[Act] | None = None) -> Outcome:
-        """How the calm run from a state ends. Its acts are added to `log`."""
+        """How the fault-free run from a state ends. Its acts are added to `log`."""
         steps, visited, turn = self._steps, dict[tuple[Locals, int, Doomed], None](), 0
         for process in sorted(doomed):
             locals = replaced(locals, process, self._blank(locals[process]))
@@ -123,7 +128,10 @@ class Progress:
             yield (locals := replaced(locals, process, self._steps.step(locals[process], event, crash).after))
 
     def _blank_of(self, local: int) -> int:
-        """A doomed process never runs a line again, and the goals cannot see its variables."""
+        """The state of a doomed process, without the variables that no longer matter.
+
+        It never runs a line again, and the goals cannot see them.
+        """
         own = self._steps.locals[local]
         if own.process not in self._steps.late_victims:
             return self._steps.step(local, DEATH, None).after
@@ -133,7 +141,7 @@ class Progress:
     def _after_timeout(
         self, locals: Locals, process: int, doomed: Doomed, log: list[Act] | None
     ) -> tuple[Locals, bool]:
-        """The state after all the letters that a timeout causes, and whether they came to an end."""
+        """The state after all the messages that a timeout causes, and whether they came to an end."""
         steps, now, events = self._steps, list(locals), list[Event]([TIMER])
         for event in islice(events, self._letters):
             actor = steps.receivers.get(event, process)

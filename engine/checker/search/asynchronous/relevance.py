@@ -1,7 +1,7 @@
-"""Builds the graph of each process alone, and finds the letters that still matter in each of its states.
+"""Builds the graph of each process alone, and finds the messages that still matter in each of its states.
 
-The graph has more steps than any run takes, so a letter that changes nothing here changes nothing in any run.
-The search drops such letters from the road.
+The graph has more steps than any run takes, so a message that changes nothing here changes nothing in any run.
+The search drops such messages from the network.
 """
 
 from collections import defaultdict
@@ -15,11 +15,14 @@ from engine.checker.search.asynchronous.steps import Steps
 CARDS: Final = Room(6_000, 1_000_000, 6_000_000)
 TYPED: Final = Room(60_000, 100_000, 24_000_000)
 BOUNDED: Final = Room(150_000, 220_000, 24_000_000)
-"""Typed code rarely resets variables, so it gets more room. With bounds, even a large graph usually ends."""
+"""The limits on a local graph: for cards, for typed code, and for typed code with bounds.
+
+Typed code rarely resets variables, so it gets more room. With bounds, even a large graph usually ends.
+"""
 
 
 def local_graph(steps: Steps, spend: Callable[[int], None], merges: bool) -> LocalGraph:
-    """Empty at a limit. Every letter is kept then."""
+    """The state graph of each process alone. It is empty if a limit is reached, and no message is dropped."""
     explored, typed = Exploration(steps, spend), BOUNDED if merges and any(steps.bounds) else TYPED
     if not explored.run(typed if steps.world.setup.typed else CARDS):
         return {}
@@ -27,7 +30,7 @@ def local_graph(steps: Steps, spend: Callable[[int], None], merges: bool) -> Loc
 
 
 def relevant_letters(graph: LocalGraph) -> dict[int, int]:
-    """State -> the letters that it, or any later state of its process, reacts to."""
+    """State -> the messages that it, or any later state of its process, reacts to."""
     relevant, before = {}, defaultdict[int, set[int]](set)
     for local, events in graph.items():
         relevant[local] = sum(1 << event for event in events if isinstance(event, int))

@@ -1,6 +1,6 @@
 """Visits every state that an asynchronous enemy can reach within the bounds, to find a broken "never" goal.
 
-A state is each process's own, and the set of letters sent so far. Six reductions keep their number small.
+A state is each process's own, and the set of messages sent so far. Six reductions keep their number small.
 None of them knows the protocol, and each can be switched off to test it.
 """
 
@@ -19,16 +19,17 @@ from engine.checker.search.asynchronous.symmetry import Symmetry, symmetries
 from engine.checker.setup import RESTART, START
 
 Reduction = Literal["relevance", "postponing", "subsumption", "symmetry", "hurrying", "merging"]
-"""
-- relevance: a letter is dropped once its receiver will never react to it again.
+"""The ways in which the search saves states.
+
+- relevance: a message is dropped once its receiver will never react to it again.
 - postponing: a step that nobody can notice waits until its process takes one that somebody can.
-- subsumption: a state is skipped if another has all of its letters, and can reach it by postponed steps.
+- subsumption: a state is skipped if another has all of its messages, and can reach it by postponed steps.
 - symmetry: of two states that differ only in which of some equal processes is which, one is enough.
-- hurrying: a step that only adds letters, such as sending one again, is taken before any other.
+- hurrying: a step that only adds messages, such as sending one again, is taken before any other.
 - merging: of the states of a process that behave alike within the bounds, one is enough.
 """
 ALL: Final = frozenset[Reduction](get_args(Reduction)) - {"merging"}
-"""Those that keep every state that a process can reach, as a calm run beyond the bounds needs."""
+"""The reductions that keep every reachable state of a process, as a fault-free run beyond the bounds needs."""
 
 Acts = tuple[Act, ...]
 Finishes = Callable[[Options], bool]
@@ -54,7 +55,7 @@ class Reached(NamedTuple):
 
 
 def _with_prompt_restarts(acts: list[Act]) -> list[Act]:
-    """Moves each restart to just after its crash. It reads no letter, so that changes nothing else."""
+    """Moves each restart to just after its crash. It reads no message, so that changes nothing else."""
     for at, act in enumerate(acts):
         later = (place for place in range(at + 1, len(acts)) if acts[place].process == act.process)
         if act.crash is not None and (place := next(later, None)) is None:
@@ -65,11 +66,11 @@ def _with_prompt_restarts(acts: list[Act]) -> list[Act]:
 
 
 class Reach(NamedTuple):
-    """What a process can do with a set of letters.
+    """What a process can do with a set of messages.
 
     Attributes:
         silent: the states that it can reach without anybody noticing, each with its acts.
-        loud: (next state, letters sent) -> acts that are silent but for the last.
+        loud: (next state, messages sent) -> acts that are silent but for the last.
     """
 
     silent: dict[int, Acts]
@@ -78,14 +79,14 @@ class Reach(NamedTuple):
 
 class _Reach(Reach):
     midway: dict[tuple[int, int], Acts]
-    """(A state between two deeds of a loud step, the state after that step) -> the acts."""
+    """(A state between two outputs of a loud step, the state after that step) -> the acts."""
 
 
 class Safety:
     def __init__(
         self, steps: Steps, spend: Callable[[int], None], reductions: frozenset[Reduction] = ALL
     ) -> None:
-        """`spend` is told of all work, in steps. It raises an exception to end the search."""
+        """Prepare a search. `spend` is told of all work, in steps, and raises an exception to end it."""
         self._steps, self._spend, self._reductions = steps, spend, reductions
         merges = "merging" in reductions
         graph = local_graph(steps, spend, merges) if merges or reductions & {"relevance", "symmetry"} else {}
@@ -102,11 +103,13 @@ class Safety:
         self._masks = cache(self._masks_of)
         self._seen = set[tuple[Locals, int]]()
         self._covers = defaultdict[Hashable, Cover](Cover)
-        """By what the goals see, which postponed steps never change."""
+        """A subsumption index for each view that the goals can have. Postponed steps never change that view."""
         self._states: list[Reached] = []
 
     def stops(self, finishes: Finishes | None = None) -> Iterator[tuple[Locals, Callable[[], list[Act]]]]:
-        """After a search, all that the processes can reach, each with a function that gives the way there.
+        """Yield each state in which the faults could stop, with a function that returns the acts to it.
+
+        Call this after a search.
 
         `finishes` gets each process's options. If it returns True, their combinations are left out.
         """
@@ -119,7 +122,10 @@ class Safety:
                     yield image, partial(self._run_to, state, locals, symmetry)
 
     def options(self) -> dict[Options, tuple[Reached, Options, Symmetry | None]]:
-        """The `stops` as combinations. Each is the mirror image of the options of a state, under a symmetry."""
+        """The states of `stops` in compact form: a set for each process, standing for all combinations.
+
+        Each maps to a visited state, that state's own sets, and the symmetry that turns those into these.
+        """
         found: dict[Options, tuple[Reached, Options, Symmetry | None]] = {}
         for state in (each for each in self._states if self._due(each.locals) is None):
             silent = (each.silent for each in self._reaches(state))
@@ -129,7 +135,7 @@ class Safety:
         return found
 
     def samples(self, real: Steps) -> Iterator[tuple[Locals, Callable[[], list[Act]]]]:
-        """Like `stops`, but only what the way to each state leads to in `real`, where nothing is merged."""
+        """Yield a sample of `stops`: where the path to each visited state leads in the unmerged `real`."""
         known: dict[int, Locals] = {}
 
         def locals_of(state: Reached) -> Locals:
@@ -150,20 +156,20 @@ class Safety:
         return list(map(symmetry.act, acts)) if symmetry else acts
 
     def _reaches(self, state: Reached) -> list[_Reach]:
-        """One for each process."""
+        """What each process can do from a state."""
         steps, road = self._steps, state.road
         old = road | ~self._masks(state.locals)[0]
         boxes = zip(state.locals, steps.inboxes, steps.outboxes, strict=True)
         return [self._reach(local, road & inbox, old & outbox) for local, inbox, outbox in boxes]
 
     def _masks_of(self, locals: Locals) -> tuple[int, list[tuple[int, int]]]:
-        """The relevant letters, and each process that may act, with those that are relevant to the others."""
+        """The relevant messages, and each process that may act, with those that are relevant to the others."""
         relevant, urgent = [self._relevant.get(each, -1) for each in locals], self._due(locals)
         actors = range(len(locals)) if urgent is None else [urgent]
         return reduce(or_, relevant), [(p, reduce(or_, relevant[:p] + relevant[p + 1 :], 0)) for p in actors]
 
     def _reach_of(self, local: int, road: int, old: int) -> _Reach:
-        """Sending one of the `old` letters changes nothing."""
+        """Explore what one process can do with the messages in `road`. Sending an `old` one changes nothing."""
         steps, found, postponing = self._steps, _Reach({local: ()}, {}), "postponing" in self._reductions
         found.midway = {}
         for here in (queue := [local]):
@@ -219,7 +225,7 @@ class Safety:
         return None
 
     def _broken_midway(self, state: Reached, reaches: list[_Reach]) -> Reached | None:
-        """A next step that breaks a goal with one deed, and repairs it with another."""
+        """A next step that breaks a goal with one output, and repairs it with another."""
         violation = self._steps.violation
         for process, _ in self._masks(state.locals)[1]:
             for (between, after), acts in reaches[process].midway.items():
@@ -229,7 +235,7 @@ class Safety:
         return None
 
     def _successors(self, state: Reached, reaches: list[_Reach]) -> list[Reached]:
-        """Without those that were seen before."""
+        """The next states, without those that were seen before."""
         steps, (locals, road, _, _), found = self._steps, state, []
         may_crash = not steps.counts_crashes or steps.crashes(locals) < steps.world.enemy.crashes
         relevant, hurries = self._relevant.get, "hurrying" in self._reductions
@@ -248,7 +254,7 @@ class Safety:
         return found
 
     def _new(self, states: list[Reached]) -> Iterator[tuple[Reached, int]]:
-        """Records and yields those that are new, each with the number of the next entry in its `Cover`."""
+        """Record and yield the new states, each with the number of the next entry in its `Cover`."""
         for state in states:
             if (key := (state.locals, state.road)) not in self._seen:
                 self._seen.add(key)
@@ -262,7 +268,10 @@ class Safety:
                     yield state, cover.size
 
     def _is_covered(self, state: Reached, first: int) -> bool:
-        """`first` is the first entry that counts. Mirror images in another `Cover` count only if it is 0."""
+        """Whether a known state subsumes this one, or one of its mirror images.
+
+        `first` is the first entry that counts. Mirror images in another `Cover` count only if it is 0.
+        """
         images = self._images_of(state.locals)
         for symmetry, locals, cover in images:
             road = symmetry.road(state.road) if symmetry else state.road

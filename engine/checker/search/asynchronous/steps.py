@@ -1,4 +1,4 @@
-"""The steps that one process can take, as cached tables. Its states are numbers, and letters are bits."""
+"""The steps that one process can take, as cached tables. Its states are numbers, and messages are bits."""
 
 from collections.abc import Mapping, Sequence
 from functools import cache
@@ -22,22 +22,24 @@ Options = tuple[frozenset[int], ...]
 
 
 class ConflictError(Exception):
-    """A bounded process sends two letters that differ only in words, such as two roads for one ballot.
+    """Raised if a bounded process sends two messages that differ only in strings.
 
-    Real runs rarely do, but a process that is explored alone often can, which makes its graph far larger.
+    An example is two values for one ballot.
+
+    Real runs rarely do that, but a process that is explored alone often can, which makes its graph far larger.
     Optimistic `Steps` raise this instead. A search that ends without it has missed nothing.
     """
 
 
 class Local(NamedTuple):
-    """A process.
+    """The state of one process.
 
     Attributes:
         variables: their number in the `World`.
         due: the start or restart that it must run before anything else happens; "" if there is none.
-        written: the different letters that it has sent, as bits, if their number is bounded.
+        written: the different messages that it has sent, as bits, if their number is bounded.
         spare: those of them that do not count, because one step has sent several new ones of a kind.
-        posted: their envelopes, if the `Steps` are optimistic. Those leave out a letter that is sent again.
+        posted: their envelopes, if the `Steps` are optimistic. Those leave out a message that is sent again.
     """
 
     process: int
@@ -61,29 +63,29 @@ class Step(NamedTuple):
 
 
 class Steps:
-    """Its methods raise `CodeError` if a card or a goal does."""
+    """Computes and caches the steps of single processes. Methods raise `CodeError` if a card or a goal does."""
 
     def __init__(self, world: World, bounds: Mapping[str, int], optimistic: bool = False) -> None:
-        """`bounds` is as in `Setup`, but the name of a process overrides its role."""
+        """Start with empty tables. `bounds` is as in `Setup`, but a process's name overrides its role."""
         self.world, self._numbers, self._optimistic = world, Numbering[Local](), optimistic
         self.locals = self._numbers.values
         self.bounds = [bounds.get(name, bounds.get(role, 0)) for name, role in world.setup.cast.items()]
         self.inboxes = [0] * world.machine.processes
         self.outboxes = [0] * world.machine.processes
-        """For each process, the letters to it and from it that any step has sent so far."""
+        """For each process, the messages to it and from it that any step has sent so far."""
         self.receivers: dict[Event, int] = {}
         self._contents = Numbering[tuple[int, Letter]]()
         self.marks: dict[int, int] = {}
-        """Each envelope's bit in `Local.written`. Those with the same sender and letter share it."""
+        """Each envelope's bit in `Local.written`. Those with the same sender and message share it."""
         self.writable: list[dict[str, int]] = [{} for _ in self.inboxes]
-        """For each bounded process, the bits of `Local.written` that stand for each kind of letter."""
+        """For each bounded process, the bits of `Local.written` that stand for each kind of message."""
         self.step, self.visible = cache(self._step), cache(self._visible)
         self.choices, self._judged = cache(self._choices), cache(self._judge)
         self._conflicts = cache(self._has_conflict)
         self._kind_of = cache(self._bounded_kind)
         self.counts_crashes = world.enemy.crashes != ANY
         self.kinds: list[dict[str, int]] = [{} for _ in self.inboxes]
-        """For each process, the part of its inbox that has each kind of letter."""
+        """For each process, the part of its inbox that has each kind of message."""
         self._idle = IdleLetters(world)
         start = world.initial()
         self.initial = tuple(
@@ -92,11 +94,14 @@ class Steps:
         )
         victims = frozenset(map(world.machine.names.index, world.enemy.victims if world.enemy.crashes else ()))
         self.late_victims = frozenset(filter(self._is_silence_enough, victims))
-        """Those whose death only matters for progress. Until then, losing their letters has the same effect."""
+        """The processes whose death matters only for liveness.
+
+        For safety, losing their messages is the same.
+        """
         self.victims = victims - self.late_victims
 
     def _is_silence_enough(self, process: int) -> bool:
-        """Whether it stays dead, and no goal can tell."""
+        """Whether silence can stand in for a process's crash: it stays dead, and no goal can tell."""
         machine, goals = self.world.machine, self.world.setup.goals
         names = {machine.names[process], f"{machine.role_ids[process]}s", "crashes"}
         seen = any(code.reads & names for goal in goals for code in (goal.fails, goal.each) if code)
@@ -106,7 +111,10 @@ class Steps:
         return self._numbers(local)
 
     def skip(self, process: int, attempts: int) -> list[Act]:
-        """Makes a process begin after its start and first timeouts, whose letters are lost. Returns these."""
+        """Move a process's initial state past its start and first timeouts, and return those acts.
+
+        The messages that they send are lost.
+        """
         local, acts = self.initial[process], list[Act]()
         while len(acts) < attempts and ((own := self.locals[local]).due or own.timer):
             act, local, _, _ = self.step(local, own.due or TIMER, None)
@@ -120,14 +128,14 @@ class Steps:
         return event if self.world.orders[Block(self.world.machine.role_ids[process], event)] else ""
 
     def events(self, local: int, road: int) -> list[Event]:
-        """What a process can react to, if these letters have been sent."""
+        """What a process can react to, if these messages have been sent."""
         own = self.locals[local]
         if own.due or own.down:
             return [own.due] * bool(own.due)
         return [*bits_of(road & self.inboxes[own.process]), *[TIMER] * own.timer]
 
     def useful_events(self, local: int, road: int) -> list[Event]:
-        """Like `events`, but it may leave out letters that change nothing."""
+        """Like `events`, but it may leave out messages that change nothing."""
         own = self.locals[local]
         if own.due or own.down:
             return self.events(local, road)
@@ -175,21 +183,27 @@ class Steps:
         return Step(Act(process, event, crash), after, sent, bits)
 
     def _between_deeds(self, local: int, step: Step) -> tuple[AfterDeed, ...]:
-        """A step with a crash needs none, because the same step without the crash has them all."""
+        """The moments between the outputs of one step.
+
+        A step with a crash needs none, because the same step without the crash has them all.
+        """
         process, event, crash = step.act
         if crash is not None or not self.world.setup.typed or self.visible(step.after) == self.visible(local):
             return ()
         return self.world.between_deeds((process, self.locals[local].variables, event, 0))
 
     def midway(self, local: int, step: Step) -> list[int]:
-        """The states that a process passes through between the deeds of a step. Only goals look at them."""
+        """The states that a process passes through between the outputs of a step. Only goals look at them."""
         own = self.locals[local]
         return [
             self.number(own._replace(variables=each.variables)) for each in self._between_deeds(local, step)
         ]
 
     def deed_order(self, local: int, step: Step) -> tuple[str, ...]:
-        """With the states before and after a step, this decides what the goals see `midway`."""
+        """The names of the outputs that lead to the `midway` states of a step.
+
+        With the states before and after the step, they decide what the goals see in between.
+        """
         return tuple(each.deed for each in self._between_deeds(local, step))
 
     def taken(self, locals: Locals, step: Step) -> Locals:
@@ -214,9 +228,9 @@ class Steps:
             self.writable[sender][counted] = self.writable[sender].get(counted, 0) | mark
 
     def _bounded_kind(self, envelope: Envelope) -> str:
-        """The kind that a letter counts towards in the bounds.
+        """The kind that a message counts towards in the bounds.
 
-        A typed protocol may give all its letters one name, and tell them apart by a value. So two letters are
+        A typed protocol may give all its messages one name, and tell them apart by a value. So two messages are
         of one kind only if a process that has just been created runs the same lines for both.
         """
         machine, (sender, _, letter) = self.world.machine, envelope

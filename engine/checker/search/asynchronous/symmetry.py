@@ -1,6 +1,6 @@
 """Finds processes that can swap places in any run, such as the acceptors of Paxos.
 
-It does not read the orders, which may well store the names of those processes. It tries a swap on the local
+It does not read the code, which may well store the names of those processes. It tries a swap on the local
 graph: that is a symmetry if it turns every step into another step.
 """
 
@@ -15,11 +15,11 @@ from engine.checker.search.asynchronous.steps import Act, Event, Locals, Options
 from engine.checker.search.reductions import goals_read
 
 MAX_SYMMETRIES: Final = 24
-"""With more, trying each of them on every state would cost more than it saves."""
+"""The most symmetries that are used. With more, trying each on every state would cost more than it saves."""
 
 
 class Symmetry:
-    """A renaming of processes, with what it does to their states and letters."""
+    """A renaming of processes, with what it does to their states and messages."""
 
     def __init__(
         self, processes: Sequence[int], locals: Mapping[int, int], letters: Mapping[Event, int]
@@ -49,7 +49,7 @@ class Symmetry:
 
 
 def symmetries(steps: Steps, graph: LocalGraph) -> list[Symmetry]:
-    """All that swaps can be combined into, without the one that changes nothing."""
+    """All the symmetries that swaps of two processes generate, except the identity. Empty if too many."""
     swaps = list(filter(None, (_swap(steps, graph, *pair) for pair in _candidates(steps) if graph)))
     found = {each.processes: each for each in swaps}
     for symmetry in (queue := list(swaps)):
@@ -62,7 +62,10 @@ def symmetries(steps: Steps, graph: LocalGraph) -> list[Symmetry]:
 
 
 def _candidates(steps: Steps) -> Iterator[tuple[int, int]]:
-    """Neighbours in the cast with the same role, that no goal reads, and of which both or neither can crash."""
+    """Yield the pairs of processes that might be interchangeable.
+
+    They are neighbours in the cast with the same role, no goal reads them, and both or neither can crash.
+    """
     names, roles, victims = steps.world.machine.names, steps.world.machine.role_ids, steps.world.enemy.victims
     for one, other in combinations(range(len(names)), 2):
         is_next = roles[one] == roles[other] and roles[one] not in roles[one + 1 : other]
@@ -71,7 +74,10 @@ def _candidates(steps: Steps) -> Iterator[tuple[int, int]]:
 
 
 def _swap(steps: Steps, graph: LocalGraph, one: int, other: int) -> Symmetry | None:
-    """Follows each step and its mirror image from the start. None if they differ in more than the names."""
+    """The symmetry that swaps two processes, or None if they differ in more than their names.
+
+    It is found by following each step and its mirror image from the start.
+    """
     processes = [{one: other, other: one}.get(each, each) for each in range(len(steps.initial))]
     sent = {step.bits for events in graph.values() for choices in events.values() for step in choices}
     numbers = {steps.world.envelope(number): number for bits in sent for number in bits_of(bits)}

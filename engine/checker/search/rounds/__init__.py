@@ -1,1 +1,5 @@
-"""The searches of synchronous rounds with any number of lies: `tallies` for cards, and `typed_search`."""
+"""The exact searches for synchronous rounds with any number of lies.
+
+`tallies` is for cards, and `typed_search` for typed protocols. The latter takes its lies from `forgery`, and
+tries a `proof`, in which `bags` merges the states that differ only in the order of a list.
+"""

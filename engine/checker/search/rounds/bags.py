@@ -27,7 +27,7 @@ def _makes_set(node: ast.AST) -> bool:
 
 
 def _unordered(node: ast.AST) -> Iterator[ast.AST]:
-    """The operands of a node that it treats alike in any order."""
+    """The operands of a node whose order of items makes no difference to it."""
     match node:
         case ast.Call(ast.Attribute(items, "append" | "count")) | ast.AugAssign(items, ast.Add()):
             yield items

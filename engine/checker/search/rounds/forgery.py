@@ -1,4 +1,4 @@
-"""Finds the letters that a traitor can send against a typed protocol, as `FORGERY_DETAILS` describes them.
+"""Finds the messages that a traitor can send against a typed protocol, as `FORGERY_DETAILS` describes them.
 
 At its limits it finds too few. That never grants a win, because `typed_search` checks `is_complete`.
 """
@@ -31,18 +31,19 @@ FORGERY_DETAILS: Final = (
 )
 _MAX_LIES: Final = 400
 MAX_STATES: Final = 12
-"""The most different letters, and the most states of each process in which they are tried."""
+"""The most different messages, and the most states of each process in which they are tried."""
 MAX_SEALED_LETTERS: Final = 120
+"""The most forged messages without odd values, in a level with seals."""
 _LONGEST_CHAIN: Final = 3
-"""With seals: the most letters without odd values, and the most relays in a row if there are no rounds."""
+"""The most times in a row that a sealed message is relayed, in a level without rounds."""
 _VARIED: Final = 3
 
 _TRUSTED: Final = frozenset(("len", "count", "sum"))
-"""A comparison that calls one of these, or reads `round`, is about a number that no traitor writes."""
+"""The functions whose results no traitor writes. Comparisons with these, or with `round`, suggest no lies."""
 
 
 def situations(program: Program, setups: tuple[Setup, ...]) -> list[Setup]:
-    """The setups of a weather, with a program and the lies that it can be told."""
+    """The setups of a fault model, with a program and the lies that it can be told."""
     found = list(map(program.within, setups))
     can_forge = any(each.enemy.traitors and each.enemy.lies and not each.enemy.twins for each in found)
     forged = possible_letters(found, program.orders) if can_forge else ()
@@ -50,7 +51,7 @@ def situations(program: Program, setups: tuple[Setup, ...]) -> list[Setup]:
 
 
 def possible_letters(setups: Sequence[Setup], orders: Orders) -> tuple[Letter, ...]:
-    """Those without odd values come first. Raises `CodeError`."""
+    """The messages that a traitor can forge, those without odd values first. Raises `CodeError`."""
     machines = [TypedMachine(setup, orders) for setup in setups]
     # A process knows its inputs only through its first variables.
     starts = {(p, each.begin(p)): each for each in machines for p in range(each.processes)}
@@ -83,14 +84,20 @@ def _shortest(letters: Iterable[Letter]) -> list[Letter]:
 
 
 def _sent_in_calm_runs(setups: Sequence[Setup], orders: Orders) -> Iterator[Letter]:
-    """These include the letters that wait for a quorum, which `_sent` may not reach."""
+    """Yield the messages of each input's fault-free run.
+
+    These include the messages that wait for a quorum, which `_sent` may not reach.
+    """
     for setup in {tuple(each.constants.values()): each for each in setups}.values():
         run = calm_run(World(replace(setup, enemy=Enemy()), orders))
         yield from (run.world.envelope(each).letter for state in run.states for each in state.road)
 
 
 def _odd_letters(setup: Setup, letters: Sequence[Letter], mixer: "_Mixer") -> Iterator[Letter]:
-    """The first letters of each kind with the wrong signer or one wrong value, or any if none is sent."""
+    """Yield variants of the first messages of each kind, with a wrong signer or one wrong value.
+
+    A kind that is never sent gets any combination of values.
+    """
     for kind, fields in setup.letters.items():
         rows = [each.values for each in letters if each.kind == kind][:_VARIED]
         if not rows:
@@ -104,12 +111,12 @@ def _odd_letters(setup: Setup, letters: Sequence[Letter], mixer: "_Mixer") -> It
 
 
 def is_complete(forged: Collection[Letter], sent: Iterable[Letter]) -> bool:
-    """Whether the traitor has had every lie, if these are all the letters that loyal processes have sent."""
+    """Whether `forged` has every lie: it is below its limit, and has all that loyal processes have `sent`."""
     return len(forged) < _MAX_LIES and set(sent) <= set(forged)
 
 
 def _odd_values(setup: Setup, stored: Callable[[Any], Any]) -> tuple[Any, ...]:
-    """A word that the code does not know, None, and each literal that a reader of letters looks for."""
+    """The odd values to try in lies: a nonsense word, None, and each literal that a receiver looks for."""
     readers = [
         id_ for id_ in setup.roles if any(str(Block(id_, kind)) in setup.cards for kind in setup.letters)
     ]
@@ -137,7 +144,10 @@ def _is_trusted(node: ast.AST, release: Release) -> bool:
 
 
 class _Mixer(NamedTuple):
-    """`odd` values are tried everywhere. `families` are tried where a member, or nothing, is sent."""
+    """Combines values into the fields of forged messages.
+
+    `odd` values are tried everywhere. `families` are tried where a member, or nothing, is sent.
+    """
 
     odd: Sequence[Any] = ()
     families: Sequence[Sequence[Any]] = ()
@@ -162,7 +172,7 @@ class _Mixer(NamedTuple):
 
 
 def _sent(machine: TypedMachine, process: int, first: Variables, letters: Iterable[Letter]) -> Iterator[Letter]:
-    """What a process sends if it is given these letters, by anybody, while an answer can still arrive."""
+    """What a process sends if it is given these messages, by anybody, while an answer can still arrive."""
     role = machine.role_ids[process]
     arrivals = [
         (letter.kind, {**machine.fields_of(sender, letter), "round": round_})

@@ -1,8 +1,8 @@
 """Tries to prove that a typed protocol in rounds meets its goals, whatever the number of lies.
 
 What a process sends in a round arrives in the next, so each process is explored alone, and only the results are
-combined. A process that relays every lie can send any number of letters, so equal letters are not counted, and
-each may arrive any number of times. A failure may therefore be one that no real run has.
+combined. A process that relays every lie can send any number of messages, so equal messages are not counted,
+and each may arrive any number of times. A failure may therefore be one that no real run has.
 """
 
 from collections.abc import Callable, Sequence
@@ -19,19 +19,21 @@ from engine.checker.world.state import Move, State
 from engine.checker.world.transitions import World
 
 _STEPS_PER_STATE: Final = 16
-"""So many cached steps count as one state in the limits."""
+"""How many cached steps count as one state in the limits."""
 _REPEATS: Final = 40
-"""If so many copies of one lie each lead to a new state, the states probably have no end."""
+"""How many copies of one lie may each lead to a new state before the states are taken to be infinite."""
 
 _Numbers = frozenset[int]
 """Envelopes, or states of one process."""
 _Node = tuple[int, _Numbers]
-"""A state of a process within a round, and the letters that it has sent so far."""
+"""A state of a process within a round, and the messages that it has sent so far."""
 _NONE: Final[_Numbers] = frozenset()
 
 
 class Proof:
-    """One choice of traitors. Inputs matter only to a process's first state, so they all share its work.
+    """An attempt to prove a protocol for one choice of traitors.
+
+    Inputs matter only to a process's first state, so they all share its work.
 
     Attributes:
         letters: all that loyal processes have sent to each other.
@@ -47,14 +49,20 @@ class Proof:
         self._reached, self._ends = cache(self._reached_by), cache(self._ends_of)
 
     def holds(self, world: World) -> bool:
-        """`world` has the same traitors, and `self.world` as its `whole`. Raises `LimitError`."""
+        """Whether the goals are met in every run with this world's inputs.
+
+        `world` has the same traitors, and `self.world` as its `whole`. Raises `LimitError`.
+        """
         start = world.initial()
         while start.agenda:
             start = world.after(start, Move("event"))
         self.letters.update(world.envelope(each).letter for each in start.road)
 
         def onward(states: Sequence[_Numbers], road: _Numbers, round_: int) -> bool:
-            """Once it is fixed what each process sends, each can be in any of its states."""
+            """Whether all runs from the start of this round meet the goals.
+
+            Once it is fixed what each process sends, each can be in any of its states.
+            """
             self._spend(1)
             if len(road) > world.setup.road:
                 raise LimitError
@@ -76,7 +84,7 @@ class Proof:
         return frozenset(each for each in letters if self.world.envelope(each).receiver == process)
 
     def _useful_lies(self, process: int, round_: int) -> list[int]:
-        """Leaves out those that the code drops without looking at any variable."""
+        """The lies to a process, without those that its code drops before it looks at any variable."""
         world, start = self.world, self.world.initial()
         machine, first, useful = world.machine, world.values_of(start.locals[process]), []
         for lie in sorted(self._for(process, frozenset(world.lies(start)))):
@@ -88,7 +96,7 @@ class Proof:
         return useful
 
     def _step_of(self, process: int, node: _Node, event: int | str, round_: int) -> _Node:
-        """Answers to the letters of the last round never arrive."""
+        """The node after a process handles an event. What it sends in the last round never arrives."""
         world, (local, sent) = self.world, node
         if is_exhausted(world):
             raise LimitError
@@ -120,7 +128,7 @@ class Proof:
                     raise LimitError
 
     def _reached_by(self, process: int, starts: _Numbers, read: _Numbers, round_: int) -> set[_Node]:
-        """Where these letters lead, in any order, repeated, and mixed with lies."""
+        """The nodes that the messages in `read` lead to: in any order, repeated, and mixed with lies."""
         found = set[_Node]() if read else {(local, _NONE) for local in starts}
         for last in sorted(read):
             before = self._reached(process, starts, read - {last}, round_)
@@ -137,7 +145,7 @@ class Proof:
     def _ends_of(
         self, process: int, starts: _Numbers, inbox: _Numbers, round_: int
     ) -> dict[_Numbers, _Numbers]:
-        """How a process can end a round, by the letters that it has sent. The last round ends with dawn."""
+        """How a process can end a round, by the messages that it has sent. The last round ends with dawn."""
         ends: dict[_Numbers, set[int]] = {}
         for node in self._reached(process, starts, inbox, round_):
             local, sent = node

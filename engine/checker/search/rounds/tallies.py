@@ -1,6 +1,6 @@
-"""Searches rounds in which the loyal only collect letters and pass them on, and count them at dawn.
+"""Searches rounds in which the loyal only collect messages and pass them on, and count them at dawn.
 
-The order of the letters then makes no difference, and each lie adds the same items to the same variables,
+The order of the messages then makes no difference, and each lie adds the same items to the same variables,
 whatever else happens. So the search adds up the effects of lies, and never enumerates the steps of a run.
 """
 
@@ -27,7 +27,7 @@ _BUDGETS: Final = (2, 4, 8, ANY)
 _TOO_LONG: Final = "a run has too many steps to follow"
 
 Tally = tuple[tuple[tuple[int, object], ...], ...]
-"""For each process, the items that it gains, each after the place of its variable. They are sorted."""
+"""For each process, the items that it gains, as sorted pairs of a variable's index and an item."""
 
 
 class _Lie(NamedTuple):
@@ -47,7 +47,7 @@ def only_tallies(world: World) -> bool:
 
 
 def _collections(world: World) -> frozenset[str] | None:
-    """The variables that letters change. None unless each is only used as in `urn = sorted(urn + …)`."""
+    """The variables that messages change. None unless each is only used as in `urn = sorted(urn + …)`."""
     codes = [
         world.setup.cards[card][setting]
         for block, lines in world.orders.blocks
@@ -80,7 +80,7 @@ class TallySearch:
         self._nothing: Tally = ((),) * world.machine.processes
         self._effect, self._decision = cache(self._effect_of), cache(self._decision_of)
         self._most_lies = 0
-        """The most that any result needs, of those that were tried."""
+        """The most lies that any result tried so far needs."""
         self.visited, self.stopped, self.grew = 0, False, ""
 
     def run(self) -> Trace | None:
@@ -110,7 +110,10 @@ class TallySearch:
         return self._jam(calm, lies)
 
     def _jam(self, calm: Trace, lies: Sequence[_Lie]) -> Trace | None:
-        """The road has two rounds' letters at most. Undecided if they may not fit, but do in one run."""
+        """A run in which lies overfill the network, which holds at most two rounds' messages; or None.
+
+        The search is left undecided if the messages may not fit, but do in the one run that is tried.
+        """
         world, rounds = self._world, range(1, self._world.setup.rounds + 1)
         sent = [max(len(each.road) for each in calm.states if each.round == at) for at in rounds]
         for round_, letter in lies:
@@ -123,7 +126,10 @@ class TallySearch:
         return self._failing_run(lies)
 
     def _failing_run(self, lies: Sequence[_Lie]) -> Trace | None:
-        """Undecided if the run does not fail after all, as when it is cut off before dawn."""
+        """The run with these lies, if it fails.
+
+        If it does not, as when it is cut off before dawn, the search is left undecided.
+        """
         run = self._run_with(lies)
         if run.failure:
             return run
@@ -131,7 +137,11 @@ class TallySearch:
         return None
 
     def _fewest(self, lies: Sequence[_Lie], budget: int) -> _Lies:
-        """A lie that changes only its receiver is tried for him alone, and only his decisions are combined."""
+        """The fewest lies within the budget that leave a goal unmet; empty if none do.
+
+        A lie that changes only its receiver is tried for that process alone, and only its decisions are
+        combined.
+        """
         world, best, processes = self._world, tuple[_Lie, ...](), range(self._world.machine.processes)
         reach = {(p, lie.envelope) for lie in lies for p in processes if self._effect(*lie)[p]}
         spreading = {envelope for p, envelope in reach if p != world.envelope(envelope).receiver}
@@ -178,7 +188,7 @@ class TallySearch:
             raise LimitError
 
     def _reaction(self, round_: int, envelope: int) -> tuple[Variables, tuple[int, ...]]:
-        """What a letter makes of empty collections, and the letters that it causes."""
+        """What a message makes of empty collections, and the messages that it causes."""
         world, process = self._world, self._world.envelope(envelope).receiver
         values = zip(self._names(process), world.values_of(self._last.locals[process]), strict=True)
         empty = tuple(() if name in self._collections else value for name, value in values)
@@ -189,7 +199,7 @@ class TallySearch:
         return self._world.setup.roles[self._world.machine.role_ids[process]].variables
 
     def _effect_of(self, round_: int, envelope: int) -> Tally:
-        """That of a letter, and of all that it causes."""
+        """The items that a message adds, together with all the messages that it causes."""
         process, (values, sent) = self._world.envelope(envelope).receiver, self._reaction(round_, envelope)
         places = (at for at, name in enumerate(self._names(process)) if name in self._collections)
         items = tuple((at, item) for at in places for item in values[at])
@@ -211,7 +221,7 @@ class TallySearch:
         return world.visible_part(process, world.number_of(lines[-1].variables if lines else tuple(values)))
 
     def _run_with(self, lies: Sequence[_Lie]) -> Trace:
-        """Each lie comes at the start of its round."""
+        """The run in which each of these lies comes at the start of its round."""
         world, waiting, moves = self._world, sorted(lies, reverse=True), list[Move]()
         state = world.initial()
         while waiting and (move := calm_move(world, state)):

@@ -32,7 +32,7 @@ _LAST_SHARE: Final = 25
 _BELL: Final = Move("bell")
 _LIE: Final = 10_000
 _LIES_PER_STATE: Final = 16
-"""Trying so many lies counts as one state in the limits."""
+"""How many tried lies count as one state in the limits."""
 
 Letters = tuple[int, ...]
 """Numbers of envelopes, sorted."""
@@ -49,7 +49,7 @@ _Ways = tuple[tuple[int, _Way], ...]
 """States of a process, each with a way to it. The cheapest come first."""
 _Reached = tuple[tuple[int, Letters], _Way]
 _Layer = dict[tuple[int, Letters], _Way]
-"""States within a round, each with the letters sent so far."""
+"""States within a round, each with the messages sent so far."""
 
 
 class _Counter:
@@ -72,7 +72,10 @@ class _Counter:
 def verdict_in_rounds(
     setups: Sequence[Setup], orders: Orders, limits: SearchLimits, small: bool = False
 ) -> Verdict:
-    """Undecided if the lies lead to too many states, or to letters that are not among the `forged` ones.
+    """Judge a typed protocol in synchronous rounds.
+
+    The verdict is undecided if the lies lead to too many states, or to messages that are not among the `forged`
+    ones.
 
     A `Proof` cannot show an attack, and cannot end if lies make a variable grow. So a small search for an
     attack with few lies comes before it, and a larger one follows if it fails. `small` stops after the first.
@@ -122,7 +125,10 @@ def verdict_in_rounds(
 
 
 def _failure(searches: "Sequence[_Search]", budgets: Sequence[int]) -> tuple[World, Sequence[_Way]] | None:
-    """The simplest one. Raises `LimitError`, also if more lies could lead further."""
+    """The simplest failure in any of the searches, or None.
+
+    Raises `LimitError` at a limit, and also if more lies than the last budget could lead further.
+    """
     for budget in budgets:
         failures = ((each.world, ways) for each in searches for ways in each.failures(budget))
         if failure := min(failures, key=lambda each: sum(way.cost for way in each[1]), default=None):
@@ -144,7 +150,7 @@ def _sorted(letters: Iterable[int]) -> Letters:
 
 
 class _Search:
-    """One choice of traitors and inputs.
+    """The search for an attack with one choice of traitors and inputs.
 
     Attributes:
         letters: all that loyal processes have sent to each other.
@@ -164,7 +170,7 @@ class _Search:
         self._start, self._lies = start, {p: self._for(p, world.lies(start)) for p in self._loyal}
 
     def _step_of(self, process: int, local: int, event: int | str, round_: int) -> tuple[int, Letters]:
-        """Answers to the letters of the last round never arrive."""
+        """A process's state after an event, and the messages sent. Answers in the last round never arrive."""
         world, cause = self.world, (process, local, event, round_)
         if is_exhausted(world):
             raise LimitError
@@ -183,7 +189,10 @@ class _Search:
         self._budget, self._reached = budget, cache(self._reached_by)
 
         def onward(ways: Sequence[_Ways], road: Letters, round_: int) -> Iterator[Sequence[_Way]]:
-            """Once it is fixed what each process sends, each can be in any of its states."""
+            """Yield the failures that can follow from the start of this round.
+
+            Once it is fixed what each process sends, each can be in any of its states.
+            """
             if len(road) > world.setup.road:
                 raise LimitError
             if round_ <= world.setup.rounds:
@@ -203,7 +212,7 @@ class _Search:
         return onward([((start.locals[p], _Way()),) for p in self._loyal], _sorted(start.road), 1)
 
     def _ends_of(self, process: int, starts: _Ways, inbox: Letters, round_: int) -> dict[Letters, _Ways]:
-        """How a process can end a round, by the letters that it has sent. The last round ends with dawn."""
+        """How a process can end a round, by the messages that it has sent. The last round ends with dawn."""
         reached = (each for layer in self._reached(process, starts, inbox, round_) for each in layer.items())
         ends: dict[Letters, dict[int, _Way]] = {}
         for (after, sent), (cost, plan) in sorted(reached, key=lambda each: each[1].cost):
@@ -213,7 +222,7 @@ class _Search:
         return {sent: tuple(ways.items()) for sent, ways in ends.items()}
 
     def _reached_by(self, process: int, starts: _Ways, read: Letters, round_: int) -> list[_Layer]:
-        """Where these letters lead, in any order and mixed with lies. Each layer takes one lie more."""
+        """The states that the messages in `read` lead to, in any order. Each layer mixes in one more lie."""
         lies, seen = self._lies[process], set[tuple[int, Letters]]()
 
         def following(layer: _Layer, kind: Kind, letter: int, price: int) -> Iterator[_Reached]:

@@ -95,7 +95,7 @@ export class Cell extends Value {
 }
 
 /**
- * This is faster than `instanceof`.
+ * Whether a value is a `Cell`. This is faster than `instanceof`.
  * @param {Datum} value
  * @returns {value is Cell}
  */
@@ -165,7 +165,7 @@ export function constant(levels, name, value) {
 }
 
 /**
- * As `create` with two levels, and at the same cost, but the inner cells are `deferred`.
+ * Puts a value in cells as `create` does with two levels, at the same cost, but defers the inner cells.
  * @param {Datum} value
  */
 function createLazily(value) {

@@ -23,10 +23,10 @@ export const limits = {
   zeros: [],
 };
 
-/** What ends the code early. These are no `Error`s, because a stack trace would take most of the time. */
+/** The symbols that are thrown to end code early. An `Error`'s stack trace would take most of the time. */
 export const MISTAKE = Symbol("mistake"), OUT_OF_ROOM = Symbol("out of room"), STOP = Symbol("stop");
 
-/** There is one frame, since only one piece of code runs at a time. */
+/** The state of the running code. There is one frame, since only one piece of code runs at a time. */
 export const frame = {
   /** The operations that are left. */
   left: 0,
@@ -34,7 +34,7 @@ export const frame = {
   names: [],
   /** @type {Datum[]} The process's variables, which have no cells. */
   variables: [],
-  /** @type {(Datum | Cell)[]} The same for those that are in cells. */
+  /** @type {(Datum | Cell)[]} The process's variables that are in cells. */
   cells: [],
   /** @type {Datum} The result of the last method that has changed a value. */
   result: null,
@@ -59,7 +59,7 @@ export function outOfRoom() {
 }
 
 /**
- * The error of a `while` loop. To use up all the work in many turns is a mistake.
+ * The error that a `while` loop throws. Using up all the work in many turns counts as a mistake in the code.
  * @param {unknown} error
  * @param {boolean} hasManyTurns
  */
@@ -102,7 +102,7 @@ export function madeNumber(number) {
 }
 
 /**
- * The same for any value.
+ * Charges for a new value of any type, and refuses it if it is too large.
  * @template {Datum} T
  * @param {T} value
  * @returns {T}
@@ -134,7 +134,7 @@ export function itemsOf(value) {
 }
 
 /**
- * The same for a loop, which is charged for sorting a set.
+ * The items that a loop goes over. Unlike `itemsOf`, this charges for sorting a set.
  * @param {Datum} value
  */
 export function items(value) {
@@ -143,7 +143,7 @@ export function items(value) {
 }
 
 /**
- * A value that must be a number or a Boolean.
+ * Converts a number or a Boolean to a number. Any other value is an error in the player's code.
  * @param {Datum} value
  */
 export function integer(value) {

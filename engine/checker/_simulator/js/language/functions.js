@@ -99,7 +99,7 @@ function toText([value = text("")]) {
 }
 
 /**
- * It stops just beyond the largest value.
+ * Python's `range`, as a list. It stops one item beyond the limit on a value's size.
  * @param {Datum[]} given
  */
 function range(given) {
@@ -144,7 +144,10 @@ function allArguments(parts) {
 }
 
 /** @typedef {{ items: number, size: number, nesting: number, setDepth: number }} DeepMeasure */
-/** @type {WeakMap<Value, DeepMeasure>} Only for seals, whose size does not limit the work of measuring them. */
+/**
+ * @type {WeakMap<Value, DeepMeasure>} The cached measures of seals, whose size does not limit the work of
+ *   measuring them.
+ */
 const deepMeasures = new WeakMap();
 
 /** The simple values and seals in a value, and its other measures, with all that is under seals. */
@@ -194,7 +197,10 @@ const TO_SET = [
   ([items = list([])]) => kindOf(items) === DICT ? compound(SET, itemsOf(items)) : setOf(itemsOf(items)),
 ];
 
-/** By their names in the checked tree. @type {Record<string, Builtin>} */
+/**
+ * The built-in functions, by their names in the checked tree.
+ * @type {Record<string, Builtin>}
+ */
 export const BUILTINS = {
   abs: [1, 1, ([value]) => Math.abs(integer(value))],
   all: [1, 1, ([items]) => itemsOf(items).every(truth)],

@@ -5,7 +5,7 @@
 
 import { limits, mistake } from "./frame.js";
 
-/** Python reads no more digits than this, unless the base is a power of two. */
+/** The most digits that Python reads, unless the base is a power of two. */
 const MAX_DIGITS = 4_300;
 /** @type {Record<string, number>} */
 const PREFIXES = { "0b": 2, "0o": 8, "0x": 16 };

@@ -196,7 +196,7 @@ function ofSets(left, right, onSets) {
   return made(onSets(left, right));
 }
 
-/** The result of a bitwise operator is a Boolean if both operands are. */
+/** The result of a bitwise operator, as a Boolean if both operands are Booleans. */
 function ofBits(/** @type {Datum} */ left, /** @type {Datum} */ right, /** @type {number} */ result) {
   return made(typeof left === "boolean" && typeof right === "boolean" ? !!result : result);
 }
@@ -214,7 +214,7 @@ export function and(left, right) {
 }
 
 /**
- * Of equal items, Python takes that of the smaller set.
+ * The intersection of two sets. Of equal items, it takes that of the smaller set, as Python does.
  * @param {Value} one
  * @param {Value} other
  */

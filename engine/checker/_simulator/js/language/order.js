@@ -8,7 +8,7 @@ import { compound, DICT, isValue, LIST, RECORD, SEAL, SET, TEXT } from "./values
 
 /** @import { Datum, Value } from "./values.js" */
 
-/** A scan of so many items is faster than a binary search. */
+/** The most items for which a linear scan is faster than a binary search. */
 const FEW = 16;
 
 /**
@@ -24,7 +24,7 @@ export function equal(one, other) {
 }
 
 /**
- * The same, except that True differs from 1.
+ * Whether two values are equal, if True is taken to differ from 1.
  * @param {Datum} one
  * @param {Datum} other
  * @returns {boolean}

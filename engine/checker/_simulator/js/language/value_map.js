@@ -14,7 +14,7 @@ import { identical } from "./order.js";
 
 /** @template T */
 export class ValueMap {
-  /** @type {Map<number, Entry<T>>} By hash. */
+  /** @type {Map<number, Entry<T>>} The chain of entries for each hash. */
   #entries = new Map();
 
   /** @param {Value} key */

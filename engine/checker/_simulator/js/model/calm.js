@@ -15,12 +15,12 @@ import { has } from "./world.js";
 /** How a run ends, from the best to the clearest failure. An endless one neither ends nor repeats itself. */
 export const FINISHES = 0, ENDLESS = 1, STUCK = 2, VIOLATION = 3;
 
-/** With more messages in flight, a run is cut. The memory would not hold them for long. */
+/** The number of messages in flight above which a run is cut off, before they fill the memory. */
 const FLOOD = 100_000;
 
 /**
- * A run is cut after so many `timeouts`, `messages` in a row, or `steps` in all. Once only timers are left and
- * the goals are met, it is `watched` for so many more steps.
+ * When a run is cut off: after this many `timeouts`, `messages` in a row, or `steps` in all. Once only timers
+ * are left and the goals are met, it goes on for `watched` more steps.
  * @typedef {{ timeouts: number, messages: number, steps: number, watched: number }} Limits
  */
 
@@ -33,7 +33,7 @@ export class CalmRun {
   isOutOfRoom = false;
   /** The index of the next message in the queue. */
   #next = 0;
-  /** Without a service, the processes take turns to time out. */
+  /** The process that timed out last. Without a service, the processes take turns. */
   #lastTimeout = -1;
   /** The number of steps at the last state with an unmet goal, and before the last that undid finished work. */
   #unmetAt = -1;
@@ -100,7 +100,8 @@ export class CalmRun {
   }
 
   /**
-   * Once the work is done, it is no failure to outgrow a limit, as any log does if it is left to.
+   * The outcome of a run that has reached a broken state. Once the work is done, it is no failure to outgrow a
+   * limit, as any log does if it is left to.
    * @param {boolean} wasUnmet
    */
   #violation(wasUnmet) {
@@ -128,7 +129,7 @@ export class CalmRun {
   }
 
   /**
-   * The oldest message arrives, or else a timer runs out.
+   * The next event without faults: the oldest message arrives, or else a timer runs out.
    * @returns {Event | null}
    */
   #nextEvent() {
@@ -147,7 +148,7 @@ export class CalmRun {
   }
 
   /**
-   * A client that has its reply is done.
+   * The event in which a client that has its reply says that it is done, if there is such a client.
    * @param {History} history
    */
   #departure({ holding, service }) {
@@ -156,8 +157,8 @@ export class CalmRun {
   }
 
   /**
-   * Each waiting client asks each living server that it can, beginning with the one that replied last. Then the
-   * oldest timer runs out, and they ask again.
+   * The next event of a service whose network is empty. Each waiting client asks each living server that it
+   * can, beginning with the one that replied last. Then the oldest timer runs out, and they ask again.
    * @param {Service} service
    * @param {History} history
    */

@@ -16,7 +16,7 @@ export const CLIENT = -1;
  * The types of events. An `OUTPUT` is a reply or a deed in a service, and `DUE` is a start, restart or dawn.
  */
 export const MESSAGE = 0, TIMER = 1, CANCEL = 2, REQUEST = 3, OUTPUT = 4, DUE = 5;
-/** Those in which no handler runs. A `BELL` ends a round. */
+/** The types of events in which no handler runs. A `BELL` ends a round. */
 export const DEATH = 6, PARTITION = 7, HEAL = 8, BELL = 9;
 
 /**
@@ -41,7 +41,7 @@ export class Payload {
     this.whole = whole;
     this.kind = /** @type {Value} */ (whole.items[0]).text;
     this.values = whole.items.slice(1);
-    /** @type {Event[] | null} If it is interned, its events by sender and receiver. */
+    /** @type {Event[] | null} An interned payload's events, by sender and receiver. */
     this.events = null;
   }
 }

@@ -19,7 +19,7 @@ import { allocated, DICT, isCollection, list, record, text } from "../language/v
 /** Ends a run that has grown too large to go on, which is not the protocol's fault. */
 export const ABANDONED = Symbol("abandoned");
 
-/** With more processes, a scene is rarely seen twice. */
+/** The most processes for which scenes are cached. With more, a scene is rarely seen twice. */
 const SMALL_CAST = 6;
 
 /**
@@ -34,8 +34,8 @@ const SMALL_CAST = 6;
  */
 
 /**
- * What they see of all: each process, the values of the level's names once they are needed, and the result if
- * there is no history.
+ * What the goals see of a whole state: each process, the values of the level's names once they are needed, and
+ * the result if there is no history.
  * @typedef {{ people: Person[], names: Datum[] | null, judgement: Judgement | null }} Scene
  */
 

@@ -24,7 +24,7 @@ import { CLIENT, REQUEST } from "./events.js";
  * @property {Value | null} record what the goals read of it, once they have
  */
 
-/** It never changes. A longer one shares all that it can with it. */
+/** An immutable log of a service's requests, replies and other outputs. A longer one shares its data. */
 export class History {
   /** @type {Value | null} The lists that the goals read, once they have. */
   #entries = null;
@@ -48,7 +48,7 @@ export class History {
     this.entry = entry ?? null;
     /** @type {number} */
     this.length = earlier ? earlier.length + 1 : 0;
-    /** @type {Client[]} In the order of their tickets. */
+    /** @type {Client[]} The clients so far, in the order of their tickets. */
     this.clients = earlier?.clients ?? [];
     /** @type {Operation[]} The further replies to reads, each of which may see a later state. */
     this.rereads = earlier?.rereads ?? [];
@@ -60,7 +60,7 @@ export class History {
     this.hasUnaskedReply = earlier?.hasUnaskedReply ?? false;
     /** @type {Witness | null | undefined} An order that explains the replies, once it has been looked for. */
     this.witness = undefined;
-    /** @type {Client[]} Those without a reply. */
+    /** @type {Client[]} The clients without a reply. */
     this.waiting = earlier?.waiting ?? [];
     if (entry) this.#add(entry);
     if (earlier && this.clients !== earlier.clients) {

@@ -27,7 +27,7 @@ import { CLIENT, OUTPUT } from "./events.js";
  */
 /** @typedef {AnyWitness<Value>} Witness */
 
-/** One bit for each. */
+/** The most operations in a search, which needs one bit of an integer for each. */
 const MAX_OPERATIONS = 31;
 
 /**
@@ -66,7 +66,7 @@ export function linearization(operations, start, apply) {
   }
 }
 
-/** A service on one machine. */
+/** The sequential specification of a service: the same service on one machine. */
 export class Model {
   /** @type {ValueMap<Value>} Its states, so that equal ones are the same object. */
   #states = new ValueMap();
@@ -118,7 +118,7 @@ export class Model {
   };
 
   /**
-   * Whether a history is linearizable. It mostly is by adding to the order of the one before.
+   * Whether a history is linearizable. Extending the order for the history before it is usually enough.
    * @param {History} history
    */
   explains(history) {

@@ -28,7 +28,7 @@ export class Role {
     this.variables = data.variables.map((each) => ({ ...each, first: functions[each.first] }));
     this.crashes = data.crashes;
     this.deedLog = data.deedLog;
-    /** @type {Map<Datum, Code>} By the kind of their events. */
+    /** @type {Map<Datum, Code>} The handler for each kind of event. */
     this.handlers = new Map(data.handlers.map(([kind, at]) => [text(kind), functions[at]]));
     /** Each deed, with the variable that records it, and how many equal calls that holds. */
     this.deeds = Object.fromEntries(
@@ -89,7 +89,8 @@ export class Machine {
     this.arities = new Map(protocol.letters.map(([kind, count]) => [text(kind), count]));
     this.events = new Events(this.names.length, setup.faults.traitors.length > 0);
     /**
-     * @type {Map<Datum, { start: Event, cancel: Event }>[]} For each process, by names that are simple values.
+     * @type {Map<Datum, { start: Event, cancel: Event }>[]} Each process's timers, cached by name if that is a
+     *   simple value.
      */
     this.timers = this.names.map(() => new Map());
     this.constants = new Map(setup.constants.map(([name, value]) => [name, decoded(value)]));

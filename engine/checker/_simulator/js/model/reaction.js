@@ -33,19 +33,19 @@ export class Reaction {
     this.outputs = [];
     /** @type {symbol | null} */
     this.error = null;
-    /** @type {Line[]} If they are noted, the statements that have changed something. An error is the last. */
+    /** @type {Line[]} The statements that have changed something, if they are noted. An error is the last. */
     this.lines = [];
     /** @type {Datum[][]} The variables after each deed. */
     this.afterDeeds = [];
   }
 }
 
-/** Generated code calls these. They add to the reaction that is running. */
+/** The commands that generated code calls, such as `send`. They add to the reaction that is running. */
 class Commands {
   machine = /** @type {Machine} */ (/** @type {unknown} */ (null));
   reaction = /** @type {Reaction} */ (/** @type {unknown} */ (null));
 
-  /** Ends a line, if anything has changed since the last. */
+  /** Records a point at which a crash can come, if anything has changed since the last one. */
   note(always = false) {
     const { lines, outputs, before } = this.reaction;
     const last = lines.at(-1);
@@ -101,7 +101,7 @@ class Commands {
     if (frame.notesLines) this.note();
   }
 
-  /** A deed or a reply. A service has it in its history, and any other level in a variable. */
+  /** Records an output, such as a decision or a reply: in a service's history, or else in a variable. */
   output(/** @type {Value} */ name, /** @type {Datum[]} */ given) {
     const { machine, reaction } = this;
     const { variables } = frame;

@@ -32,7 +32,7 @@ function partsOf(value, opensSeals, found = []) {
 }
 
 /**
- * Those that are under no other.
+ * The seals in a value, except those inside other seals.
  * @param {Datum} value
  */
 export const sealsIn = (value) => partsOf(value, false).filter(isSeal);
@@ -94,7 +94,7 @@ export function substituted(value, changes) {
 }
 
 /**
- * A value in which a traitor has sealed all that the traitors have no other seal for.
+ * A copy of a value in which a traitor's own seal replaces each one that is not available.
  * @param {Datum} value
  * @param {Datum} traitor
  * @param {(seal: Value) => boolean} isAvailable

@@ -23,8 +23,8 @@ export const NO_CRASH = -1;
 const NONE = [];
 
 /**
- * The messages in flight are no part of it. Its arrays are replaced, and never changed, so a copy can share
- * them.
+ * The state of a run, without the messages in flight. Its arrays are replaced, and never changed, so a copy can
+ * share them.
  */
 export class State {
   /**
@@ -36,13 +36,13 @@ export class State {
     this.world = world;
     /** @type {Value[]} Each process's variables. */
     this.locals = other ? other.locals : world.firstLocals;
-    /** @type {Event[]} Those that are running, oldest first. */
+    /** @type {Event[]} The running timers, oldest first. */
     this.timers = other ? other.timers : NONE;
     /** @type {number} The dead processes, as bits. */
     this.down = other ? other.down : bitsOf(world.setup.away);
     /** @type {Event[]} The handlers that must run before anything else. */
     this.agenda = other ? other.agenda : world.due("start", this.down);
-    /** @type {number} Those on the smaller side of a partition, as bits. */
+    /** @type {number} The processes on the smaller side of a partition, as bits. */
     this.cutOff = other ? other.cutOff : 0;
     /** @type {number} */
     this.crashes = other ? other.crashes : 0;
@@ -60,7 +60,7 @@ export class State {
     this.judgement = other
       ? other.judgement
       : world.goals.judge(world.goals.sceneOf(this.locals, this.down), this.history);
-    /** @type {symbol | null} That of the code of any process. */
+    /** @type {symbol | null} The first error in the code of any process. */
     this.error = other ? other.error : null;
   }
 

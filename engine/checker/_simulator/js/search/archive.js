@@ -71,7 +71,7 @@ export class Archive {
   }
 
   /**
-   * A hash. It does not matter which of two peers is which, or how many are alike.
+   * Hashes the abstract state of a run. It does not matter which of two peers is which, or how many are alike.
    * @param {Value[]} locals
    */
   #situationOf(locals) {
@@ -90,7 +90,8 @@ export class Archive {
   }
 
   /**
-   * Strings and Booleans usually say which phase a process is in. Other values only count as set or not.
+   * Reduces a variable's value to a number for the abstract state. Strings and Booleans usually say which phase
+   * a process is in. Other values only count as set or not.
    * @param {Datum} value
    * @param {number} process
    */

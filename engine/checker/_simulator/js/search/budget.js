@@ -6,14 +6,14 @@
 import { allocated } from "../language/values.js";
 import { BUDGET } from "./tuning.js";
 
-/** Ends whatever is using a budget. */
+/** Thrown when a budget is used up. */
 export const OUT_OF_STEPS = Symbol("out of steps");
 
 export class Budget {
   steps = 0;
-  /** A run with more steps is abandoned. */
+  /** The number of steps beyond which a run is abandoned. */
   longestRun = Infinity;
-  /** Making a string is one operation, but takes as long as dozens of others. So it has its own limit. */
+  /** The limit on new strings. Making one counts as one operation, but takes as long as dozens of others. */
   maxStrings = Infinity;
 
   /**

@@ -14,7 +14,7 @@ import { CLIENTS } from "./tuning.js";
 export const WRITE = 0, READ = -1;
 
 /**
- * That of a run of a service.
+ * The history of a run, which must be that of a service.
  * @param {Run} run
  */
 export const historyOf = (run) => /** @type {History} */ (run.state.history);
@@ -31,7 +31,8 @@ export function newRequest(run, operation) {
 }
 
 /**
- * Mostly a new one that is no read. Otherwise a client asks again, perhaps although it was answered.
+ * Draws what a client says next: mostly a new request that is not a read. Otherwise a client is done, or asks
+ * again, perhaps although it was answered.
  * @param {Run} run
  * @param {Random} random
  */
@@ -49,7 +50,7 @@ export function randomRequest(run, random) {
 }
 
 /**
- * A client goes to this server, or if it cannot, to another.
+ * Delivers a client's request to this server, or if the client cannot go there, to another.
  * @param {Run} run
  * @param {number} server
  * @param {Payload} [request]

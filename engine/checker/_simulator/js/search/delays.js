@@ -113,15 +113,16 @@ export function supportIn({ network, steps, world: { machine: { names }, process
 }
 
 /**
- * Puts off the first deed for as long as possible, like the scheduler in the proof of FLP. It takes random
- * steps, and backtracks when one leads to a deed. That reaches a deadline, however the code counts toward it.
+ * Puts off the first output for as long as possible, like the scheduler in the proof of FLP. It takes random
+ * steps, and backtracks when one leads to an output. That reaches a deadline, however the code counts toward
+ * it.
  * @param {Run} start
  * @param {Random} random
  * @param {(run: Run) => void} finish judges a run that has got to a deed, or to the limit on its length
  */
 export function stall(start, random, finish) {
   const timeoutRate = random.pick(STALLING.timeoutRate);
-  /** The longest run without a deed, after each of its steps. */
+  /** The longest run without an output, after each of its steps. */
   let longest = [start];
   start.catchUp();
   for (let setbacks = 0; setbacks < STALLING.setbacks && longest.length < STALLING.steps; setbacks++) {

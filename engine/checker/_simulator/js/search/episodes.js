@@ -37,7 +37,7 @@ export class Episodes {
     run.catchUp();
   }
 
-  /** One episode. */
+  /** Plays one episode. */
   play() {
     const { run, random, habits } = this;
     const { network } = run;
@@ -80,7 +80,7 @@ export class Episodes {
   }
 
   /**
-   * The messages in flight arrive in a random order, or are delayed.
+   * Plays one wave: each message in flight arrives, in a random order, or is delayed.
    * @param {number[]} isolated
    */
   #wave(isolated) {
@@ -161,7 +161,7 @@ export class Episodes {
     return timer?.receiver ?? NOBODY;
   }
 
-  /** Only the messages of the last timeout stay in flight. */
+  /** Times a process out several times in a row. Only the messages of the last timeout stay in flight. */
   #timeOutOften() {
     const { run } = this;
     const process = this.#timeOut();
@@ -183,7 +183,7 @@ export class Episodes {
     return (event) => demandsChange ? this.run.changesState(event) : this.run.hasEffect(event);
   }
 
-  /** One or more requests, if possible at a server that does more than pass them on. */
+  /** Delivers one or more requests, if possible to a server that does more than pass them on. */
   #request() {
     const { run, random } = this;
     const { service } = historyOf(run);
@@ -203,7 +203,7 @@ export class Episodes {
     return server;
   }
 
-  /** A batch of delayed messages is in flight again. It is usually a recent one. */
+  /** Puts a batch of delayed messages in flight again, usually a recent one. */
   #resume() {
     const { network } = this.run;
     const [batch] = network.delayed.splice(-this.random.pick(EPISODES.ageOfResumedBatch), 1);
@@ -212,7 +212,7 @@ export class Episodes {
   }
 
   /**
-   * A late or repeated message, if possible one that changes its receiver's state.
+   * Delivers a late or repeated message, if possible one that changes its receiver's state.
    * @param {number} receiver or `NOBODY` for any
    */
   #deliverOld(receiver) {

@@ -14,7 +14,7 @@ import { PLAYS } from "./tuning.js";
 /** @import { Run } from "./run.js" */
 
 /**
- * A `talk`, or an attempt to `lead`, ends after so many `messages`.
+ * Performs one instruction of a play. `messages` limits the length of a `talk`, or of an attempt to `lead`.
  * @param {Run} run
  * @param {Instruction} instruction
  */
@@ -82,8 +82,8 @@ const anyHasChanged = (run, processes, before) =>
   run.state.locals.some((each, at) => has(processes, at) && each !== before[at]);
 
 /**
- * They read each other's messages until there are none, or one of them does a deed. If it `stalls`, the message
- * that would cause that deed is held back, or else the last one.
+ * Delivers the messages within a group until there are none, or a member produces an output. If it `stalls`,
+ * the message that would cause that output is held back, or else the last one.
  * @param {Run} run
  * @param {number} group
  * @param {number} messages
@@ -106,8 +106,8 @@ function talk(run, group, messages, stalls) {
 }
 
 /**
- * Timeouts and messages in a group, until the others have heard its first server, and that would take a write.
- * A server that only passes a request on, or only queues it, has not got that far.
+ * Tries to make a group's first server the leader. It plays timeouts and messages until the others have heard
+ * that server, and it would take a write. One that only passes a request on, or queues it, is not there yet.
  * @param {Run} run
  * @param {number[]} group
  * @param {number} messages
@@ -147,7 +147,7 @@ function wake(run, server) {
 }
 
 /**
- * Round trips with some others only, and timeouts, until a process's messages change a receiver.
+ * Plays a process's timeouts, and its round trips with the `others` only, until its messages change a receiver.
  * @param {Run} run
  * @param {number} process
  * @param {number} others
@@ -192,7 +192,7 @@ export function improvise(run, random, leader) {
 }
 
 /**
- * With this chance, an instruction is cut short after a few messages.
+ * Draws the limit on an instruction's messages. With the given chance, it is only a few.
  * @param {Random} random
  * @param {number} chance
  */

@@ -5,24 +5,24 @@
 
 /** @import { Event } from "../model/events.js" */
 
-/** A message is listed as sent again, unless it is among so many of the latest. */
+/** How many of the latest sent messages are checked for a duplicate before another is listed. */
 const RECENT = 24;
 
 export class Network {
   /**
-   * An empty one, or a copy.
+   * Creates an empty network, or a copy of another.
    * @param {Network} [other]
    */
   constructor(other) {
-    /** @type {Event[]} Those that are neither delivered nor delayed yet, oldest first. */
+    /** @type {Event[]} The messages that are neither delivered nor delayed yet, oldest first. */
     this.inFlight = other ? other.inFlight.slice() : [];
     /** @type {Event[][]} Batches that were passed over, oldest first. */
     this.delayed = other ? other.delayed.slice() : [];
     /** @type {(Event[] | null)[]} For each process, its latest messages, if they were all delayed. */
     this.unheard = other ? other.unheard.slice() : [];
-    /** @type {Event[]} Those that a play has held back one by one. */
+    /** @type {Event[]} The messages that a play has held back one by one. */
     this.stalled = other ? other.stalled : [];
-    /** @type {Event[]} All so far. A copy shares them until it adds one. */
+    /** @type {Event[]} All messages sent so far. A copy shares the array until it adds one. */
     this.sent = other ? other.sent : [];
     this.ownsSent = !other;
     if (other) other.ownsSent = false;
@@ -61,7 +61,7 @@ export class Network {
   }
 
   /**
-   * The same for the oldest wanted message.
+   * Removes the oldest wanted message from those in flight, and returns it.
    * @param {(message: Event) => boolean} isWanted
    */
   takeFirst(isWanted) {

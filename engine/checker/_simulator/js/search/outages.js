@@ -21,16 +21,18 @@ import { OUTAGES } from "./tuning.js";
 export const BLACKOUT = { loses: () => true, slow: 0 };
 
 /**
- * Some processes hear nothing and do nothing.
+ * The outage in which some processes hear nothing and do nothing.
  * @param {number} cutOff
  * @returns {Outage}
  */
 export const partition = (cutOff) => ({ loses: (message) => has(cutOff, message.receiver), slow: cutOff });
 
 /**
- * All messages of one kind are lost, or one process times out alone and nobody hears it. On a map, a process
- * depends on a few neighbours, so it may also hear nothing while all the others go on.
- * @param {World} world @returns {Outage[]}
+ * Lists the outages that affect only part of a system. All messages of one kind are lost, or one process times
+ * out alone and nobody hears it. On a map, a process depends on a few neighbours, so it may also hear nothing
+ * while all the others go on.
+ * @param {World} world
+ * @returns {Outage[]}
  */
 export function partialOutages({ processes, machine, setup }) {
   return [

@@ -1,6 +1,6 @@
 /**
- * A deed or a reply is a promise. A probe isolates or crashes its process in a copy of the run, and sees
- * whether the others contradict it.
+ * Probes whether a process's output, such as a decision or a reply, can still be contradicted. A probe isolates
+ * or crashes that process in a copy of the run, and lets the others go on.
  * @module
  */
 
@@ -13,7 +13,7 @@ import { OUTAGES, PROBES } from "./tuning.js";
 /** @import { Run } from "./run.js" */
 
 /**
- * If the doer relies on a group of three or more, one of those is cut off too.
+ * Probes a run's latest output. If its process relies on a group of three or more, one of those is cut off too.
  * @param {Run} run
  */
 export function probe(run) {
@@ -43,7 +43,7 @@ function waitForDeed(run, cutOff, doerCrashes) {
 }
 
 /**
- * A new client reads at each other server, while the doer is cut off.
+ * Lets a new client read at each other server, while the one with the latest output is cut off.
  * @param {Run} run
  */
 function readElsewhere(run) {
@@ -64,7 +64,7 @@ function readElsewhere(run) {
 }
 
 /**
- * A server gets new requests, and hears nothing but old messages. If it then replies, that is probed.
+ * Gives a server new requests and only old messages, in a copy of the run. If it then replies, that is probed.
  * @param {Run} run
  * @param {Random} random
  */
@@ -91,7 +91,7 @@ export function probeWithOldMessages(run, random) {
 }
 
 /**
- * Old messages of a server with a waiting client arrive again. Their receiver may ignore them, and still
+ * Delivers old messages of a server with a waiting client again. Their receiver may ignore them, and still
  * answer. If the conversation that follows leads to a reply, that is probed.
  * @param {Run} run
  * @param {Random} random

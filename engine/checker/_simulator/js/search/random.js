@@ -28,7 +28,7 @@ export class Random {
   }
 
   /**
-   * From `least` to `most`.
+   * An integer from `least` to `most`, inclusive.
    * @param {number} least
    * @param {number} most
    */
@@ -87,9 +87,10 @@ export class Random {
   }
 
   /**
-   * One value from each list. Each run gets habits of its own like this, because without some faults, the
-   * others go deeper (swarm testing, Groce et al. 2012).
-   * @template {Record<string, readonly unknown[]>} Options @param {Options} options
+   * Draws one value from each list of options. Each run gets such settings ("habits") of its own, because
+   * without some faults, the others go deeper (swarm testing, Groce et al. 2012).
+   * @template {Record<string, readonly unknown[]>} Options
+   * @param {Options} options
    */
   habits(options) {
     /** @type {Record<string, unknown>} */

@@ -16,7 +16,7 @@ import { RECOVERY } from "./tuning.js";
 
 /** @import { Run } from "./run.js" */
 
-/** Judges the runs of one world, and remembers the states that recover. */
+/** Checks whether the runs of one world recover once the faults stop, and caches the states that do. */
 export class Recovery {
   /** @type {Set<number>} */
   #finishing = new Set();
@@ -24,7 +24,9 @@ export class Recovery {
   steps = 0;
   #watched = 0;
 
-  /** With `alwaysWatches`, no share of the steps limits that. */
+  /**
+   * Creates a checker. If it `alwaysWatches`, watching finished work is not limited to a share of the steps.
+   */
   constructor(alwaysWatches = false) {
     this.alwaysWatches = alwaysWatches;
   }

@@ -44,14 +44,14 @@ export function unlessAbandoned(attack) {
   }
 }
 
-/** A step throws a `Failure`, `ABANDONED` or `OUT_OF_STEPS`. */
+/** A simulated run. Each step may throw a `Failure`, `ABANDONED` or `OUT_OF_STEPS`. */
 export class Run {
   /** @type {WeakMap<World, Run>} The run that a world's new runs go on from, if there is one. */
   static openings = new WeakMap();
 
   /** The processes that crash in their next handler that can be left half done, as bits. */
   fragile = 0;
-  /** @type {{ random: Random, chance: number } | null} The chance that any handler is. */
+  /** @type {{ random: Random, chance: number } | null} The chance that any handler crashes half way. */
   tearing = null;
   /** Whether the search watches its comparisons and new lines. */
   isSteered = false;
@@ -73,7 +73,7 @@ export class Run {
     this.lastStep = other ? other.lastStep : null;
     /** @type {number} */
     this.length = other ? other.length : 0;
-    /** @type {number} The number of steps with a deed or a reply. */
+    /** @type {number} The number of steps with an output, such as a decision or a reply. */
     this.deeds = other ? other.deeds : 0;
     /** @type {number} The process that took the last of those. */
     this.doer = other ? other.doer : 0;
@@ -129,7 +129,7 @@ export class Run {
   }
 
   /**
-   * A step, and all that is due after it.
+   * Takes a step, and all that is due after it.
    * @param {Event} event
    */
   handle(event) {
@@ -160,7 +160,7 @@ export class Run {
   }
 
   /**
-   * A process's timers run out until it sends something, since it may be counting ticks.
+   * Fires a process's timers until it sends something, since it may be counting ticks.
    * @param {number} process
    */
   timeOut(process) {
@@ -173,7 +173,7 @@ export class Run {
   // Crashes.
 
   /**
-   * From now on, a handler may crash half way. Those of a copy do not.
+   * Lets each later handler crash half way, with this chance. A copy of the run does not inherit that.
    * @param {Random} random
    * @param {number} chance
    */
@@ -191,7 +191,8 @@ export class Run {
   }
 
   /**
-   * A crash interrupts a handler before its first line, so something must happen to the process.
+   * Crashes and restarts a process, if possible. That needs an event whose handler the crash can interrupt
+   * before its first line.
    * @param {number} process
    */
   crash(process) {
@@ -229,7 +230,7 @@ export class Run {
   }
 
   /**
-   * The moments in a handler after a message or a write, and before its last write or deed.
+   * The moments in a handler after a message or a write, and before its last write or output.
    * @param {Event} event
    */
   #halfDone(event) {
@@ -304,7 +305,7 @@ export class Run {
   }
 
   /**
-   * Whether it would change them, and also send a message to another process.
+   * Whether an event would change its receiver's variables, and also cause an output or a message to another.
    * @param {Event} event
    */
   startsWork(event) {
@@ -316,7 +317,7 @@ export class Run {
   }
 
   /**
-   * Whether it would cause a new deed, outside a service.
+   * Whether an event would cause a new output, outside a service.
    * @param {Event} event
    */
   causesDeed(event) {
@@ -324,7 +325,7 @@ export class Run {
   }
 
   /**
-   * Whether it would do anything at all.
+   * Whether an event would do anything at all.
    * @param {Event} event
    */
   hasEffect(event) {

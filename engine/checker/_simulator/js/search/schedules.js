@@ -21,7 +21,7 @@ const STIMULI = /** @type {const} */ (["timeout", "lie", "death", "newClient", "
 
 /** A random run on reliable links. */
 export class Schedule {
-  /** @type {Map<number, number>} Those of the links or the messages, as far as they have been drawn. */
+  /** @type {Map<number, number>} The speeds of the links or the messages, as far as they have been drawn. */
   #speeds = new Map();
 
   /**
@@ -74,7 +74,7 @@ export class Schedule {
   }
 
   /**
-   * Those of the `STIMULI`. One that is impossible now has none, so that no step is wasted.
+   * Appends the rate of each of the `STIMULI`. An impossible one gets 0, so that no step is wasted.
    * @param {number[]} rates
    */
   #addRates(rates) {
@@ -134,7 +134,7 @@ export class Schedule {
 }
 
 /**
- * One message is late, with any that must stay behind it. All others arrive, and then timers run out.
+ * Holds one message back, with any that must stay behind it. All others arrive, and then timers run out.
  * @param {Run} run
  * @param {Event} late
  */
@@ -152,7 +152,8 @@ export function overtake(run, late) {
 }
 
 /**
- * Every message arrives in order, unless a partition stops it. Only the requests and faults are random.
+ * Plays a run in which every message arrives in order, unless a partition stops it. Only the requests and
+ * faults are random.
  * @param {Run} run
  * @param {Random} random
  * @param {Steering} steering

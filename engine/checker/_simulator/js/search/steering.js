@@ -32,7 +32,7 @@ class Threshold {
   }
 
   /**
-   * Returns whether the run is closer than any before.
+   * Saves a run if it is among the closest to the threshold. Returns whether it is closer than any before.
    * @param {number} gap
    * @param {Run} run
    */
@@ -53,7 +53,7 @@ class Threshold {
 }
 
 /**
- * There are few clients, so a run is better if it has more of them left.
+ * A run's length, plus a penalty for each client that it has used, since there are few of them.
  * @param {Run} run
  */
 const costOf = (run) => run.length + STEERING.stepsPerClient * (run.state.history?.clients.length ?? 0);
@@ -104,7 +104,8 @@ export class Steering {
   }
 
   /**
-   * Call this whenever a steered run could be resumed. It may take more steps.
+   * Saves a run that has reached a new line or neared a threshold, and may repeat the event that got it closer.
+   * Call this whenever a steered run could be resumed.
    * @param {Run} run
    */
   observe(run) {
@@ -145,7 +146,7 @@ export class Steering {
   }
 
   /**
-   * The same timer, or the same request by a new client. Returns whether that is possible.
+   * Repeats an event: the same timer, or the same request by a new client. Returns whether that is possible.
    * @param {Run} run
    * @param {Event} event
    */

@@ -52,7 +52,7 @@ export class Storytellers extends Traitors {
    * @type {Map<Story, Map<string, Payload[]>>} For each story, the messages that can be part of it, by kind.
    */
   #models = new Map();
-  /** @type {Map<Payload, Datum[]>} The words of each. */
+  /** @type {Map<Payload, Datum[]>} The words in each model message. */
   #words = new Map();
   /** @type {Datum[]} */
   #vocabulary = [];
@@ -63,7 +63,7 @@ export class Storytellers extends Traitors {
    *   run.
    */
   #worked = new Map();
-  /** @type {Story[]} That of each process in this run. */
+  /** @type {Story[]} The story that each process is told in this run. */
   #stories = [];
   #isDivided = false;
   /** In a divided run, the kind of lie that comes with every story, for its receiver to pass them all on. */
@@ -75,7 +75,7 @@ export class Storytellers extends Traitors {
    */
   constructor(world, random) {
     super(world, random);
-    /** Without it, a chain of seals would grow from run to run, up to the limits of the language. */
+    /** The most words in a model. Otherwise a chain of seals would grow from run to run, up to the limits. */
     this.maxLength = 2 * Math.max(0, ...world.forged.map(lengthOf));
     for (const payload of world.forged) this.#addModel(payload);
   }
@@ -120,7 +120,8 @@ export class Storytellers extends Traitors {
   }
 
   /**
-   * The traitors keep silent, or lie to one process only, to some, or to all alike. @override
+   * Draws a receiver for each lie of the next round: nobody, one process only, some, or all alike.
+   * @override
    * @param {number[]} loyal
    */
   receiversInRound(loyal) {
@@ -131,7 +132,9 @@ export class Storytellers extends Traitors {
   }
 
   /**
-   * What loyal processes make of a mutation is no model, or there would soon be little else. @override
+   * Keeps loyal messages as models for lies. Runs with mutations are skipped, or what loyal processes make of
+   * those would soon crowd out the rest.
+   * @override
    * @param {Event[]} messages
    */
   remember(messages) {
@@ -199,7 +202,7 @@ export class Storytellers extends Traitors {
   }
 
   /**
-   * Any model can be made to fit a story.
+   * Invents a lie for a story from a model message. Any model can be made to fit.
    * @param {Run} run
    * @param {Story} story
    */
@@ -239,7 +242,7 @@ export class Storytellers extends Traitors {
   }
 
   /**
-   * This can repeat a signer, or leave out the one who should be first.
+   * A message in which traitors replace some names. This can repeat a signer, or leave out the rightful first.
    * @param {Payload} payload
    */
   #withOtherSigners(payload) {
@@ -248,7 +251,7 @@ export class Storytellers extends Traitors {
   }
 
   /**
-   * With many copies of one item in place of each list, for code that counts seals instead of signers.
+   * A message with copies of one item in place of each list, to fool code that counts seals instead of signers.
    * @param {Payload} payload
    */
   #padded({ whole }) {
@@ -262,8 +265,8 @@ export class Storytellers extends Traitors {
   }
 
   /**
-   * With a name that nobody has, and no seal, for a signer whose seal is missing. `sealer` then returns None,
-   * which may well be that name.
+   * A message in which a signer whose seal is missing gets a name that nobody has, and no seal. `sealer` then
+   * returns None, which may well be that name.
    * @param {Run} run
    * @param {Payload} payload
    */
@@ -278,7 +281,7 @@ export class Storytellers extends Traitors {
   }
 
   /**
-   * With another word throughout, with a seal from elsewhere, or with any mutation outside its seals.
+   * A message with another word throughout, with a seal from elsewhere, or with any mutation outside its seals.
    * @param {Run} run
    * @param {Payload} payload
    */

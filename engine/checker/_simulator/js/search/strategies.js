@@ -60,12 +60,12 @@ export class Strategies {
 
   // Networks that lose nothing.
 
-  /** Whole runs in rounds. */
+  /** Plays whole runs in synchronous rounds. */
   rounds() {
     this.#repeatedly(() => this.#newRun(), (run) => this.traitors.playRounds(run));
   }
 
-  /** Whole runs on reliable links. */
+  /** Plays whole runs on reliable links, in random orders. */
   schedules() {
     this.#repeatedly(
       () => this.#steeredRun(),
@@ -73,22 +73,22 @@ export class Strategies {
     );
   }
 
-  /** On reliable links, runs in which the enemy backs one cause and then another. */
+  /** Plays runs on reliable links in which the enemy promotes one value, and then its rival. */
   ballots() {
     this.#contest().explore();
   }
 
-  /** Runs in which traitors go on lying after the weather has cleared. */
+  /** Plays runs in which traitors go on lying after the other faults have stopped. */
   harassment() {
     this.#contest().harass();
   }
 
-  /** Whole runs of a service in a timely weather. */
+  /** Plays whole runs of a service whose messages arrive in order, and before any timeout. */
   timely() {
     this.#repeatedly(() => this.#steeredRun(), (run) => timelyRun(run, this.random, this.steering));
   }
 
-  /** On reliable links, each message in turn is very late. Random schedules are too short for that. */
+  /** Makes each message in turn very late, on reliable links. Random schedules are too short for that. */
   stragglers() {
     const calm = this.#newRun();
     const { network } = calm;
@@ -103,7 +103,7 @@ export class Strategies {
     }
   }
 
-  /** On reliable links, short runs of episodes, which go on from the rarest situations so far. */
+  /** Plays short runs of episodes on reliable links, which go on from the rarest situations so far. */
   races() {
     const { random } = this;
     const archive = new Archive(this.world);
@@ -117,12 +117,12 @@ export class Strategies {
     });
   }
 
-  /** On reliable links, runs in which nobody gets to a deed for a long time. */
+  /** Plays runs on reliable links in which no process gets to an output for a long time. */
   stalling() {
     for (;;) unlessAbandoned(() => stall(this.#newRun(), this.random, (run) => this.#checkRecovery(run)));
   }
 
-  /** Whole runs in which traitors tell stories about two values that are easily confused. */
+  /** Plays whole runs in which traitors lie about two values that are easily confused. */
   lookalikes() {
     this.traitors = new Confusers(this.world, this.random);
     if (this.world.setup.rounds) this.rounds();
@@ -131,12 +131,12 @@ export class Strategies {
 
   // Asynchronous networks.
 
-  /** Short runs of episodes, which go on from the rarest situations so far. */
+  /** Plays short runs of episodes, which go on from the rarest situations so far. */
   episodes() {
     this.#explore(() => this.#newRun(), Infinity);
   }
 
-  /** Each play as it is written, and then with random edits. */
+  /** Tries each of the level's known attacks (plays) as it is written, and then with random edits. */
   playbook() {
     const { world, random } = this;
     const { plays } = world.setup;
@@ -151,7 +151,7 @@ export class Strategies {
     }
   }
 
-  /** Plays with bursts of requests, and episodes, in a service that has already done some work. */
+  /** Tries plays with bursts of requests, and episodes, on a service that has already done some work. */
   underLoad() {
     const { world, random, world: { setup: { plays } } } = this;
     world.hasBursts = world.setup.allowsBursts;
@@ -171,7 +171,7 @@ export class Strategies {
     });
   }
 
-  /** Long outages, and each play from some moments in them, when the counters are high. */
+  /** Tries long outages, and each play from some moments in them, when the counters are high. */
   outages() {
     const { world, random } = this;
     const moments = this.#momentsIn(this.#allOutages().filter((_, at) => this.isOwn(at)));
@@ -181,7 +181,7 @@ export class Strategies {
     }
   }
 
-  /** Episodes from moments in a few outages. */
+  /** Plays episodes from moments in a few outages. */
   afterOutages() {
     const { random } = this;
     const moments = this.#momentsIn(random.sample(this.#allOutages(), OUTAGES.perJob), false);
@@ -191,9 +191,7 @@ export class Strategies {
     }
   }
 
-  /**
-   * Each process in turn is not heard, and no timer runs out. Messages to oneself can then serve as a clock.
-   */
+  /** Silences each process in turn, while no timer runs out. Messages to oneself can then serve as a clock. */
   silences() {
     const { maxMessages, patience } = this.world.rules;
     const deliver = (/** @type {Run} */ run, /** @type {number} */ unheard, /** @type {number} */ limit) =>
@@ -207,7 +205,7 @@ export class Strategies {
     for (const process of this.world.processes) deliver(this.#newRun(), process, patience * maxMessages);
   }
 
-  /** Each process in turn dies, after its first messages have reached just one of its receivers. */
+  /** Kills each process in turn, after its first messages have reached just one of its receivers. */
   earlyDeaths() {
     const start = this.#newRun();
     start.catchUp();
@@ -295,7 +293,8 @@ export class Strategies {
   }
 
   /**
-   * Its last deed is probed again at the end, since a later step may have undone what that relied on.
+   * Performs a play, and probes each output. Its last output is probed again at the end, since a later step may
+   * have undone what that relied on.
    * @param {Instruction[]} play
    * @param {Run} run
    */
@@ -325,7 +324,8 @@ export class Strategies {
   }
 
   /**
-   * A service gets a client to answer, and then some processes may die.
+   * Throws a `Failure` unless a copy of the run recovers. First a service gets a client to answer, and some
+   * processes may die.
    * @param {Run} run
    */
   #checkRecovery(run) {

@@ -145,7 +145,7 @@ export class Traitors {
   }
 
   /**
-   * A whole run in rounds.
+   * Plays a whole run in synchronous rounds.
    * @param {Run} run
    */
   playRounds(run) {

@@ -5,12 +5,12 @@
  */
 
 export const BUDGET = {
-  /** So many operations of handlers and goals count as one more step, so heavy handlers get fewer steps. */
+  /** How many operations of handlers and goals count as one more step. So heavy handlers get fewer steps. */
   operationsPerStep: 400,
-  /** A job ends early if its values have needed this many words of memory, which it might all keep. */
+  /** The words of memory that a job's values may need, all of which it might keep, before it ends early. */
   maxWords: 24_000_000,
   wordsPerExtraStep: 300,
-  /** Code that makes no more strings than this in an average step never reaches a job's limit on them. */
+  /** The strings in an average step that do not count toward a job's limit on them. */
   freeStringsPerStep: 16,
   /** What it costs to make up a lie with seals, besides trying it. */
   stepsPerInvention: 2,
@@ -26,7 +26,7 @@ export const RECOVERY = {
   watchedShare: 0.15,
   chanceOfCheck: 0.5,
   chanceOfAnotherDeath: 0.75,
-  /** Even if some are still waiting. */
+  /** The chance that a new client comes before a recovery, even if some are still waiting. */
   chanceOfAnotherClient: 0.3,
 };
 
@@ -43,20 +43,20 @@ export const STEERING = {
   /** The part of the steps that may go to runs from where a line or a threshold was reached or approached. */
   share: 0.3,
   chanceOfThreshold: 0.7,
-  /** A comparison is steered toward if its sides begin this far apart. */
+  /** How far apart the sides of a comparison must begin for the search to steer toward it. */
   minGap: 3,
   maxGap: 5_000,
-  /** A run is saved for so many of the closest distances to each threshold. */
+  /** For how many of the closest distances to each threshold a run is saved. */
   distances: 6,
-  /** An event is repeated until it has failed this often in a row to get closer. */
+  /** How often in a row a repeated event may fail to get closer. */
   misses: 3,
   chanceOfDeliveriesInBetween: 0.5,
-  /** Of two runs that come as close, the one with fewer clients is better, unless it has so many more steps. */
+  /** How many steps weigh as much as one client, in choosing between two runs that come as close. */
   stepsPerClient: 1_000,
 };
 
 export const EPISODES = {
-  /** Those that follow from a situation, before the next is chosen. */
+  /** The number of episodes that follow from a situation, before the next is chosen. */
   count: 6,
   /** The most waves in an episode, and the most messages in a wave. Further ones are delayed. */
   maxWaves: 12,
@@ -69,7 +69,7 @@ export const EPISODES = {
   chanceOfSameLeader: 0.3,
   chanceOfResendingUnheard: 0.9,
   chanceOfDelayedBeforeRepeated: 0.6,
-  /** That a message or a request is only used if it changes its receiver's variables. */
+  /** The chance that a message or a request is only used if it changes its receiver's variables. */
   chanceOfDemandingChange: 0.75,
   chanceOfTurnInsteadOfIgnoredRequest: 0.8,
   isolatedInFirstWave: [1, 1, 1, 2],
@@ -95,28 +95,28 @@ export const EPISODE_HABITS = {
   /** The numbers of waves in an episode that stops early. Two are a round trip. */
   waves: [[0, 1, 1, 2, 2, 2, 3, 3, 4], [2, 2, 4], [2, 4, 4]],
   chanceOfStoppingEarly: [0.6, 0.9, 1],
-  /** That it begins while messages are in flight. */
+  /** The chance that an episode begins while messages are in flight. */
   chanceOfOverlap: [0, 0, 0.3],
-  /** That a minority hears nothing of it, and that this changes with the next wave. */
+  /** The chance that a minority hears nothing of it, and that this changes with the next wave. */
   chanceOfIsolation: [0.4, 0.8, 1],
   chanceOfNewMinority: [0, 0.5, 1, 1],
   chanceOfDelay: [0, 0, 0.3],
-  /** That an old message arrives before a new one. */
+  /** The chance that an old message arrives before a new one. */
   chanceOfOldMessage: [0, 0, 0.1, 0.3],
-  /** In a service, that it is a random instruction. */
+  /** The chance that an episode of a service is a random instruction. */
   chanceOfInstruction: [0, 0.5, 0.9],
   chanceOfCrashMidway: [0, 0, 0.2, 0.5],
-  /** In a service, that it is followed by `probeWithOldMessages`. */
+  /** The chance that an episode of a service is followed by `probeWithOldMessages`. */
   chanceOfOldMessageProbe: [0, 0.05, 0.3],
 };
 
 export const PROBES = {
-  /** How long the others get to do a deed of their own. */
+  /** How long the others get to produce an output of their own. */
   timeouts: 4,
   newRequests: [0, 1, 1, 2, 3],
   maxOldMessages: 12,
   chanceOfReadingOwnMessages: 0.5,
-  /** One of so many recent messages arrives, and then so many old ones each start a conversation. */
+  /** How many recent messages the first is drawn from, and how many old ones then each start a conversation. */
   recentMessages: 4,
   conversations: 3,
   conversationLength: [1, 3, 5],
@@ -142,7 +142,7 @@ export const PLAYS = {
   /** The most timeouts in a row with which a process is made to send something, and to `lead`. */
   ticks: 25,
   elections: 6,
-  /** That a play keeps its instructions, and has crashes in the middle of handlers instead. */
+  /** The chance that a play keeps its instructions, and has crashes in the middle of handlers instead. */
   chanceOfCrashesOnly: 0.3,
   chanceOfCrashMidway: [0.2, 0.5],
   chanceOfShortTalk: [0, 0, 0.25],
@@ -152,16 +152,18 @@ export const PLAYS = {
   editWeights: { add: 2, replace: 1, remove: 1 },
   newInstructionWeights: { repeated: 1, borrowed: 3, fault: 1 },
   verbWeights: { lead: 4, request: 5, retry: 1, talk: 5, deliver: 2, delay: 1, crash: 1, tear: 1, timeout: 1 },
-  /** That a random instruction is at the same server as the last, unless it is `lead`, and if it is. */
+  /**
+   * The chance that a random instruction is at the same server as the last, unless it is `lead`, and if it is.
+   */
   chanceOfSameLeader: 0.7,
   chanceOfLeadingAgain: 0.1,
 };
 
 export const CLIENTS = {
-  /** The most that wait at once. Any of their requests may have taken effect, in any order. */
+  /** The most clients that wait at once. Any of their requests may have taken effect, in any order. */
   maxWaiting: 5,
   chanceOfDone: 0.4,
-  /** That a new request may be a read. */
+  /** The chance that a new request may be a read. */
   chanceOfAnyOperation: 0.4,
   chanceOfNewRequest: 0.8,
   chanceOfRetryByWaiting: 0.7,
@@ -171,34 +173,34 @@ export const CLIENTS = {
 
 export const TIMELY_HABITS = {
   steps: [20, 60, 150],
-  /** That something else happens although a message is in flight. */
+  /** The chance that something else happens although a message is in flight. */
   chanceOfInterruption: [0, 0.1, 0.3],
   chanceOfFault: [0.05, 0.15, 0.3],
   chanceOfTimeout: [0.5],
 };
 
 export const TIMELY_FAULTS = {
-  /** That a partition ends, although it could still cut off another process. */
+  /** The chance that a partition ends, although it could still cut off another process. */
   chanceOfHealing: 0.3,
   /** How many of the processes that may die the victim is drawn from. */
   mortalChoices: [1, Infinity],
 };
 
 export const SCHEDULES = {
-  /** With so many messages in flight, nothing happens until one has arrived. */
+  /** The number of messages in flight at which nothing else happens until one has arrived. */
   backlog: 24,
   chanceOfNewSpeeds: 0.03,
-  /** That the messages which one has overtaken follow it at once, when they do the most harm. */
+  /** The chance that the messages which one has overtaken follow it at once, when they do the most harm. */
   chanceOfStaleMessagesNext: 0.5,
-  /** So many of a run's first messages are each held back, for up to so many steps of the others. */
+  /** How many of a run's first messages are each held back, and for how many steps at most. */
   stragglers: 60,
   overtakingSteps: 500,
 };
 
 export const SCHEDULE_HABITS = {
-  /** After these, all remaining messages arrive in order. */
+  /** The number of random steps, after which all remaining messages arrive in order. */
   steps: [15, 40, 90],
-  /** Each link, or else each message, gets one of these. The rates below are on the same scale. */
+  /** The speeds that each link, or else each message, draws from. The rates below are on the same scale. */
   speeds: [[1], [1, 1, 0.1, 0.002], [1, 0.02]],
   hasSpeedPerMessage: [false, true],
   timeoutRate: [0.01, 0.1, 0.5],
@@ -207,16 +209,16 @@ export const SCHEDULE_HABITS = {
   newClientRate: [0.1, 0.3, 1, 3],
   retryRate: [0.02, 0.2],
   doneRate: [0.03, 0.3, 1],
-  /** Often it takes silence after a few lies to leave somebody out. */
+  /** The most lies in a run. Often it takes silence after a few lies to leave somebody out. */
   maxLies: [1, 2, 3, 4, 6, 8, 12, 30],
-  /** After the last client, the slow messages reach servers that have nothing to do. */
+  /** The most new clients. After the last, the slow messages reach servers that have nothing to do. */
   maxClients: [3, 3, 4, 4, 5, 6, 8, 16],
 };
 
 export const RACES = {
   timeoutsInARow: [1, 1, 2],
   episodes: 4,
-  /** With so many messages in flight, no timer runs out. With twice as many, an episode ends. */
+  /** The number of messages in flight at which no timer runs out. With twice as many, an episode ends. */
   backlog: 48,
   isolatedInFirstWave: [0, 1, 1, 1, 2],
   isolatedInLaterWaves: [0, 1, 2, 2],
@@ -226,7 +228,7 @@ export const RACE_HABITS = {
   chanceOfTimeout: [0.3, 0.7, 0.95],
   waves: [[1, 2, 3, 4], [2, 3, 3, 4], [3, 4, 12]],
   chanceOfNewMinority: [0.5, 1, 1],
-  /** Whether a message that would cause a deed is held back, so that rival attempts go on. */
+  /** Whether a message that would cause an output is held back, so that rival attempts go on. */
   postponesDeeds: [false, true],
 };
 
@@ -234,7 +236,7 @@ export const STALLING = {
   /** The most steps of a run. */
   steps: 1_500,
   timeoutRate: [0.02, 0.3, 1],
-  /** It starts again after so many deeds without getting further. Each may take it one more step back. */
+  /** The tries without getting further after which the search restarts. Each may go one more step back. */
   setbacks: 80,
   backtrack: 16,
   stepsAfterDeed: [0, 4, 12],
@@ -248,19 +250,19 @@ export const LOAD = {
   runs: 20,
   chanceOfEdits: 0.5,
   burst: [1, 1, 2, 3, 4, 6, 9, 12],
-  /** That an instruction is followed by `probeWithOldConversations`. */
+  /** The chance that an instruction is followed by `probeWithOldConversations`. */
   chanceOfProbe: 0.7,
 };
 
 export const LIES = {
-  /** How many are drawn, to find one that its receiver does not ignore. */
+  /** How many lies are drawn, to find one that its receiver does not ignore. */
   tries: 6,
   chanceOfMutation: [0, 0, 0.3, 0.8],
-  /** That it is a message that a loyal process has sent. */
+  /** The chance that a lie is a message that a loyal process has sent. */
   chanceOfLoyalMessage: 0.5,
   /** How many of the forged messages of a kind it is drawn from. The first have no odd values. */
   forgedChoices: [2, 4, 16, Infinity],
-  /** The most to one process in one round. */
+  /** The most lies to one process in one round. */
   perRound: [0, 1, 2, 2, 3, 6],
 };
 
@@ -279,23 +281,24 @@ export const STORIES = {
   count: [1, 2, 2],
   /** How many of the known words they are drawn from. The usual ones come first. */
   wordChoices: [2, 3, 5, Infinity],
-  /** That a story is about a value which code may take for "nothing yet", such as None. */
+  /** The chance that a story is about a value which code may take for "nothing yet", such as None. */
   chanceOfEmptyWord: 0.15,
   /**
-   * That each process hears what fits its own story long before anything else, and how slow the rest then is.
+   * The chance that each process hears what fits its own story long before anything else, and how slow the rest
+   * then is.
    */
   chanceOfDivision: 0.7,
   offStorySpeed: 0.01,
   chanceOfLieThatWorked: 0.4,
-  /** In a run without stories, that a lie is made to fit a word anyway. */
+  /** The chance that a lie is made to fit a word, even in a run without stories. */
   chanceOfRandomWord: 0.5,
-  /** With seals, that a lie starts from a message about its story. Those may all have the wrong seals. */
+  /** The chance that a sealed lie starts from a message about its story. Those may all have the wrong seals. */
   chanceOfFittingModel: 0.4,
   modelChoices: [4, 16, Infinity, Infinity],
   chanceOfOtherSigners: 0.5,
   chanceOfReplacedSigner: 0.6,
   chanceOfStranger: 0.1,
-  /** In rounds, that a list of seals is replaced by copies of one. */
+  /** The chance, in rounds, that a list of seals is replaced by copies of one. */
   chanceOfPadding: 0.03,
   copiesInPadding: [3, 4, 6, 12],
   liesPerReceiver: [1, 1, 1, 2, 2, 3, 6],

@@ -20,8 +20,8 @@ import { Run } from "../search/run.js";
 /** @import { World } from "../model/world.js" */
 
 /**
- * `id` stays the same when the plan is edited. `origin` is the id of the step that sent its message, and the
- * message's place among those of the same kind that this step sent to the same process.
+ * A step of a plan. `id` stays the same when the plan is edited. `origin` is the id of the step that sent its
+ * message, and the message's place among those of the same kind that this step sent to the same process.
  * @typedef {{ id: number, event: Event, crash: number, origin: [number, number] | null }} PlannedStep
  */
 /** @typedef {PlannedStep[]} Plan */
@@ -177,7 +177,8 @@ export class Follower {
   }
 
   /**
-   * The same operation, asked by the next client if it is new. Earlier clients may have been left out.
+   * The event for a planned request: the same operation, asked by the next client if it is new. Earlier clients
+   * may have been left out.
    * @param {Event} event
    */
   #arrivalFor({ receiver, payload }) {
@@ -198,7 +199,7 @@ export class Follower {
   }
 
   /**
-   * The message that its origin has sent this time, or else an equal one from any other step.
+   * The message that a step delivers: the one that its origin has sent this time, or else an equal one.
    * @param {PlannedStep} step
    */
   #messageFor({ event, origin }) {

@@ -140,7 +140,7 @@ class Shrinker {
   }
 
   /**
-   * Stops at the first group that can be left out.
+   * Leaves out the first group of steps that the failure does not need. Returns whether there is one.
    * @param {Iterable<Plan>} groups
    */
   #tryWithoutAny(groups) {
@@ -159,14 +159,18 @@ class Shrinker {
     return [...groups.values()];
   }
 
-  /** All steps in which one process reads one kind of message. That clears most of a long outage. */
+  /**
+   * Tries to remove all steps in which one process reads one kind of message. That clears most of an outage.
+   */
   #leaveOutKinds() {
     const keyOf = (/** @type {PlannedStep} */ { event: { type, receiver, payload } }) =>
       type === MESSAGE || type === REQUEST || type === TIMER ? `${receiver} ${payload.kind}` : undefined;
     for (const group of this.#groupsBy(keyOf)) this.#tryWithout(group);
   }
 
-  /** Large pieces first, and from the end, since few steps depend on those. */
+  /**
+   * Tries to remove stretches of steps: large ones first, and from the end, since few steps depend on those.
+   */
   #leaveOutSteps() {
     for (let size = this.plan.length >> 1 || 1; size; size >>= 1) {
       const steps = this.plan;
@@ -200,8 +204,9 @@ class Shrinker {
   }
 
   /**
-   * Two steps may only be needed because of each other, such as two requests that keep two logs level. Whatever
-   * follows from a step goes with it, so only the steps that read no message are tried.
+   * Tries to remove pairs of steps. Two steps may only be needed because of each other, such as two requests
+   * that keep two logs level. Whatever follows from a step goes with it, so only the steps that read no message
+   * are tried.
    */
   #leaveOutPairs() {
     if (this.plan.length <= SHORT_PLAN) {
@@ -209,7 +214,10 @@ class Shrinker {
     }
   }
 
-  /** After many cuts, a step may read another message than its plan says, which hides needless steps. */
+  /**
+   * Links each step to the message that it really reads, and tries to remove single steps. After many cuts, a
+   * step may read another message than its plan says, which hides needless steps.
+   */
   #leaveOutAfterRelinking() {
     const before = this.plan;
     const whole = this.plan = this.#asItRuns(before);
@@ -247,7 +255,10 @@ class Shrinker {
     return this.#try(this.plan.map((step) => this.#isLie(step) ? { ...step, event: lieFor(step) } : step));
   }
 
-  /** An odd value would look like the cause of the failure, even where any other would do. */
+  /**
+   * Tries ordinary values in place of the odd ones in lies. An odd value would look like the cause of the
+   * failure, even where any other would do.
+   */
   #preferPlainWords() {
     const { world } = this;
     const plain = [...new Set(world.forged.flatMap((each) => wordsOf(each, world)))];
@@ -259,7 +270,10 @@ class Shrinker {
     }
   }
 
-  /** The forged messages begin with the shortest of those that a loyal process could send. */
+  /**
+   * Tries an earlier forged message in place of each lie. The forged messages begin with the shortest of those
+   * that a loyal process could send.
+   */
   #preferPlainLies() {
     for (const { id, event: { payload } } of this.plan.filter(this.#isLie)) {
       const plainer = before(this.world.forged, payload).filter((each) => each.kind === payload.kind);

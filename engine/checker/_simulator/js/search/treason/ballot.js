@@ -45,7 +45,7 @@ export class Ballot {
     this.random = random;
     this.present = present;
     this.filter = new Filter(position, candidate, quotas, allowsDeeds);
-    /** Those whom the traitors talk to, as bits. */
+    /** The processes that the traitors talk to, as bits. */
     this.audience = bitsOf(present.filter(() => !random.happens(habits.chanceOfNeglect)));
     const usesTwins = habits.usesTwins || !position.forger;
     this.twins = position.twins.filter((each) => usesTwins && each.candidate === candidate);
@@ -60,7 +60,7 @@ export class Ballot {
     return this.position.run.deeds > this.earlierDeeds;
   }
 
-  /** It ends with a deed, or once the voting has stalled more often than `stalls`. */
+  /** Plays the ballot until there is an output, or the voting has stalled more often than `stalls`. */
   hold(stalls = this.habits.stalls, sweeps = this.habits.sweeps) {
     const { random, habits } = this;
     for (let idle = 0, done = 0; done < sweeps && idle < BALLOTS.idleSweeps && !this.hasDeed; done++) {
@@ -74,7 +74,7 @@ export class Ballot {
   }
 
   /**
-   * Instead, timers run out while the candidate has to wait.
+   * Lets timers run out while the candidate has to wait, instead of holding the ballot.
    * @param {number} timeouts the most of each process
    */
   pause(timeouts) {
@@ -101,7 +101,7 @@ export class Ballot {
   }
 
   /**
-   * Each twin and each process has a turn.
+   * Gives each twin and each process a turn.
    * @param {boolean} followsIdleSweep
    * @param {boolean} isFocused
    */
@@ -139,7 +139,8 @@ export class Ballot {
   }
 
   /**
-   * An unwanted lie would use up the traitor's vote, so it usually becomes a vote for nothing.
+   * Tells a process the lies that are ready for it. An unwanted lie would use up the traitor's vote, so it
+   * usually becomes a vote for nothing.
    * @param {number} process
    */
   #readLies(process) {
@@ -197,7 +198,8 @@ export class Ballot {
   }
 
   /**
-   * Returns whether the lie has an effect. A forger may repeat it, in case messages are counted, not senders.
+   * Tells a lie, and returns whether it has an effect. A forger may repeat it, in case the protocol counts
+   * messages instead of senders.
    * @param {Reaction} reaction
    */
   #tell(reaction, copies = this.position.forger ? this.habits.copies : 1) {
@@ -228,7 +230,7 @@ export class Ballot {
   }
 
   /**
-   * Returns whether the step sends anything.
+   * Takes a step, and returns whether it sends anything.
    * @param {Reaction} reaction
    */
   #take(reaction) {

@@ -2,8 +2,8 @@
  * The attack on agreement. It knows no protocol, but only the candidates: the values in a level's inputs.
  *
  * A run is a series of ballots. The first stop short of a decision, and leave the processes divided. The last
- * goes on to a deed. A deed is a promise, so the enemy then probes whether the others can still be won for the
- * rival candidate.
+ * goes on to an output. An output is a promise, so the enemy then probes whether the others can still be won
+ * for the rival candidate.
  *
  * The traitors have three sources of lies: their twins, an echo of each loyal message, and the forger.
  * @module
@@ -28,7 +28,7 @@ const NONSENSE = 2;
 export class Contest {
   /** @type {Map<number, number>} How often each situation has been tried. */
   #tries = new Map();
-  /** @type {Terms["style"]} That of this run. */
+  /** @type {Terms["style"]} The style of this run. */
   #style = "tidy";
 
   /**
@@ -43,14 +43,14 @@ export class Contest {
     this.random = random;
     this.checkProgress = checkProgress;
     this.start = new Position(new Run(world, budget, null), topics, forger);
-    /** How often a process votes before its deed, if nothing is in the way. In PBFT, that is twice. */
+    /** How often a process votes before its output, if nothing is in the way. In PBFT, that is twice. */
     this.phases = this.#countPhases(this.start.favourite) || this.#countPhases(1 - this.start.favourite) || 1;
     for (const { event } of Run.openings.get(world)?.steps.slice(this.start.length) ?? []) {
       this.start.repeat(event);
     }
   }
 
-  /** Each style of run gets its share of the steps. */
+  /** Plays runs until one fails or the budget is spent. Each style of run gets its share of the steps. */
   explore() {
     const { budget } = this.start.run;
     const plays = {
@@ -70,7 +70,7 @@ export class Contest {
     }
   }
 
-  /** The weather clears, but the traitors go on lying. Often one process has a lock that they can hide. */
+  /** Plays runs in which only the lying goes on. Often one process has a lock that the traitors can hide. */
   harass() {
     const { random, phases, start, start: { forger } } = this;
     this.#style = "wild";
@@ -92,7 +92,7 @@ export class Contest {
   // The styles of runs.
 
   /**
-   * The candidates take turns, and the enemy does nothing else.
+   * Plays a run in which the candidates take turns, and the enemy does nothing else.
    * @param {Position} position
    */
   #playTidily(position) {
@@ -114,7 +114,7 @@ export class Contest {
   }
 
   /**
-   * One candidate gets some way, timers run out, and then it goes on as if they had not.
+   * Plays a run in which one candidate gets some way, timers run out, and then it goes on as if they had not.
    * @param {Position} position
    */
   #playLate(position) {
@@ -125,7 +125,7 @@ export class Contest {
   }
 
   /**
-   * Each candidate gets a few votes at once, if it can. That may leave the processes without a way forward.
+   * Plays a run in which each candidate gets a few votes at once, if it can. That may leave no way forward.
    * @param {Position} position
    */
   #playSplit(position) {
@@ -141,7 +141,7 @@ export class Contest {
   }
 
   /**
-   * A short run with pauses, in which the candidates come in any order.
+   * Plays a short run with pauses, in which the candidates come in any order.
    * @param {Position} position
    */
   #playWildly(position) {
@@ -168,7 +168,7 @@ export class Contest {
   }
 
   /**
-   * A few processes get as far as some phase, and none gets further.
+   * Holds a ballot in which a few processes get as far as some phase, and none gets further.
    * @param {Position} position
    * @param {number} candidate
    */
@@ -203,7 +203,8 @@ export class Contest {
   }
 
   /**
-   * The others may first vote for the winner again, since that leaves newer evidence to misuse.
+   * Tries to win the other processes for the rival, after one has decided. The others may first vote for the
+   * winner again, since that leaves newer evidence to misuse.
    * @param {Position} position
    */
   #probe(position) {
@@ -221,7 +222,8 @@ export class Contest {
   // What they are made of.
 
   /**
-   * After a deed, only a ballot without quotas may end in another.
+   * Creates a ballot in the style of this run. After an output, only a ballot without quotas may end in
+   * another.
    * @param {Position} position
    * @param {number} candidate
    * @param {number[]} quotas
@@ -247,7 +249,7 @@ export class Contest {
   }
 
   /**
-   * A new situation always is, and a known one less and less often.
+   * Whether to try a situation: always if it is new, and then less and less often.
    * @param {number} situation
    */
   #isWorthTrying(situation) {

@@ -27,7 +27,7 @@ export class Filter {
     this.allowsDeeds = allowsDeeds;
     /** How often each process has voted. */
     this.votes = this.run.world.processes.map(() => 0);
-    /** To pass on what was said before the ballot is no vote. */
+    /** The gists of what was said before the ballot. Passing that on does not count as a vote. */
     this.oldNews = position.said;
   }
 
@@ -59,7 +59,7 @@ export class Filter {
   }
 
   /**
-   * Call this for each step that is taken.
+   * Counts a step against the quotas if it is a vote. Call this for each step that is taken.
    * @param {Reaction} reaction
    */
   count({ event: { payload, receiver }, outputs, afterDeeds }) {
@@ -75,7 +75,8 @@ export class Filter {
   }
 
   /**
-   * A leader may always collect the votes that are sent to it alone.
+   * Whether the quotas let a message's receiver vote. A leader may always collect the votes that are sent to it
+   * alone.
    * @param {Event} message
    */
   #mayVote({ payload, receiver }) {

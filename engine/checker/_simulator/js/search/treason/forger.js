@@ -23,7 +23,7 @@ import { FORGERY } from "./tuning.js";
 /** @import { Topics } from "./topics.js" */
 
 export class Forger {
-  /** @type {Map<string, Payload[]>} By kind. All read as if a traitor had sent them. */
+  /** @type {Map<string, Payload[]>} The model messages by kind. All read as if a traitor had sent them. */
   #models = new Map();
   /** @type {string[]} */
   #kinds = [];

@@ -1,5 +1,5 @@
 /**
- * A traitor that goes on lying after the weather has cleared, to put off the work for ever.
+ * A traitor that goes on lying after the other faults have stopped, to put off the work for ever.
  *
  * Messages now arrive in order, and each lie reaches everybody. Time passes only when no message is in flight,
  * and then the oldest timer runs out, unless every timer has been restarted since time last passed.
@@ -60,7 +60,7 @@ class Period {
     return !(bitsOf(this.position.run.state.timers.map((each) => each.receiver)) & ~this.#restarted);
   }
 
-  /** Delivers messages in order, until so many have arrived in all. */
+  /** Delivers messages in order, until `count` have arrived in this period. */
   deliver(count = HARASSMENT.messages) {
     const { network, state } = this.position.run;
     for (; this.#delivered < count && network.inFlight.length && state.judgement.isUnmet; this.#delivered++) {
@@ -69,7 +69,7 @@ class Period {
   }
 
   /**
-   * Returns whether the lie is possible, and has any effect.
+   * Tells a lie to all its readers, if it is possible and has any effect. Returns whether it was told.
    * @param {number} traitor
    * @param {Payload} lie
    */
@@ -93,9 +93,9 @@ class Period {
 }
 
 export class Harassment {
-  /** @type {Recipe[]} Those that have worked in this run, newest first. */
+  /** @type {Recipe[]} The recipes that have worked in this run, newest first. */
   #recipes = [];
-  /** @type {Period | null} The last so far. */
+  /** @type {Period | null} The latest period. */
   #last = null;
 
   /**
@@ -143,7 +143,7 @@ export class Harassment {
     return rescue ?? (silent.isWasted ? silent : null);
   }
 
-  /** One in place of the last one or two, with lies that are not needed yet. */
+  /** Backtracks a few periods, and looks for another wasted one, with lies that are not needed yet. */
   #otherPeriod() {
     for (let left = this.random.pick(HARASSMENT.backtrackedPeriods); left; left--) {
       this.#last = this.#last?.before ?? null;
@@ -157,7 +157,7 @@ export class Harassment {
   }
 
   /**
-   * A good period, without needless lies.
+   * Looks for a period that `isGood`: from known recipes first, and then from new lies, without needless ones.
    * @param {(period: Period) => boolean} isGood
    * @param {number} tries
    */
@@ -180,7 +180,7 @@ export class Harassment {
   }
 
   /**
-   * The same lies, with their numbers moved along with the run's.
+   * Plays a period with a recipe's lies, whose numbers are moved along with the run's.
    * @param {Recipe} recipe
    */
   #following({ level, lies }) {

@@ -17,7 +17,7 @@ import { Twin } from "./twin.js";
 
 export class Position {
   /**
-   * That of a run before its first step, or a copy.
+   * Creates the position of a run that has taken no step yet, or a copy of another.
    * @param {Run} run
    * @param {Topics} topics
    * @param {Forger | null} forger null if the traitors have only twins
@@ -68,7 +68,7 @@ export class Position {
     return this.lastBacked & 1 ? 0 : 1;
   }
 
-  /** A hash. Positions with the same have much the same future. */
+  /** A hash of what the processes have said. Positions with the same hash have much the same future. */
   get situation() {
     return this.stances.reduce(mixed, 0);
   }
@@ -109,7 +109,7 @@ export class Position {
   }
 
   /**
-   * Each traitor is ready to say what a loyal process has said. So fewer of those are needed for a quorum.
+   * Gets each traitor ready to say what a loyal process has said, so that a quorum needs fewer loyal ones.
    * @param {Forger} forger
    * @param {Event} message
    * @param {boolean} isBroadcast

@@ -64,7 +64,8 @@ export class Resealer {
   }
 
   /**
-   * Each part gets a signer who has sealed its contents, and no other part. If there is none, it keeps its own.
+   * Rebuilds a certificate, so that each part has a signer who has sealed its contents, and no other part. If
+   * there is none, the part keeps its own signer, or with `usesNobody`, gets None.
    * @param {Value} whole
    * @param {Datum[]} parts
    */

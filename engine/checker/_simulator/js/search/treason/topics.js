@@ -76,7 +76,7 @@ export class Topics {
   }
 
   /**
-   * The candidates that a handler backs: those in its messages and deeds.
+   * The candidates that a handler backs: those in its messages and outputs.
    * @param {Reaction} reaction
    */
   backedBy({ event, outputs, afterDeeds, after }) {

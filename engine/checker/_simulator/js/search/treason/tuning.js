@@ -6,7 +6,7 @@
 export const CONTEST = /** @type {const} */ ({
   shares: { tidy: 0.53, wild: 0.27, late: 0.12, split: 0.08 },
   chancesOfProgressCheck: { tidy: 0.2, wild: 0.6, late: 0.1, split: 1 },
-  /** That a wild or split run backs a candidate that nobody wants. */
+  /** The chance that a wild or split run backs a candidate that nobody wants. */
   chanceOfNonsense: 0.08,
   chanceOfRivalFirst: 0.15,
   chanceOfLikelyPhases: 0.5,
@@ -18,9 +18,9 @@ export const CONTEST = /** @type {const} */ ({
   decidingQuotas: ["most", "most", "one", "one", "all"],
   earlierQuotas: ["most", "all"],
   stallsBeforeDecision: [0, 1, 2, 2],
-  /** After each number of dividing ballots, about so many copies of a run go on to a decision. */
+  /** About how many copies of a run go on to a decision, after each number of dividing ballots. */
   decisions: [0.1, 0.3, 3, 3],
-  /** A new situation is probed so many times, and then less and less often. */
+  /** How often a new situation is probed. After that, it is probed less and less often. */
   probes: 2,
   chanceOfDoerInProbe: 0.2,
   chanceOfVotingAgain: 0.25,
@@ -29,17 +29,17 @@ export const CONTEST = /** @type {const} */ ({
   chanceOfChangingSides: 0.25,
   chanceOfPause: 0.4,
   timeoutsInPause: [1, 1, 2, 2, 2, 3],
-  /** That one process takes no part in a ballot. */
+  /** The chance that one process takes no part in a ballot. */
   chanceOfAbsence: 0.25,
 });
 
 export const BALLOTS = {
   sweepsInProbe: 45,
   sweepsInSplit: 10,
-  /** Those after each timeout of a pause, and the chance that they follow the last one too. */
+  /** The sweeps after each timeout of a pause, and the chance that they follow the last one too. */
   sweepsInPause: 2,
   chanceOfSettling: 0.3,
-  /** A ballot ends after so many sweeps in a row without a message. */
+  /** The number of sweeps in a row without a message after which a ballot ends. */
   idleSweeps: 8,
   chanceOfHastyTimeout: 0.6,
   chanceOfUnwantedMessage: 0.7,
@@ -53,19 +53,24 @@ const TIDY_HABITS = {
   /** The most turns of each process, and how often the ballot goes on after its candidate has stalled. */
   sweeps: [24],
   stalls: [0, 0, 0, 1],
-  /** That the traitors tell a process nothing, that a message waits for a turn, and that timers run out early. */
+  /**
+   * The chance that the traitors tell a process nothing, that a message waits for a turn, and that timers run
+   * out early.
+   */
   chanceOfNeglect: [0],
   chanceOfDelay: [0],
   chanceOfHaste: [0],
   /** Whether they also send what is about no candidate, and whether that waits while anything else moves. */
   tellsNeutralLies: [true],
   isFocused: [false],
-  /** That a lie gets an odd value. */
+  /** The chance that a lie gets an odd value. */
   chanceOfSpoiling: [0],
-  /** When nothing moves: that messages about other candidates arrive, and that a process's timer runs out. */
+  /**
+   * The chances, when nothing moves, that messages about other candidates arrive, and that a timer runs out.
+   */
   chanceOfLeniency: [0.5, 0.9],
   chanceOfTimeout: [1],
-  /** That a lie is made up in a process's turn. */
+  /** The chance that a lie is made up in a process's turn. */
   chanceOfInvention: [0, 0, 0, 0.2],
   chanceOfInventionIfIdle: [0, 0.3, 1],
   usesTwins: [true],
@@ -112,9 +117,11 @@ export const TWINS = {
 export const FORGERY = {
   /** What it costs to make up a lie, besides trying it. */
   steps: 2,
-  /** A larger message is no model, or lies would grow up to the limits of the language. */
+  /** The size of the largest model message. Without a limit, lies would grow up to those of the language. */
   maxModelSize: 200,
-  /** That the model is one of this run's. Of the others, the first few of a kind are the plainest. */
+  /**
+   * The chance that the model is one of this run's. Of the others, the first few of a kind are the plainest.
+   */
   chanceOfRecentModel: 0.3,
   recentChoices: [3, 8, 50],
   chanceOfTampering: 0.5,
@@ -130,14 +137,14 @@ export const FORGERY = {
 };
 
 export const HARASSMENT = {
-  /** What happens before the weather clears. */
+  /** The weights of what happens before all faults but the lies stop. */
   openingWeights: { nothing: 1, oneLock: 3, anyBallot: 2 },
   /** The candidate of that lock. Leaders are less likely to propose the second by themselves. */
   locks: [0, 1, 1, 1],
-  /** A run fails only if so many periods have needed lies. For that, it may be so many times as long. */
+  /** How many periods must have needed lies for a run to fail, and how many times as long it may go on. */
   rescues: 12,
   patience: 3,
-  /** Beyond so many of those, each further one adds to the job's steps. */
+  /** The number of such periods beyond which each further one adds to the job's steps. */
   promisingRescues: 1,
   stepsPerRescue: 15_000,
   /** How often the search may backtrack after the first rescue, the second, and each later one, and how far. */
@@ -146,7 +153,7 @@ export const HARASSMENT = {
   chanceOfRecipe: 0.4,
   /** The most messages in a period. */
   messages: 300,
-  /** That the traitor also tries to keep timers from running out. */
+  /** The chance that the traitor also tries to keep timers from running out. */
   chanceOfPostponing: 0.5,
   /** How many periods are made up, to find one that wastes the time, and one that restarts all timers. */
   firstTries: 24,
@@ -157,7 +164,7 @@ export const HARASSMENT = {
   /** The lies in such a period, and the messages that arrive before each. */
   lies: [1, 1, 2, 3],
   gaps: [0, 0, 0, 0, 0, 1, 3, 6, 12, 300],
-  /** How many are drawn, to find one with an effect, and that one is a recent offer instead of an invention. */
+  /** How many lies are drawn to find one with an effect, and the chance that each is a recent offer. */
   inventions: 4,
   chanceOfOffer: 0.5,
   recentOffers: [1, 1, 6],

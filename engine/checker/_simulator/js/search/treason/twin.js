@@ -14,7 +14,7 @@ import { TWINS } from "./tuning.js";
 
 export class Twin {
   /**
-   * One that has not started yet, or a copy.
+   * Creates a twin that has not started yet, or a copy of another.
    * @param {Position} position
    * @param {number} process
    * @param {number} candidate
@@ -30,7 +30,7 @@ export class Twin {
     this.timer = other ? other.timer : null;
     /** @type {number} How many of the messages to traitors it has looked at. */
     this.seen = other ? other.seen : 0;
-    /** @type {Event[]} Those of them that it has put aside, since they are about other candidates. */
+    /** @type {Event[]} The messages that it has put aside, since they are about other candidates. */
     this.unread = other ? other.unread : [];
   }
 
@@ -74,7 +74,8 @@ export class Twin {
   }
 
   /**
-   * Its messages to itself arrive at once. An error in its code is nobody's failure.
+   * Handles an event, and returns whether the twin has written anything new. Its messages to itself arrive at
+   * once. An error in its code is nobody's failure.
    * @param {Event} first
    */
   #handle(first) {
