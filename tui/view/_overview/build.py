@@ -1,4 +1,4 @@
-"""Adds the overview to a stage's scene: here for a traitor's run, and in `tasks` for the tasks."""
+"""Adds the overview to a stage's scene. This module handles a traitor's run, and `tasks` the tasks."""
 
 from dataclasses import replace
 
@@ -28,12 +28,15 @@ def with_overview(scene: Scene, snapshot: Snapshot) -> Scene:
 
 
 def section_lines(generals: int) -> int:
-    """The lines that the sections of an army usually need."""
+    """How many lines the sections usually need for an army of this size."""
     return 5 if generals <= 3 else 8 if generals <= 5 else 11
 
 
 def _for_traitor(ring: Ring, sight: Visibility) -> Overview:
-    """With a forecast, the sections show the whole run as it would go if the player told no further lie."""
+    """The overview for a player who is a traitor.
+
+    With a forecast, the sections show the whole run as it would go if the player told no further lie.
+    """
     if sight.ahead.over:
         end = replace(full_visibility(sight.scene, sight.ahead), seats=sight.seats)
         among_traitors = [

@@ -20,7 +20,7 @@ _KINDS: Final = ("orders", "notes", "rows")
 
 
 def names(sight: Visibility, group: Iterable[int]) -> str:
-    """Names with ranges, as in "C L1 L5-L7"."""
+    """The names of a group of generals, with consecutive lieutenants as ranges: "C L1 L5-L7"."""
     parts: list[str] = []
     for _, members in groupby(enumerate(sorted(group)), lambda at: (at[1] - at[0], at[1] == 0)):
         run = [sight.name(p) for _, p in members]
@@ -30,9 +30,10 @@ def names(sight: Visibility, group: Iterable[int]) -> str:
 
 @dataclass(frozen=True)
 class Rounds(Body):
-    """The lines of each round. Its number is in the margin, or in a heading if the section is narrow.
+    """Lists the messages round by round.
 
-    Rounds after the `current` one are a forecast.
+    A round's number is in the margin, or in a heading if the section is narrow. Rounds after the `current` one
+    are a forecast.
     """
 
     rounds: tuple[tuple[Line, ...], ...]
@@ -61,7 +62,11 @@ class Rounds(Body):
 def section(
     sight: Visibility, messages: Sequence[VisibleMessage], current: int = 0, none: str = "none"
 ) -> Section:
-    """These messages, up to the last round that has any. A round without any says `none`."""
+    """The Messages section, which lists `messages` by round.
+
+    It ends with the last round that has any, or with `current` if that is later. An empty round shows the text
+    `none`.
+    """
     last = max((each.round for each in messages), default=current)
     rounds = (
         _lines(sight, [each for each in messages if each.round == n]) for n in range(1, max(last, current) + 1)
@@ -105,5 +110,5 @@ def _content(sight: Visibility, message: VisibleMessage) -> str:
 
 
 def is_old(message: VisibleMessage) -> bool:
-    """Whether it is a replayed letter of an earlier day, if the player may know that."""
+    """Whether a message is replayed from an earlier day, and the player may know that."""
     return message.lie and getattr(message.payload, "day", TODAY) != TODAY

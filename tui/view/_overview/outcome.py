@@ -16,7 +16,7 @@ TONES: Final[dict[str, Tone]] = {ATTACK: "attack", RETREAT: "retreat"}
 
 
 def section(sight: Visibility, heading: str = "") -> Section:
-    """The decisions in a finished run, and whether they break agreement or validity."""
+    """The Outcome section of a finished run: the decisions, and whether they break agreement or validity."""
     lines = [Line(heading, "muted")] * bool(heading)
     for order in ORDERS:
         if group := [p for p in sight.loyal if p and sight.decided[p] == order]:

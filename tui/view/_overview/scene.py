@@ -18,7 +18,7 @@ _GAP: Final = 2
 
 
 class Section(NamedTuple):
-    """A title above some bodies. `text_width` is the least width at which its sentences read well."""
+    """One titled panel of the overview. `text_width` is the least width at which its sentences read well."""
 
     title: str
     parts: tuple[Body, ...]
@@ -41,7 +41,7 @@ class _Placed(NamedTuple):
 
 @dataclass(frozen=True)
 class Overview(Scene):
-    """A picture above the sections.
+    """A scene with a picture above the sections Messages, Votes and Outcome.
 
     Attributes:
         lines: the lines to keep for the sections, so that the picture stays in place while they change.
@@ -69,7 +69,7 @@ class Overview(Scene):
 
     @classmethod
     def around(cls, picture: Scene, sections: tuple[Section, ...], lines: int) -> Self:
-        """An overview with the picture's own texts."""
+        """Put sections below a picture. The overview takes over the picture's headline, cause and story."""
         texts: dict[str, Any] = {key: getattr(picture, key) for key in ("headline", "cause", "story")}
         return cls(picture, sections, lines, covers=(*picture.covers, "dispatches", "inbox"), **texts)
 
@@ -111,7 +111,7 @@ class Overview(Scene):
         return not self.buttons and self.picture.spatial
 
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        """A button's position is its row and its column."""
+        """The position that an arrow key moves to. A button's position is its row and its column."""
         if not self.buttons:
             return self.picture.step(cursor, dx, dy)
         row = [at for at in self.buttons if at[0] == cursor[0] + dy]

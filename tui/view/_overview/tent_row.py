@@ -19,14 +19,17 @@ _CAMP_HEIGHT: Final = 5
 
 
 def ring_fits(ring: Ring, room: RenderContext) -> bool:
-    """The choice of a tent is always made in the ring, even if that has to scroll."""
+    """Whether there is room to draw the tents as a ring.
+
+    It is always true while the player chooses a tent, even if the ring then has to scroll.
+    """
     count, menu = len(ring.tents), ring.menu.natural_height(replace(room, height=0)) if ring.menu else 0
     needed = 8 if count == 3 else max(12, _CAMP_HEIGHT * ((count - 1) // 2))
     return bool(ring.seats) or (count <= MAX_IN_RING and room.height - menu >= needed)
 
 
 def draw(ring: Ring, room: RenderContext) -> Drawing:
-    """The names and letters are always drawn, and the captions and tents if there are lines left."""
+    """Draw the tents in a row. Names and messages come first; captions and tents get any lines left over."""
     count = len(ring.tents)
     menu = ring.menu.draw(replace(room, height=0)) if ring.menu else Drawing([])
     letters = [each if len(each := ring.letters_at(p)) <= MAX_AT_TENT else each[:1] for p in range(count)]
@@ -80,7 +83,10 @@ def _caption(tent: Tent) -> Caption:
 
 
 def _letter_line(letter: EditableMessage, selected: bool, room: RenderContext, width: int) -> InkLine:
-    """The longest form that has room for any order, so that a change does not reword it."""
+    """Draw a message that the player can edit.
+
+    It takes the longest form that has room for any order, so that changing the order does not reword it.
+    """
     spare = width - len("[RETREAT]")
     lead = next((lead for lead in (letter.lead, letter.mark) if len(lead) < spare), "")
     letter = letter if spare >= 0 else letter._replace(value=letter.value[0])

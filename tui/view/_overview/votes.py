@@ -17,7 +17,7 @@ LEGEND = Prose((Line("A = ATTACK, R = RETREAT, ( ) = his order from Caesar", "mu
 
 
 def section(sight: Visibility, lieutenants: Sequence[int]) -> Section:
-    """What these lieutenants count at the end of the run."""
+    """The Votes section, with what each of these lieutenants counts at the end of the run."""
     if presenter_of(sight.model.machine).signed:
         return Section(
             "Votes", (Prose((Line("Sealed orders held:", "muted"),)), _sealed(sight, lieutenants)), 19
@@ -50,7 +50,7 @@ def _sealed(sight: Visibility, lieutenants: Sequence[int]) -> Cells:
 
 
 def _spelled_out(sight: Visibility, lieutenants: Sequence[int]) -> Cells:
-    """Among three generals, a lieutenant has an order, and at most one note."""
+    """Each lieutenant's votes as whole words. Among three generals, he has an order and at most one note."""
     rows = []
     for p in lieutenants:
         ballot = sight.ballots(p)[0]
@@ -123,7 +123,7 @@ def column_tallies(sight: Visibility, general: int) -> tuple[Cell, ...]:
 
 
 def bottom_row(sight: Visibility, general: int, *, hides_ties: bool = False) -> tuple[Cell, ...]:
-    """The majority of each column, which is a vote in the final count."""
+    """The last row of a general's table: the majority of each column, which is a vote in his final count."""
     cells = (
         Cell(" ? ", "gold bold") if hides_ties and column and column.tie else _vote(vote)
         for column, vote in zip(_columns(sight, general), sight.ballots(general)[0].votes, strict=True)

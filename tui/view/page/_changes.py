@@ -1,4 +1,4 @@
-"""Draws what a fix has changed in the starter."""
+"""Draws the diff between a level's starter protocol and the player's fix."""
 
 from collections.abc import Iterator
 from difflib import SequenceMatcher
@@ -9,7 +9,10 @@ from tui.view.panels.lines import InkLine, crop
 
 
 def changes(starter: str, fix: str, width: int, height: int, glyphs: Glyphs) -> list[InkLine]:
-    """A diff without comments, with as much context as fits. The removed lines are the next to go."""
+    """Draw the diff from `starter` to `fix`, without comments.
+
+    If it does not fit, it loses its context first, and then its removed lines.
+    """
     old, new = ([line for line in without_comments(each).split("\n") if line] for each in (starter, fix))
     blocks = _blocks(old, new)
     diffs = [[e for each in blocks for e in _excerpt(each, context, glyphs.more)] for context in (2, 1, 0)]

@@ -1,4 +1,4 @@
-"""What a win on a page that opens with an attack is worth."""
+"""Finds the homework mark for a level in which the player first attacks a protocol, and then fixes it."""
 
 from typing import Final
 

@@ -13,7 +13,7 @@ _MAX_RANGES: Final = 12
 
 
 def never_ran(ruling: Ruling) -> tuple[int, ...]:
-    """The lines of a protocol that is only tested, which no simulated run has reached."""
+    """The numbers of the lines that no simulated run has reached; empty unless the protocol is only tested."""
     return ruling.verdict.never_ran if ruling.tested else ()
 
 

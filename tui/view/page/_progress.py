@@ -33,13 +33,13 @@ class Progress:
 
     @property
     def percent(self) -> str:
-        """The planned steps are an estimate, so it never says that the attack is over."""
+        """The progress as text, such as "42%". It stops at 99%, since the planned steps are an estimate."""
         return f"{min(99, int(100 * self.part))}%" if self.part else ""
 
 
 @contextmanager
 def following(page: Page | None, text: str, show: Callable[[Progress], None]) -> Iterator[None]:
-    """Within this block and thread, a search of this text calls `show` whenever it has got further."""
+    """Call `show` with the progress of any search of `text` that this thread runs inside the block."""
     now = Progress(is_uncounted=page is not None and enemy_of(page) == "python")
 
     def update(progress: Progress) -> None:
@@ -62,7 +62,7 @@ def _score(page: Page | None, text: str) -> str:
 
 
 def slower_offer(page: Page, error: EnemyUnavailableError) -> list[str]:
-    """The lines of a message: the cause, and what the player can do without the usual enemy."""
+    """The lines of a message that says why the simulator cannot run, and offers the slower enemy instead."""
     return [
         clean(error.in_one_line, _MAX_ERROR),
         "",

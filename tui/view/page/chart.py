@@ -21,12 +21,12 @@ _COLOURS: Final = ("retreat", "attack", "loyal", "network")
 _MARGIN: Final = 5
 _MAX_LANE: Final = 8
 _MIN_LABEL: Final = 18
-"""Names are cut to leave this much room for the labels."""
+"""The width to keep free for the labels. Names are shortened to make room for it."""
 _IN_TRANSIT: Final = "on its way"
 _LARGE_CAST: Final = 7
 """From this many processes on, the views of a run are more compact."""
 _MAX_DEEDS: Final = 3
-"""In a large cast, more deeds than this are counted instead of listed."""
+"""The most outputs of a step that a chart with many processes lists. Any more are only counted."""
 
 
 def _is_crowded(story: Story) -> bool:
@@ -34,14 +34,14 @@ def _is_crowded(story: Story) -> bool:
 
 
 def _counted(deeds: list[str]) -> list[str]:
-    """Many calls as "8× announce"."""
+    """Sum up outputs by name, as in "8× announce", if there are more than `_MAX_DEEDS`."""
     if len(deeds) <= _MAX_DEEDS:
         return deeds
     return [f"{count}× {name}" for name, count in Counter(each.partition("(")[0] for each in deeds).items()]
 
 
 def _abbreviated(names: list[str]) -> list[str]:
-    """Initials, or else the first and last characters, if those tell the names apart."""
+    """Shorten names to their initials, or else their first and last characters, if that tells them apart."""
     for short in ([each[0] for each in names], [each[0] + each[1:][-1:] for each in names]):
         if len(set(short)) == len(set(names)):
             return short
@@ -63,18 +63,18 @@ def _fate(letter: Sent) -> str:
 
 
 class Row(NamedTuple):
-    """`scene` is the step that it belongs to."""
+    """One line of the chart. `scene` is the step that it belongs to."""
 
     scene: Scene
     line: InkLine
 
     @property
     def brief(self) -> InkLine:
-        """Without the step in which its letter was sent."""
+        """The line without its note on when the message was sent, such as "(step 2)"."""
         return self.line[:-1] if self.line[-1][0].startswith(" (step") else self.line
 
     def within(self, width: int, glyphs: Glyphs) -> InkLine:
-        """The row in this width. The values in its label lose whole items."""
+        """Cut the line to `width`. The values in its label are shortened by whole items."""
         line = list(self.line if width_of(self.line) <= width else self.brief)
         at = next((at for at, (text, _) in enumerate(line) if "(" in text), 0)
         (text, style), excess = line[at], width_of(tuple(line)) - width
@@ -84,7 +84,10 @@ class Row(NamedTuple):
 
 
 class Chart:
-    """The steps that are linked to the `selected` one by a letter have their numbers highlighted."""
+    """Draws a run as a sequence chart, with a lane for each process.
+
+    The steps that a message links to the `selected` one have their numbers highlighted.
+    """
 
     _room = 46
     """The width for which the lanes are laid out."""
@@ -118,11 +121,14 @@ class Chart:
         return canvas.lines()[0]
 
     def rows(self, named: bool = False) -> Iterator[Row]:
-        """If `named`, the letters show the names of their values."""
+        """The rows of the whole chart. If `named`, messages show the names of their fields."""
         return self._rows(named, self._narrator.folds, len(self._story.scenes))
 
     def _rows(self, named: bool, folds: Sequence[range], reach: int) -> Iterator[Row]:
-        """Those of at most `reach` scenes or folds on each side of the selected step, whose fold is open."""
+        """The rows for the selected step, and at most `reach` scenes or folds on each side of it.
+
+        Each of the `folds` is a range of steps that collapses to one row, unless it contains the selected step.
+        """
         story, items, at = self._story, list[tuple[Scene, int]](), 0
         closed = {each[0]: each for each in folds if self._selected.number not in each}
         while at < len(story.scenes):

@@ -1,4 +1,4 @@
-"""The recorded run that a win shows, and that a file can hold."""
+"""Records a sample run of a winning protocol, to be shown after the win or saved to a file."""
 
 from engine.grammar import upper
 from levels.page.live import Film, storm_film
@@ -7,7 +7,10 @@ from tui.view.page.results import amounts
 
 
 def win_film(ruling: Ruling) -> Film:
-    """Its titles have the protocol's real name, its scores, and whether it is proved."""
+    """Record a sample run of a winning protocol.
+
+    Its titles have the protocol's real name, its scores, and whether it is proved.
+    """
     assert ruling.program is not None
     page, verdict = ruling.page, "tested, not proved" if ruling.tested else "survives every weather"
     film = storm_film(page, ruling.program, ruling.name.title if ruling.name else "A protocol that wins")

@@ -31,7 +31,7 @@ def paragraphs(ruling: Ruling) -> Iterator[str]:
 
 
 def report(ruling: Ruling, width: int = 79, why: Sequence[int] | None = None) -> Iterator[str | list[str]]:
-    """Paragraphs to wrap, and for a failing run, the lines of pictures of this width.
+    """The verdict as plain text: paragraphs to wrap, and for a failing run, pictures as lists of lines.
 
     The steps of a run begin with a space, or with a number of three digits.
     With `why`, links have numbers, and the report ends with the answers that these numbers lead to.
@@ -59,7 +59,7 @@ def report(ruling: Ruling, width: int = 79, why: Sequence[int] | None = None) ->
 
 
 def _failing_run(narrator: Narrator, width: int) -> Iterator[str | list[str]]:
-    """The steps that concern the failure, any clients, and the board at the opening step."""
+    """Describe a failing run: its relevant steps, any clients' timeline, and the board at the decisive step."""
     yield from steps(narrator, folded=True)
     if narrator.folds:
         yield f"For all {len(narrator.story.steps)} steps, use challenge --json, or type steps in plain mode."
@@ -91,7 +91,7 @@ def _answers(narrator: Narrator, why: Sequence[int]) -> list[dict[str, object]]:
 
 
 def _service_fields(narrator: Narrator | None) -> dict[str, object]:
-    """The clients, and the servers at the steps that matter."""
+    """The JSON fields for a service: its clients, their conflict, and the servers' state at the key steps."""
     if not (narrator and narrator.clients and narrator.servers):
         return {"clients": [], "conflict": "", "servers": []}
     servers, names = narrator.servers, narrator.story.names
@@ -129,7 +129,10 @@ def _scores(ruling: Ruling) -> str:
 
 
 def as_object(level: str, ruling: Ruling, why: Sequence[int] = ()) -> dict[str, object]:
-    """The report as JSON, with all the keys of that on standing orders. `why` has the links to follow."""
+    """The report as a JSON object. `why` has the numbers of the links to follow.
+
+    It includes every key of the report on standing orders.
+    """
     attack = ruling.verdict.attack
     narrator = narrator_of(ruling) if attack else None
     return {

@@ -20,11 +20,11 @@ from tui.view.panels.glyphs import Glyphs
 from tui.view.panels.lines import InkLine, Tone, crop, fill, fit, pad, width_of, wrap
 
 _LEAST_DETAIL: Final = 14
-"""With fewer columns, too little of the header's detail would be left to read."""
+"""The fewest columns in which the header shows its detail. With fewer, too little would be left to read."""
 
 
 def narrator_of(ruling: Ruling) -> Narrator | None:
-    """For the failing run, or the scored run of a win."""
+    """The narrator of the failing run, or else of a win's scored run; None if there is no such run."""
     run = ruling.verdict.attack or ruling.calm
     return Narrator(ruling.page, Story(ruling.program, run)) if run and ruling.program else None
 
@@ -79,7 +79,7 @@ def headline(ruling: Ruling) -> tuple[str, Tone]:
 
 
 def victory(ruling: Ruling) -> str:
-    """A search with bounds has not tried every run."""
+    """The headline of a win. It claims only what was checked: a bounded search has not tried every run."""
     if ruling.tested and ruling.page.target:
         return "Your protocol passed every test (which is no proof)"
     if ruling.tested:
@@ -92,7 +92,7 @@ def victory(ruling: Ruling) -> str:
 
 
 def tried(ruling: Ruling) -> str:
-    """What a win means, with the limit of its search."""
+    """Say what the enemy tried against a protocol that it could not break, and where its search stopped."""
     return f"{unbroken(ruling)} {search_limit(ruling)}".rstrip()
 
 
@@ -108,7 +108,7 @@ def unbroken(ruling: Ruling) -> str:
 
 
 def longer_offer(ruling: Ruling) -> str:
-    """Names what the proofs leave to sample; "" if they leave nothing."""
+    """The offer of a longer attack, which names what no proof covers; "" if nothing is left to test."""
     setup = ruling.page.weathers[-1].setups[0]
     if ruling.tested:
         left = join_names([each.title for each in ruling.tested])
@@ -195,7 +195,7 @@ def _record_note(ruling: Ruling) -> str:
 
 
 def score_table(ruling: Ruling, winners: Sequence[Ruling], width: int, glyphs: Glyphs) -> Iterator[InkLine]:
-    """This protocol, the player's other best protocols, and the records."""
+    """Draw a table of scores: this protocol's, those of the player's other best ones, and the records."""
     if not (best := ruling.best):
         return
     room = min(40, width - 9 * len(best))
@@ -226,7 +226,11 @@ def score_table(ruling: Ruling, winners: Sequence[Ruling], width: int, glyphs: G
 
 
 def section_lines(section: Section, width: int, glyphs: Glyphs) -> Iterator[InkLine]:
-    """The terms form a column if there is room. Otherwise each has its text below it. Code has no text."""
+    """Draw a section's title, and its terms with their descriptions.
+
+    The terms form a column if there is room. Otherwise each has its description below it. A line of code is a
+    term without a description.
+    """
     column = max(len(term) for term, text in section.items if text) + 2
     if section.title:
         yield ((section.title, "gold bold"),)
@@ -259,7 +263,10 @@ def title_line(
 
 
 def saved_texts(page: Page, position: Position, copies: Mapping[str, str] | None = None) -> dict[str, str]:
-    """Text -> its label: the winners, this game's other texts (newest first), `copies` and the starter."""
+    """The versions of a protocol that the player can go back to, each text with its label.
+
+    The winners come first, then this game's other texts (newest first), `copies` and the starter.
+    """
     states: list[PageState] = [node.run.now for node in reversed(position.node.ancestors())]
     starter, now = tidied(page.file.page.starter), states[-1]
     found = {each.text: f"{each.title}: {amounts(each.scores) or 'no score'}" for each in reversed(now.winners)}

@@ -22,7 +22,7 @@ _MIN_CODE: Final = 4
 
 
 class Picture(NamedTuple):
-    """`steps` maps each line of the chart to the index of its step."""
+    """A drawn view of a run. `steps` maps each line of the chart to the index of its step."""
 
     lines: list[InkLine]
     steps: dict[int, int]
@@ -31,7 +31,7 @@ class Picture(NamedTuple):
 def draw(
     narrator: Narrator, step: int, caption: Sequence[tuple[str, str]], width: int, height: int, glyphs: Glyphs
 ) -> Picture:
-    """The board. `step` is an index of the story's steps. `caption` has the Outcome's texts and styles."""
+    """Draw the board at the step with this index. `caption` has the texts and styles for Outcome."""
     debugger = Debugger(narrator, recording_of(narrator).board())
     return _draw_with(debugger, narrator, step, caption, width, height, glyphs)
 
@@ -52,7 +52,7 @@ def _draw_with(
 def draw_timeline(
     narrator: Narrator, step: int, caption: Sequence[tuple[str, str]], width: int, height: int, glyphs: Glyphs
 ) -> Picture:
-    """Like `draw`, with the clients of a service."""
+    """Draw the timeline of a service's clients, and the step's code if it fits. It takes `draw`'s arguments."""
     assert narrator.clients is not None
     timeline = Timeline(narrator.story, narrator.clients, width, glyphs, step + 1)
     rows, text = list(timeline.rows()), _caption(caption, width, height // 2, glyphs)
@@ -77,7 +77,7 @@ def _scrolled(
     height: int,
     glyphs: Glyphs,
 ) -> Picture:
-    """The heading, the rows around those of a step, a rule with the label, and the text."""
+    """Stack the heading, the rows scrolled to `step`, a rule with the label, and the text."""
     room = max(1, height - len(text) - len(heading) - 1)
     own = [at for at, row in enumerate(rows) if row.step == step] or [0]
     top = _top(len(rows), own[0], own[-1], room)
@@ -89,7 +89,7 @@ def _scrolled(
 
 
 def _top(count: int, first: int, last: int, room: int) -> int:
-    """The first line to show, so that these lines are in the middle, or at least the last is visible."""
+    """The scroll offset that centres lines `first` to `last` in `room` lines, or at least shows `last`."""
     return max(0, min(max((first + last + 1 - room) // 2, last + 1 - room), count - room))
 
 
@@ -112,7 +112,10 @@ def variables_to_watch(story: Story, scene: Scene) -> dict[tuple[int, str], str]
 
 
 def line_to_edit(narrator: Narrator, scene: Scene) -> int:
-    """Like `line_of`, but in the handler's code even if the step changes nothing; 0 if there is no handler."""
+    """The line at which to open the editor for a step; 0 if the step has no handler.
+
+    Unlike `Narrator.line_of`, it is in the handler's body even if the step changes nothing.
+    """
     program, line = narrator.story.program, narrator.line_of(scene) or 0
     if line not in program.headings.values():
         return line
@@ -130,7 +133,7 @@ def explanation(narrator: Narrator) -> list[tuple[str, str]]:
 
 
 class View(NamedTuple):
-    """A way to show a run. `name` is for the key that leads to it."""
+    """A way to show a run. `name` labels the key that switches to it."""
 
     name: str
     draw: Callable[[Narrator, int, Sequence[tuple[str, str]], int, int, Glyphs], Picture]
@@ -138,7 +141,10 @@ class View(NamedTuple):
 
 
 def views(narrator: Narrator, note: str = "", debugger: Debugger | None = None) -> list[View]:
-    """In the order of reading. Only the first has the `note`. `debugger` has the player's settings."""
+    """The views of a run, in order: the board, the code, and any clients.
+
+    Only the first has the `note`. `debugger` has the player's settings.
+    """
     debugger = debugger or Debugger(narrator, recording_of(narrator).board(), explains=True)
     board, code = partial(_draw_with, debugger), replace(debugger, favours_code=True)
     caption = failure_caption(narrator)

@@ -28,7 +28,10 @@ class _StepScene(Scene):
 
 
 def result_slides(name: str, ruling: Ruling, status: str = "") -> list[Slide]:
-    """A failure begins with its decisive step, which is all that one needs to see after a save."""
+    """The slides for a verdict: one for each step of a failing run, or else a single poster.
+
+    A failure begins with its decisive step, which is all that one needs to see after a save.
+    """
     lines = tuple(map(Line, paragraphs(ruling)))
     if not ruling.verdict.attack or (narrator := narrator_of(ruling)) is None:
         text, tone = headline(ruling)

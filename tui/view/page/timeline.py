@@ -21,7 +21,7 @@ class _Row(NamedTuple):
 
 
 class Timeline:
-    """A dotted line runs down from the step that is `selected`."""
+    """Draws each client's request and replies over time. A dotted line marks the `selected` step."""
 
     def __init__(
         self, story: Story, clients: ClientView, width: int, glyphs: Glyphs, selected: int = 0
@@ -59,7 +59,10 @@ class Timeline:
         return canvas.lines()
 
     def rows(self) -> Iterator[_Row]:
-        """Each belongs to the step in which its client first asks, or in which a server dies."""
+        """The rows for the clients, and if a step is selected, for the servers that stop for good.
+
+        Each belongs to the step in which its client first asks, or in which a server dies.
+        """
         for client in self._clients:
             yield from (_Row(client.asked[0][0], line) for line in self._lines(client))
         for step in (each for each in self._story.steps if each.event == DEATH and self._selected):

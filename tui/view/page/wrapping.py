@@ -46,7 +46,11 @@ def _scroll_marks(above: int, below: int, glyphs: Glyphs, keys: str = "") -> Ink
 
 
 def _without_broken_name(part: str, following: str) -> str:
-    """Code can run on without a space. Break it after a bracket, comma, dot or operator, if there is one."""
+    """Cut a wrapped line back, so that it does not end in the middle of a name.
+
+    Code can run on without a space, so it breaks after a bracket, comma, dot or operator, if there is one.
+    `following` is the next character.
+    """
     whole = re.sub(r"\w+$", "", part) if re.match(r"\w", following) else part
     return whole if whole.strip() else part
 
@@ -56,7 +60,10 @@ def _paragraph(parts: Sequence[tuple[str, str]], width: int) -> list[InkLine]:
 
 
 def _caption(parts: Sequence[tuple[str, str]], width: int, height: int, glyphs: Glyphs) -> list[InkLine]:
-    """If the texts do not fit, the longest loses its last sentences, so that a note after it is still seen."""
+    """Wrap styled texts into one paragraph of at most `height` lines.
+
+    If the texts do not fit, the longest loses its last sentences, so that a note after it is still seen.
+    """
     shown, lines = list(parts), _paragraph(parts, width)
     while len(lines) > height:
         at = max(range(len(shown)), key=lambda each: len(shown[each][0]))

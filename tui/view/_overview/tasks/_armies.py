@@ -10,7 +10,7 @@ from tui.view.scenes.ring.scene import Ring
 
 
 def at_night(names: Sequence[str], mine: Collection[int] = ()) -> Ring:
-    """An army of which nothing is known yet."""
+    """The ring of tents before a run, with no traitors or decisions shown. `mine` are the player's tents."""
     return Ring(
         tuple(
             Tent(name, "gold" if p in mine else "plain", "commander" * (p == 0), ())
@@ -20,7 +20,7 @@ def at_night(names: Sequence[str], mine: Collection[int] = ()) -> Ring:
 
 
 def at_dawn(sight: Visibility, *, marches: bool = True) -> Ring:
-    """The traitors and the decisions of a finished run."""
+    """The ring of tents after a run, which shows the traitors and the decisions."""
     attacks = [sight.decided[p] == ATTACK for p in sight.loyal]
     camps = tuple(tent._replace(evidence=()) for tent in tents.tents(sight))
     return Ring(camps, march=float(marches and any(attacks)), united=all(attacks))

@@ -83,7 +83,10 @@ def build(scene: Scene, draft: Draft) -> Overview | None:
 
 
 def _table(sight: Visibility, general: int) -> Section:
-    """One loyal column of a general's table, which stands for all of them, and his bottom row."""
+    """The Votes section for one general: how he checks a loyal lieutenant's note, and his final votes.
+
+    That one column of his table stands for all the loyal ones.
+    """
     name, final = sight.name, sight.ballots(general)[0]
     lines = []
     for column in _loyal_columns(sight, general)[:1]:
@@ -105,7 +108,10 @@ def _loyal_columns(sight: Visibility, general: int) -> list[Ballot]:
 
 
 def _cause(sight: Visibility, draft: Draft, general: int) -> str:
-    """The judge's verdict. If the army held, also the closest vote on a loyal note in this general's table."""
+    """Explain the result, beginning with the judge's verdict.
+
+    If the army held, a hint may follow: the vote on a loyal note in this general's table.
+    """
     assert draft.outcome is not None
     why = draft.outcome.why
     if draft.outcome.run is not None:

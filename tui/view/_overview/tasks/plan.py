@@ -1,4 +1,4 @@
-"""The overview of a planned army: its knobs, and the enemy's attack or the bill."""
+"""The overview of a planned army: its settings, and the enemy's attack or the cost in messages."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -61,7 +61,10 @@ def build(scene: Scene, snapshot: Snapshot, task: Plan) -> Overview | None:
 
 
 def _knobs(draft: Draft) -> tuple[Cells, dict[Place, Row]]:
-    """A line for each knob, or one line for all if they are checkboxes."""
+    """The plan's settings as cells, and the buttons of those that can be changed.
+
+    Each setting has its own line, unless they are all checkboxes.
+    """
     in_line = all(knob.tick for knob in draft.task.knobs)
     dials = {(0, dial.place) if in_line else (dial.place, 0): dial for dial in draft.dials}
     rows: list[tuple[Cell, ...]] = [
@@ -76,7 +79,7 @@ def _knobs(draft: Draft) -> tuple[Cells, dict[Place, Row]]:
 
 
 def _attack(sight: Visibility) -> Section:
-    """The commander's orders and the lies. Three generals have room for all their messages."""
+    """The Messages section with the commander's orders and the lies; with three generals, every message."""
     if len(sight.processes) <= 3:
         return messages.section(sight, sight.visible_messages)
     sent = [each for each in sight.visible_messages if each.lie or each.round == 1]
@@ -87,7 +90,10 @@ def _attack(sight: Visibility) -> Section:
 
 
 def _bill(sight: Visibility) -> Section:
-    """The messages of each round. Each is passed on to every general who has not had it yet."""
+    """The Messages section that counts the messages of each round, and their total.
+
+    Each message is passed on to every general who has not had it yet.
+    """
     factors = [len(sight.processes) - number for number in range(1, sight.model.machine.rounds + 1)]
     sizes = list(accumulate(factors, mul))
     rows = (
@@ -104,7 +110,10 @@ def _bill(sight: Visibility) -> Section:
 
 
 def _votes(sight: Visibility, is_broken: bool) -> Section:
-    """The check that decided the run, or else the votes in one tent of each side."""
+    """The Votes section: the `_Check` that decided the run, or else one lieutenant's votes for each decision.
+
+    With signed messages, it shows the orders that each loyal lieutenant holds.
+    """
     lieutenants = [p for p in sight.loyal if p]
     if not sight.relays_orders:
         return votes.section(sight, lieutenants)
@@ -164,7 +173,10 @@ class _Check(NamedTuple):
 
 
 def _closest_check(sight: Visibility) -> _Check | None:
-    """The latest check that the truth lost, or else the one that it won most narrowly."""
+    """The latest vote in which false reports beat the true ones, or else the one in which they came closest.
+
+    Returns None if no report about a loyal general is false.
+    """
     checks = []
     for general in sight.loyal:
         for ballot in sight.ballots(general):

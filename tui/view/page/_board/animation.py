@@ -42,7 +42,10 @@ _TEXT_LINES: Final = 4
 
 
 class Shot(NamedTuple):
-    """One frame. `draw` takes a width, a height and the glyphs. A viewer without motion sees the key frame."""
+    """One frame of an animation, and how long it is shown.
+
+    `draw` takes a width, a height and the glyphs. A viewer that cannot animate shows the key frame.
+    """
 
     draw: Callable[[int, int, Glyphs], Sequence[InkLine]]
     seconds: float
@@ -50,7 +53,7 @@ class Shot(NamedTuple):
 
 
 def shots(film: Film, max_frames: int, pins: Pins | None = None) -> list[Shot]:
-    """Together they last at most `MAX_SECONDS`."""
+    """Turn a recorded run into the frames of an animation, which lasts at most `MAX_SECONDS`."""
     board = replace(clock_board(film.clock), pins=pins or {})
     if isinstance(film.clock, AttackClock) and film.clock.is_whole:
         return list(_of_steps(Debugger(film.clock.narrator, board), max_frames))
@@ -61,7 +64,10 @@ def shots(film: Film, max_frames: int, pins: Pins | None = None) -> list[Shot]:
 
 
 def pacing(film: Film, max_frames: int = maxsize) -> list[tuple[int, float]]:
-    """The simulated time of each frame, and its seconds. It slows down at a broken goal, or else at a fault."""
+    """Choose the frames of an animation: the simulated time of each, and for how many seconds it is shown.
+
+    The animation slows down at the first broken goal, or else at the last crash or partition.
+    """
     frames = film.clock.frames
     start, end = frames[0].time, frames[-1].time
     room = int((MAX_SECONDS - _LAST_SECONDS) / _FRAME_SECONDS) - _SLOW_FRAMES * _SLOWDOWN
@@ -84,7 +90,7 @@ def _is_busy(moment: Moment) -> bool:
 def live_frame(
     film: Film, board: ProtocolBoard, time: int, width: int, height: int, glyphs: Glyphs, lines: int = 3
 ) -> list[InkLine]:
-    """`lines` is the height of Outcome."""
+    """Draw the board of a cluster's recorded run at a simulated time. `lines` is the height of Outcome."""
     moment = moment_at(film.clock.frames, time)
     details, frame = details_of(film.clock.model, moment), frame_of(film.clock.model, moment)
     texts = [(story_of(details), "lie bold" if moment.violations else "plain")] if lines else []
@@ -114,7 +120,7 @@ def show_frame(
 
 
 def _of_steps(debugger: Debugger, max_frames: int) -> Iterator[Shot]:
-    """The steps that concern a failure. A message travels in one frame, and takes effect in the next."""
+    """Animate the steps that concern a failure. A message travels in one frame, and arrives in the next."""
     narrator, story = debugger.narrator, debugger.narrator.story
     turn = narrator.decisive if story.trace.failure else None
     steps = [each for each in story.steps if all(each.number not in fold for fold in narrator.folds)]
@@ -156,7 +162,7 @@ def _step_frame(
     height: int,
     glyphs: Glyphs,
 ) -> Sequence[InkLine]:
-    """If it `is_early`, the step's message is still on its way."""
+    """Draw the board after a step, or if `is_early`, before it, with its message still in flight."""
     recording, label = recording_of(debugger.narrator), debugger.label(step)
     frame = recording.frame(step)
     if is_early:

@@ -45,7 +45,7 @@ _SHORT_NAME: Final = 3
 
 
 def frame_of(program: Program, now: Position, selected: int | None = None) -> Frame:
-    """What the last decision has changed is marked."""
+    """The frame for a position of an attack by hand. It marks what the player's last move has changed."""
     world, earlier = now.world, (now.previous or now).state
 
     def process(number: int) -> Process:
@@ -71,7 +71,7 @@ def frame_of(program: Program, now: Position, selected: int | None = None) -> Fr
 def board_for(
     program: Program, samples: Sequence[Position], pins: Pins, votes: Sequence[str] = ()
 ) -> ProtocolBoard:
-    """The variables get their shapes and places from the runs that lead to the `samples`."""
+    """The board for an attack by hand, laid out from a survey of the runs that lead to the `samples`."""
     positions = [each for sample in samples for each in sample.path]
     frames = [frame_of(program, each) for each in (*positions[:: 1 + len(positions) // MAX_FRAMES], *samples)]
     world, run = samples[0].world, Run(samples[0].world)
@@ -81,7 +81,10 @@ def board_for(
 
 
 def handler_line(program: Program, now: Position, item: Item) -> int | None:
-    """The heading of the code that concerns an item, if any does."""
+    """The line number at which the code for an item begins; None if it has none.
+
+    That is a message's handler, a process's first handler, or for any other item, the handler for dawn.
+    """
     roles = now.world.machine.role_ids
     if item.envelope:
         return program.headings.get(Block(roles[item.envelope.receiver], item.envelope.letter.kind))
@@ -93,7 +96,7 @@ def handler_line(program: Program, now: Position, item: Item) -> int | None:
 
 @lru_cache(maxsize=16)
 def listing(text: str, first: int, width: int, glyphs: Glyphs) -> list[InkLine]:
-    """The code from a line on, numbered and wrapped. If any line is too long, all are indented by half."""
+    """The code from line `first` on, numbered and wrapped. If any line is too long, indentation is halved."""
     sources, rows = text.rstrip().split("\n"), list[InkLine]()
     is_tight = max(map(len, sources)) > width - _GUTTER
     for number, source in enumerate(sources[first - 1 :], first):
@@ -106,14 +109,17 @@ def listing(text: str, first: int, width: int, glyphs: Glyphs) -> list[InkLine]:
 
 @dataclass(frozen=True)
 class AttackView:
-    """Attributes:
-    step: the one that is selected in the chart.
-    is_rewound: whether State shows the moment after that step, and not the present.
-    line: the first line of the code listing; 0 shows the lines that ran in the step instead.
-    verdict: takes the place of the news in Outcome.
-    quiet: the kinds of message that Outcome does not mention.
-    step_keys, code_key: the names of the keys that select a step, and that switch between the views of Code.
-    so_far: sums up the steps before the player's, which the chart then shows only when it is rewound.
+    """Draws the board during an attack by hand.
+
+    Attributes:
+        step: the step that is selected in the chart.
+        is_rewound: whether State shows the moment after that step, and not the present.
+        line: the first line of the code listing; 0 shows the lines that ran in the step instead.
+        verdict: takes the place of the news in Outcome.
+        quiet: the kinds of message that Outcome does not mention.
+        step_keys, code_key: the names of the keys that select a step, and that switch between the views of
+            Code.
+        so_far: sums up the steps before the player's, which the chart then shows only when it is rewound.
     """
 
     debugger: Debugger
@@ -165,7 +171,10 @@ class AttackView:
         )
 
     def _outcome(self, lines: int, glyphs: Glyphs, width: int, most: int) -> list[InkLine]:
-        """It keeps its height, so that nothing moves. The oldest news and clients give way."""
+        """Draw Outcome: the verdict, or else what the last move did and what the clients have been told.
+
+        It is padded to `lines`, so that nothing moves. The oldest news and clients are dropped to fit.
+        """
         if self.verdict:
             shown = _caption(
                 [(spell(text, glyphs), style) for text, style in self.verdict], width, most, glyphs
@@ -177,7 +186,10 @@ class AttackView:
         return [*shown, *[()] * (lines - len(shown))]
 
     def _lower(self, glyphs: Glyphs, width: int, height: int) -> list[Box]:
-        """On a narrow screen, long names take a few columns from the code, so that fewer messages wrap."""
+        """The lower panels: the queue and the chart on the left, and Code on the right.
+
+        On a narrow screen, long names take a few columns from the code, so that fewer messages wrap.
+        """
         has_long_names = max(map(len, self.now.names)) > _SHORT_NAME
         left = width // 2 + (width < WIDE) * (2 if has_long_names else -1)
         return [self._messages(left, height, glyphs), self._code(width - left - GAP, height, glyphs)]
@@ -201,7 +213,10 @@ class AttackView:
         return stacked(queue, self._chart(width, rest, glyphs), glyphs)
 
     def _chart(self, width: int, height: int, glyphs: Glyphs) -> Box:
-        """It keeps only its targets, since any other spot stands for an item of the queue."""
+        """The Messages panel, with the chart of the run so far.
+
+        It keeps only its `Target` spots, since a click on any other spot would select an item of the queue.
+        """
         chart = self.debugger.messages(self.step, width, height, glyphs, self._summed_up)
         drawing = Drawing(
             chart.drawing.lines, [each for each in chart.drawing.spots if isinstance(each, Target)]
@@ -221,7 +236,7 @@ class AttackView:
 def _latest(
     start: str, texts: Sequence[str], joint: str, style: str, width: int, height: int, glyphs: Glyphs
 ) -> list[InkLine]:
-    """As many of the last texts as fit."""
+    """Join and wrap as many of the last `texts` as fit in `height` lines, after the prefix `start`."""
     lines = list[InkLine]()
     for first in reversed(range(len(texts))):
         longer = _paragraph(

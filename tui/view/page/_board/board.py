@@ -27,16 +27,16 @@ _MIN_STATE: Final = 48
 _MIN_LOWER: Final = 2
 _CHART_AND_TITLES: Final = 8
 _MIN_OUTCOME: Final = 5
-"""A long explanation leaves room for a chart, as long as it keeps so many lines itself."""
+"""The fewest lines to which Outcome is cut to make room for the chart."""
 _SPARE: Final = 4
-"""Rows are spaced out only if that leaves so many more lines for the lower panels."""
+"""The lines that must be left over for the lower panels before the rows of State are spaced out."""
 _MAX_FIRST: Final = 3
 """How many of a failure's variables come before all others."""
 _ENDLESS: Final = 200
 
 
 class Parts(NamedTuple):
-    """What a board shows besides its frame.
+    """What a board shows besides the processes and messages of its `Frame`.
 
     Attributes:
         lower: draws Messages, and any Code beside it, for a width and a height.
@@ -66,9 +66,11 @@ class _Room(NamedTuple):
 
 @dataclass(frozen=True, eq=False)
 class ProtocolBoard:
-    """Attributes:
-    votes: the variables that hold votes, although their shape does not show it.
-    favours_changes: whether what has just changed comes first, and a fully connected network has no Map.
+    """Lays out and draws the panels for any frame of a surveyed run.
+
+    Attributes:
+        votes: the variables that hold votes, although their shape does not show it.
+        favours_changes: whether what has just changed comes first, and a fully connected network has no Map.
     """
 
     survey: Survey
@@ -114,7 +116,7 @@ class ProtocolBoard:
         )
 
     def still(self, frame: Frame, label: str, width: int, glyphs: Glyphs) -> list[InkLine]:
-        """State, Votes and any map, for a text or a report, which has room for every variable."""
+        """Draw State, Votes and any Map for a text or a report, where there is room for every variable."""
         frame = without_timers(frame)
         fit = self._fit(frame, _Room(width, _ENDLESS, 0, glyphs), has_votes=True, is_spaced=False)
         boxes = self._boxes(fit, label)
@@ -135,7 +137,11 @@ class ProtocolBoard:
     # The upper panels.
 
     def _upper(self, frame: Frame, room: _Room, label: str) -> list[Row]:
-        """They are laid out as for the fullest frame, to stay in place, unless that hides something."""
+        """The rows of the upper panels: State, with any Map beside it and any Votes below it.
+
+        They are laid out as for the run's fullest frame, so that they stay in place, unless that hides
+        something.
+        """
         usual = _usual_fit(self, room, tuple(self.pins.items()), len(frame.processes))
         fit = self._fit(frame, room, usual.votes is not None, usual.state.is_spaced)
         if usual.is_whole and not fit.is_whole:
@@ -178,7 +184,7 @@ class ProtocolBoard:
         return spaced if best.is_whole and is_one_band and has_room else best
 
     def _note(self, fit: Fit, label: str, width: int) -> str:
-        """The label, and the variables that are not shown: by name if that fits, or else their number."""
+        """The note after State's title: `label`, and the names or the number of the variables not shown."""
         hidden = [each for each in self.variable_names if self.pins.get(each) == "hidden"]
         lists = {"variables not shown:": fit.left_out, "hidden:": hidden}
         notes = [f"{text} {', '.join(names)}" for text, names in lists.items() if names]
@@ -188,7 +194,7 @@ class ProtocolBoard:
         return next((each for each in texts if len(each) <= width), texts[-1])
 
     def _fit(self, frame: Frame, room: _Room, has_votes: bool, is_spaced: bool) -> Fit:
-        """`has_votes` says that they get a panel of their own."""
+        """Choose the variables and columns that fit in `room`. If `has_votes`, votes get their own panel."""
         state = Table(
             frame, room.width - room.map_width - GAP * bool(room.map_width), room.glyphs, True, is_spaced
         )
@@ -215,7 +221,7 @@ class ProtocolBoard:
     def _ranked(self, frame: Frame) -> list[Variable]:
         """The variables that have something to show, the most important first.
 
-        In a frame with a single process, those are the ones that have just changed.
+        With `favours_changes` or a single process, those that have just changed follow any pinned ones.
         """
         concerned = self.highlights.variables
         watched = frame.processes if self.favours_changes or len(frame.processes) == 1 else ()
@@ -247,7 +253,7 @@ def _with_disk_note(state: Box, fit: Fit) -> str:
 
 
 def _says_something(variable: Variable, visible: list[Variable], frame: Frame) -> bool:
-    """False if it stays empty, or is a deed that only repeats another variable."""
+    """Whether a variable is worth showing: not if it stays empty, or is an output that repeats a variable."""
 
     def values(of: Variable) -> list[object]:
         return [of.value(each.values) or None for each in frame.processes if each.role == of.role]
@@ -261,19 +267,19 @@ def _says_something(variable: Variable, visible: list[Variable], frame: Frame) -
 
 
 def _least_height(frame: Frame) -> int:
-    """A row for each process, and a heading for each role."""
+    """The minimum height of State: a row for each process, and a heading for each role."""
     return len(frame.processes) + len({each.role for each in frame.processes})
 
 
 @lru_cache(maxsize=8)
 def _usual_fit(board: ProtocolBoard, room: _Room, pins: object, processes: int) -> Fit:
-    """The layout of the fullest frame, with so many processes. `pins` is only part of the cache's key."""
+    """The layout of the first `processes` processes in the run's fullest frame. `pins` is only a cache key."""
     fullest = board.survey.fullest
     return board._best_fit(replace(fullest, processes=fullest.processes[:processes]), room)
 
 
 def _around_selected(table: Drawing, frame: Frame, height: int) -> Drawing:
-    """If the rows do not fit, the heading and those around the selected process."""
+    """Scroll a table that is taller than `height` to the selected process, keeping its heading in view."""
     selected = next((each.y for each in table.spots if each.at[0] == frame.selected), 0)
     skipped = max(0, min(selected - height // 2, len(table.lines) - height))
     spots = [replace(each, y=each.y - skipped) for each in table.spots if each.y > skipped or not skipped]

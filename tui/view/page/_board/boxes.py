@@ -11,11 +11,11 @@ from tui.view.panels.lines import InkLine, Span, crop, fill, width_of
 
 GAP: Final = len(" │ ")
 _JOINTS: Final = {(True, True): "├┼┤", (False, True): "╭┬╮", (True, False): "╰┴╯"}
-"""Whether a wall comes from above and goes on below -> its left, middle and right joint."""
+"""The left, middle and right joints of a border, by whether a vertical line goes up, and down, from it."""
 
 
 class Box(NamedTuple):
-    """`note` follows the title, if there is room."""
+    """A titled panel. `note` follows the title, if there is room."""
 
     title: str
     width: int
@@ -29,7 +29,10 @@ class Row(NamedTuple):
 
 
 def joined(rows: Sequence[Row], is_framed: bool, glyphs: Glyphs) -> Drawing:
-    """Each row takes one more line for its titles. A frame adds a last line, and two columns on each side."""
+    """Join rows of panels into one drawing, with shared borders.
+
+    Each row takes one more line for its titles. `is_framed` adds a last line, and two columns on each side.
+    """
     lines, spots, above, rule = list[InkLine](), list[Spot](), list[int](), ""
     for height, boxes in rows:
         *lefts, end = accumulate((each.width + GAP for each in boxes), initial=2 * is_framed)

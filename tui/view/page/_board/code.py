@@ -1,4 +1,4 @@
-"""The code of a step: the lines that run, with what they do below them."""
+"""Draws the code of a step: the lines that run, each with its effects below it."""
 
 import tokenize
 from collections.abc import Collection
@@ -31,7 +31,11 @@ _MAX_VALUE: Final = 60
 
 
 class _Line(NamedTuple):
-    """`parents` are the numbers of the lines that it is nested in. It may continue the statement above."""
+    """A line of source code, without its indentation.
+
+    `parents` are the numbers of the lines that it is nested in. `continues` says that it is part of the
+    statement above.
+    """
 
     text: str
     parents: tuple[int, ...]
@@ -40,7 +44,10 @@ class _Line(NamedTuple):
 
 @lru_cache(maxsize=4)
 def _lines_of(text: str) -> dict[int, _Line]:
-    """The tokenizer finds the statements, since comments and continued lines can have any indentation."""
+    """Split a protocol into numbered lines, and find how they are nested.
+
+    The tokenizer finds the statements, since comments and continued lines can have any indentation.
+    """
     sources = dedent(straightened(text)).split("\n")
     python = "\n".join(f"if 0: {found['rest']}" if (found := HEADING.fullmatch(e)) else e for e in sources)
     starts, start = dict[int, int](), 0  # For each line of a statement, its first.
@@ -153,7 +160,11 @@ class CodePane:
     def _window(
         self, rows: list[_Row], notes: dict[int, list[Span]], described: int, height: int
     ) -> CodeWindow:
-        """The rows in view. They first lead up to a marked, failing or described line, or the last action."""
+        """Choose the rows in view.
+
+        Until the player scrolls, they lead up to the marked line, a failing line, the line `described` in the
+        summary, or the last action, in that order of preference.
+        """
         window, numbers = CodeWindow(0, height, len(rows)), [each.number for each in rows]
         if self.top is not None:
             return replace(window, top=window.scrolled(self.top))
@@ -172,7 +183,7 @@ class CodePane:
 
 
 def _notes(narrator: Narrator, scene: Scene, heading: int) -> dict[int, list[Span]]:
-    """The number of each line that runs -> what it does."""
+    """The notes on what each line does in a step, by line number. Only lines that run have an entry."""
     story = narrator.story
     fields = ", ".join(
         f"{name} = {abbreviated(value, _MAX_FIELD)}" for name, value in story.fields(scene).items()
@@ -199,7 +210,7 @@ def _notes(narrator: Narrator, scene: Scene, heading: int) -> dict[int, list[Spa
 
 
 def _actions(narrator: Narrator, scene: Scene, at: int) -> list[str]:
-    """What a step's statement with this index does. Of a long value, only the part that changes is shown."""
+    """Describe the effects of `scene.lines[at]`. Of a long value, only the part that changes is shown."""
     story, assigned = narrator.story, scene.lines[at].assigned
     own = story.program.variables[story.machine.role_ids[scene.process]]
     actions = narrator.actions(scene, slice(at, at + 1))
@@ -214,7 +225,10 @@ def _actions(narrator: Narrator, scene: Scene, at: int) -> list[str]:
 def _rows(
     gutter: InkLine, line: _Line, notes: list[Span] | None, step: int, width: int, glyphs: Glyphs
 ) -> list[InkLine]:
-    """Wrap a line and its `notes`, which are None if it does not run. Too deep a level is shown as "+2"."""
+    """Wrap a line of code and its `notes`, which are None if it does not run.
+
+    Indentation that does not fit is shown as a number, such as "+2".
+    """
     runs, depth = notes is not None, step * len(line.parents)
     margin = " " * min(depth, max(0, width - _GUTTER - _MIN_CODE))
     room, more = width - _GUTTER - len(margin), (f"{glyphs.wire_draft} ", "muted")

@@ -34,7 +34,7 @@ REMOVED: Final = "gone from", "lie bold"
 """The key of a column of entries that have just been removed. The variable's title follows it."""
 _MAX_ENTRIES: Final = 80
 _MAX_TEXT: Final = 600
-"""No screen has room for more of one variable."""
+"""The most characters that are drawn of one value. No screen has room for more."""
 _MAX_VOTE: Final = 60
 _MAX_TIMERS: Final = 24
 
@@ -44,11 +44,13 @@ _Rows = list[tuple[Process, dict[Any, Any], dict[Any, Any]]]
 
 @dataclass(frozen=True)
 class Column:
-    """Attributes:
-    key: what follows the variable's title in the heading, such as a position.
-    cells: by the number of the process. The first character of each marks a change.
-    weight: if there is not room for all, the heaviest are kept, and then the last.
-    abbreviated: draws it again, with each value in about so many characters.
+    """One column of a variable, with a cell for each process.
+
+    Attributes:
+        key: what follows the variable's title in the heading, such as a position.
+        cells: by the number of the process. The first character of each marks a change.
+        weight: if there is not room for all columns, the heaviest are kept, and then the last.
+        abbreviated: draws it again, with each value in about so many characters.
     """
 
     key: Span
@@ -68,7 +70,7 @@ class Column:
 
 @dataclass(frozen=True, eq=False)
 class Drawn:
-    """A variable's columns, and how many more it has."""
+    """A variable drawn as columns. `more` counts the columns that are left out."""
 
     variable: Variable
     shape: Shape
@@ -77,7 +79,7 @@ class Drawn:
     is_empty: bool = False
 
     def in_words(self, process: int) -> str:
-        """As in "votes = [S1][S2]|+"; "" if the process has no such variable."""
+        """One process's cells as text, such as "votes = [S1][S2]|+"; "" if it has no such variable."""
         own = [
             (each.key[0], plain(each.cells[process]).strip()) for each in self.columns if process in each.cells
         ]
@@ -119,14 +121,18 @@ def _mark(is_changed: bool) -> Span:
 
 
 class Painter:
-    """`entry` is the item that a failure is about; None if there is none."""
+    """Draws the variables of one frame. `entry` is the item that a failure is about; None if there is none."""
 
     def __init__(self, survey: Survey, frame: Frame, entry: Any, glyphs: Glyphs) -> None:
         self._survey, self._frame, self._entry, self._glyphs = survey, frame, entry, glyphs
         self._nothing: InkLine = ((f"  {glyphs.dot}", "line"),)
 
     def drawn(self, variable: Variable) -> Drawn:
-        """A live run may give a variable values that its survey has not seen."""
+        """Draw a variable as columns, with a cell for each loyal process of its role.
+
+        If its values do not fit the surveyed shape, the shape is chosen again, since a live run may produce
+        values that the survey has not seen.
+        """
         holders = [e for e in self._frame.processes if e.role == variable.role and e.status != "traitor"]
         if variable.name == TIMERS:
             cells = {each.number: self._timers(each) for each in holders}
@@ -188,7 +194,7 @@ class Painter:
     def _place(
         self, variable: Variable, rows: _Rows, key: Any, has_key: bool, limit: int = _MAX_TEXT
     ) -> Column:
-        """What each process has at one position or key."""
+        """The column for one index or key of a collection, with each process's entry there."""
         texts = self._labels([own[key] for _, own, _ in rows if key in own], limit)
         is_conflict = len(texts) > 1 and not variable.counts
         may_be_wanted = self._entry is not None and variable.changes
@@ -216,7 +222,10 @@ class Painter:
         )
 
     def _unaligned(self, rows: _Rows) -> Iterator[Column]:
-        """Sets with little in common would be mostly gaps, so their items just follow each other."""
+        """Columns that list the items of each process's set in order, without lining up equal items.
+
+        Sets with little in common would otherwise be mostly gaps.
+        """
         for at, items in enumerate(islice(zip_longest(*(own.items() for _, own, _ in rows)), _MAX_ENTRIES)):
             blocks = self._blocks([item[0] for item in items if item])
             cells = {
@@ -237,7 +246,7 @@ class Painter:
         return {each: block(text, self._survey.tone(each)) for each, text in self._labels(entries).items()}
 
     def _removed(self, rows: _Rows) -> Iterator[Column]:
-        """The entries that the latest step has taken out or overwritten."""
+        """Columns for the entries that the latest step has removed or overwritten."""
         gone = {
             p.number: [e for e in before.values() if e not in now.values()]
             for p, now, before in rows

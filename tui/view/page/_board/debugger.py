@@ -31,12 +31,17 @@ _GUTTER: Final = 5
 _TALL: Final = 28
 _MAX_REPLY: Final = 30
 _MIN_CHART: Final = 5
-"""With fewer lines, the code gets the chart's room too. The status line still names the step's message."""
+"""The least height at which the chart is shown.
+
+With fewer lines, the code gets the chart's room too. The status line still names the step's message.
+"""
 
 
 @dataclass(frozen=True)
 class Debugger:
-    """A click on the chart reports the number of a step as the `node` of its spot.
+    """Draws the board of a recorded run at any of its steps.
+
+    A click on the chart reports the number of a step as the `node` of its spot.
 
     Attributes:
         shows_all: whether the chart also has the steps that do not concern the failure.
@@ -98,7 +103,7 @@ class Debugger:
         return Box("Outcome", width, outcome(caption, findings, self.why_key, width, height, glyphs), note)
 
     def _lower(self, step: Scene, glyphs: Glyphs, width: int, height: int) -> list[Box]:
-        """Messages and Code. If the code is favoured, it takes the whole width before it scrolls."""
+        """The panels Messages and Code. With `favours_code`, code that would scroll takes the whole width."""
 
         def code(width: int) -> Box:
             drawing = self.code.draw(self.narrator, step, width, height, glyphs)
@@ -112,7 +117,10 @@ class Debugger:
         return [self.messages(step, left, height, glyphs), beside]
 
     def _folds(self, room: int) -> list[range]:
-        """The steps to leave out of a chart. Spare rows go to the hidden steps nearest to the opening step."""
+        """The ranges of steps to leave out of a chart with `room` rows.
+
+        Any spare rows show the hidden steps nearest to the decisive one.
+        """
         steps, opening = self.narrator.story.steps, self.narrator.decisive.number
         hidden = [] if self.shows_all else [number for fold in self.narrator.folds for number in fold]
         spare = max(0, room - (len(steps) - len(hidden)) - 1)
@@ -121,7 +129,10 @@ class Debugger:
         return [range(each[0][1], each[-1][1] + 1) for each in stretches]
 
     def messages(self, step: Scene, width: int, height: int, glyphs: Glyphs, skipped: int = 0) -> Box:
-        """The rows of the chart around a step, without the first `skipped` steps unless it is one of them."""
+        """The Messages panel: the chart, scrolled to `step`.
+
+        The first `skipped` steps are left out, unless `step` is one of them.
+        """
         story, room = self.narrator.story, max(1, height - 1)
         chart, folds = FittedChart(self.narrator, glyphs, step, width), self._folds(room)
         rows = chart.fitted_rows(folds, room)
@@ -155,7 +166,10 @@ def _parts(chart: Chart, rows: Sequence[StepRow], glyphs: Glyphs) -> Iterator[Ch
 
 
 def wrong_replies(narrator: Narrator) -> str:
-    """The replies of a service that cannot all be true, in short. The clients' view has their times."""
+    """Sum up the replies of a service that cannot all be true; "" if there are none.
+
+    Their times are left to the clients' timeline.
+    """
     if not (narrator.clients and narrator.story.trace.world.service.model):
         return ""
     marked = [(reply, each) for each in narrator.clients.rows for reply in each.replies if reply.conflicts]
@@ -168,5 +182,5 @@ def wrong_replies(narrator: Narrator) -> str:
 
 
 def failure_caption(narrator: Narrator) -> list[Span]:
-    """What went wrong. The texts are empty for a run that does not fail."""
+    """The styled texts that say what went wrong in a run. They are empty if it does not fail."""
     return [(upper(narrator.consequence), "lie bold"), (wrong_replies(narrator), "lie")]

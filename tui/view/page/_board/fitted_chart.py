@@ -12,11 +12,11 @@ from tui.view.panels.glyphs import Glyphs
 from tui.view.panels.lines import width_of
 
 _FULL_NAMES: Final = 62
-"""From this width on, the chart of a large cast has whole names."""
+"""The least width at which a chart with many processes shows their whole names."""
 _MAX_WRAPPED: Final = 80
 """The most characters of a label that takes several lines."""
 _MIN_ROOM: Final = 12
-"""With less room beside the lanes, a label would take too many lines."""
+"""The least width beside the lanes in which a label wraps. With less, it would take too many lines."""
 
 
 class FittedChart(Chart):
@@ -43,7 +43,7 @@ class FittedChart(Chart):
         return rows
 
     def _continued(self, row: Row) -> list[Row]:
-        """A row whose label goes on below it, if it is too wide."""
+        """Wrap a row's label onto further rows, if it is too wide."""
         left = _MARGIN + self._width
         if width_of(row.brief) <= self._room or self._room - left < _MIN_ROOM or len(row.line) == 1:
             return [row]

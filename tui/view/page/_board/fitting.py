@@ -14,7 +14,7 @@ from tui.view.page.wrapping import _wrapped
 from tui.view.panels.lines import crop
 
 _FIRST_SHARE: Final = 50
-"""How wide a variable may be until every other has had its turn."""
+"""The width that each variable is offered at first, before any leftover room is shared out."""
 _SHORT: Final = 14
 _CROPS: Final = (48, 32, 20)
 """The widths to which the cells of a variable are cut, before it is left out."""
@@ -23,19 +23,22 @@ _MARKS: Final = len("*[ ✓]≠")
 
 @dataclass(frozen=True)
 class Fit:
-    """The variables that are shown, in the order of their importance. Without a table, votes are in State."""
+    """A choice of the variables and columns to show, with the tables that draw them.
+
+    If `votes` is None, the votes are shown in State.
+    """
 
     state: Table
     votes: Table | None
     names: Sequence[str]
-    """Of all variables, in the order of the code, which decides between columns of the same rank."""
+    """The names of all variables in source order, which breaks ties between variables of the same rank."""
     shown: tuple[Drawn, ...] = ()
     left_out: tuple[str, ...] = ()
     is_whole: bool = True
 
     @property
     def in_state(self) -> list[Drawn]:
-        """Short texts come first, since they keep their width."""
+        """The variables in State, in display order. Short texts come first, since they keep their width."""
 
         def order(each: Drawn) -> tuple[int, ...]:
             is_short = each.shape is Shape.TEXT and each.columns[0].width <= _SHORT
@@ -61,7 +64,10 @@ class Fit:
 
 
 def fitted(empty: Fit, variables: Sequence[Drawn], height: int) -> Fit:
-    """As much of these variables as fits. The first are the most important, unless they are empty."""
+    """Fill the layout `empty` with as much of the variables as fits in `height` lines.
+
+    Earlier variables have priority, but empty ones only get the room that is left.
+    """
     room = max(_SHORT, empty.state.width - empty.state.margin - 1)
     if (fit := replace(empty, shown=tuple(_continued(each, room) for each in variables))).height <= height:
         return fit
@@ -80,7 +86,7 @@ def fitted(empty: Fit, variables: Sequence[Drawn], height: int) -> Fit:
 
 
 def _widened(fit: Fit, drawn: Drawn, height: int) -> Fit:
-    """With as many of a variable's columns as there is room for now."""
+    """A copy of `fit` that shows as many columns of the variable `drawn` as fit in `height` lines."""
     has = next(len(each.columns) for each in fit.shown if each.variable == drawn.variable)
     counts = range(has, len(drawn.columns) + 1)
     fitting = bisect_left(counts, True, key=lambda each: fit.showing(narrowed(drawn, each)).height > height)
@@ -88,7 +94,7 @@ def _widened(fit: Fit, drawn: Drawn, height: int) -> Fit:
 
 
 def _smaller(drawn: Drawn, fit: Fit) -> Iterator[Drawn]:
-    """Ever smaller versions of a variable, beginning with its first share."""
+    """Yield ever narrower versions of a variable, from about `_FIRST_SHARE` wide to one cropped column."""
     widest = max(each.width for each in drawn.columns)
     for count in range(min(len(drawn.columns), max(2, _FIRST_SHARE // max(1, widest))), 0, -1):
         yield (one := narrowed(drawn, count))
@@ -103,7 +109,7 @@ def _smaller(drawn: Drawn, fit: Fit) -> Iterator[Drawn]:
 
 
 def _abbreviated(drawn: Drawn, width: int) -> Drawn:
-    """A variable with the values abbreviated in each column that is wider than this."""
+    """Abbreviate the values in each of a variable's columns that is wider than `width`."""
     columns = [
         each.abbreviated(width - _MARKS) if each.abbreviated and each.width > width else each
         for each in drawn.columns
@@ -112,7 +118,7 @@ def _abbreviated(drawn: Drawn, width: int) -> Drawn:
 
 
 def _continued(drawn: Drawn, room: int) -> Drawn:
-    """A column that is wider than the table's `room` goes on in further columns."""
+    """Split each of a variable's columns that is wider than `room` into several that continue each other."""
     columns = list[Column]()
     for column in drawn.columns:
         if column.width <= room:

@@ -40,12 +40,12 @@ class ForecastView:
 
     @property
     def suits_program(self) -> bool:
-        """False if a fix has changed the variables that the board is about."""
+        """Whether the program still has the dictionaries that this board shows. A fix may have changed them."""
         table = self.table
         return all(isinstance(e.values.get(n), dict) for e in self._voters for n in (table.votes, table.pick))
 
     def draw(self, width: int, height: int, glyphs: Glyphs) -> Drawing:
-        """The cast gives way first, and then the last messages."""
+        """Draw the board. If it is too tall, the row of faces is dropped first, and then the last messages."""
         is_tall, text = height >= _TALL, list[InkLine]()
         for each in self.paragraphs:
             text += [()] * bool(text)
@@ -96,7 +96,7 @@ class ForecastView:
         return Drawing(lines, spots)
 
     def _loyal_messages(self, kind: str, glyphs: Glyphs) -> Iterator[InkLine]:
-        """A broadcast takes one row."""
+        """The rows for the messages of one kind that loyal processes have sent. A broadcast takes one row."""
         now, receivers = self.now, dict[tuple[str, str], list[str]]()
         for event in (each.act.event for each in now.steps if isinstance(each.act.event, int)):
             sender, to, letter = now.world.envelope(event)

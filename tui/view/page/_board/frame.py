@@ -16,17 +16,22 @@ Status = Literal["", "traitor", "dead", "crashed", "cut off"]
 Values = Mapping[str, Any]
 
 PLAIN_DEEDS: Final = "has done"
-"""The variable for all deeds without arguments. Each other deed has one of its own, such as "decide()"."""
+"""The name of the pseudo-variable that lists a process's outputs (deeds) without arguments.
+
+Each other output has one of its own, such as "decide()".
+"""
 TIMERS: Final = "running timers"
-"""The variable for the names of a process's running timers. That of an unnamed one is None."""
+"""The name of the pseudo-variable that holds a process's running timers. An unnamed timer is None."""
 
 
 @dataclass(frozen=True)
 class Process:
-    """Attributes:
-    before: its values before the latest step.
-    side: its side of a partition.
-    timer: the part of its next timer that is left; None if that is not known.
+    """The state of one process in a frame.
+
+    Attributes:
+        before: its values before the latest step.
+        side: its side of a partition.
+        timer: the part of its next timer that is left; None if that is not known.
     """
 
     number: int
@@ -57,10 +62,12 @@ class Flight(NamedTuple):
 
 @dataclass(frozen=True)
 class Frame:
-    """Attributes:
-    selected: the number of a process.
-    answered: the tickets that have had a reply.
-    arrived: the latest messages that are no longer on their way, newest first.
+    """One moment of a run: the state of each process, and the messages in flight.
+
+    Attributes:
+        selected: the number of a process.
+        answered: the tickets that have had a reply.
+        arrived: the latest messages that are no longer on their way, newest first.
     """
 
     processes: tuple[Process, ...]
@@ -87,7 +94,7 @@ def without_timers(frame: Frame) -> Frame:
 
 
 def shown_values(program: Program, role_id: str, state: Variables) -> dict[str, Any]:
-    """A process's inputs, its own variables and its deeds."""
+    """The values that the board shows for a process, by name: its inputs, own variables and outputs."""
     role, own = program.roles[role_id], program.variables[role_id]
     every = dict(zip(role.variables, state, strict=True))
     values = {name: value for name, value in every.items() if name in own or name in role.inputs}
@@ -100,7 +107,7 @@ def shown_values(program: Program, role_id: str, state: Variables) -> dict[str, 
 
 
 def service_deeds(program: Program, role_id: str, process: int, history: History | None) -> dict[str, Any]:
-    """The latest of each deed of a server, which only the history records."""
+    """A server's latest output of each kind, as pseudo-variables. Only the history records these."""
     deeds, found = program.roles[role_id].deeds, dict[str, Any]()
     for who, (kind, values) in history.entries if history and deeds else ():
         if who == process and kind in deeds:

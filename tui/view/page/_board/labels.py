@@ -19,7 +19,10 @@ def entry_labels(entries: Iterable[Any], limit: int) -> dict[Any, str]:
 
 
 def vote_labels(votes: Collection[Vote], path: tuple[Any, ...], limit: int) -> dict[Vote, str]:
-    """Each vote's text: its voter and what it says, with any seal that does not fit. `path` has its keys."""
+    """Each vote's text: its voter, what it says, and any unexpected signature (seal).
+
+    `path` has the dictionary keys under which the votes are stored.
+    """
     labels = dict[Vote, str]()
     for voter in {each.voter for each in votes}:
         own = [each for each in votes if each.voter == voter]
@@ -32,7 +35,11 @@ def vote_labels(votes: Collection[Vote], path: tuple[Any, ...], limit: int) -> d
 
 
 def _details(vote: Vote, votes: Collection[Vote], path: tuple[Any, ...]) -> tuple[Any, ...]:
-    """What follows the voter's name. If all votes are just their voters' seals, it is the sealed value."""
+    """The values that follow the voter's name in a vote's text.
+
+    If all votes are just their voters' signatures, the signed value is shown in place of an unexpected
+    signature.
+    """
     odd = _odd_seals(vote, votes, path)
     if not path and all(isinstance(each.item, Seal) and each.item.signer == each.voter for each in votes):
         return tuple(each.value for each in odd)
@@ -40,7 +47,11 @@ def _details(vote: Vote, votes: Collection[Vote], path: tuple[Any, ...]) -> tupl
 
 
 def _odd_seals(vote: Vote, votes: Collection[Vote], path: tuple[Any, ...]) -> list[Seal]:
-    """A vote's seals, unless they are the voter's own, on what it says, and like those of the same votes."""
+    """A vote's signatures if they are unexpected, and otherwise an empty list.
+
+    They are expected to be the voter's own, to cover what the vote says, and to sign the same values as the
+    other votes that say the same.
+    """
     seals = _seals(vote)
     if not seals:
         return []

@@ -98,7 +98,7 @@ def _survey(model: Model, moments: Sequence[Moment]) -> Survey:
 
 @cache_by_identity(4)
 def live_board(model: Model) -> ProtocolBoard:
-    """A live run has yet to happen, so a sample run with faults is surveyed in its place."""
+    """The board for a live cluster. Its run has yet to happen, so a sample run with faults is surveyed."""
     clock = ProtocolClock(model, player=[Owner.of("traitor", each) for each in model.faults.traitors])
     return ProtocolBoard(_survey(model, storm(clock)))
 
@@ -112,7 +112,7 @@ def clock_board(clock: ProtocolClock) -> ProtocolBoard:
 
 
 def outcome_of(details: Details) -> list[Span]:
-    """The broken goals, and what the latest clients have been told. Otherwise, what is left to do."""
+    """The texts of Outcome: the broken goals and the clients' latest results, or else what is left to do."""
     moment = details.moment
     broken = [(f"× {each.why}", "lie bold") for each in moment.violations if not moment.just_broken]
     clients = [(f"Ticket {each.text}. ", each.tone) for each in reversed(panels.writes(details))]
@@ -126,7 +126,10 @@ def outcome_of(details: Details) -> list[Span]:
 def live_parts(
     details: Details, board: ProtocolBoard, frame: Frame, texts: Sequence[Span], lines: int, glyphs: Glyphs
 ) -> Parts:
-    """Outcome has these `texts`, and always takes as many `lines`, so that nothing moves."""
+    """The panels Messages and Outcome of a running cluster, and the label of its round.
+
+    Outcome shows `texts`, and is always `lines` tall, so that nothing moves.
+    """
 
     def lower(width: int, height: int) -> list[Box]:
         listed = message_list(board.survey, frame, details.model.machine.message_text, width, height, glyphs)
@@ -138,7 +141,7 @@ def live_parts(
 
 
 def steady_text(texts: Sequence[Span], lines: int, glyphs: Glyphs, width: int, _: int) -> list[InkLine]:
-    """Whole texts, as many as fit."""
+    """Wrap texts into exactly `lines` lines, dropping whole texts from the end if they do not fit."""
     spelled = [(spell(text, glyphs), style) for text, style in texts]
     while len(found := _paragraph(spelled, width)) > lines and spelled[1:]:
         spelled.pop()

@@ -22,7 +22,7 @@ from tui.view.scenes.sketch import Sketch, between
 MIN_HEIGHT: Final = 5
 _KIND_TONES: Final = ("retreat", "attack", "loyal", "network")
 _MAX_DOTTED: Final = 6
-"""Without a map, a network with more links than this shows only those in use."""
+"""The most links that are drawn for a fully connected network. With more, only those in use are shown."""
 _TRACK: Final = 7
 _MIN_MESSAGE: Final = 20
 
@@ -34,7 +34,10 @@ def tone_of_flight(survey: Survey, flight: Flight) -> str:
 
 
 class Map:
-    """Those who hold `entry`, which a failure is about, are filled in."""
+    """Draws the processes, their links and the messages in flight.
+
+    If a failure is about an `entry`, the processes that hold it are filled in.
+    """
 
     def __init__(self, survey: Survey, frame: Frame, entry: Any, glyphs: Glyphs) -> None:
         self._survey, self._frame, self._entry, self._glyphs = survey, frame, entry, glyphs
@@ -125,7 +128,7 @@ class Map:
 
 
 def _spread(values: list[float], size: int) -> list[int]:
-    """Scaled to the range from 0 to `size`."""
+    """Scale values to whole numbers from 0 to `size`."""
     low, span = min(values), max(values) - min(values)
     return [round(round((each - low) / span, 6) * size) if span > 1e-6 else size // 2 for each in values]
 
@@ -133,7 +136,10 @@ def _spread(values: list[float], size: int) -> list[int]:
 def message_list(
     survey: Survey, frame: Frame, text_of: Callable[[Letter], str], width: int, height: int, glyphs: Glyphs
 ) -> Drawing:
-    """A row for each message, on which it moves from its sender to its receiver. Long ones wrap if they can."""
+    """Draw a row for each message in flight, with a dot that moves from its sender to its receiver.
+
+    Long messages wrap if there is room. Any lines left over show the latest that have arrived or been lost.
+    """
     size, rows = max(map(cell_len, survey.names)), list[InkLine]()
     flights = frame.flights if len(frame.flights) <= height else frame.flights[: max(0, height - 1)]
     for flight in flights:

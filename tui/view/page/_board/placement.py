@@ -9,7 +9,7 @@ Point = tuple[int, int]
 
 _MAX_TRIES: Final = 5_000
 _GRIDS: Final = ((2, 2), (3, 2), (3, 3), (4, 3), (5, 3), (4, 4))
-"""Columns and rows, the smallest first."""
+"""The sizes of grid to try, as columns and rows, the smallest first."""
 
 
 @lru_cache(maxsize=8)
@@ -34,7 +34,10 @@ def _drawings(
     middles: frozenset[Point],
     tries: Iterator[int],
 ) -> Iterator[dict[int, Point]]:
-    """Backtracking. Two links between neighbours cross exactly if they have the same middle."""
+    """Yield the ways to place the remaining processes, by backtracking, until the tries run out.
+
+    Two links between neighbouring cells cross exactly if they have the same midpoint.
+    """
     if len(placed) == len(order):
         yield placed
         return

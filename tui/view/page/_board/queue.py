@@ -23,7 +23,10 @@ _INDENT: Final = 2
 
 
 def is_stale(now: Position, item: Item) -> bool:
-    """Whether the queue omits a message at first: it is past, or is neither held nor of any effect now."""
+    """Whether the queue hides a message by default.
+
+    It hides past messages, and those that would have no effect now unless the player is holding them back.
+    """
     return item.kind == "earlier" or (is_idle(now, item) and not now.is_held(item.at))
 
 
@@ -76,7 +79,7 @@ class Queue:
         return [restyle(fill(each, width), "chosen") for each in lines] if is_selected else lines
 
     def _text(self, item: Item, width: int, glyphs: Glyphs) -> InkLine:
-        """A message's values are abbreviated to about two lines."""
+        """The text of an item in the queue. A message's values are abbreviated to about two lines."""
         now = self.now
         if item.envelope is None:
             return ((f"[{words.label(now, options(now, item)[0])}]", "gold" if now.setup.rounds else "muted"),)

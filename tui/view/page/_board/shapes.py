@@ -14,14 +14,17 @@ _MAX_COUNTED: Final = 12
 class Shape(Enum):
     TEXT = auto()
     LIST = auto()
-    """Its entries line up by position."""
+    """A sequence, whose entries line up by position."""
     TABLE = auto()
     """A dictionary or a set, whose entries line up by key."""
     VOTES = auto()
 
 
 class Vote(NamedTuple):
-    """`says` has the simple values that come with it, without any seals. `item` is all that is stored."""
+    """One process's vote, as found in a variable.
+
+    `says` has the simple values that come with it, without any signatures. `item` is the whole stored value.
+    """
 
     voter: str
     says: tuple[Any, ...] = ()
@@ -29,7 +32,7 @@ class Vote(NamedTuple):
 
 
 Tallies = dict[tuple[Any, ...], list[Vote]]
-"""The keys that lead to a collection of votes -> those votes."""
+"""The lists of votes in a variable, each under the path of dictionary keys that leads to it."""
 
 
 def is_collection(value: Any) -> bool:
@@ -42,7 +45,10 @@ def _is_record(value: Any) -> bool:
 
 
 def tallies_of(value: Any, names: Collection[str]) -> Tallies | None:
-    """The votes in a collection with an item for each voter, or in a dictionary of such. None for any other."""
+    """Read a value as votes; None if it does not look like votes.
+
+    It must be a collection with an item for each voter, or a dictionary of such collections.
+    """
     if not is_collection(value):
         return {} if value is None else None
     if isinstance(value, dict):
@@ -78,7 +84,7 @@ def _plain(value: Any) -> tuple[Any, ...]:
 
 
 def _vote(item: Any, names: Collection[str]) -> Vote | None:
-    """A name, a seal, or a tuple that is about exactly one process."""
+    """Read an item as a vote; None unless it is a name, signature or tuple that names exactly one process."""
     top = item if isinstance(item, tuple) else (item,)
     voters = {each.signer if isinstance(each, Seal) else each for each in top}.intersection(names)
     return (
@@ -87,7 +93,10 @@ def _vote(item: Any, names: Collection[str]) -> Vote | None:
 
 
 def shape_of(values: Iterable[Any], names: Collection[str], is_counted: bool) -> Shape:
-    """`is_counted` says that the code compares the variable's size with a quorum."""
+    """Choose how to draw a variable, from the values that it takes.
+
+    `is_counted` says that the code compares the variable's size with a quorum.
+    """
     values = [each for each in values if each is not None]
     if not values or not all(map(is_collection, values)):
         return Shape.TEXT
@@ -123,14 +132,14 @@ def fits(shape: Shape, value: Any, names: Collection[str]) -> bool:
 
 
 def entries_by_key(value: Any) -> dict[Any, Any]:
-    """A list by position, and a set by its items."""
+    """A collection as a dictionary: a list is keyed by index, and a set by its own items."""
     if isinstance(value, tuple):
         return dict(enumerate(value))
     return value if isinstance(value, dict) else {each: each for each in items_of(value or ())}
 
 
 def compact(value: Any) -> str:
-    """The fields of a record without punctuation, as in "1 47 owl"."""
+    """A value as short text. A record or tuple is written without punctuation, as in "1 47 owl"."""
     if value == ():
         return "empty list"
     if _is_record(value):

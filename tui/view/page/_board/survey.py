@@ -19,18 +19,18 @@ from tui.view.page._board.shapes import Shape, entries_by_key, is_collection, sh
 from tui.view.panels.lines import tone_of
 
 MAX_FRAMES: Final = 120
-"""Of a longer run, a survey needs only a sample of about this many frames."""
+"""About how many frames a survey samples from a long run."""
 _PALETTE: Final = ("retreat", "attack", "loyal", "network", "gold", "plain")
-"""The traitor's colour is kept for conflicts."""
+"""The colours for values. The traitor's colour is left out, since it marks conflicts."""
 _MAX_STEADY: Final = 12
 _MAX_VOTERS: Final = 7
 _TIMERS_RANK: Final = 5
-"""Timers matter as much as a single value that changes."""
+"""The rank of timers, which is that of a single value that changes (see `Survey._rank`)."""
 
 
 @dataclass(frozen=True)
 class Variable:
-    """A variable of one role, or the `part` of it with this index.
+    """How to draw a variable of one role, or only its field with the index `part`.
 
     Attributes:
         is_last_part: whether it also shows any further fields, which a live run may add.
@@ -73,14 +73,17 @@ def _are_pairs(value: Any) -> bool:
 
 
 def _size(frame: Frame) -> int:
-    """What has just been replaced takes room too."""
+    """The total size of a frame's values, including those just replaced, which take room too."""
     return sum(
         size_of(v) for p in frame.processes for name in p.values for v in {p.values[name], p.before[name]}
     )
 
 
 class Survey:
-    """`starts` has each process's first variables. `fullest` is the frame that needs the most room."""
+    """What stays the same in all frames of a run: the links, and each variable's shape, colours and rank.
+
+    `starts` has each process's initial variables. `fullest` is the frame that needs the most room.
+    """
 
     def __init__(
         self, program: Program, setup: Setup, starts: Sequence[Variables], frames: Sequence[Frame]
@@ -110,7 +113,7 @@ class Survey:
                 self.variables.append(timers)
 
     def tone(self, value: Any) -> str:
-        """Equal values have equal colours."""
+        """The colour of a value. Equal values have equal colours."""
         return self._tones.get(value) or _PALETTE[crc32(readable(value).encode()) % len(_PALETTE)]
 
     def word_tone(self, value: Any, otherwise: str) -> str:
@@ -122,13 +125,16 @@ class Survey:
         return otherwise if word is None else self.tone(word)
 
     def _histories(self, variable: Variable) -> list[list[Any]]:
-        """For each loyal process of its role, the different values that it takes."""
+        """The distinct values that a variable takes, as one list for each loyal process of its role."""
         own = (each for each in zip(*(frame.processes for frame in self._frames), strict=True))
         loyal = (each for each in own if each[0].role == variable.role and each[0].status != "traitor")
         return [list(dict.fromkeys(variable.value(each.values) for each in states)) for states in loyal]
 
     def _parts(self, variable: Variable) -> Iterator[Variable]:
-        """A record with a list in it, such as (ballot, log), is drawn field by field."""
+        """Split a record that contains a collection, such as (ballot, log), into a variable for each field.
+
+        Any other variable is yielded whole.
+        """
         values = [each for own in self._histories(variable) for each in own if each is not None]
         if is_deed(variable.name):
             by_name = all(_are_pairs(each) and dict(each).keys() <= set(self.names) for each in values)
@@ -180,7 +186,11 @@ class Survey:
             self._tones[value] = used[-1]
 
     def _rank(self, variable: Variable, shape: Shape, values: list[Any], counts: bool, holders: int) -> int:
-        """A sort key, most informative first: deeds, a role, a number that spreads, shared entries, votes."""
+        """How informative a variable is, as a sort key: the lowest comes first.
+
+        Outputs lead. Then come flags and states such as "leader", collections that several processes change,
+        such numbers and quorum counts, other votes, other single values, and the rest.
+        """
         is_role = all(type(unboxed(e)) is bool or (type(e) is str and e not in self.names) for e in values)
         tests = (
             is_deed(variable.name),

@@ -37,7 +37,10 @@ class _Band(NamedTuple):
 
 
 def _placed(drawn: Drawn, column: Column, has_title: bool, margin: int = 0) -> _Placed:
-    """The heading of a band's first column also covers the `margin`, into which a long title can reach."""
+    """Give a column its heading, indent and width.
+
+    The heading of a band's first column also covers the `margin`, into which a long title can reach.
+    """
     key, indent = (f" {column.key[0]}".rstrip(), column.key[1]), 0
     heading: InkLine = (" ", "plain"), key
     title = drawn.variable.title + f" (+{drawn.more})" * bool(drawn.more and has_title)
@@ -70,7 +73,10 @@ def _width(columns: list[_Placed]) -> int:
 
 
 def narrowed(drawn: Drawn, count: int) -> Drawn:
-    """Only this many of a variable's columns. If the processes differ in any, one of these shows it."""
+    """Reduce a variable to its `count` most important columns.
+
+    If the processes differ in any column, at least one such column is kept.
+    """
     ranked = sorted(range(len(drawn.columns)), key=lambda at: (drawn.columns[at].weight, at), reverse=True)
     differing = next((at for at in ranked if drawn.columns[at].variety > 1), None)
     if differing is not None and differing not in ranked[:count]:
@@ -89,8 +95,9 @@ def _face(process: Process) -> Span:
 
 @dataclass(frozen=True)
 class Table:
-    """The main table lists every process, with its status. The other has only those with cells.
+    """Draws variables as a table, with a row for each process.
 
+    The main table (State) lists every process, with its status. The other (Votes) has only those with cells.
     `reserved` has the width to keep free for each variable, by role and title, so that it can grow in place.
     """
 
@@ -138,7 +145,10 @@ class Table:
         return self.has_empty_rows or any(each or not is_collection(each) for each in values)
 
     def _packed(self, variables: list[Drawn]) -> list[list[_Placed]]:
-        """Each variable goes into the first band with room. Only one that is wider than a band is split."""
+        """Pack the variables' columns into bands, which are drawn one below the other.
+
+        Each variable goes into the first band with room. Only one that is wider than a band is split.
+        """
         bands, room = [list[_Placed]()], self.width - self.margin
         for drawn in variables:
             own = _side_by_side(drawn)
@@ -176,7 +186,10 @@ class Table:
         return Drawing([crop(_trimmed(each), self.width, self.glyphs) for each in lines], spots)
 
     def _status(self, process: Process) -> str:
-        """A narrow table has only a symbol. A traitor's status takes the place of its cells."""
+        """The status that follows a process's name: a word, or just a symbol in a table without faces.
+
+        A traitor has none here, since its status takes the place of its cells.
+        """
         if process.status in ("", "traitor"):
             return ""
         symbol = {"dead": self.glyphs.dagger, "crashed": self.glyphs.cross}.get(
@@ -195,7 +208,7 @@ class Table:
 
 
 def _trimmed(line: InkLine) -> InkLine:
-    """Without empty spans, which take time to paint, or spaces at its end."""
+    """Remove a line's trailing blank spans, and its empty ones, which take time to paint."""
     spans = [each for each in line if each[0]]
     while spans and spans[-1][0].isspace():
         spans.pop()

@@ -21,7 +21,7 @@ class Sentence:
 
 @dataclass(frozen=True)
 class Promise:
-    """The Outcome, apart from its links."""
+    """The text of the Outcome panel, apart from its links."""
 
 
 @dataclass(frozen=True)
@@ -54,7 +54,7 @@ class CodeWindow:
     total: int
 
     def scrolled(self, by: int) -> int:
-        """The new `top`."""
+        """The value of `top` after scrolling down `by` rows, stopping at either end."""
         return max(0, min(self.top + by, self.total - self.height))
 
 
@@ -63,7 +63,7 @@ Subject = Link | Sentence | Promise | Cell | ChartRow | CodeLine | CodeWindow
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Target(Spot):
-    """A spot that knows what is drawn in it."""
+    """A clickable region that records what is drawn in it."""
 
     subject: Subject
 

@@ -28,7 +28,7 @@ class _Piece(NamedTuple):
 
 
 class _Row(NamedTuple):
-    """One line of the finding with this index."""
+    """One wrapped line of a finding. `finding` is its index."""
 
     finding: int
     pieces: list[_Piece]

@@ -8,7 +8,7 @@ from typing import Final
 from levels.page.explain._why.answers import Answer, Question
 
 _OPENING: Final = 3
-"""The cursor starts within this many findings, so that an answer opens at its top."""
+"""The number of findings in which the cursor may start, so that an answer opens at its top."""
 
 
 @dataclass(frozen=True)

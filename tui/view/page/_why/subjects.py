@@ -12,7 +12,7 @@ from tui.view.page._board.targets import Cell, ChartRow, CodeLine
 
 
 def promise_answer(narrator: Narrator) -> Answer:
-    """The summary, headed by what went wrong, for where the Outcome cannot be seen."""
+    """The summary of a failure, headed by what went wrong, for views that do not show Outcome."""
     summary = inquiry_of(narrator).summary
     heading = (Finding((Part(text),)) for text in (upper(narrator.consequence), narrator.conflict) if text)
     return summary._replace(findings=(*heading, *summary.findings))

@@ -9,11 +9,11 @@ from levels.page.explain._why.inquiry import Inquiry
 
 MAX_DEPTH: Final = 3
 MAX_ANSWERS: Final = 40
-"""JSON has the answers within `MAX_DEPTH` questions of the first, nearest first, up to this many."""
+"""The most answers that JSON includes. It takes those within `MAX_DEPTH` links of the first, nearest first."""
 
 
 class NoSuchLinkError(ValueError):
-    """The message says which links there are."""
+    """An answer has no link with the requested number. The message says which links there are."""
 
 
 def follow(inquiry: Inquiry, answer: Answer, path: Sequence[int]) -> Answer:

@@ -18,19 +18,25 @@ from tui.view.scenes.orders.worlds import rule
 from tui.view.scenes.sketch import Sketch
 
 Density = Literal["roomy", "tight", "folded"]
-"""If tight, a section of one row shares the line of its title. If folded, the first also loses its rows."""
+"""How tightly the sections are packed.
+
+If tight, a section of one row shares the line of its title. If folded, the first section also loses its rows.
+"""
 
 
 @lru_cache(maxsize=64)
 def tally_of(run: Run, steps: int | None = None) -> Tally | None:
-    """None unless the table has sections. `check` reports a mistake in its code."""
+    """The night's table, filled in from a run or its first `steps`; None unless it has sections.
+
+    It is also None if the table's code has a mistake, which `strategikon check` reports.
+    """
     with suppress(CodeError):
         return tally(run.night, run.trace, steps) if run.night.sections else None
     return None
 
 
 def draw_titles(night: Night, room: RenderContext) -> Drawing:
-    """The sections before the first run."""
+    """Draw the titles of the empty sections, before the first run."""
     titles = dict.fromkeys(night.sections)
     sketch = Sketch(room, len(titles))
     for y, title in enumerate(titles):
@@ -42,7 +48,10 @@ def draw_titles(night: Night, room: RenderContext) -> Drawing:
 def draw_sections(
     run: Run, room: RenderContext, steps: int | None = None, *, boxes: bool = False, if_folded: str = ""
 ) -> Drawing:
-    """The roomiest layout that fits. It folds only if there is a text that says where to look instead."""
+    """Draw a run's table in the roomiest layout that fits.
+
+    The first section is folded only if there is an `if_folded` text, which says where to look instead.
+    """
     for density in get_args(Density)[: 2 + bool(if_folded)]:
         drawing = _draw(run, room, steps, boxes, density, if_folded)
         if len(drawing.lines) <= room.height:
@@ -53,7 +62,10 @@ def draw_sections(
 def _draw(
     run: Run, room: RenderContext, steps: int | None, boxes: bool, density: Density, if_folded: str
 ) -> Drawing:
-    """Rows have the heights that they end with, so that nothing moves while the table fills up."""
+    """Draw the sections at one density.
+
+    Rows have their final heights from the start, so that nothing moves while the table fills up.
+    """
     final, world = tally_of(run), run.trace.world
     assert final is not None
     table, sections = tally_of(run, steps) or final
@@ -96,7 +108,10 @@ def _draw(
 
 
 def _write(sketch: Sketch, x: int, y: int, piece: _Piece, is_message: bool) -> None:
-    """Orders get their colours. Among the messages, whatever is not a letter is only a remark."""
+    """Write one piece of a cell, with orders in their colours.
+
+    In the Messages section, a piece that is not a message is only a remark, and is muted.
+    """
     if piece.is_box:
         _draw_piece(sketch, x, y, piece)
     elif piece.step is not None:

@@ -15,7 +15,7 @@ _CUT_KEYS: Final = "abcdefgimnoprtuvxyz"
 
 
 def crash_text(run: Run, block: Block, trick: Trick) -> str:
-    """When a crash comes within the block of its step."""
+    """Say at which point of a handler (`block`) a crash happens, as in "Before line 1"."""
     trace, crash, lines = run.trace, trick.move.crash, run.trace.world.orders[block]
     if isinstance(crash, Cut):
         reaction = trace.world.reaction(trace.states[trick.at], trick.move)
@@ -29,13 +29,17 @@ def crash_text(run: Run, block: Block, trick: Trick) -> str:
 
 
 def crash_keys(crashes: Sequence[Trick]) -> str:
-    """A key for each crash. A digit means “after this line” in every step, and a letter is within a line."""
+    """The keyboard shortcut of each crash.
+
+    A digit means “after this line” in every step. A crash within a line, or after line 10 or later, gets a
+    letter.
+    """
     letters, moments = iter(_CUT_KEYS), (each.move.crash for each in crashes)
     return "".join(next(letters, " ") if isinstance(e, Cut) or (e or 0) > 9 else str(e) for e in moments)
 
 
 def crash_after_sending(run: Run, letter: Journey, crashes: Sequence[Trick]) -> int:
-    """Of the crashes in the step that sends a letter, the index of the first that lets it leave, or else 0."""
+    """The index in `crashes` of the earliest crash that still lets `letter` be sent; 0 if none does."""
     trace, wanted = run.trace, run.sent_in(letter.sent).index(letter) + 1
 
     def sent(trick: Trick) -> int:
@@ -48,7 +52,7 @@ def crash_after_sending(run: Run, letter: Journey, crashes: Sequence[Trick]) -> 
 
 
 def letter_text(run: Run, letter: Journey) -> str:
-    """With its receiver or sender, if another letter reads the same."""
+    """A message's text, with its sender or receiver if another message reads the same."""
     (sender, receiver, _), words = letter.envelope, run.words(letter.envelope)
     alike = [each.envelope for each in run.journeys if run.words(each.envelope) == words]
     source = f" from {run.name(sender)}" * any(each.sender != sender for each in alike)

@@ -37,7 +37,9 @@ class _Piece(NamedTuple):
 
 @dataclass(frozen=True)
 class RunChart:
-    """A chart that scrolls with the cursor, or else an overview. That grows rather than fold a pinned event.
+    """The sequence chart of a run, which either scrolls with the cursor or is an overview of the main events.
+
+    An overview grows taller rather than hide a pinned event.
 
     Attributes:
         playhead: during an animation, the number of events played so far.
@@ -105,7 +107,10 @@ class RunChart:
         return amount + f" ({count(lost, 'letter')} lost)" * bool(lost)
 
     def _shown(self, cursor: Place | None, heights: Sequence[int], size: int) -> set[int]:
-        """The events to draw. An overview needs a line for all others, and any other chart one at each end."""
+        """The indices of the events to draw in `size` lines.
+
+        The hidden events are counted on one line in an overview, and otherwise on a line at each end.
+        """
         everything = range(len(heights))
         if sum(heights) <= size or not heights:
             return set(everything)
@@ -147,7 +152,7 @@ def _number(sheet: Sheet, y: int, event: Event, number: int) -> None:
 
 
 def _row(sheet: Sheet, y: int, event: Event, pieces: list[_Piece], lanes: Sequence[int], done: float) -> None:
-    """`done` is how far a letter has come during the film."""
+    """Draw an event's arrow and texts. During an animation, `done` is how far its message has come."""
     for target in event.targets:
         glyphs, start = sheet.glyphs, lanes[event.sources[0].lane]
         shaft = {"arrives": glyphs.rule, "late": glyphs.lane_ahead}.get(target.fate, glyphs.road)
@@ -191,7 +196,7 @@ class _Layout:
         return [*bare, *lines, *self._below(label, self._lane, "plain", 1 + len(lines))]
 
     def _mark(self, end: End, label: str = "") -> _Piece:
-        """Brackets mean that a step can be selected."""
+        """The symbol or label at one end of the event. Brackets mean that the step can be selected."""
         is_target = any(end is each for each in self._event.targets)
         text, style = label or _symbol(end, is_target, self._glyphs), self._event.tone
         if end.at or label:
@@ -210,7 +215,7 @@ class _Layout:
         return [last, _Piece(last.right, glyphs.left, event.tone), tail] if self._start > self._lane else [last]
 
     def _labelled(self, label: str) -> Iterator[list[_Piece]]:
-        """The marks with a label on the lifeline: centred, and then moved to leave more of the arrow."""
+        """Yield the row's marks with `label` on the lifeline: centred, then moved to show more of the arrow."""
         mark = self._mark(self._end, label)
         size, outermost = cell_len(mark.text), self._end.lane in (0, len(self._lanes) - 1)
         away = self._lane - 1 if self._start < self._lane else self._lane + 2 - size

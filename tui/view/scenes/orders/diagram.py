@@ -19,23 +19,30 @@ from tui.view.scenes.schedule.cast import Person, colour
 from tui.view.scenes.schedule.chart import End, Event
 
 _COLOURS: Final = ("network", "loyal", "retreat", "attack", "gold", "plain")
-"""For the kinds of letters, as they appear. Those of the two orders are not first, since they can mislead."""
+"""The colours for the kinds of message, in order of appearance.
+
+Those of ATTACK and RETREAT are not first, since they can mislead.
+"""
 _WIDTH_PER_LANE: Final = 9
 _MIN_WIDTH: Final = 48
 _CROWDED_WIDTH: Final = 55
 
 
 class ChartRow(NamedTuple):
-    """The first row with a step is that step's own. Any others show a crash, or letters that leave."""
+    """A row of the chart, with the steps that it belongs to.
+
+    The first row with a step is that step's own. Any others show a crash, or letters that leave.
+    """
 
     steps: tuple[int, ...]
     event: Event
 
 
 def chart_of(run: Run, playhead: float | None, overview: bool, lesson: str = "") -> RunChart:
-    """`playhead` is the index of a frame during the film, which does not give away the decisive step.
+    """Build the sequence chart of a run.
 
-    An `overview` keeps the steps that the explanation or the `lesson` is about. Any other chart scrolls.
+    `playhead` is the index of a frame during the animation, which does not give away the decisive step. An
+    `overview` keeps the steps that the explanation or the `lesson` is about. Any other chart scrolls.
     """
     people = tuple(Person(run.name(each), colour(each)) for each in range(run.trace.world.machine.processes))
     rows = rows_of(run)
@@ -85,7 +92,7 @@ def rows_of(run: Run) -> tuple[ChartRow, ...]:
 
 
 def _joined(last: Event, event: Event) -> Event | None:
-    """One row for the same step of several processes, such as their start."""
+    """Merge two rows in which different processes do the same, such as start; None if they cannot merge."""
     looks = [(each.kind, each.text, each.tone, bool(each.steps)) for each in (last, event)]
     if looks != [("action", event.text, event.tone, True)] * 2 or any(e.label for e in last.ends + event.ends):
         return None
@@ -96,7 +103,7 @@ def _joined(last: Event, event: Event) -> Event | None:
 
 
 class _Events:
-    """The rows of a run. Only a step's own row has `steps`."""
+    """Generates the rows of a run's chart, in order. `Event.steps` is 1 in a step's own row, and else 0."""
 
     def __init__(self, run: Run) -> None:
         self._run, self._world = run, run.trace.world
@@ -130,7 +137,7 @@ class _Events:
         return [each for each in self._unsent if each.envelope.sender == sender]
 
     def _sent_before(self, step: int) -> list[Journey]:
-        """The letters that have to leave above a step, or they would seem to come after it."""
+        """The messages whose sending must be drawn above a step, or they would seem to be sent after it."""
         run, found = self._run, list[Journey]()
         reaction, letter = run.reactions[step], run.journey_ending(step)
         if letter and letter in self._unsent:
@@ -170,7 +177,10 @@ class _Events:
             yield self._letter(each, end)
 
     def _unhandled(self, step: int) -> Iterator[Event]:
-        """A letter with no step of its own is drawn after those that its sender has sent before it."""
+        """The rows, due after this step, of messages that no step handles.
+
+        Each is drawn after those that its sender has sent before it.
+        """
         for each in self._run.journeys:
             is_due = self._missed.get(each.number, step + 1) <= step
             if each not in self._unsent:
@@ -193,7 +203,10 @@ class _Events:
     # Single rows.
 
     def _letter(self, letter: Journey, end: End) -> Event:
-        """The source is "waiting" if the letter has left in an earlier row."""
+        """The arrow of a message, which from now on counts as drawn.
+
+        Its source is "waiting" if the message was sent in an earlier row.
+        """
         sender, is_lie = letter.envelope.sender, letter.envelope.sender in self._world.traitors
         is_new = letter in self._unsent or letter.sent == letter.ended
         self._unsent = [each for each in self._unsent if each is not letter]
@@ -233,7 +246,10 @@ class _Events:
 
 
 def _label(run: Run, step: int) -> str:
-    """What a step achieves. In a crowd, only main deeds, refusals and the decisive step get a label."""
+    """A few words on what a step achieves.
+
+    With more than two processes, only main deeds, refusals and the decisive step get a label.
+    """
     reaction, (before, after) = run.reactions[step], run.trace.states[step : step + 2]
     is_decisive = run.explanation is not None and run.explanation.step == step
     main = run.card_deeds(step) if is_decisive else run.main_deeds(step)

@@ -12,12 +12,16 @@ from engine.checker.setup import SEALS, START, TIMER
 from tui.view.scenes.orders.run import Run
 
 MAX_PINNED: Final = 3
-"""More captures or deeds than this would crowd out the steps that a text is about."""
+"""The most lost messages, deeds or clock ticks that are all kept. More would crowd out a text's own steps."""
 
 
 @lru_cache(maxsize=4)
 def essential_steps(run: Run, lesson: str) -> frozenset[int]:
-    """The named steps, tricks, rare deeds, any violation, and a step for each kind of letter in the text."""
+    """The steps that an overview chart must show.
+
+    They are the steps that the explanation names, the faults, rare deeds, any violation, and a step for each
+    kind of message in the text.
+    """
     trace, found, text = run.trace, run.explanation, _text(run, lesson)
     steps = {
         step
@@ -43,7 +47,7 @@ def essential_steps(run: Run, lesson: str) -> frozenset[int]:
 
 @lru_cache(maxsize=4)
 def helpful_steps(run: Run, lesson: str) -> tuple[list[int], list[int]]:
-    """The other steps, the most useful first: those that add to the story, and then the rest."""
+    """The non-essential steps, most useful first, in two lists: those that add to the story, and the rest."""
     text, moves, essential = _text(run, lesson), run.trace.moves, essential_steps(run, lesson)
     steps = sorted(range(len(moves)), key=lambda step: _distance(run, lesson, step))
     # A story calls a KEY "the key", but not every "back" is a BACK.
@@ -75,7 +79,7 @@ def helpful_steps(run: Run, lesson: str) -> tuple[list[int], list[int]]:
 
 
 def _news(run: Run, step: int) -> object:
-    """What a step adds to a chart. Once one letter of a broadcast is shown, the others add little."""
+    """A key that is equal for steps that tell the reader the same, such as the arrivals of one broadcast."""
     letter = run.journey_ending(step)
     if letter is None or run.main_deeds(step):
         return step
@@ -93,7 +97,7 @@ def _echoes(run: Run) -> list[int]:
 
 
 def _causes(run: Run, lesson: str) -> dict[int, int]:
-    """The steps that lead to the named ones, each with the number of steps in between.
+    """The steps that causally lead to those in the explanation, each with the number of steps in between.
 
     What the decisive step sends counts as well, since that is how it does harm.
     """
@@ -108,7 +112,10 @@ def _causes(run: Run, lesson: str) -> dict[int, int]:
 
 
 def _direct_causes(run: Run, step: int) -> list[int]:
-    """The step that sent this step's letter, and the last one that changed its process. A start is no news."""
+    """The step that sent this step's message, and the last one that changed its process's state.
+
+    A step in which a process starts is left out, since it explains nothing.
+    """
     letter, reaction, states = run.journey_ending(step), run.reactions[step], run.trace.states
     changes = [
         at
@@ -137,7 +144,10 @@ def letters_under_way(run: Run, lesson: str) -> set[int]:
 
 
 def copied_letters(run: Run) -> list[int]:
-    """For each lie, from the last, the number of the letter to a traitor that differs only in its seals."""
+    """The numbers of the messages that traitors have copied their lies from, for the latest lie first.
+
+    Such a message was sent to a traitor, and differs from the lie at most in its signatures.
+    """
     traitors, seen, copied = run.trace.world.traitors, dict[object, int](), list[int]()
     for each in run.journeys:
         sender, receiver, letter = each.envelope
@@ -165,7 +175,7 @@ def _words_in(run: Run, step: int) -> str:
 
 
 def _text(run: Run, lesson: str) -> str:
-    """A win shows its lesson in place of the cause."""
+    """The text that accompanies the chart: the consequence and its cause, or after a win, the lesson."""
     return f"{run.explanation.consequence} {lesson or run.explanation.cause}" if run.explanation else lesson
 
 
@@ -191,7 +201,10 @@ def _letter_steps(run: Run, lesson: str) -> dict[str, list[int]]:
 
 
 def _distance(run: Run, lesson: str, step: int) -> tuple[bool, int]:
-    """From the decisive step, or in a win from the end. What led to it comes before what followed."""
+    """A sort key for how far a step is from the decisive step, or in a win, from the end.
+
+    Steps before that point sort ahead of those after it.
+    """
     found = run.explanation
     decisive = found.step if found and found.step is not None and not lesson else len(run.reactions)
     return step > decisive, abs(step - decisive)

@@ -35,7 +35,7 @@ def _fixed_rule(room: RenderContext, title: str = FIXED) -> str:
 
 
 class Progress(NamedTuple):
-    """How far a block has run. The last line that ran may have `stopped` it, and may be `lit`."""
+    """How many lines of a block have run. The last may have `stopped` it, and is highlighted if `lit`."""
 
     block: Block
     lines: int
@@ -46,9 +46,10 @@ class Progress(NamedTuple):
 
 @dataclass(frozen=True)
 class Listing:
-    """`blamed` is the decisive block, with its line if that is known. Lines outside `shown` are folded.
+    """Draws blocks of orders (handlers) as numbered lines.
 
-    Of the blocks in `shut`, only the heading is drawn.
+    `blamed` is the decisive block, with its line if that is known. Lines outside `shown` are folded. Of the
+    blocks in `shut`, only the heading is drawn.
     """
 
     night: Night
@@ -92,7 +93,7 @@ class Listing:
         return listing.draw(blocks, room)
 
     def summary(self, blocks: Sequence[Block], room: RenderContext, *, continued: bool = False) -> Drawing:
-        """Fixed blocks with their lines run together. Those that do not fit are only counted.
+        """Draw read-only blocks compactly, each as one paragraph. Any that do not fit are only counted.
 
         They are `continued` if other fixed blocks are on the screen.
         """

@@ -19,7 +19,7 @@ from tui.view.scenes.schedule.cast import colour
 from tui.view.scenes.sketch import Sketch
 
 HEIGHT: Final = 4
-"""A line for the names, one for the faces, and two for the notes."""
+"""The picture's usual height: a line for the names, one for the faces, and two for the notes."""
 FACES: Final = 2
 """The height without notes."""
 _WALL: Final = (" █▄█▄█ ",)
@@ -28,7 +28,10 @@ _BYSTANDER_WIDTH: Final = 10
 
 @dataclass(frozen=True)
 class Picture:
-    """`crashed` and `asleep` have names from the cast. `failure` is set once it has happened."""
+    """The processes and bystanders at one moment, as faces with notes, and the messages in flight.
+
+    `crashed` and `asleep` have names from the cast. `failure` is set once it has happened.
+    """
 
     world: World
     enemy: str
@@ -40,7 +43,7 @@ class Picture:
 
     @property
     def height(self) -> int:
-        """Without the lines that the notes leave empty."""
+        """The lines that the picture needs: `HEIGHT`, less any that the notes leave empty."""
         return min(HEIGHT, 2 + max((len(each.notes) for each in self.people), default=0))
 
     def columns(self, width: int, split: int = 0) -> list[tuple[int, int]]:
@@ -54,7 +57,7 @@ class Picture:
         return [((left + right) // 2, right - left) for left, right in pairwise(edges)]
 
     def lanes(self, width: int, split: int = 0) -> tuple[int, ...]:
-        """Where each process stands."""
+        """The column at which each process is centred, in the order of their numbers."""
         centres = {e.process: x for e, (x, _) in zip(self.people, self.columns(width, split), strict=True)}
         return tuple(centres[name] for name in self.world.machine.names)
 
@@ -67,7 +70,10 @@ class Picture:
         return heights[0], heights[1]
 
     def draw(self, sketch: Sketch, split: int = 0, height: int = HEIGHT) -> None:
-        """Notes that do not fit in `height` lines are left out. The State panel has them all."""
+        """Draw each figure's name, face and notes.
+
+        Notes that do not fit in `height` lines are left out. The State panel has them all.
+        """
         for person, (x, size) in zip(self.people, self.columns(sketch.width, split), strict=True):
             face, tone = self._look(person)
             name = person.name if len(person.name) < size else person.name.removeprefix("the ")
@@ -79,7 +85,10 @@ class Picture:
             self._draw_road(sketch, *sorted(lanes))
 
     def _draw_road(self, sketch: Sketch, left: int, right: int) -> None:
-        """Among more processes there is no room for it, and only the chart shows the letters."""
+        """Draw the link between two processes, with the messages in flight.
+
+        Among more processes there is no room for it, and only the chart shows the messages.
+        """
         middle, words = (left + right) // 2, self.world.machine.words
         sketch.road(left + 4, 1, right - 4, 1)
         if right - left > 2 * len(self.enemy) + 4:
@@ -118,12 +127,12 @@ class Picture:
 
 
 def _is_drawing(note: str) -> bool:
-    """Whether most of its characters are symbols."""
+    """Whether a note is ASCII art: most of its characters are symbols."""
     return 2 * sum(not (each.isalnum() or each.isspace()) for each in note) > len(note)
 
 
 def _note_lines(person: Portrait, width: int, most: int) -> list[str]:
-    """Each note begins a line. Only if that takes more than `most` lines are they packed more tightly."""
+    """Wrap a figure's notes into at most `most` lines. Each note begins a new line, if there are enough."""
     longest = max((len(word) for note in person.notes for word in note.split()), default=1)
     width = max(1, width - 1)
     lines = [line for note in person.notes for line in wrap(note, width - (longest < width))]
@@ -148,7 +157,10 @@ def heights_in(run: Run, width: int, split: int, most: int) -> tuple[int, int]:
 
 @lru_cache(maxsize=4)
 def first_picture(night: Night) -> Picture:
-    """Nobody looks like a traitor, unless all of the night's enemies have the same ones."""
+    """The picture of a night's initial state.
+
+    Nobody looks like a traitor, unless all of the night's enemies have the same ones.
+    """
     setup = night.setups[0]
     if any(each.enemy.traitors != setup.enemy.traitors for each in night.setups):
         setup = replace(setup, enemy=Enemy())

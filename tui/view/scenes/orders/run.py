@@ -23,7 +23,10 @@ from tui.view.panels.lines import Place
 WATCHING: Final = 1
 """The column of a cursor that is in the run. Its row is the index of a frame."""
 OUTCOME: Final = 2
-"""The column of the cursor right after a trick. It selects a step too, but the picture shows the run's end."""
+"""The column of the cursor right after the player injects a fault.
+
+It selects a step, as `WATCHING` does, but the picture shows the run's end.
+"""
 BOXES: Final = 3
 """The column of a cursor that is in the table. Its row is the index of a box."""
 EVENT_TEXTS: Final = {START: "begins", RESTART: "wakes up", DAWN: "dawn"}
@@ -47,14 +50,14 @@ class Run:
 
     @cached_property
     def narrator(self) -> Narrator:
-        """For a typed protocol. It is not told of the failure, so that it leaves out no step."""
+        """The narrator of a typed protocol's run. It is not told of the failure, so it leaves out no step."""
         assert self.night.typed is not None
         page, program = self.night.typed
         return Narrator(page, Story(program, replace(self.trace, ending="quiet", failure=None)))
 
     @cached_property
     def scenes(self) -> dict[int, Scene]:
-        """The steps in which a typed protocol reacts."""
+        """The narrator's scene for each step in which a handler of a typed protocol runs, by step index."""
         return {each.at: each for each in self.narrator.story.steps if self.reactions[each.at]}
 
     def name(self, process: int) -> str:
@@ -76,7 +79,10 @@ class Run:
 
     @cached_property
     def frames(self) -> tuple[Frame, ...]:
-        """A crash gets a frame of its own. A cursor on the index after the last frame sees the result."""
+        """The moments that the cursor can select: the start of each step, each line that runs, and any crash.
+
+        A cursor on the index after the last frame sees the result.
+        """
         counts = (
             (len(each.lines) if each else 0) + (move.crash is not None)
             for each, move in zip(self.reactions, self.trace.moves, strict=True)
@@ -98,17 +104,17 @@ class Run:
         return next((each for each in self.journeys if step in (each.ended, each.held)), None)
 
     def main_deeds(self, step: int) -> list[str]:
-        """What the lines of a step achieve, by the `does` of their cards."""
+        """Phrases for what a step achieves: the `does` texts of its cards, or a typed protocol's outputs."""
         if self.night.typed and step in self.scenes:
             return [f"calls {each}" for each in self.narrator.story.deeds(self.scenes[step])]
         return self._deeds(step, lambda card: card.does)
 
     def card_deeds(self, step: int) -> list[str]:
-        """The main deeds, or else the lesser ones."""
+        """A step's `main_deeds`, or if it has none, the `also_does` texts of its cards."""
         return self.main_deeds(step) or self._deeds(step, lambda card: card.also_does)
 
     def deeds(self, step: int) -> list[str]:
-        """The cards' deeds, or else whatever becomes of the step's letter."""
+        """Phrases for what a step does: its `card_deeds`, or else its response to a message ("sends ACK")."""
         reaction, deeds = self.reactions[step], self.card_deeds(step)
         if deeds or not reaction or not reaction.envelope:
             return deeds
@@ -116,7 +122,7 @@ class Run:
         return [f"sends {kind}" for kind in self.kinds_sent(step)[:1]] or ["stops"] * stopped
 
     def _deeds(self, step: int, text: Callable[[Card], tuple[Template, ...]]) -> list[str]:
-        """The texts of the lines that change a variable."""
+        """Fill in the `text` of each card that changes a variable in a step. Repeats are counted ("×2")."""
         reaction, block, world = self.reactions[step], self.block(step), self.trace.world
         if reaction is None or block is None:
             return []
@@ -143,7 +149,7 @@ class Run:
 
     @property
     def crowded(self) -> bool:
-        """Whether there are more than two processes, so that it needs saying who writes to whom."""
+        """Whether there are more than two processes, so that texts must name senders and receivers."""
         return self.trace.world.machine.processes > 2
 
     def _described(self, journey: Journey) -> str:
@@ -173,7 +179,10 @@ class Run:
         return f"{text}{subject} {done}." if done else f"{text}."
 
     def bell_text(self, step: int, round_ends: str, time_is: str) -> str:
-        """One of two formats: with the round that ends in a step, or with the time after it and its unit."""
+        """Describe a step in which a round ends or the clock advances.
+
+        The format `round_ends` gets the round. With a clock, `time_is` gets the new time and its unit instead.
+        """
         if self.trace.world.setup.clock:
             time, unit = self.trace.states[step + 1].round, self.night.words.time
             return time_is.format(time, unit.removesuffix("s") if time == 1 else unit)

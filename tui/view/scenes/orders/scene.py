@@ -32,7 +32,10 @@ from tui.view.scenes.sketch import Sketch, paste
 TOOLS: Final = ("line-up", "line-down", "replace-line")
 """The commands that the scene has buttons for. A click reports the index as its node."""
 WIDE: Final = 100
-"""A narrower board shows at most two of chart, table and code, unless the table has sections."""
+"""The least width at which chart, table and code are all shown.
+
+A narrower board shows at most two of them, unless the table has sections.
+"""
 _TICKS_PER_FRAME: Final = 2
 _BYSTANDER_WIDTH: Final = 16
 _MIN_CHART_HEIGHT: Final = 8
@@ -44,7 +47,10 @@ _CROWD: Final = 5
 _TABLE_WIDTH: Final = 80
 """The width of a table with boxes, if the orders fit beside it."""
 _TABLE_FILM: Final = 24
-"""The ticks in which the table of more than a `_CROWD` fills up. Their chart is too long to watch."""
+"""The animation ticks in which the table fills up, with more than `_CROWD` processes.
+
+The chart of so many would be too long to watch.
+"""
 _TALL: Final = 24
 """Above this height, the chart of the last run matters more than space between the blocks."""
 
@@ -54,9 +60,10 @@ _Crop = Literal["nothing", "notes", "bystanders"]
 
 @dataclass(frozen=True)
 class OrdersScene(Scene):
-    """`playhead` is the index of a frame during the film. Its fraction moves a letter along.
+    """The board of a level of standing orders, which shows the orders to edit or a run to step through.
 
-    `twin` and `third` are further runs, whose ends are shown below that of the first.
+    `playhead` is the index of a frame during the animation. Its fraction moves a message along. `twin` and
+    `third` are further runs, whose ends are shown below that of the first.
     """
 
     MIN_WIDTH: ClassVar[int] = 72
@@ -131,7 +138,11 @@ class OrdersScene(Scene):
         return (cursor[0], WATCHING) if cursor[1] == OUTCOME else cursor
 
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        """In a run, up and down go by the chart's rows, and left and right by lines, unless `steps_in_rows`."""
+        """The position that an arrow key moves to.
+
+        In a run, up and down go by the chart's rows. Left and right go by lines, or by steps if
+        `steps_in_rows`.
+        """
         if self.run and cursor[1] == BOXES and (table := table_of(self.run)):
             index = next_box(table, cursor[0], dx, dy)
             return None if index is None else (index, BOXES)
@@ -162,7 +173,7 @@ class OrdersScene(Scene):
 
     @property
     def _blamed(self) -> tuple[Block, int | None] | None:
-        """Nothing is marked in orders that have changed since they failed."""
+        """The block and line to blame for the failure; None if there is none, or the orders have changed."""
         found = self.run.explanation if self.run and self.run.trace.world.orders == self.now.orders else None
         return (found.block, found.line) if found and found.block else None
 
@@ -201,7 +212,7 @@ class OrdersScene(Scene):
         return draw_code(self.night.typed, room) if self.night.typed else self._draw_orders(room)
 
     def _draw_orders_and_vote(self, room: RenderContext) -> Drawing:
-        """The sections of the last run stay below the orders."""
+        """Draw the orders, with the sections of the last run's table below them."""
         table = draw_titles(self.night, room)
         if self.run and tally_of(self.run):
             listing, column = (
@@ -214,7 +225,7 @@ class OrdersScene(Scene):
         return _stacked(room, self._draw_orders(replace(room, height=room.height - len(table.lines))), table)
 
     def _draw_vote(self, run: Run, index: int, room: RenderContext) -> Drawing:
-        """A run whose table has sections. The figures, the chart and the orders share what room it leaves."""
+        """Draw a run whose table has sections. The figures, chart and orders share the room that is left."""
         step = run.frames[index].step if index < len(run.frames) else None
         attacks, stepping = self.now.phase == "attacking", step is not None and self.playhead is None
         text, style = self._title(run, index, room)
@@ -248,7 +259,7 @@ class OrdersScene(Scene):
         return _stacked(room, title.drawing(), faces.drawing(), table, legend, below)
 
     def _below_vote(self, run: Run, index: int, stepping: bool, room: RenderContext) -> Drawing:
-        """The chart beside the orders, or else only the orders, if they fit."""
+        """Draw what fits below the table: the chart, the orders, or both side by side."""
         sketch, split = Sketch(room, max(room.height, _MIN_CHART_HEIGHT * stepping, 0)), 0
         inner = replace(room, height=sketch.height - 1)
         if stepping or (room.height > _MIN_CHART_HEIGHT and not self.boxes):
@@ -274,7 +285,7 @@ class OrdersScene(Scene):
         return _caption(run, index, self.now.phase)
 
     def _draw_orders(self, room: RenderContext) -> Drawing:
-        """Two columns of blocks. The picture, and then the last run, are added if they fit."""
+        """Draw the orders in two columns. The picture, and then the last run, are added if they fit."""
         night, first = self.night, picture.first_picture(self.night)
         if self.run and night.sections:
             first = _faces(self.run, len(self.run.frames))
@@ -332,14 +343,21 @@ class OrdersScene(Scene):
         return sketch.drawing()
 
     def _draw_story(self, sketch: Sketch, room: RenderContext, first_free: int) -> None:
-        """After a run, its explanation replaces the story below the board. The story moves here if it fits."""
+        """Draw the night's story at the bottom of the scene, if it fits.
+
+        Its usual place below the board is taken by the explanation after a run.
+        """
         lines = wrap(spell(self.night.story, room.glyphs), room.width - 2)
         top = room.height - len(lines)
         if top >= first_free:
             paste(sketch, Drawing([((each, "muted"),) for each in lines]), 1, top)
 
     def _halves(self, blocks: Sequence[Block]) -> tuple[list[Block], list[Block]]:
-        """The open blocks of the first role go on the left, or half of them if it has all."""
+        """Split blocks into the left and the right column.
+
+        The first role's editable blocks go on the left, or half of them if they are all or nearly all the
+        blocks.
+        """
         night = self.night
         left = [block for block in night.open if block.role == night.open[0].role]
         alone = len(left) == len(night.headings) or len(left) == len(night.open) == len(night.headings) - 1 > 2
@@ -372,7 +390,10 @@ class OrdersScene(Scene):
 
     @staticmethod
     def _needs_room(run: Run, room: RenderContext) -> bool:
-        """Whether a chart is too long even without the picture. In rounds, the picture has the outcome."""
+        """Whether the picture should give up room to a chart that is too long even without it.
+
+        It never does in a run with rounds, where the picture shows the outcome.
+        """
         return run.crowded and not run.trace.world.setup.rounds and len(rows_of(run)) > room.height
 
     def _shows_win(self, run: Run, index: int) -> bool:
@@ -428,7 +449,10 @@ class OrdersScene(Scene):
         return sketch.drawing()
 
     def _table(self, run: Run, is_result: bool, room: RenderContext, until: int | None) -> Drawing:
-        """A night's table replaces the chart of a result. An attacking player has it below the chart."""
+        """Draw the night's table, or nothing if it is not shown now.
+
+        It replaces the chart of a result. An attacking player has it below the chart.
+        """
         if not (is_result or self._table_below_chart(run, room)) or (table := table_of(run)) is None:
             return Drawing([])
         note = table.legend + " Press {up} for the chart." * bool(room.cursor and not self.boxes)
@@ -436,9 +460,10 @@ class OrdersScene(Scene):
         return draw_table(table, room, note, boxes=bool(self.boxes), until=until)
 
     def _running(self, run: Run, index: int, room: RenderContext) -> Drawing:
-        """The block of a frame, or the decisive one, with as many others as fit, the player's own first.
+        """Draw the orders beside a run: the block that runs in a frame, or the decisive one in the result.
 
-        Winning orders scroll rather than lose a line.
+        As many other blocks as fit are added, the player's own first. Winning orders scroll rather than lose a
+        line.
         """
         if self.night.typed:
             return draw_handler(run, index, room)
@@ -464,7 +489,7 @@ class OrdersScene(Scene):
         return listing.draw([each for each in everything if each in kept], room)
 
     def _chart(self, run: Run, overview: bool = True) -> RunChart:
-        """An `overview` keeps the important rows in view, rather than those around the cursor."""
+        """The chart of a run. An `overview` keeps the important rows in view, not those around the cursor."""
         lesson = (self.night.lesson_for(self.now.orders) or self.night.lesson) * (self.now.phase == "won")
         return chart_of(run, self.playhead, overview, lesson)
 

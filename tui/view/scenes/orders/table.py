@@ -32,7 +32,10 @@ class _Piece(NamedTuple):
 
 @lru_cache(maxsize=4)
 def table_of(run: Run) -> FilledTable | None:
-    """The chart takes the place of a table with a mistake in its code, which `check` reports."""
+    """The night's table, filled in from a run; None if there is no table, or its code has a mistake.
+
+    The chart then takes its place. `strategikon check` reports the mistake.
+    """
     with suppress(CodeError):
         return found.table if (found := tally(run.night, run.trace)) else None
     return None
@@ -41,7 +44,10 @@ def table_of(run: Run) -> FilledTable | None:
 def draw_table(
     table: FilledTable, room: RenderContext, note: str, *, boxes: bool = False, until: int | None = None
 ) -> Drawing:
-    """The headings are on a rule, and the `note` is below the rows. A film shows the marks `until` a step."""
+    """Draw a table, with its headings on a rule and the `note` below its rows.
+
+    During an animation, only the marks up to step `until` are shown.
+    """
     left = 2 + max(cell_len(label) for label, _ in table.rows)
     widest = _WIDEST if len(table.headings) > 1 else room.width  # A single column holds sentences.
     size = max(4, min(widest, (room.width - left) // len(table.headings)))
@@ -77,7 +83,7 @@ def _draw_piece(sketch: Sketch, x: int, y: int, piece: _Piece) -> None:
 
 
 def _pieces(cell: Cell, width: int, boxes: bool) -> list[_Piece]:
-    """The boxes, the marks that have none, and what the cell says."""
+    """Split a cell into pieces: its checkboxes for lies, the marks that have no checkbox, and its text."""
     pieces = [
         _Piece(f"[{each.text}{_LIE}]", "lie bold", is_box=True)
         if each.switch.is_on
@@ -94,7 +100,7 @@ def _pieces(cell: Cell, width: int, boxes: bool) -> list[_Piece]:
 
 
 def _laid_out(pieces: list[_Piece], width: int) -> list[_Piece]:
-    """With their positions. Boxes need no space between them."""
+    """Position pieces from left to right, wrapping at `width`. Boxes need no space between them."""
     placed, x, y = list[_Piece](), 0, 0
     for piece in pieces:
         x += bool(placed) and not piece.is_box
@@ -106,7 +112,7 @@ def _laid_out(pieces: list[_Piece], width: int) -> list[_Piece]:
 
 
 def next_box(table: FilledTable, index: int, dx: int, dy: int) -> int | None:
-    """The box beside another, or the nearest one in the next row that has any."""
+    """The index of the box that an arrow key moves to; None if there is none in that direction."""
     places = [
         (y, x, at)
         for y, (_, row) in enumerate(table.rows)
