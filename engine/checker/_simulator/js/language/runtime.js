@@ -9,4 +9,3 @@ export { charge, frame, items, loopError, made, mistake, stop } from "./frame.js
 export * from "./functions.js";
 export * from "./methods.js";
 export * from "./operators.js";
-export { kindOf, LIST } from "./values.js";
