@@ -5,7 +5,7 @@
 - `digests.toml`: the first release saved games with the digest of the whole level file. This table maps
   these digests to play digests.
 - `ID.DIGEST.toml`: an earlier version of a level file, named after its ID and the first digits of its play
-  digest. One is added when a change to a released level affects its moves; see CONTRIBUTING.md.
+  digest. One is added when a change to a released level affects its moves; see docs/reference/releases.md.
 - `released.toml`: the predictions and wording of each released version, and the seats that its variants
   exchange, which depend on its texts. Any level file with the same moves can be turned into that version, so
   changing a prediction or a text needs no copy.

@@ -1,4 +1,4 @@
-"""The tour and the recipes of CONTRIBUTING.md name code that exists."""
+"""The tour in CONTRIBUTING.md and the recipes in the reference name code that exists."""
 
 import re
 from functools import reduce
@@ -9,11 +9,12 @@ import pytest
 from tests.docs.pages import text
 
 PAGE = text("CONTRIBUTING.md")
+RECIPES = "".join(text(f"docs/reference/{name}.md") for name in ("extending", "releases", "testing"))
 TOUR = re.findall(r"^\| `(\S+)\.py` \| (.+?) \|", PAGE, re.MULTILINE)
 SCRIPTS = re.findall(r"^\| `(\S+\.js)` \| `(\w+)` \|", PAGE, re.MULTILINE)
 NAMED = [
     *((file, name) for file, names in TOUR for name in re.findall(r"`(.+?)`", names)),
-    *((file, name) for name, file in re.findall(r"`([\w.]+)`\s\(`(\S+)\.py`\)", PAGE)),
+    *((file, name) for name, file in re.findall(r"`([\w.]+)`\s\(`(\S+)\.py`\)", PAGE + RECIPES)),
 ]
 
 

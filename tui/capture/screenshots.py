@@ -59,7 +59,7 @@ HALL_SIZE = (80, 24)
 """The size of the lecture hall screenshot, which uses large type."""
 
 HALL_KEYS = (*["enter"] * 3, *"61", "enter", *"19")
-"""The keys that reach the first vote of Three tents and enter its counts."""
+"""The keys that reach the first vote of `one-of-three` and enter its counts."""
 
 MAX_SETTLE_CHECKS = 40
 
@@ -298,6 +298,16 @@ def three_against_three() -> LevelSession:
     return match
 
 
+async def _draw_generals() -> str:
+    """The README's first picture: `your-own-lies`, with the three lies that split the army drafted."""
+    match = LevelSession(campaign.shipped().level("your-own-lies"))
+    for place in range(3):
+        match.set(place, "attack")
+    async with studio((106, 26)) as app:
+        await app.board(match)
+        return await app.picture()
+
+
 def one_seal_too_many() -> Sandbox:
     """SM(1) with four generals: a late, doubly signed order is about to split the loyal ones."""
     found = example("signed-messages")
@@ -430,6 +440,7 @@ async def _draw_documentation(folder: Path) -> None:
             await app.pilot.press(key)
             await app.settled()
         await save("hall", app)
+    (folder / "generals.svg").write_text(await _draw_generals(), encoding="utf-8", newline="\n")
     (folder / "blank-page.svg").write_text(await _draw_blank_page(), encoding="utf-8", newline="\n")
     (folder / "figure-8.svg").write_text(_record_figure_8(), encoding="utf-8", newline="\n")
     (folder / "opening.svg").write_text(await _record_opening(), encoding="utf-8", newline="\n")

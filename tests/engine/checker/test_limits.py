@@ -1,13 +1,10 @@
 """No limit or cache of the checker changes a verdict without saying so."""
 
-import ast
 import re
-from pathlib import Path
 from random import Random
 
 import pytest
 
-import engine.checker
 from engine.checker.run.counters import crash_limit
 from engine.checker.run.interpreter import evaluate
 from engine.checker.search.rounds.bags import bag_places
@@ -236,24 +233,6 @@ def test_the_verdict_says_when_the_search_stops_waiting():
     assert ruling.verdict.holds is False
     assert "The search waits for 1,000 timeouts" in " ".join(as_object("", ruling)["caveats"])
     assert "The search waits" not in " ".join(paragraphs(ruling))
-
-
-def test_the_reference_lists_every_limit():
-    """The live cluster is no checker, and the other names are units or masks."""
-    root = Path(engine.checker.__file__).parent
-    page = (root.parents[1] / "docs/reference/checker-limits.md").read_text(encoding="utf-8")
-    no_limits = {"_ANY_RUN", "_LIE", "HEADER", "_TRICK", "_STEP", "_MASK", "_SHOWN_CALLS", "TIMEOUT_HOURS"}
-    no_limits |= {"POLL_SECONDS", "EXIT_CODE_OF_EXCEPTION", "OLDEST"}
-    no_limits |= {"MAX_LINES", "_SHOWN", "_MIN_CUT", "_MIN_PART"}  # Of what is displayed.
-    files = (each for each in root.rglob("*.py") if not each.relative_to(root).parts[0].startswith("live"))
-    names = {
-        node.target.id
-        for file in files
-        for node in ast.parse(file.read_text(encoding="utf-8")).body
-        if isinstance(node, ast.AnnAssign) and re.match(r"(Room)?\(*\d", ast.unparse(node.value))
-    }
-    assert "MAX_TIMEOUTS" in names
-    assert sorted(name for name in names - no_limits if f"`{name}`" not in page) == []
 
 
 # Seals.

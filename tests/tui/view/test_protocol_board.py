@@ -212,7 +212,7 @@ def test_a_win_lasts_at_most_fifteen_seconds():
 
 
 @pytest.mark.usefixtures("first_failure")
-def test_the_readme_opens_with_todays_figure_8():
+def test_the_readme_shows_todays_figure_8():
     svg = _record_figure_8()
     is_current = svg == (Path(__file__).parents[3] / "docs" / "figure-8.svg").read_text(encoding="utf-8")
     assert is_current, "run `make pictures`"
