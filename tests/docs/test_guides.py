@@ -18,6 +18,7 @@ from levels.format.task_tables import task_forms
 from tests.docs.pages import GUIDES, ROOT, File, example_levels, save, steps, text
 from tests.soak import soak
 from tests.tui.test_app import settled
+from tui.capture.screenshots import _draw_generals
 from tui.cli import launch
 from tui.cli.entry import run
 from tui.screens.base import GameScreen
@@ -102,6 +103,24 @@ def test_the_readme_and_the_guide_to_playing_describe_the_campaign():
     assert listed == {each.id: each.has_nights or each.is_page for each in map(shipped().level, main)}
 
 
+def test_the_readme_opens_with_todays_generals_and_both_commands():
+    opening = text("README.md").partition("\n## ")[0]
+    assert all(each in opening for each in ("docs/generals.svg", "make play", "make test"))
+    svg = asyncio.run(_draw_generals())
+    assert all(heading in svg for heading in ("Messages", "Votes", "Outcome"))
+    is_current = svg == text("docs/generals.svg")
+    assert is_current, "run `make pictures`"
+
+
+def test_the_architecture_names_the_engine_of_each_level_on_the_main_path():
+    rows = re.findall(r"\| `\[+(\w+)\]+` \| (.+?) \|", text("docs/reference/architecture.md"))
+    listed = {id: table for table, ids in rows for id in re.findall(r"`(.+?)`", ids)}
+    assert listed == {
+        level.id: "page" if level.is_page else "night" if level.has_nights else "scenario"
+        for level in map(shipped().level, main_path(shipped()))
+    }
+
+
 def test_the_course_has_a_blank_page_in_at_least_ten_of_thirteen_weeks():
     table = text("docs/classroom.md").partition("| week | topic | levels |")[2].partition("\n\n")[0]
     weeks = [re.findall(r"(\*\*)?`([\w-]+)`", row) for row in table.splitlines()[2:]]
@@ -119,6 +138,7 @@ def test_the_examples_for_other_topics_are_blank_pages():
 def test_upgrading_names_this_version():
     version = tomli.loads(text("pyproject.toml"))["project"]["version"]
     assert f"This is version {version}." in text("docs/upgrading.md")
+    assert f"\n| {version} |" in text("docs/reference/files.md")
 
 
 EXAMPLES = [
