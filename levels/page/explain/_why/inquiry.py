@@ -15,7 +15,7 @@ from levels.page.explain._why.omissions import why_never
 from levels.page.explain._why.phrases import Phrases, finding, joined, shortened
 from levels.page.explain._why.questions import AboutStep, Awaited, Differ, Never, Ran, Trigger, Value
 from levels.page.explain._why.record import Record
-from levels.page.explain._why.statements import lines_in, tests_in, why_ran, why_trigger
+from levels.page.explain._why.statements import lines_in, why_ran, why_trigger
 from levels.page.explain._why.summary import Summary, summarise
 from levels.page.explain.clients import ClientView
 from levels.page.explain.story import Scene, Story
@@ -107,10 +107,6 @@ class Inquiry:
     def _sites(self, step: Scene) -> list[Site]:
         recording = self.record.recordings.get(step)
         return list(recording.executions[0].site.walk())[1:] if recording else []
-
-    def tests_in(self, step: int) -> list[Finding]:
-        """The conditions that a step computes, with their results."""
-        return tests_in(self._say, self.record.step(step))
 
     def about(self, step: int) -> Answer:
         """Describe a step line by line, with links to its actions, its skipped lines and its variables."""

@@ -1,6 +1,5 @@
 """Explains why a line ran, and why a step happened."""
 
-import ast
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
@@ -108,17 +107,6 @@ def why_ran(say: Phrases, question: Ran) -> Answer:
     title = f"Why does {say.names[step.process]} {verb} {say.action(execution)[1]}?"
     findings = finding(say.opening(step), ".", step=step.number), *reasons(say, execution)
     return Answer(title, findings, step.number, execution.line)
-
-
-def tests_in(say: Phrases, step: Scene) -> list[Finding]:
-    """The conditions that a step computes, with their results."""
-    tests = (each for each in say.record.executions(step) if each.outcome is not None or _returns_a_test(each))
-    return [statement(say, each) for each in latest(tests)]
-
-
-def _returns_a_test(execution: Execution) -> bool:
-    node = execution.site.node
-    return isinstance(node, ast.Return) and isinstance(node.value, ast.Compare | ast.BoolOp)
 
 
 def lines_in(say: Phrases, step: Scene) -> Iterator[Finding]:

@@ -136,7 +136,7 @@ def test_a_check_that_rejects_a_lie_is_not_said_to_pass_it(check, said):
     [lie] = [each.number for each in narrator.story.steps if each.letter and not each.letter.scene]
     text = text_of(inquiry.answer(inquiry.message(lie)).findings)
     assert said in text
-    assert "is true" not in text + text_of(inquiry.tests_in(lie))
+    assert "is true" not in text + text_of(inquiry.about(lie).findings)
     assert checked(narrator)
 
 
