@@ -9,6 +9,7 @@ from engine.checker.parse.program import Program
 from engine.checker.world.acts import move_for
 from engine.checker.world.state import Move, Reaction, State
 from engine.checker.world.trace import Ending, Trace
+from levels.page.explain._scenes import SceneBuilder
 from levels.page.explain._why.record import is_idle
 from levels.page.explain.story import CALM, Scene, Story
 
@@ -40,6 +41,17 @@ class AttackStory(Story):
             scenes.insert(sum(each.at <= last for each in scenes), Scene(last, -1, CALM))
         return scenes
 
+    def _builder(self) -> SceneBuilder:
+        return _AttackSceneBuilder(self.trace, self.is_violation, self._now)
+
+
+class _AttackSceneBuilder(SceneBuilder):
+    """Builds the scenes of an attack by hand, whose position knows which messages are still in flight."""
+
+    def __init__(self, trace: Trace, is_violation: bool, now: Position) -> None:
+        super().__init__(trace, is_violation)
+        self._now = now
+
     def _scene(self, at: int, reaction: Reaction) -> Scene:
         """Build the scene of a move.
 
@@ -55,7 +67,7 @@ class AttackStory(Story):
         self._latest[process] = scene
         return scene
 
-    def _mark_losses(self) -> None:
+    def mark_losses(self, scenes: list[Scene]) -> None:
         """Mark as lost each message that has not arrived and is not in flight.
 
         Among equal messages, the oldest count as the lost ones.
