@@ -84,7 +84,7 @@ class Servers:
     def scenes(self, named: Collection[int]) -> list[Scene]:
         """The scenes that matter: faults, restarts, replies, changes of the log, and the `named` steps.
 
-        So does the step before each in which its server took a new word or flag, as on becoming the leader.
+        Each comes with the last step in which its server took a new word or flag, as on becoming the leader.
         If no variable changes, there is nothing to show.
         """
         if not self._taken:
