@@ -506,6 +506,7 @@ MOVED = {
 """Old module or package -> its new name, which may itself be listed. Losing an underscore needs no entry."""
 
 SPLIT = {
+    "tui.screens.pages.blank_page": "tui.screens.pages._editor.proof",
     "tui.screens.pages.run": "tui.screens.pages._finale",
     "tui.view.campaign.tracks": "strategikon.released.two_tracks",
     "tui.view.page.film": "strategikon.released.page_film",
@@ -1411,6 +1412,7 @@ RENAMED = {
         "layout": "strategikon.released.drawings:layout",
     },
     "tui.widgets.header": {"NAME": "strategikon.released.interface:NAME"},
+    "tui.screens.pages._editor.search_progress": {"Attack": "SearchProgress"},
 }
 """Module -> old name -> new name or `module:name`, for what the tables above cannot express."""
 

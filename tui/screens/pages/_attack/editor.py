@@ -34,12 +34,12 @@ class FixScreen(PageScreen):
     _is_first_rematch = True
 
     def _begin(self) -> None:
-        if not self._now.attack.best:
+        if not self._results.now.attack.best:
             self.app.push_screen(_attack_screen(self.match), lambda _: self.do_help())
 
     def on_screen_resume(self) -> None:
         """The editor can scroll to the line only once it has a size."""
-        if self._page.target and self._now.last is None and self.editor.cursor_location == (0, 0):
+        if self._page.target and self._results.now.last is None and self.editor.cursor_location == (0, 0):
             self.call_after_refresh(self.editor.go_to, self._page.target.table.cursor)
 
     def inactive_commands(self) -> set[str]:
@@ -50,7 +50,7 @@ class FixScreen(PageScreen):
         return [*first, (self.game.keyring.key_while_typing("own-attack"), "your attack"), menu]
 
     def _status(self, shown: Ruling | None) -> tuple[str, Tone]:
-        if shown or self._last or self._attacking or self._check.warning:
+        if shown or self._results.last or self._search.running or self._check.warning:
             return super()._status(shown)
         run = self.game.keyring.key("try-protocol")
         if self._page.target and (guide := self._page.target.table.guide) and may_show(self._level, guide):
@@ -62,7 +62,7 @@ class FixScreen(PageScreen):
 
     def do_try_protocol(self) -> None:
         self._load_draft()
-        typed, target, attack = self.editor.text, self._page.target, self._now.attack.best
+        typed, target, attack = self.editor.text, self._page.target, self._results.now.attack.best
 
         def replay(_: object) -> tuple[Rematch, Difference | None] | None:
             assert target is not None

@@ -18,7 +18,7 @@ from tui.view.panels.lines import InkLine, crop
 _BAR_SHARE: Final = 0.15
 
 
-class Attack:
+class SearchProgress:
     """A search of this text, and how far it is. It runs as long as the worker has its `wait`."""
 
     def __init__(self, text: str, wait: Wait, header: Widget, *others: Widget) -> None:
