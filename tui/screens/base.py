@@ -6,11 +6,12 @@ from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, ClassVar, cast
 
 from textual import events, on
+from textual.binding import BindingsMap
 from textual.containers import VerticalScroll
 from textual.geometry import Size
 from textual.screen import Screen
 
-from tui.input.keymap import Command, Scope, fit, scope_commands
+from tui.input.keymap import BY_ID, Command, Scope, bindings, fit, scope_commands
 from tui.widgets.clickable_footer import KeyLine
 from tui.widgets.status import StatusLine
 
@@ -51,6 +52,11 @@ class GameScreen(Screen[None]):
     def _scope(self) -> Scope:
         """The scope whose keys currently take priority."""
         return self.SCOPE
+
+    def _use_scope(self, scope: Scope) -> None:
+        """Give this instance the keys of another scope. Bindings that are not commands stay."""
+        others = (each for _, each in self._bindings if each.id not in BY_ID)
+        self.SCOPE, self._bindings = scope, BindingsMap([*others, *bindings(scope)])
 
     def _commands(self) -> list[Command]:
         return list(dict.fromkeys((*scope_commands(self._scope), *scope_commands(self.SCOPE))))

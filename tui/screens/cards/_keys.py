@@ -86,7 +86,7 @@ class OrdersKeys(OrdersMode):
 
     def footer(self) -> list[tuple[str, str]]:
         screen, keyring, idle = self._screen, self._screen.game.keyring, self._screen.inactive_commands()
-        if screen._films.playing:
+        if self._controls.is_animating:
             return [(ANY_KEY, "skip to the end of the run"), (keyring.key("story"), "story")]
         own = {"leave": "close"} if screen.covered else self._labels()
         # The scene has the keys that move a line or add one above, and enter also leaves the run.
@@ -125,7 +125,7 @@ class OrdersKeys(OrdersMode):
         if self._screen.size.width < _USUAL_WIDTH:
             return []
         kept = ["act", "who-held-what"]
-        if not self._screen._story_line.shows(self._scene.night.story):
+        if not self._controls.shows_story(self._scene.night.story):
             kept.append("story")
         if not self._attacking:  # An attack needs the room for its own keys.
             kept.append("hint")
@@ -175,7 +175,7 @@ class OrdersKeys(OrdersMode):
             self._go_live()
         elif id == "dare":
             position = screen.match.step.position
-            screen._worker.start(lambda _: dare(position), self._share, self.wait, self._explain)
+            self._controls.worker.start(lambda _: dare(position), self._share, self.wait, self._explain)
         elif id == "act" and screen.takes_moves and not screen.covered:
             self._mode.act()
         elif id not in _OWN:
@@ -193,7 +193,7 @@ class OrdersKeys(OrdersMode):
     def asks_before_leaving(self) -> bool:
         """Esc also closes menus and pages, so no number of presses may leave a level that is not over."""
         screen = self._screen
-        if self._view.opened or screen._worker.wait.text or screen.match.over:
+        if self._view.opened or self._controls.worker.wait.text or screen.match.over:
             return False
         text = "Your game is saved after every move."
         question = Confirm("Leave this level?", text, yes="leave", no="keep playing")
@@ -216,7 +216,7 @@ class OrdersKeys(OrdersMode):
 
     def _hand_over(self) -> None:
         """Give up the attack. One that the player is only invited to has to begin first."""
-        done = self._screen._drafting.as_one_edit(partial(self._follow, None))
+        done = self._controls.drafting.as_one_edit(partial(self._follow, None))
 
         def give_up() -> None:
             if self._attacking:
@@ -232,7 +232,7 @@ class OrdersKeys(OrdersMode):
     def undo_past_runs(self) -> bool:
         """Undo the last edit and select it, if runs have followed. Returns whether there was one."""
         if move := self._before_last_edit():
-            self._screen._send(move, partial(self._editing.select_change, self._scene.now.orders))
+            self._controls.send(move, partial(self._editing.select_change, self._scene.now.orders))
         return move is not None
 
     def _before_last_edit(self) -> moves.Move | None:
@@ -245,7 +245,7 @@ class OrdersKeys(OrdersMode):
             if attacked or before.run.now.orders != now.orders:
                 # After an attack, only a repeat of the run on the board is skipped.
                 skips = entry is not node and (not attacked or entry.run.now == now)
-                return moves.Goto(self._screen._drafting.before_edit(entry).number) if skips else None
+                return moves.Goto(self._controls.drafting.before_edit(entry).number) if skips else None
         return None
 
     def click(self, tool: int) -> None:

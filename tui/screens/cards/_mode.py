@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from engine.checker.setup import Block
 from levels.session import moves
 from levels.tasks.orders import Action, StandingOrders, label_of
+from tui.screens.generals._controls import PlayControls
 from tui.view.panels.lines import Place
 from tui.view.scenes.orders.listing import WRITING, line_at
 from tui.view.scenes.orders.scene import OrdersScene
@@ -17,7 +18,7 @@ if TYPE_CHECKING:
 
 class OrdersMode:
     def __init__(self, screen: "PlayScreen") -> None:
-        self._screen, self._view = screen, screen.view
+        self._screen, self._view, self._controls = screen, screen.view, PlayControls(screen)
 
     @property
     def _scene(self) -> OrdersScene:
@@ -55,14 +56,13 @@ class OrdersMode:
         """Make the moves of one key press, which one undo takes back."""
         then: Callable[[], None] = partial(self._follow, (action, *rest)[-1])
         if rest:
-            then = self._screen._drafting.as_one_edit(then)
+            then = self._controls.drafting.as_one_edit(then)
         for each in reversed(rest):
             then = partial(self._send, each, then)
         self._send(action, then)
 
     def _send(self, action: Action, then: Callable[[], None]) -> None:
-        draft = moves.Draft(0, label_of(action))
-        self._screen._send(draft, then, kind="dispatch", follow_up=lambda _: moves.Dispatch())
+        self._controls.dispatch(moves.Draft(0, label_of(action)), then)
 
     def _follow(self, action: Action) -> None:
         """Place the cursor after a move."""

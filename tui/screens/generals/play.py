@@ -5,7 +5,6 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from textual import events, on
-from textual.binding import BindingsMap
 
 from engine.cached import cached_property
 from levels.advice.claims import CLAIM_TERMS
@@ -16,7 +15,7 @@ from levels.stage.playable import PlayableStage
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import amount
 from levels.stage.task import Task
-from tui.input.keymap import BY_ID, LETTERS, Scope, bindings, shown
+from tui.input.keymap import BY_ID, LETTERS, Scope, shown
 from tui.screens.base import END_DISTANCE
 from tui.screens.confirm import Confirm
 from tui.screens.dialogs import Argue, BeginAgain, Missed
@@ -54,9 +53,8 @@ class PlayScreen(BoardScreen):
         if match.level and match.level.has_nights:
             from tui.screens.cards._keys import OrdersKeys
 
-            self._orders, self.SCOPE = OrdersKeys(self), "orders"
-            others = (each for _, each in self._bindings if each.id not in BY_ID)
-            self._bindings = BindingsMap([*others, *bindings("orders")])
+            self._orders = OrdersKeys(self)
+            self._use_scope("orders")
 
     @property
     def input_context(self) -> object:
