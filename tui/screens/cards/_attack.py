@@ -44,7 +44,7 @@ TRICKS: Final = {"remove": "capture", "delay": "delay", "interrupt": "crash"}
 REORDER: Final = "Let another letter arrive first…"
 _STATUS_ROWS: Final = 2
 _FEW_REORDERINGS: Final = 3
-"""More than these get a menu of their own."""
+"""The most reorderings that are listed among other moves. More get a menu of their own."""
 
 
 class Attacking(OrdersMode):
@@ -53,7 +53,7 @@ class Attacking(OrdersMode):
         self._chosen: Trick | None = None
         """The trick that the cursor follows, if others are made along with it."""
         self._notice = ""
-        """What to say once they are all made."""
+        """The notice to show once all the tricks of a key press have been made."""
         self._took_back = False
         self._delayed: Journey | None = None
         """The letter that `delay` has just acted on."""
@@ -79,7 +79,10 @@ class Attacking(OrdersMode):
 
     @property
     def _take_back(self) -> Trick | None:
-        """Removes the lie in the selected step. If there is no letter to capture either, the last before it."""
+        """The trick that removes the lie in the selected step.
+
+        If that step has neither a lie nor a letter to capture, it removes the last lie before it.
+        """
         trace, step = self._scene.now.trace, self._step
         if trace is None or step is None:
             return None
@@ -89,7 +92,10 @@ class Attacking(OrdersMode):
 
     @property
     def _held_step(self) -> int | None:
-        """The hold that `delay` extends if it has no other use here. After a hold, the cursor moves on."""
+        """The step whose hold `delay` extends, if it has no other use here.
+
+        This may be the previous step, because the cursor moves on after a hold.
+        """
         trace, step = self._scene.now.trace, self._step
         if trace is None or step is None or self._tricks("delay"):
             return None
@@ -97,7 +103,7 @@ class Attacking(OrdersMode):
 
     @property
     def _longer_hold(self) -> list[Trick]:
-        """Keeps a held letter until the timers have run out, or else past whatever else can happen first."""
+        """The tricks that hold a letter until the timers run out, or else past whatever can come first."""
         run, step = self._scene.run, self._held_step or self._step
         if run is None or step is None:
             return []
@@ -217,7 +223,7 @@ class Attacking(OrdersMode):
             self._offer(tricks, kind)
 
     def _preview(self, lie: Trick) -> None:
-        """Where generals vote, the board shows how the run would end with the lie that is being written."""
+        """Show how the run would end with the lie that is being written, in a level where generals vote."""
         scene = self._scene
         if scene.night.sections and scene.now.trace:
             with suppress(CodeError):  # The move itself reports a mistake in the level.
@@ -406,7 +412,10 @@ class Attacking(OrdersMode):
         return f"{landing_text(run, letter)} {again}"
 
     def _say_first(self, news: str, notice: str) -> None:
-        """The level's own comment on the run stays, if the status has room for both."""
+        """Show `news` in the status line, followed by `notice` if there is one.
+
+        The level's own comment on the run stays, if the status has room for both.
+        """
         both = f"{news} {notice or self._screen.query_one(StatusLine).text}"
         fits = len(wrap(both, self._screen.size.width - 2)) <= _STATUS_ROWS
         self._screen.say(both if fits or notice else news)

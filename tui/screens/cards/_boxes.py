@@ -35,6 +35,6 @@ class Switching(OrdersMode):
             self._screen.say(KeyText("Select a box, and press {cycle} to change that letter."), "gold")
 
     def _follow(self, action: Action) -> None:
-        """The cursor stays on its box."""
+        """Place the cursor after a move. It stays on its box as long as the table has boxes."""
         if not self._scene.boxes:
             super()._follow(action)

@@ -13,7 +13,10 @@ _OFFERED: Final = ("save-orders", "go-live")
 
 
 class CodeNotice(Notice):
-    """Also offers what else can be done with the code. It closes before it calls `run` with a command's id."""
+    """Shows the orders as code, and offers to save them or to run them live.
+
+    It closes before it calls `run` with a command's id.
+    """
 
     BINDINGS = [Binding(",".join(BY_ID[id].keys), f"command({id!r})", show=False, id=id) for id in _OFFERED]
 

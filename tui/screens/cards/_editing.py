@@ -44,7 +44,7 @@ def _usable(night: Night) -> dict[str, str]:
 
 
 def _dealt(nights: Sequence[Night]) -> dict[str, str]:
-    """Each card offered in these nights, oldest first -> the first card that read the same.
+    """Map each card offered in these nights, oldest first, to the first card with the same text.
 
     Retired cards stay, so that the others keep their keys. Two roles may have cards that read alike.
     """
@@ -61,7 +61,10 @@ class Editing(OrdersMode):
     """The stage, and the line that the cursor was on when the player last left the orders for a run."""
 
     def note_command(self, id: str) -> None:
-        """Called before every command of the screen, since one press too many must do no harm."""
+        """Forget a skip to the end of the run, unless this command repeats it.
+
+        The screen calls this before every command, since one press too many must do no harm.
+        """
         self._just_skipped &= id == "cycle"
 
     @property
@@ -69,7 +72,7 @@ class Editing(OrdersMode):
         return bool(self._edits("add")) and not self._edits("delete")
 
     def _edits(self, kind: str) -> list[Edit]:
-        """The possible edits at the cursor. For a line that leaves its block, the two that it takes."""
+        """The possible edits at the cursor. Moving a line to another block takes two, so both are returned."""
         wanted = ("delete" if kind == "replace" else kind, *(self._line or ()))
         found = [each for each in self._actions if isinstance(each, Edit) and each[:3] == wanted]
         if not found and kind in ("up", "down") and self._line and self._edits("delete"):
@@ -105,7 +108,10 @@ class Editing(OrdersMode):
             self._make(None)
 
     def _note_line(self) -> None:
-        """A player who begins the night with an attack has no line to come back to, unless they chose one."""
+        """Remember the selected line, to return to it after a run.
+
+        A player who begins the night with an attack has no line to come back to, unless they chose one.
+        """
         scene, stage, cursor = self._scene, self._screen.match.stage, self._view.stage.cursor
         if self._line and cursor:
             chosen = scene.now.phase == "writing" or cursor != scene.first_line
@@ -132,7 +138,10 @@ class Editing(OrdersMode):
             self._edit("add-line" if id == "cycle" and self.at_end_of_block else id)
 
     def _skip_to_end(self) -> None:
-        """Space never leaves a run, so no press that was meant for its animation can reach a line."""
+        """Select the end of the run.
+
+        Space never leaves a run, so no press that was meant for its animation can reach a line.
+        """
         assert self._scene.run is not None
         self._select(self._scene.run.places[-1])
         # The first press may only have come too late, and the notice would hide why the run failed.

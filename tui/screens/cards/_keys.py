@@ -56,7 +56,7 @@ class OrdersKeys(OrdersMode):
 
     @property
     def turn(self) -> object:
-        """The cursor starts afresh when this changes: after a new run, but not after an edit or a trick."""
+        """A value whose change resets the cursor. A new run changes it, but no edit or trick does."""
         now = self._scene.now
         return self._screen.match.stage, now.phase, None if self._attacking else now.trace
 
@@ -191,7 +191,10 @@ class OrdersKeys(OrdersMode):
         return True
 
     def asks_before_leaving(self) -> bool:
-        """Esc also closes menus and pages, so no number of presses may leave a level that is not over."""
+        """Ask the player to confirm, if esc would leave the level. Returns whether it has asked.
+
+        Esc also closes menus and pages, so no number of presses may leave a level that is not over.
+        """
         screen = self._screen
         if self._view.opened or self._controls.worker.wait.text or screen.match.over:
             return False
@@ -201,7 +204,10 @@ class OrdersKeys(OrdersMode):
         return True
 
     def _claim(self) -> None:
-        """The question is the same whether or not the claim is right."""
+        """Ask the player to confirm their claim that the task is impossible.
+
+        The question is the same whether or not the claim is right.
+        """
 
         def answered(yes: bool | None) -> None:
             if yes and self._task.may_claim(self._scene.now):
@@ -236,7 +242,10 @@ class OrdersKeys(OrdersMode):
         return move is not None
 
     def _before_last_edit(self) -> moves.Move | None:
-        """A run changes no line, so undo takes back the edit before it. None if there is no such edit."""
+        """The move that undoes the last edit and the runs after it, or None if there is no such edit.
+
+        A run changes no line, so undoing it alone would show nothing.
+        """
         node, now = self._screen.match.step.position.node, self._scene.now
         if now.phase != "writing":
             return None
@@ -280,7 +289,10 @@ class OrdersKeys(OrdersMode):
         return f"You can change the orders after this attack.{skip}"
 
     def _switch_table(self) -> None:
-        """A run's end has the table, and its steps the chart. In an attack, the table gives way to the code."""
+        """Switch between the table and the other view of the run.
+
+        A run's end has the table, and its steps the chart. In an attack, the table gives way to the code.
+        """
         run, stage = self._scene.run, self._view.stage
         if run is None or not self._other_view():
             self._screen.say("There is no table here.", "gold")

@@ -48,7 +48,10 @@ class OrdersMode:
 
     @property
     def _hand_over_label(self) -> dict[str, str]:
-        """The player may leave the attack to the enemy, unless it is all that the night is about."""
+        """The footer's label for skipping the attack, by command id.
+
+        The player may leave the attack to the enemy, unless it is all that the night is about.
+        """
         label = "skip" if self._attacking else "skip attack"  # An attack needs the room for its own keys.
         return {} if self._scene.night.attack_wins else {"hand-over": label}
 

@@ -26,7 +26,10 @@ _BUTTONS: Final = (("enter", "send"), ("tab", "other moves"), ("esc", "cancel"))
 
 
 class LieDialog(Dialog[Trick | None]):
-    """Returns the lie. It remembers nothing of the last one, so the same keys always write the same lie."""
+    """A dialog for composing a forged message, which it returns as a trick.
+
+    It remembers nothing of the last one, so the same keys always write the same lie.
+    """
 
     AUTO_FOCUS = None
     BINDINGS = [
@@ -50,7 +53,10 @@ class LieDialog(Dialog[Trick | None]):
         others: Callable[[], None],
         preview: Callable[[Trick], None] | None = None,
     ) -> None:
-        """`lead` begins the title, `others` offers the moves that are not lies, and `preview` shows a draft."""
+        """Start with the form's default lie.
+
+        `lead` begins the title, `others` offers the moves that are not lies, and `preview` shows a draft.
+        """
         super().__init__()
         self._preview = preview
         self.form, self._lead, self._others = form, lead, others
@@ -169,7 +175,7 @@ class LieDialog(Dialog[Trick | None]):
         self._others()
 
     def on_click(self, event: events.Click) -> None:
-        """A value or a key can be clicked."""
+        """Pick the clicked value, or act on the clicked key. A click outside the box cancels."""
         x, y = event.screen_offset - self.query_one("#parts").region.offset
         box = self.query_one(".dialog").region
         if not box.contains_point(event.screen_offset):

@@ -21,9 +21,9 @@ from tui.widgets.cursor import cell_of
 from tui.widgets.drawn import Drawn
 
 _SHORTCUTS: Final = "123456789abcdefgimnoprtuvxyz"
-"""Without the letters that move the cursor, move a line or close the menu."""
+"""The keys that choose an option. Letters that move the cursor or a line, or close the menu, are left out."""
 _NEXT_PAGE: Final = "tab"
-"""Like the other keys of a dialog, it cannot be remapped."""
+"""The key for the next page of options. Like the other keys of a dialog, it cannot be remapped."""
 _FRAME: Final = 2
 """The rows of the frame, and its columns on each side."""
 _HEADER: Final = 1
@@ -46,12 +46,14 @@ def card_text(card: Card) -> str:
 
 
 def card_keys(cards: Sequence[str], hand: Sequence[str]) -> str:
-    """A card's key is its place in the `hand`, so it is the same in every block."""
+    """The shortcut key of each card. It depends on the card's place in `hand`, so every block has the same."""
     return "".join(_SHORTCUTS[at] if at < len(_SHORTCUTS) else " " for at in map(hand.index, cards))
 
 
 class BlockMenu(Dialog[int | None]):
-    """The block is on the left, with a mark in its `gap`. Each option has a key of its own.
+    """A menu whose options are shown beside a block of orders. Returns the index of the chosen one.
+
+    The block is on the left, with a mark in its `gap`. Each option has a key of its own.
 
     The keys are shown only if they count 1, 2, 3, since any others look like noise beside the line numbers.
     The last `uncovered` rows of the screen stay in view. Options that do not fit go on further pages.
@@ -92,7 +94,7 @@ class BlockMenu(Dialog[int | None]):
         self.on_resize()
 
     def on_resize(self) -> None:
-        """The height suits every option, so that the frame stays put."""
+        """Set a height that suits every option, so that the frame stays put."""
         left, right = self._widths
         gaps = (len(self._in_gap(each, left)) for each in range(len(self.options)))
         block = sum(map(len, self._block(left))) + max(gaps) - len(self._in_gap(self.cursor, left))
@@ -105,7 +107,10 @@ class BlockMenu(Dialog[int | None]):
 
     @property
     def _widths(self) -> tuple[int, int]:
-        """The options get the width that they need, from a half to five eighths of the whole."""
+        """The widths of the block and of the options.
+
+        The options get the width that they need, from a half to five eighths of the whole.
+        """
         width = self.game.size.width - 2 * _FRAME - 2
         right = max(width // 2, min(width * 5 // 8, max(map(len, self.options)) + 4))
         return width - right, right
@@ -125,7 +130,7 @@ class BlockMenu(Dialog[int | None]):
         return parts
 
     def _excerpt(self, width: int, height: int) -> list[InkLine]:
-        """Of a block that is too long, the lines furthest from the gap give way."""
+        """The block's rows, without the lines furthest from the gap if they do not all fit in `height`."""
         (heading, *parts), at = self._block(width), self.gap.at
         shown = range(len(parts))
         while True:
@@ -179,7 +184,7 @@ class BlockMenu(Dialog[int | None]):
         self.query_one(Drawn).refresh()
 
     def action_move(self, step: int) -> None:
-        """A single step wraps around at either end."""
+        """Move the cursor by one option, wrapping around. A larger `step` jumps to the first or last."""
         last = len(self.options) - 1
         self._select((self.cursor + step) % (last + 1) if abs(step) == 1 else last * (step > 0))
 
@@ -207,7 +212,10 @@ class BlockMenu(Dialog[int | None]):
 
 
 class CardMenu(BlockMenu):
-    """The keys that move a line also move the gap, and so do left and right."""
+    """A menu of the cards, or the settings of one, for a new line.
+
+    The keys that move a line also move the gap, and so do left and right.
+    """
 
     BINDINGS = [("left", "shift(-1)", "move up"), ("right", "shift(1)", "move down")]
 
@@ -220,7 +228,7 @@ class CardMenu(BlockMenu):
         shortcuts: str = "",
         others: Sequence[str] = (),
     ) -> None:
-        """`others` are the cards that fit only other blocks. The title says that some are left out."""
+        """Offer `options` for the gap. If `others` has cards that fit only other blocks, the title says so."""
         if others:
             title += " that fits this block"
         verb = "add" if gap.movable else "replace"
@@ -258,7 +266,10 @@ class CardMenu(BlockMenu):
 
 
 class CrashMenu(BlockMenu):
-    """Each option has its place in the block: the number of lines that are above it, and a label, if any."""
+    """A menu of the moments at which a process can crash during a step.
+
+    Each option has its place in the block: the number of lines that are above it, and a label, if any.
+    """
 
     GAP_IS_LINE = False
 

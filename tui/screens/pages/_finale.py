@@ -12,7 +12,7 @@ from tui.view.panels.lines import InkLine
 
 
 class FinaleScreen(RunScreen):
-    """The winning protocol fails: by the enemy's attack, or once the player has stopped a process.
+    """Shows how the winning protocol fails: by the enemy's attack, or once the player has stopped a process.
 
     `deaths` are the `death_runs`, which can be too slow to compute on the UI thread.
     """
@@ -30,7 +30,7 @@ class FinaleScreen(RunScreen):
             self._step = max(at for at, e in enumerate(self.narrator.story.steps) if e.process in self._victims)
 
     def _header(self, width: int, height: int) -> list[InkLine]:
-        """Without the weathers: their ticks are not about this run."""
+        """The title alone. The verdicts on the weathers are left out, since they are not about this run."""
         return [((self._title, "gold bold"),)]
 
     @property

@@ -16,7 +16,7 @@ _PINS: Final = WeakKeyDictionary[App[Any], dict[str, Pins]]()
 
 
 def pins_of(app: App[Any], level: str) -> Pins:
-    """All the boards of one level share them."""
+    """The variables that the player has pinned or hidden in a level. All of its boards share them."""
     return _PINS.setdefault(app, {}).setdefault(level, {})
 
 

@@ -61,7 +61,7 @@ _FOOTER: Final = ("try-protocol", "run-live", "same-attack", "help", "show-resul
 _MENU: Final = (*_FOOTER, "protocols", "bring-orders", "own-editor", "own-attack")
 _SIDE_WIDTH: Final = 42
 _MIN_FOR_GOAL: Final = 24
-"""On a shorter screen, the editor cannot spare a line for the goal."""
+"""The least screen height at which the editor can spare a line for the goal."""
 
 
 class PageScreen(GameScreen):
@@ -169,7 +169,10 @@ class PageScreen(GameScreen):
 
     @property
     def notice_state(self) -> object:
-        """Not the status, or a mistake that is found a moment later would remove a notice unread."""
+        """The size, the text and the last result: a change to any of them removes a notice.
+
+        The status is left out, or a mistake that is found a moment later would remove a notice unread.
+        """
         return self.app.size, self.editor.text, self._results.last
 
     def inactive_commands(self) -> set[str]:
@@ -289,7 +292,10 @@ class PageScreen(GameScreen):
         return bool(level_after_win(self.game.pack, self.game.home, self.game.lesson, self._level.id))
 
     def _show_run(self, screen: RunScreen, otherwise: Callable[[], None] = lambda: None) -> None:
-        """If the text has changed since the run, its line numbers no longer apply."""
+        """Open a run, and afterwards go to the line that the player chose in it, or else call `otherwise`.
+
+        The cursor stays if the text has changed since the run, because its line numbers no longer apply.
+        """
 
         def closed(_: None) -> None:
             if not screen.line:

@@ -58,9 +58,9 @@ _WIDTH: Final = 74
 _NOTICE_WIDTH: Final = 68
 _WIDE: Final = 100
 _FRAME_ROWS: Final = 3
-"""The two borders of a win, and its keys."""
+"""The rows that the victory dialog needs for its two borders and its keys."""
 _MIN_SHOW, _MAX_SHOW = 7, 20
-"""The rows of the board above the text of a win."""
+"""The least and the most rows for the board above the text of a win. A large cast gets more."""
 _TABS: Final = {"Task": slice(0, 3), "Language": slice(3, 4), "Records": slice(4, 5), "Rules": slice(5, 6)}
 _EDITING: Final = Section(
     "The editor",
@@ -106,7 +106,10 @@ def task_notice(page: Page, glyphs: Glyphs) -> Notice:
 
 
 class Briefing(Reading[int]):
-    """Returns the tab that was open, so that the player can come back to it."""
+    """A dialog with tabs for the task, the language, the records and the rules.
+
+    Returns the tab that was open, so that the player can come back to it.
+    """
 
     KEYS = (("enter", "write"), ("left right", "turn the page"), ("up down", "scroll"))
     BINDINGS = [
@@ -150,7 +153,9 @@ class Briefing(Reading[int]):
 
 
 class Victory(Reading[Next]):
-    """The protocol's name, the lesson and the scores. Above them it runs in a storm, or a fix is shown.
+    """The dialog after a win, with the protocol's name, the lesson and the scores.
+
+    Above them, the protocol runs in a storm, or the player's fix is shown.
 
     Returns what the player wants next. Enter leads to the finale if that is due, and then to the next level.
     Only the first key of a binding is shown. The others are from earlier releases.
@@ -204,15 +209,15 @@ class Victory(Reading[Next]):
         self._mark: OwnMark | None = None
         self._is_marking = bool(match.level and is_marked_by_part(match.level))
         self._proof: tuple[str, str] = ("", "plain")
-        """How the search for a proof stands, and the style of that."""
+        """The note about the search for a proof, and its style."""
 
     @property
     def _headline(self) -> str:
-        """A fix alone does not win a page that opens with an attack."""
+        """The dialog's title. A fix alone does not win a page that opens with an attack."""
         return "You win! " * bool(self._match.stars) + victory(self._ruling)
 
     def _show_proof(self, ruling: Ruling, note: str, style: str) -> None:
-        """`ruling` replaces the win, if it is one too."""
+        """Show a note about the search for a proof. If `ruling` is a win too, it replaces the one shown."""
         self._ruling, self._proof = ruling if ruling.verdict.holds else self._ruling, (note, style)
         if self.is_mounted:
             self.query_one(".dialog").border_title = self._headline
@@ -258,7 +263,7 @@ class Victory(Reading[Next]):
         self._next_frame()
 
     def _next_frame(self) -> None:
-        """The show loops. Without motion, it stays on its last frame."""
+        """Advance the animation, which loops. If animations are off, it stays on its last frame."""
         self._time, seconds = next(self._frames)
         if self.is_active:
             self.query_one("#storm").refresh()
@@ -272,7 +277,10 @@ class Victory(Reading[Next]):
         return show_frame(page, *self._show, self._time, width, height, glyphs) if self._show else []
 
     def _show_text(self) -> None:
-        """The show keeps a row for each process, even if the text must then be scrolled."""
+        """Update the text, and divide the height between it and the animation.
+
+        The animation keeps a row for each process, even if the text must then be scrolled.
+        """
         lines = list(self._lines(self.game.glyphs, min(self.app.size.width - 6, _WIDE)))
         spare, cast = self.app.size.height - _FRAME_ROWS - len(lines), self._ruling.page.file.page.cast
         rows = max(min(spare, _MAX_SHOW), _MIN_SHOW, len(cast) + len(set(cast.values())) + 2)

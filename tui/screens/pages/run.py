@@ -52,11 +52,14 @@ from tui.widgets.status import StatusLine
 PAGE_STEPS = 10
 _MIN_STATUS = 40
 _BOARD, _CODE, _CLIENTS = range(3)
-"""The places of the `run.views`."""
+"""The index of each view in `run.views`."""
 
 
 class RunScreen(GameScreen, ClosesOnce[None]):
-    """`note` is shown below the run. `line` is the line to edit, if the player asked for that."""
+    """A debugger for one recorded run: the player steps through it, and asks why things happened.
+
+    `note` is shown below the run. `line` is the line to edit, if the player asked for that.
+    """
 
     SCOPE = "page-run"
     BINDINGS = [*bindings("page-run"), ("pageup", "turn(-1)"), ("pagedown", "turn(1)")]
@@ -87,7 +90,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         self._jumps: list[Scene] = []
         """The steps from which the player has jumped."""
         self._watched: tuple[int, str] | None = None
-        """A process, and one of its variables."""
+        """The process and the variable whose changes the player is following."""
 
     @property
     def scene(self) -> Scene:
@@ -135,7 +138,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         return self._drawing.lines
 
     def _subjects(self) -> list[Subject]:
-        """What the board shows now. Keys can arrive faster than it is painted."""
+        """The clickable parts of the board. It is redrawn, as keys can arrive faster than it is painted."""
         self._picture(*self.query_one("#page-run").content_size)
         return subjects(self._drawing)
 
@@ -363,7 +366,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         return attack_film(page, self.narrator.story, f"{page.file.title}. {self._title}")
 
     def do_play_run(self) -> None:
-        """It plays from the start, unless the player has moved to a step."""
+        """Play the run in the live cluster: from the start, unless the player has moved to a step."""
 
         def prepare(_: object) -> tuple[Session, Film]:
             film = self._film()

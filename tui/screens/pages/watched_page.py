@@ -35,7 +35,7 @@ class WatchedPage(PageScreen):
         self.do_try_protocol()
 
     def attack_again(self) -> None:
-        """Close whatever is open, and stop any search."""
+        """Close whatever is open, stop any search, and check the file's current text."""
         while self.app.screen is not self:
             self.app.pop_screen()
         self._worker.cancel()

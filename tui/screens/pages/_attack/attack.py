@@ -26,13 +26,16 @@ _SHORTCUTS: Final = {
     "attack-timeout": (("timeout",), "No timer can run out now."),
     "attack-crash": (("crash", "kill"), "Nobody can crash now."),
 }
-"""The verbs of each, and what to say if there is no such decision."""
+"""Command id -> the verbs of the decisions that it makes, and what to say if none is possible."""
 _NEWS: Final = "It is your move. The flaw is somewhere in the code."
 _UNDER_WAY: Final = "The run is under way. State shows how far it has got."
 
 
 class AttackScreen(AttackBoard):
-    """It lies on top of the editor, and closes once the player wants to fix the code."""
+    """The board on which the player attacks a protocol, one decision at a time.
+
+    It lies on top of the editor, and closes once the player wants to fix the code.
+    """
 
     BINDINGS = [("f8", "command('hint')")]  # As in the editor.
     match: Session
@@ -138,7 +141,7 @@ class AttackScreen(AttackBoard):
             self.announce(f"There is nothing that you can do to {self.now.names[self.selected.at]} now.")
 
     def _shortcut(self, id: str) -> None:
-        """It applies to the selection. If it cannot, it lists the processes that it can apply to."""
+        """Apply a command of `_SHORTCUTS` to the selection, or else offer the processes that it applies to."""
         if self.inspection.asking.reading or self.inspection.is_rewound:
             self.announce(f"To make a move, first go back ({self.game.keyring.key('leave')}).")
             return

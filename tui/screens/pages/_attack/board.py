@@ -89,11 +89,11 @@ class AttackBoard(GameScreen, ClosesOnce[None]):
         raise NotImplementedError
 
     def verdict(self) -> Sequence[Span]:
-        """See `AttackView`."""
+        """The text that says how the attack stands. See `AttackView`."""
         raise NotImplementedError
 
     def so_far(self) -> str:
-        """See `AttackView`."""
+        """A summary of what happened before the player's first move. See `AttackView`."""
         return ""
 
     def status(self) -> str:
@@ -179,7 +179,7 @@ class AttackBoard(GameScreen, ClosesOnce[None]):
         self.redraw()
 
     def _next_in_queue(self) -> int:
-        """A cursor on a letter stays among those in flight, as long as any has an effect."""
+        """The cursor's index after a move. It stays among the messages in flight, while any has an effect."""
         now = self.now
         active = sum(each.kind == "in flight" and not is_idle(now, each) for each in self.items)
         if active or now.setup.rounds:
@@ -211,7 +211,10 @@ class AttackBoard(GameScreen, ClosesOnce[None]):
     # The cursor and the code.
 
     def _select(self, at: int) -> None:
-        """Code shows the handler of a selected letter, and otherwise what the last move has run."""
+        """Move the cursor to an item.
+
+        The Code pane shows the handler of a selected message, and otherwise what the last move has run.
+        """
         self.cursor = max(0, min(at, len(self.items) - 1))
         self.inspection.return_to_present()
         self.inspection.line = self._handler_line() if self.selected.envelope or not self.now.previous else 0
@@ -248,7 +251,10 @@ class AttackBoard(GameScreen, ClosesOnce[None]):
         self._select(self.cursor + 1)
 
     def action_far(self, way: int) -> None:
-        """The first press of end stops at the row that ends the round, or the faults."""
+        """Jump to the first or last item, or through an open answer.
+
+        The first press of end stops at the row that ends the round, or the faults.
+        """
         if self.inspection.asking.reading:
             self.inspection.asking.move(way * END_DISTANCE)
             return
@@ -334,7 +340,10 @@ class AttackBoard(GameScreen, ClosesOnce[None]):
 
 
 class _OwnRun(RunScreen):
-    """It has no verdict on the weathers, and no editor to return to."""
+    """Steps through the player's own successful attack.
+
+    It has no verdict on the weathers, and no editor to return to.
+    """
 
     def _header(self, width: int, height: int) -> list[InkLine]:
         return [((self._title, "gold bold"),)]

@@ -18,13 +18,16 @@ from tui.platform import IN_BROWSER, jobs_block_input, run_job, yield_to_ui
 from tui.screens.base import GameScreen
 
 _HEAD_START_SECONDS: Final = 0.15
-"""The move is drawn first, and a quick series of moves starts only one search."""
+"""The delay before a search, so that the move is drawn first, and quick moves start only one search."""
 _SLICE_SECONDS: Final = 0.001
 _PAUSE_SECONDS: Final = 0.0001
 
 
 class DeadEndLine(Static):
-    """It is hidden unless there is a warning. No key ever waits for its search."""
+    """Warns the player that their attack seems unable to succeed from here.
+
+    It is hidden unless there is a warning. No key ever waits for its search.
+    """
 
     DEFAULT_CSS = "DeadEndLine { display: none; height: auto; padding: 0 1; }"
 

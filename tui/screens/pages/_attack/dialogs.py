@@ -57,7 +57,7 @@ class _Listing(Notice):
 
 
 class AdviceNotice(Notice):
-    """`follow` makes the decision that it names."""
+    """Shows the move that the enemy suggests. If the player accepts it, `follow` is called to make it."""
 
     KEYS = (("enter", "close"), ("m", "make this move"))
     BINDINGS = [("m", "follow", "follow")]

@@ -1,4 +1,4 @@
-"""The editor of a page that opens with an attack. The attack comes first, and then meets each fix."""
+"""The editor of a page that opens with an attack by hand. That attack is then replayed against each fix."""
 
 from contextlib import suppress
 from functools import partial
@@ -25,7 +25,7 @@ def _attack_screen(match: Session) -> AttackScreen | ForecastScreen:
 
 
 def first_screen(match: Session) -> GameScreen:
-    """A dare has no editor."""
+    """The screen that opens the level: the editor, or the attack if there is nothing to fix, as in a dare."""
     target = match.level and page_of(match.level).target
     return FixScreen(match) if target and target.table.fix else _attack_screen(match)
 
@@ -38,7 +38,7 @@ class FixScreen(PageScreen):
             self.app.push_screen(_attack_screen(self.match), lambda _: self.do_help())
 
     def on_screen_resume(self) -> None:
-        """The editor can scroll to the line only once it has a size."""
+        """Put the cursor on the level's starting line. The editor can scroll only once it has a size."""
         if self._page.target and self._results.now.last is None and self.editor.cursor_location == (0, 0):
             self.call_after_refresh(self.editor.go_to, self._page.target.table.cursor)
 

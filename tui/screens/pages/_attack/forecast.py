@@ -28,7 +28,10 @@ _IDLE: Final = {
 
 
 class ForecastScreen(AttackBoard):
-    """Each edit is saved as the lies of an attack whose first round has not ended."""
+    """The board on which a traitor picks a number for each receiver, and sees the outcome before sending.
+
+    Each edit is saved as the lies of an attack whose first round has not ended.
+    """
 
     BINDINGS = [
         ("f8", "command('hint')"),
@@ -148,7 +151,10 @@ class ForecastScreen(AttackBoard):
         self._is_typing = key != "space"
 
     def _go(self, start: Position, decision: Decision | None = None) -> None:
-        """Ending the first round plays all the others too."""
+        """Go to a position, and make a decision there if one is given.
+
+        Ending the first round plays all the others too.
+        """
         self._is_typing = False
         if decision and decision.verb == "round":
             start = self._play.furthest = played_out(start, self._kind)

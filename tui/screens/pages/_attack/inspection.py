@@ -16,9 +16,11 @@ from tui.view.page._board.targets import ChartRow, CodeWindow, Promise, Subject
 
 
 class Inspection:
-    """Attributes:
-    step: the one that is selected in the chart.
-    line: the first line of the code listing; 0 while Code shows the lines that ran in `step`.
+    """The selected step, the code pane and the open answer, at one position of an attack.
+
+    Attributes:
+        step: the one that is selected in the chart.
+        line: the first line of the code listing; 0 while Code shows the lines that ran in `step`.
     """
 
     def __init__(

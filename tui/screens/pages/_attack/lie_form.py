@@ -20,7 +20,7 @@ from tui.view.panels.lines import InkLine
 
 
 class LieForm(Dialog[Form | None]):
-    """Returns the form to send."""
+    """A dialog for choosing the values and receivers of a forged message. Returns the form to send."""
 
     AUTO_FOCUS = None
     KEYS = (
@@ -130,7 +130,7 @@ class LieForm(Dialog[Form | None]):
 
 
 class TypedLie(Dialog[Form | None]):
-    """For the values that the form does not offer."""
+    """A dialog for typing a forged message, with values that the form does not offer."""
 
     KEYS = (("enter", "accept"), ("esc", "cancel"))
     BINDINGS = [("escape", "close", "cancel")]

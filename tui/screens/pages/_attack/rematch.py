@@ -19,7 +19,10 @@ _TICKS_PER_DECISION: Final = 7
 
 
 class RematchScreen(AttackBoard):
-    """`go_on` lets the enemy attack. If the fix holds, the replay stops at its `change`."""
+    """Replays the player's attack against their fixed code.
+
+    `go_on` lets the enemy attack. If the fix holds, the replay stops at its `change`.
+    """
 
     SCROLLS = False
 

@@ -17,7 +17,9 @@ PAUSE_SECONDS: Final = 0.7
 
 
 class MistakeCheck:
-    """It has a job of its own, since a job of the screen's `worker` would cancel an attack.
+    """Checks the editor's text for mistakes and warnings, shortly after the last edit.
+
+    It has a job of its own, since a job of the screen's `worker` would cancel an attack.
 
     `found` is the mistake in the editor's current text, once that is known. `on_found` is called then.
     """
@@ -30,7 +32,7 @@ class MistakeCheck:
         self._warnings: list[CodeError] = []
 
     def restart(self) -> None:
-        """Call this whenever the text has changed."""
+        """Forget what was found, and schedule a new check. Call this whenever the text has changed."""
         self.found, self._warnings = None, []
         if self._timer:
             self._timer.stop()
@@ -69,10 +71,13 @@ class MistakeCheck:
 
     @property
     def warning(self) -> CodeError | None:
-        """The first for the current text, other than for the line that is being typed or a later one."""
+        """The first warning for the current text, unless it is about the line being typed or a later one."""
         return next((each for each in self._warnings if not self._may_be_unfinished(each)), None)
 
     def _may_be_unfinished(self, mistake: CodeError) -> bool:
-        """The line that is being typed can make itself or a later one look wrong, or leave a block empty."""
+        """Whether a mistake may only mean that the player has not finished typing.
+
+        The line that is being typed can make itself or a later one look wrong, or leave a block empty.
+        """
         typed = self._editor.typed_line
         return typed > 0 and mistake.line >= (typed - 1 if isinstance(mistake, IndentError) else typed)

@@ -6,7 +6,10 @@ from tui.widgets.code_editor import CodeEditor
 
 
 class DraftSync:
-    """No text is lost: one that the file cannot take, or that another editor overwrites, is kept as a copy."""
+    """Saves the editor's text to the draft's file, and loads changes that other programs make to it.
+
+    No text is lost: one that the file cannot take, or that another editor overwrites, is kept as a copy.
+    """
 
     def __init__(self, draft: Draft, editor: CodeEditor) -> None:
         self._draft, self._editor = draft, editor
@@ -17,18 +20,21 @@ class DraftSync:
 
     @property
     def is_saved(self) -> bool:
-        """A read-only editor has nothing to save, so its file is never written."""
+        """Whether the editor has no unsaved changes.
+
+        A read-only editor has nothing to save, so its file is never written.
+        """
         return self._editor.read_only or self._editor.text == self._saved
 
     def save(self) -> None:
-        """The file is written only for a change that was made in the game."""
+        """Write the editor's text to the file, if it was changed in the game."""
         if not self.is_saved:
             self._draft.save(self._editor.text)
             if not self._draft.problem:
                 self._saved = self._editor.text
 
     def load(self) -> bool:
-        """Whether the editor has got a new text from the file."""
+        """Save any edits, and then load the file if it has changed. Returns whether the text is new."""
         self.save()
         text, own = self._draft.changed(), self._editor.text
         if text is None:

@@ -13,7 +13,10 @@ from tui.widgets.code_editor import CodeEditor
 
 
 class _Prompt(Dialog[str]):
-    """It covers only the header, so that all the code stays visible. Returns what was typed."""
+    """A one-line prompt that returns what was typed.
+
+    It covers only the header, so that all the code stays visible.
+    """
 
     LABEL: ClassVar[str]
     BINDINGS = [("escape", "close", "close")]

@@ -1,4 +1,4 @@
-"""Follows the enemy's attack on a blank page, and offers the slower enemy if the usual one cannot run."""
+"""The progress bar of the checker's search, and the offer of the slower enemy if the usual one cannot run."""
 
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager
@@ -19,7 +19,10 @@ _BAR_SHARE: Final = 0.15
 
 
 class SearchProgress:
-    """A search of this text, and how far it is. It runs as long as the worker has its `wait`."""
+    """The progress of a search for a run that breaks `text`.
+
+    The search is running as long as the worker has its `wait`. The widgets are redrawn on each report.
+    """
 
     def __init__(self, text: str, wait: Wait, header: Widget, *others: Widget) -> None:
         self.text, self.wait, self._views = text, wait, (header, *others)
@@ -27,7 +30,7 @@ class SearchProgress:
         self._progress = Progress()
 
     def ticking(self, page: Page | None = None) -> AbstractContextManager[None]:
-        """A search within this context reports here, from any thread. The score needs the `page`."""
+        """A context in which a search reports its progress here, from any thread. The score needs `page`."""
 
         def post(progress: Progress) -> None:
             self._views[0].call_later(self._show, progress)
@@ -40,7 +43,10 @@ class SearchProgress:
             each.refresh()
 
     def bar(self, page: Page, width: int, glyphs: Glyphs) -> InkLine:
-        """The slower enemy does not count its steps ahead, so its bar counts weathers."""
+        """The progress bar, followed by the percentage and the score.
+
+        The slower enemy does not count its steps ahead, so its bar counts weathers.
+        """
         progress, length = self._progress, int(width * _BAR_SHARE)
         weathers = len(progress.results) / (len(page.weathers) + 1)
         filled = int(length * (weathers if progress.is_uncounted else progress.part))
