@@ -1,4 +1,4 @@
-"""Step 3: searches a protocol's runs, and returns a verdict with any run that fails.
+"""The model checker: searches a protocol's runs, and returns a verdict with any run that fails.
 
 Start with `driver` for a typed protocol. It alternates between the random runs of `engine.checker._simulator`
 and the exact search that `prover` chooses. For cards, start with `verdicts`. The exact searches are:

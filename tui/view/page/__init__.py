@@ -1,1 +1,1 @@
-"""Step 5 for a typed protocol: draws and describes its code, its runs and its results."""
+"""Draws and describes a typed protocol: its code, its runs and its results."""

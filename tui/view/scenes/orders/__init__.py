@@ -1,1 +1,1 @@
-"""Step 5 for cards: draws the picture, the orders, and a run to step through."""
+"""Draws a level of cards: the picture, the orders, and a run to step through."""
