@@ -11,7 +11,7 @@ from math import inf
 from typing import Final
 
 from rich.text import Text
-from textual import events
+from textual import events, on
 from textual.actions import SkipAction
 from textual.binding import Binding
 from textual.widgets import TextArea
@@ -89,6 +89,7 @@ class CodeEditor(TextArea):
         self._before_toggle: dict[int, str] = {}
         self._last_key = ("", -inf)
         self._is_pasting = False
+        self._last_height = 0
         super().__init__(
             text, show_line_numbers=True, compact=True, highlight_cursor_line=False, max_checkpoints=500
         )
@@ -104,6 +105,14 @@ class CodeEditor(TextArea):
     def go_to(self, line: int) -> None:
         row = max(0, min(line, self.document.line_count) - 1)
         self.move_cursor((row, len(_margin(self.document[row]))), center=True)
+
+    @on(events.Resize)
+    def _keep_cursor_in_view(self) -> None:
+        """Scroll if the editor has just lost the cursor's row, to a longer status or a smaller terminal."""
+        row = self.cursor_screen_offset.y - self.content_region.y
+        if self.size.height <= row < self._last_height:
+            self.call_after_refresh(self.scroll_cursor_visible)
+        self._last_height = self.size.height
 
     def set_text(self, text: str) -> None:
         """Unlike `load_text`, this can be undone. The cursor stays where it is, if it can."""

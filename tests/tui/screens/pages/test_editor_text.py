@@ -197,3 +197,18 @@ async def test_keys_change_only_what_they_are_meant_to(tmp_path, file):
         await you.strike("f2")
         await you.settled()
         assert you.says("tabs and spaces are mixed here")
+
+
+async def test_a_shrinking_editor_keeps_the_cursor_in_view_unless_it_was_scrolled_away(tmp_path, file):
+    file.write_text("# first line\n" + "#\n" * 40 + "# last line")
+    async with player(tmp_path, size=(80, 27), start="treaty") as you:
+        await you.strike("enter", "ctrl+end")
+        assert "# last line" in you.shown()
+        await you.resize(80, 26)
+        await you.settled()
+        assert "# last line" in you.shown()
+
+        you.screen.editor.scroll_home(animate=False, immediate=True)
+        await you.resize(80, 25)
+        await you.settled()
+        assert "# first line" in you.shown()
