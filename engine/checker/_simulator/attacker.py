@@ -36,9 +36,10 @@ class Attacker(Protocol):
         """Attack with the inputs that a level generates."""
 
     def test_longer(self, weather: Weather, effort: int, has_failed: bool) -> Counterexample | None:
-        """Run the long attack, which is for the hardest fault models that pass without a proof.
+        """Simulate more runs under one fault model, and return a failing one, or None.
 
-        `has_failed` says that a harder one has already failed.
+        It is for the hardest models that have passed so far without a proof. It takes fewer steps if the
+        protocol `has_failed` under another model.
         """
 
     def shortened(self, found: Counterexample) -> Counterexample:

@@ -36,7 +36,11 @@ def _calls(node: ast.expr) -> Iterator[ast.Call]:
 
 
 def _effects(node: ast.expr) -> Iterator[ast.stmt]:
-    """The statements for an expression whose value is not used."""
+    """Rewrite an expression that is used only for its side effects as statements.
+
+    A list or set comprehension becomes a loop, `and` or `or` an `if`, and a tuple or list one statement for
+    each item. Any other expression yields nothing.
+    """
     match node:
         case (
             ast.ListComp(item, loops)

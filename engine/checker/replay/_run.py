@@ -135,5 +135,5 @@ class Run:
         return is_victim and enemy.restarts and self.state.crashes < enemy.crashes
 
     def cause(self, process: int, event: Event) -> Cause:
-        """The key under which the `World` knows what an event would do."""
+        """The key of an event's effects in the `World`'s cache: process, local state, event and round."""
         return process, self.state.locals[process], event, min(self.state.round, self.world.setup.rounds)

@@ -142,9 +142,10 @@ class Prover:
         return Proved()
 
     def _one_input(self, setup: Setup, plain_states: int | None) -> tuple[Finding, World]:
-        """Search one input, and return the finding with the world that was searched.
+        """Search one input, and return the finding and the world that was searched.
 
-        It uses small limits on time and values first, and the full ones if its failure is not confirmed.
+        It starts with small limits on time and values, unless `plain_states` is set. If a counterexample cannot
+        be confirmed, it searches again with the full limits.
         """
         for has_full_limits in (False, True):
             searched = sliced(setup) if has_full_limits or plain_states else _with_small_limits(sliced(setup))

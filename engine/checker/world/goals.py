@@ -272,7 +272,7 @@ class Goals(Reactions, Clients):
         return tuple(map(self.visible_part, range(len(locals)), locals))
 
     def forgetting(self, state: State, processes: Collection[int]) -> State:
-        """A state in which only what the goals can see is left of these processes."""
+        """A copy of `state` in which each of `processes` keeps only the data that the goals read."""
         locals = tuple(
             self.visible_part(at, own) if at in processes else own for at, own in enumerate(state.locals)
         )

@@ -74,7 +74,10 @@ class ExpressionFlow(ABC):
         self.sharing.holds += (Hold(each, slice(start, len(self.sharing.changes))) for each in groups)
 
     def _store(self, place: Group, value: Group, is_new: bool = False) -> None:
-        """Records that a variable or a collection gets a value, which may stay there for ever."""
+        """Record that `value` is stored in `place`, by merging their groups.
+
+        Unless it is a fresh object (`is_new`), it has a second reference from now on.
+        """
         place.merge(value)
         if not is_new:
             self.sharing.holds.append(Hold(place, _ALWAYS))

@@ -235,7 +235,11 @@ class Safety:
         return None
 
     def _successors(self, state: Reached, reaches: list[_Reach]) -> list[Reached]:
-        """The next states, without those that were seen before."""
+        """The next states to explore, which are normally all the unseen ones.
+
+        With the "hurrying" reduction, a step that adds messages without changing its process is the only one
+        taken.
+        """
         steps, (locals, road, _, _), found = self._steps, state, []
         may_crash = not steps.counts_crashes or steps.crashes(locals) < steps.world.enemy.crashes
         relevant, hurries = self._relevant.get, "hurrying" in self._reductions

@@ -81,7 +81,7 @@ def contrast(say: Phrases, difference: Difference) -> Phrase:
 
 
 def origins(say: Phrases, difference: Difference) -> Iterator[Finding]:
-    """Where each side of a difference got its value. What the enemy has set comes first."""
+    """Say where each of two differing values came from. One that a crash or a lie has set comes first."""
     for value in sorted(difference, key=lambda each: not set_by_enemy(say.record, each)):
         held, change, who = say.record.read(value), source(say.record, value), say.names[value.process]
         if change and change.write:

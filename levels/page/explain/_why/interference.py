@@ -56,7 +56,10 @@ def crashes(
 
 
 def lies(say: Phrases, told: Collection[Question | None] = ()) -> Iterator[Finding]:
-    """What each traitor sends. `told` has the links of the findings so far."""
+    """Say what each traitor sends, which signatures they share, and which timers their lies keep restarting.
+
+    A traitor whose messages are all cited in `told` already is said to send "nothing else".
+    """
     story = say.story
     for traitor in story.trace.world.traitors:
         own = {e: e.letter for e in story.steps if e.letter and e.letter.envelope.sender == traitor}

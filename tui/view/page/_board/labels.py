@@ -10,7 +10,11 @@ from tui.view.page._board.shapes import Vote, compact
 
 
 def entry_labels(entries: Iterable[Any], limit: int) -> dict[Any, str]:
-    """Each entry's text, which is compact unless that is too long or hides a difference."""
+    """Map each entry to a short label that tells it from the others.
+
+    The labels come from `compact`. If one is longer than `limit`, or two are equal, all come from
+    `side_by_side`.
+    """
     values = list(dict.fromkeys(entries))
     texts = list(map(compact, values))
     if any(len(each) > limit for each in texts) or not are_told_apart(values, texts):
