@@ -288,7 +288,7 @@ def _plain(move: Move) -> Move:
 def next_delay(delays: Sequence[Trick], trace: Trace) -> list[Trick]:
     """The tricks that delay the message of their step, by holding it or by letting something else go first.
 
-    Holds are preferred, unless the network is asynchronous.
+    Holds are preferred, unless the network is asynchronous. Tricks that release another held message come last.
     """
     arrivals = [each for each in delays if trace.moves[each.at].kind in (*ON_ROAD, "release")]
     arrivals.sort(key=lambda each: each.move.kind == "release")  # Other held letters stay held if they can.

@@ -105,7 +105,7 @@ def _own_inputs(run: Trace) -> Iterator[str]:
 
 
 def _answers(run: Trace) -> Iterator[_Act]:
-    """For each request in a run, the act that repeats its reply and the replying server's other outputs."""
+    """For each answered request of a service, the act that repeats its server's outputs and reply."""
     if (history := run.states[-1].history) is None:
         return
     service, entries = run.world.service, history.entries

@@ -22,7 +22,7 @@ from levels.page.certify import level_mistake
 from levels.page.rulings import Ruling, rule, tidied, without_comments
 
 MAX_PAR: Final = 50
-"""The most moves that a puzzle's known attack may take.
+"""The most tricks that a puzzle's known attack may take.
 
 Nobody wants to lose the same letter a hundred times by hand.
 """

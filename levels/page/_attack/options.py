@@ -89,7 +89,7 @@ def options(now: Position, item: Item) -> list[Decision]:
 
 
 def process_options(now: Position) -> list[Decision]:
-    """The possible decisions about all loyal processes, without duplicates."""
+    """The possible decisions about any loyal process, without duplicates."""
     return list(dict.fromkeys(each for p in now.loyal for each in options(now, Item("process", p))))
 
 

@@ -45,7 +45,7 @@ def rematch(target: Target, attack: Sequence[Decision], fix: Program) -> Rematch
 def with_own_attack(ruling: Ruling, attack: Sequence[Decision]) -> Ruling:
     """Replace a ruling with a failure if the player's own attack still breaks their fix.
 
-    That run counts even if the enemy has missed it.
+    That run counts even if the enemy has missed it. A failure in an earlier weather is kept.
     """
     page, target = ruling.page, ruling.page.target
     if not (target and attack and ruling.program) or ruling.passed < target.weather:

@@ -9,7 +9,7 @@ from levels.page.explain._why.record import is_lie
 from levels.page.explain.story import DEATH, Scene
 
 MAX_SHOWN: Final = 30
-"""The number of steps that are chosen from a long run. Only cited steps can add to this."""
+"""How many steps are chosen from a run, unless more are cited. A run of up to this many is shown whole."""
 
 
 def cited_steps(inquiry: Inquiry) -> set[int]:

@@ -52,9 +52,9 @@ class Servers:
         )
 
     def _is_short(self, name: str) -> bool:
-        """Whether a variable only holds short words, numbers, or tuples such as ballots.
+        """Whether a variable only holds short values, such as words, flags, numbers or ballots.
 
-        The tuples must have a fixed size, and no request in them.
+        Sets and dictionaries never count. Tuples must have a fixed size, and no request in them.
         """
         values = [self._story.first_values(self.processes[0])[name], *(each for _, each in self._taken[name])]
         if any(isinstance(each, dict | frozenset) or len(readable(each)) > _MAX_SHORT for each in values):
@@ -84,8 +84,8 @@ class Servers:
     def scenes(self, named: Collection[int]) -> list[Scene]:
         """The scenes that matter: faults, restarts, replies, changes of the log, and the `named` steps.
 
-        Each comes with the last step in which its server took a new word or flag, as on becoming the leader.
-        If no variable changes, there is nothing to show.
+        Each comes with the last step before it in which its server took a new word or flag, as on becoming the
+        leader. If no variable changes, there is nothing to show.
         """
         if not self._taken:
             return []

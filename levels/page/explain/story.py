@@ -77,7 +77,10 @@ class Story:
         return scene.crashed or bool(self.deeds(scene))
 
     def _without_idle_retries(self, scenes: list[Scene]) -> Iterator[Scene]:
-        """Drop the retries that a server ignores, except the first of each request at each server."""
+        """Drop the retries that a server ignores, except the first of each request at each server.
+
+        Waiting clients keep asking, so there can be many.
+        """
         ignored = set[tuple[int, Letter | None]]()
         for scene in scenes:
             has_effect = scene.crashed or any(line.assigned or line.commands for line in scene.lines)

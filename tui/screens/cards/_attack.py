@@ -44,7 +44,7 @@ TRICKS: Final = {"remove": "capture", "delay": "delay", "interrupt": "crash"}
 REORDER: Final = "Let another letter arrive first…"
 _STATUS_ROWS: Final = 2
 _FEW_REORDERINGS: Final = 3
-"""The most reorderings that are listed among other moves. More get a menu of their own."""
+"""The most reorderings that are listed among other moves. With more, they all move to a submenu."""
 
 
 class Attacking(OrdersMode):
@@ -103,7 +103,7 @@ class Attacking(OrdersMode):
 
     @property
     def _longer_hold(self) -> list[Trick]:
-        """The tricks that hold a letter until the timers run out, or else past whatever can come first."""
+        """The tricks that extend a hold until the timers run out, or else past whatever can come first."""
         run, step = self._scene.run, self._held_step or self._step
         if run is None or step is None:
             return []
@@ -414,7 +414,7 @@ class Attacking(OrdersMode):
     def _say_first(self, news: str, notice: str) -> None:
         """Show `news` in the status line, followed by `notice` if there is one.
 
-        The level's own comment on the run stays, if the status has room for both.
+        Without a notice, the level's own comment on the run stays, if the status has room for both.
         """
         both = f"{news} {notice or self._screen.query_one(StatusLine).text}"
         fits = len(wrap(both, self._screen.size.width - 2)) <= _STATUS_ROWS

@@ -242,7 +242,7 @@ class OrdersKeys(OrdersMode):
         return move is not None
 
     def _before_last_edit(self) -> moves.Move | None:
-        """The move that undoes the last edit and the runs after it, or None if there is no such edit.
+        """The move that undoes the last edit and the runs after it; None if there is no run to skip.
 
         A run changes no line, so undoing it alone would show nothing.
         """

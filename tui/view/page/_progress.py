@@ -33,7 +33,7 @@ class Progress:
 
     @property
     def percent(self) -> str:
-        """The progress as text, such as "42%". It stops at 99%, since the planned steps are an estimate."""
+        """The progress, such as "42%", or "" at zero. It stops at 99%, as the planned steps are an estimate."""
         return f"{min(99, int(100 * self.part))}%" if self.part else ""
 
 

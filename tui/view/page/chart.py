@@ -26,7 +26,7 @@ _IN_TRANSIT: Final = "on its way"
 _LARGE_CAST: Final = 7
 """From this many processes on, the views of a run are more compact."""
 _MAX_DEEDS: Final = 3
-"""The most outputs of a step that a chart with many processes lists. Any more are only counted."""
+"""The most outputs of a step that a chart with many processes lists. With more, all are only counted."""
 
 
 def _is_crowded(story: Story) -> bool:

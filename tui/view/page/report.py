@@ -33,7 +33,7 @@ def paragraphs(ruling: Ruling) -> Iterator[str]:
 def report(ruling: Ruling, width: int = 79, why: Sequence[int] | None = None) -> Iterator[str | list[str]]:
     """The verdict as plain text: paragraphs to wrap, and for a failing run, pictures as lists of lines.
 
-    The steps of a run begin with a space, or with a number of three digits.
+    The pictures are drawn for `width`. The steps of a run begin with a space, or with a number of three digits.
     With `why`, links have numbers, and the report ends with the answers that these numbers lead to.
     """
     yield from warning_texts(ruling)

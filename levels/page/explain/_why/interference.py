@@ -27,8 +27,8 @@ def crashes(
 ) -> Iterator[Finding]:
     """Describe each crash, using `words`.
 
-    Crashes are only listed if there are many, or if no crashed process has a disk, since then nothing could
-    have been saved.
+    If there are many, only their steps are listed. The same applies if no crashed process has a disk, since
+    then nothing could have been saved.
     """
     crashed = [each for each in say.story.steps if each.crashed]
     if len(crashed) > _MAX_SPELLED_OUT or not any(say.story.role(each.process).has_disk for each in crashed):

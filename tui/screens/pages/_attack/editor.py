@@ -38,7 +38,10 @@ class FixScreen(PageScreen):
             self.app.push_screen(_attack_screen(self.match), lambda _: self.do_help())
 
     def on_screen_resume(self) -> None:
-        """Put the cursor on the level's starting line. The editor can scroll only once it has a size."""
+        """Put the cursor on the level's starting line, if it is at the top and nothing has been run yet.
+
+        This waits for a refresh, since the editor can scroll only once it has a size.
+        """
         if self._page.target and self._results.now.last is None and self.editor.cursor_location == (0, 0):
             self.call_after_refresh(self.editor.go_to, self._page.target.table.cursor)
 

@@ -71,7 +71,7 @@ class MistakeCheck:
 
     @property
     def warning(self) -> CodeError | None:
-        """The first warning for the current text, unless it is about the line being typed or a later one."""
+        """The first warning for the current text, skipping those about the line being typed or a later one."""
         return next((each for each in self._warnings if not self._may_be_unfinished(each)), None)
 
     def _may_be_unfinished(self, mistake: CodeError) -> bool:

@@ -51,7 +51,10 @@ class Recording:
         )
 
     def frame(self, step: Scene) -> Frame:
-        """The frame after a step, with the message that the step receives, or else those that it sends."""
+        """The frame after a step, with the message that the step receives, or else those that it sends.
+
+        A message that it sends is always included if it is lost.
+        """
         flights = [Flight(*step.letter.envelope, progress=1)] if step.letter else []
         flights += (
             Flight(*each.envelope, 0.5, each.lost) for each in step.sent if each.lost or not step.letter

@@ -139,7 +139,7 @@ def entries_by_key(value: Any) -> dict[Any, Any]:
 
 
 def compact(value: Any) -> str:
-    """A value as short text. A record or tuple is written without punctuation, as in "1 47 owl"."""
+    """A value as short text. A record or tuple without signatures has no punctuation, as in "1 47 owl"."""
     if value == ():
         return "empty list"
     if _is_record(value):

@@ -188,8 +188,8 @@ class Survey:
     def _rank(self, variable: Variable, shape: Shape, values: list[Any], counts: bool, holders: int) -> int:
         """How informative a variable is, as a sort key: the lowest comes first.
 
-        Outputs lead. Then come flags and states such as "leader", collections that several processes change,
-        such numbers and quorum counts, other votes, other single values, and the rest.
+        The order is: outputs; flags and states such as "leader"; collections that several processes change;
+        numbers that several change, and quorum counts; other votes; other single values that change; the rest.
         """
         is_role = all(type(unboxed(e)) is bool or (type(e) is str and e not in self.names) for e in values)
         tests = (

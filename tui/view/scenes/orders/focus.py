@@ -20,7 +20,7 @@ def essential_steps(run: Run, lesson: str) -> frozenset[int]:
     """The steps that an overview chart must show.
 
     They are the steps that the explanation names, the faults, rare deeds, any violation, and a step for each
-    kind of message in the text.
+    kind of message in the text. Lost messages count as faults here only if there are at most `MAX_PINNED`.
     """
     trace, found, text = run.trace, run.explanation, _text(run, lesson)
     steps = {

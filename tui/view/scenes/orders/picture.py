@@ -132,7 +132,10 @@ def _is_drawing(note: str) -> bool:
 
 
 def _note_lines(person: Portrait, width: int, most: int) -> list[str]:
-    """Wrap a figure's notes into at most `most` lines. Each note begins a new line, if there are enough."""
+    """Wrap a figure's notes into at most `most` lines.
+
+    Each note begins a new line if they all fit that way. Otherwise they share lines, and some may be left out.
+    """
     longest = max((len(word) for note in person.notes for word in note.split()), default=1)
     width = max(1, width - 1)
     lines = [line for note in person.notes for line in wrap(note, width - (longest < width))]
