@@ -113,8 +113,8 @@ class _Cutter:
     def _chosen(self, outline: Outline, room: int, rivals: Mapping[int, list[Outline]]) -> dict[int, str]:
         """Chooses the items to show, and returns their texts by index.
 
-        Those that differ from `rivals` come first, and then more if they fit: a list's from its end, and a
-        tuple's from its start.
+        Those that differ from `rivals` come first, then the items before those, and both ends. Any room left is
+        filled from the end, where a log is read, or from the start for a tuple.
         """
         places = range(len(outline.items))[:: 1 if outline.start == "(" else -1]
         kept = self._sharing(outline, room, rivals)

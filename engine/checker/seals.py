@@ -9,7 +9,7 @@ from typing import Any, Final
 from engine.checker.values import FrozenDict, Opaque, brief, size_of
 
 MAX_SEALED: Final = 200
-"""The most items that one signature can cover, including those under nested signatures."""
+"""The limit on a signature's `size`, which counts itself and all items under it, at any depth."""
 _SHOWN: Final = 20
 _MAX_SET_DEPTH: Final = 8
 """How deeply sets may be nested. If their hashes collide, comparing them takes time exponential in this."""

@@ -17,7 +17,7 @@ from engine.checker.search.fault_models import is_timely
 from engine.checker.world.state import State
 
 _CALM_STEPS: Final = 100
-"""The steps charged for the move "calm", whose run is watched for more steps than it counts itself."""
+"""The extra steps charged for the move "calm", whose run is watched for more steps than it counts itself."""
 
 
 def is_enumerable(now: Position) -> bool:

@@ -147,7 +147,7 @@ class Forge:
         return list(items_of(frozenset(self._like(genuine or {None}))))
 
     def _like(self, values: set[Any]) -> Iterator[Any]:
-        """Yield these simple values, and the level's other values of the same kinds. None counts as a word."""
+        """Yield these simple values, and others of the same kinds. `None` is treated like a string."""
         names = self.now.names
         words = [*words_in(self.inputs), *words_in(tuple(self.now.setup.constants.values()))]
         sent = [word for each in self._genuine for word in each.values if type(word) is int]

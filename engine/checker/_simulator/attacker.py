@@ -38,8 +38,8 @@ class Attacker(Protocol):
     def test_longer(self, weather: Weather, effort: int, has_failed: bool) -> Counterexample | None:
         """Simulate more runs under one fault model, and return a failing one, or None.
 
-        It is for the hardest models that have passed so far without a proof. It takes fewer steps if the
-        protocol `has_failed` under another model.
+        It is for the hardest models that have passed so far without a proof. It takes fewer steps with
+        `has_failed`, which is set after a failure under another model, and for edge cases.
         """
 
     def shortened(self, found: Counterexample) -> Counterexample:

@@ -10,7 +10,7 @@ _NONSENSE: Final = ("banana", "turnip", "walrus")
 
 
 class Candidate(NamedTuple):
-    """A value (`word`) that the enemy can promote, and the `inputs` of a process that knows no other."""
+    """A value (`word`) that the enemy can promote, and the `inputs` of a traitor's twin that knows no other."""
 
     word: Any
     inputs: Mapping[str, Any]

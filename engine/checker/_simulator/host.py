@@ -46,7 +46,7 @@ class Host(Protocol):
 
 
 def workers_for(cores: int, memory: int) -> int:
-    """The number of workers to run: one for each core, as long as they fit in half of `memory` bytes."""
+    """The number of workers: one per core, within half of `memory` bytes, and from 1 to `MAX_WORKERS`."""
     return max(1, min(cores, memory // 2 // WORKER_BYTES, MAX_WORKERS))
 
 

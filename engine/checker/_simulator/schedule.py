@@ -19,7 +19,7 @@ LONGER_STEPS: Final = 1_400_000
 AFTER_FAILURE_SHARE: Final = 0.125
 """The share of `LONGER_STEPS` that a fault model gets if a harder one has failed.
 
-It is small because the player is waiting to see that failure.
+It is small because the player is waiting to see that failure. Edge cases get the same share.
 """
 INPUT_STEPS: Final = 4_000
 """The steps for each generated input."""
@@ -59,7 +59,10 @@ Only the longer attack has the lower limit, so padding does not hide a bug that 
 RETRY_STEPS: Final = 100_000
 """The steps that the strategy "ballots" gets to find a shorter failure than its first."""
 RETRIED_LENGTH: Final = 60
-"""The length above which it retries. A run through many views cannot be shrunk to the first view."""
+"""The length above which a failure found by "ballots" is retried.
+
+A run through many views cannot be shrunk to the first view.
+"""
 RETRIES_SHORTENED: Final = 3
 """How many of the shortest failures from those retries are shrunk."""
 DIVIDED_WEIGHT: Final = 6
@@ -111,7 +114,7 @@ def for_inputs(generated: Weather, effort: int) -> list[Job]:
 
 
 def longer(weather: Weather, effort: int, has_failed: bool = False) -> list[Job]:
-    """The jobs of the long attack on a fault model. It gets fewer steps if a harder one `has_failed`."""
+    """The jobs of the long attack on a fault model. `has_failed` cuts its steps to `AFTER_FAILURE_SHARE`."""
     first, enemy = weather[0], weather[0].enemy
     steps = _longer_steps(effort, has_failed)
     if enemy.asynchronous:

@@ -193,7 +193,10 @@ def _add_section(
 
 
 def _declared(body: Iterable[ast.stmt], otherwise: str) -> Iterator[tuple[str, ast.expr]]:
-    """Yields the name and the value of each assignment. Any other statement raises the error `otherwise`."""
+    """Yields the name and the value of each assignment.
+
+    `pass` and docstrings are skipped. `otherwise` is the error message for any other kind of statement.
+    """
     for node in body:
         match node:
             case ast.Assign([ast.Name(name)], value) | ast.AnnAssign(ast.Name(name), _, ast.expr() as value):

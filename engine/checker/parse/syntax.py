@@ -118,7 +118,7 @@ class Code:
 
     @property
     def is_check(self) -> bool:
-        """Whether the code ends with an `if` that has no `else`, and can stop its handler."""
+        """Whether the last statement is an `if` that contains a `stop()` and has no `else`."""
         last = self.body[-1:]
         asks = any(isinstance(each, ast.If) and not each.orelse for each in last)
         return asks and replace(self, body=last).calls("stop")

@@ -31,7 +31,7 @@ multiplied by `PATIENCE` before it counts against a protocol.
 SERVICE_HURRY: Final = 4
 """What the limit on timeouts is divided by for a service, whose clients ask again after each timeout."""
 _WATCHED_SHARE: Final = 0.15
-"""The largest share of the steps that is spent on checking that finished work stays done."""
+"""The share of the steps spent on checking that finished work stays done, above which the check is skipped."""
 
 
 def calm_rest(run: Run, patience: int = 1) -> Trace:

@@ -375,7 +375,7 @@ def restore(frame: Frame, levels: int, first: Any, stored: Any) -> Any:
 
 
 def sharing(frame: Frame, names: Sequence[str], *values: Any) -> Shared:
-    """Finds the places in these variables that hold the same cell.
+    """Finds the places in these variables that hold the same cell as another, or a constant.
 
     A view is kept as a copy, and shares nothing.
     """

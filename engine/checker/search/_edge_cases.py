@@ -1,6 +1,6 @@
 """Makes the setups for a level's edge cases: inputs with ties, repeats, zeros or empty values.
 
-They form a fault model of their own, so the usual inputs keep their steps, their seeds and their lies.
+They are attacked as a separate group, so the usual inputs keep their steps, their seeds and their lies.
 """
 
 from collections.abc import Sequence

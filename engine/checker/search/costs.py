@@ -26,7 +26,7 @@ class Journey(NamedTuple):
 
 
 class Cost(NamedTuple):
-    """A run's messages between processes, the hour of its last output, and who made each disk write."""
+    """A run's messages between different processes, its last output's hour, and who made each disk write."""
 
     letters: tuple[Journey, ...]
     hours: int
@@ -82,7 +82,7 @@ class _HandlerCall(NamedTuple):
 
 
 def scored_run(world: World) -> Trace:
-    """The fault-free run.
+    """The run whose cost is measured, which is normally fault-free.
 
     If a service can lose a server, the one that replied last dies before the last request.
     """

@@ -127,7 +127,7 @@ class Graph:
         return found
 
     def _letter_steps(self, node: Node, envelope: int, postpone: bool) -> tuple[Step, ...]:
-        """The steps that the arrival of one message can cause.
+        """The steps that deliver, drop or delay one message, with any crashes.
 
         With `postpone`, the only crashes are those between two messages that the receiver sends.
         """
@@ -252,8 +252,7 @@ class Graph:
     def _other_moves(self, state: State) -> list[tuple[list[Move], int]]:
         """The moves that concern no message in flight, in groups, each with the mask that it depends on.
 
-        An unrestricted enemy has many lies, and most have the same result, so those to one process form a
-        group.
+        With `Setup.whole` there are many lies, most with the same result, so those to one process form a group.
         """
         world, groups = self._world, dict[Hashable, tuple[list[Move], int]]()
         for move in world.other_moves(state):

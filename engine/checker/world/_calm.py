@@ -26,9 +26,9 @@ CLIENT_WAIT: Final = 300
 
 
 class Limits(NamedTuple):
-    """The limits at which a fault-free run is cut off: `timeouts`, messages in a row, and `steps` in all.
+    """The limits that cut off a fault-free run: `timeouts`, messages in a row (`letters`), and all `steps`.
 
-    Once only timers are left and the goals are met, the run is `watched` for that many more steps.
+    Once only timers are left and the goals are met, the run goes on for `watched` more steps.
     """
 
     timeouts: int

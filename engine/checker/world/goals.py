@@ -74,7 +74,10 @@ class Goals(Reactions, Clients):
         self._is_safe = cache(self._is_safe_alone)
 
     def violation(self, state: State) -> Failure | None:
-        """The safety violation in a state, if any: a broken "never" goal, an error, or an exceeded limit."""
+        """The safety violation in a state, if any.
+
+        That is a broken "never" goal, an error, a reply that no client asked for, or an exceeded limit.
+        """
         if self._has_local_goals and all(map(self._is_safe, count(), self.as_goals_see(state))):
             failure = None
         else:

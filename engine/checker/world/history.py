@@ -105,7 +105,8 @@ class History:
     def _recent_start(self) -> int:
         """The index at which the last consecutive entries by one process begin.
 
-        They include all that the latest handler has added.
+        They go back no further than its latest request or `DONE`, and include all that the latest handler has
+        added.
         """
         start = len(self.entries)
         while start and self.entries[start - 1].process == self.entries[-1].process:

@@ -127,7 +127,8 @@ class Reactions:
         """Runs a handler up to any `crash`, and returns its effects.
 
         They are the new local state, the messages to loyal processes, whether the timer now runs (None if it is
-        untouched), and the signed messages that traitors get.
+        untouched), and the signed messages that traitors get. A service's timer commands and outputs are listed
+        among the messages.
 
         With `stop`, only that many lines have run so far.
         """

@@ -62,7 +62,7 @@ def _exits_avoided(execution: Execution) -> Iterator[tuple[Execution, Exit]]:
 
 
 def _exits_bypassed(turn: Execution) -> Iterator[tuple[Execution, Exit]]:
-    """Yields the conditions behind a `continue` or `break` that bypassed a further exit, such as a `return`."""
+    """Yields the conditions of a `continue` or `break` that bypassed an exit that skips more, like `return`."""
     last, exits = _last_inside(turn)[-1], turn.site.exits
     if isinstance(last.site.node, ast.Continue):
         is_bypass = any(each.exits & exits for each in turn.site.walk() if each.line > last.line)

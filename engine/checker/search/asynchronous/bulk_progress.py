@@ -1,6 +1,6 @@
 """Checks a typed protocol's liveness as `progress` does, but from many states at once.
 
-A process is in a group of states, which is split only when they send different messages or do different
+A process is in a group of states, which is split only when they send different messages or produce different
 outputs. Most groups shrink to one state at the first timeout, when their process begins a new attempt.
 """
 

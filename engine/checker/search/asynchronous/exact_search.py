@@ -86,10 +86,9 @@ class ExactSearch(AsynchronousSearch):
         return broken.run() if broken else self._unfinished(safety, steps, merges=False)
 
     def exhaustive_attack(self) -> list[Act] | None:
-        """Search for an attack with all reductions.
+        """Search for an attack with the reductions. Without bounds, a small `plain_attack` is tried first.
 
         Safety is checked in every state within the bounds, and liveness in every state within bounds of 1.
-
         Beyond those, liveness is checked in one representative of each merged state.
         """
         bounds = self._world.setup.bounds

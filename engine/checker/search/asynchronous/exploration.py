@@ -31,7 +31,7 @@ _EDGES_PER_STEP: Final = 16
 class Room(NamedTuple):
     """Limits on an exploration's states, steps and interpreter work.
 
-    The states include some that no real run reaches.
+    The states may include some that no real run reaches.
     """
 
     states: int

@@ -22,7 +22,7 @@ Typed code rarely resets variables, so it gets more room. With bounds, even a la
 
 
 def local_graph(steps: Steps, spend: Callable[[int], None], merges: bool) -> LocalGraph:
-    """The state graph of each process alone. It is empty if a limit is reached, and no message is dropped."""
+    """The state graph of each process alone. At a limit it is empty, so the search keeps every message."""
     explored, typed = Exploration(steps, spend), BOUNDED if merges and any(steps.bounds) else TYPED
     if not explored.run(typed if steps.world.setup.typed else CARDS):
         return {}

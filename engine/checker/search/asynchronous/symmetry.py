@@ -15,7 +15,7 @@ from engine.checker.search.asynchronous.steps import Act, Event, Locals, Options
 from engine.checker.search.reductions import goals_read
 
 MAX_SYMMETRIES: Final = 24
-"""The most symmetries that are used. With more, trying each on every state would cost more than it saves."""
+"""The number of symmetries above which none is used. Trying each on every state would cost too much."""
 
 
 class Symmetry:

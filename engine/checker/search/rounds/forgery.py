@@ -39,7 +39,10 @@ _LONGEST_CHAIN: Final = 3
 _VARIED: Final = 3
 
 _TRUSTED: Final = frozenset(("len", "count", "sum"))
-"""The functions whose results no traitor writes. Comparisons with these, or with `round`, suggest no lies."""
+"""The functions whose results no traitor writes.
+
+A number that is only compared with one of these, or with `round`, is not tried as an odd value in lies.
+"""
 
 
 def situations(program: Program, setups: tuple[Setup, ...]) -> list[Setup]:

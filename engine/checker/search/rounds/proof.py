@@ -49,7 +49,7 @@ class Proof:
         self._reached, self._ends = cache(self._reached_by), cache(self._ends_of)
 
     def holds(self, world: World) -> bool:
-        """Whether the goals are met in every run with this world's inputs.
+        """Whether the goals are proved for this world's inputs. False does not mean that a real run fails.
 
         `world` has the same traitors, and `self.world` as its `whole`. Raises `LimitError`.
         """

@@ -33,7 +33,7 @@ export class CalmRun {
   isOutOfRoom = false;
   /** The index of the next message in the queue. */
   #next = 0;
-  /** The process that timed out last. Without a service, the processes take turns. */
+  /** The process that timed out last, so that they take turns. It stays -1 in a service. */
   #lastTimeout = -1;
   /** The number of steps at the last state with an unmet goal, and before the last that undid finished work. */
   #unmetAt = -1;

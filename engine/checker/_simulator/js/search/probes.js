@@ -13,7 +13,8 @@ import { OUTAGES, PROBES } from "./tuning.js";
 /** @import { Run } from "./run.js" */
 
 /**
- * Probes a run's latest output. If its process relies on a group of three or more, one of those is cut off too.
+ * Probes a run's latest output. A service is read at its other servers. Otherwise the output's process is cut
+ * off or crashed, and if it relies on a group of three or more, one of those is cut off too.
  * @param {Run} run
  */
 export function probe(run) {

@@ -26,7 +26,7 @@ export const RECOVERY = {
   watchedShare: 0.15,
   chanceOfCheck: 0.5,
   chanceOfAnotherDeath: 0.75,
-  /** The chance that a new client comes before a recovery, even if some are still waiting. */
+  /** The chance that a new client comes before a recovery while others wait. If none waits, it is 1. */
   chanceOfAnotherClient: 0.3,
 };
 
@@ -290,9 +290,9 @@ export const STORIES = {
   chanceOfDivision: 0.7,
   offStorySpeed: 0.01,
   chanceOfLieThatWorked: 0.4,
-  /** The chance that a lie is made to fit a word, even in a run without stories. */
+  /** The chance, in a run without stories, that a lie is made to fit a word anyway. */
   chanceOfRandomWord: 0.5,
-  /** The chance that a sealed lie starts from a message about its story. Those may all have the wrong seals. */
+  /** The chance, with seals, that a lie starts from a message about its story. All may have the wrong seals. */
   chanceOfFittingModel: 0.4,
   modelChoices: [4, 16, Infinity, Infinity],
   chanceOfOtherSigners: 0.5,

@@ -60,7 +60,7 @@ export class Ballot {
     return this.position.run.deeds > this.earlierDeeds;
   }
 
-  /** Plays the ballot until there is an output, or the voting has stalled more often than `stalls`. */
+  /** Plays up to `sweeps` sweeps. It stops at an output, after more than `stalls` stalls, or if long idle. */
   hold(stalls = this.habits.stalls, sweeps = this.habits.sweeps) {
     const { random, habits } = this;
     for (let idle = 0, done = 0; done < sweeps && idle < BALLOTS.idleSweeps && !this.hasDeed; done++) {
@@ -198,8 +198,8 @@ export class Ballot {
   }
 
   /**
-   * Tells a lie, and returns whether it has an effect. A forger may repeat it, in case the protocol counts
-   * messages instead of senders.
+   * Tells a lie if it has an effect, and returns whether it has. A forger may repeat it, in case the protocol
+   * counts messages instead of senders.
    * @param {Reaction} reaction
    */
   #tell(reaction, copies = this.position.forger ? this.habits.copies : 1) {

@@ -70,7 +70,10 @@ export class Contest {
     }
   }
 
-  /** Plays runs in which only the lying goes on. Often one process has a lock that the traitors can hide. */
+  /**
+   * Plays runs in which traitors go on lying after the other faults have stopped. Often one process has a lock
+   * that they can hide.
+   */
   harass() {
     const { random, phases, start, start: { forger } } = this;
     this.#style = "wild";

@@ -68,7 +68,7 @@ export class Position {
     return this.lastBacked & 1 ? 0 : 1;
   }
 
-  /** A hash of what the processes have said. Positions with the same hash have much the same future. */
+  /** A hash of what each process has said about the candidates. Equal hashes mean much the same future. */
   get situation() {
     return this.stances.reduce(mixed, 0);
   }

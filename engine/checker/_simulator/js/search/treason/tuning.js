@@ -66,7 +66,8 @@ const TIDY_HABITS = {
   /** The chance that a lie gets an odd value. */
   chanceOfSpoiling: [0],
   /**
-   * The chances, when nothing moves, that messages about other candidates arrive, and that a timer runs out.
+   * The chances, when nothing moves, that messages about other candidates arrive, and that each process's
+   * timer runs out.
    */
   chanceOfLeniency: [0.5, 0.9],
   chanceOfTimeout: [1],
