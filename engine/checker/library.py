@@ -54,7 +54,7 @@ def _text(value: Any = "") -> str:
 def _seal(signer: str, value: Any) -> Seal:
     seal = Seal(signer, value)
     if seal.size > MAX_SEALED:
-        raise Misuse(f"one seal can cover {MAX_SEALED} items: seal a smaller value")
+        raise Misuse(f"one seal can cover {MAX_SEALED - 1} items: seal a smaller value")
     if not seal._fits(PROTOCOL_LIMITS.size, PROTOCOL_LIMITS.nesting):
         raise Misuse("with the seals inside it, this is too large or too deeply nested: seal a smaller value")
     return seal

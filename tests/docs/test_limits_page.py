@@ -37,7 +37,7 @@ LIMITS = {
     "Nesting of f-strings": _portable.MAX_F_STRING_DEPTH,
     "Nesting of sets": seals._MAX_SET_DEPTH,
     "Characters in a string literal": syntax.MAX_SIZE,
-    "Items under a seal": seals.MAX_SEALED,
+    "Items under a seal": seals.MAX_SEALED - 1,
     "Size of one role's code": expressions.MAX_NODES,
     "Timeouts to finish": progress.MAX_TIMEOUTS * progress.PATIENCE,
     "Timeouts for a service to recover": progress.MAX_TIMEOUTS * progress.PATIENCE // recovery.SERVICE_HURRY,

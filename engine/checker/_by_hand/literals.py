@@ -76,7 +76,7 @@ def _value(node: ast.expr | None, depth: int) -> Any:
             return FrozenDict(zip(map(inner, keys), map(inner, items), strict=True))
         case ast.Call(ast.Name("seal"), [ast.Name(signer), value], []):
             if (seal := Seal(signer, inner(value))).size > MAX_SEALED:
-                raise ValueError(f"a seal covers at most {MAX_SEALED} items")
+                raise ValueError(f"a seal covers at most {MAX_SEALED - 1} items")
             return seal
     raise ValueError(
         f"use only words, whole numbers up to {MAX_NUMBER:,}, lists, sets, dictionaries and seal(WHO, value)"
