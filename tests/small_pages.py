@@ -135,7 +135,3 @@ limit = 6
 
 def blank_page() -> Level:
     return loads(BLANK_PAGE, "lamp.toml")
-
-
-def attack_page() -> Level:
-    return loads(ATTACK_PAGE, "dark-lamp.toml")
