@@ -74,7 +74,7 @@ def test_dialogs_are_instances_of_their_former_base_classes():
     assert isinstance(hint, Reading)
     assert isinstance(hint, ClosesOnce)
     assert not isinstance(Find(), Reading)
-    assert not isinstance(hint, import_module("tui.screens.generals.watch").WatchScreen)
+    assert not isinstance(hint, import_module("tui.screens.watch").WatchScreen)
 
 
 def test_an_app_can_override_a_renamed_method_under_its_old_name():

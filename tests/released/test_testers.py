@@ -13,7 +13,7 @@ from tests.levels.page.test_protocols import assert_is_real
 from tests.soak import soak
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
-SEARCH = "engine.checker.search"
+SEARCH = "engine.standing_orders.search"
 
 
 @pytest.mark.usefixtures("short_attacks")
