@@ -96,7 +96,9 @@ async def test_a_key_or_a_click_switches_tracks_and_leaving_a_page_returns_to_it
         assert you.screen.road.card.id == "first-page"
 
 
-async def test_a_game_of_the_last_release_shows_its_topic_scores_and_verdict(tmp_path):
+async def test_a_game_of_the_last_release_shows_its_topic_scores_and_verdict(tmp_path, monkeypatch):
+    # Another test may have cached a proof under older rules, which covers fewer inputs.
+    monkeypatch.setattr("levels.page.rulings._searched", {})
     with_released_game(tmp_path, "first-page")
     async with player(tmp_path) as you:
         await you.press("left")
