@@ -6,6 +6,7 @@ At its limits it finds too few. That never grants a win, because `typed_search` 
 import ast
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
+from functools import lru_cache
 from itertools import chain, count, islice, product
 from typing import Any, Final, NamedTuple
 
@@ -47,10 +48,15 @@ A number that is only compared with one of these, or with `round`, is not tried 
 
 def situations(program: Program, setups: tuple[Setup, ...]) -> list[Setup]:
     """The setups of a fault model, with a program and the lies that it can be told."""
-    found = list(map(program.within, setups))
-    can_forge = any(each.enemy.traitors and each.enemy.lies and not each.enemy.twins for each in found)
-    forged = possible_letters(found, program.orders) if can_forge else ()
-    return [replace(each, forged=forged) for each in found]
+    can_forge = any(each.enemy.traitors and each.enemy.lies and not each.enemy.twins for each in setups)
+    forged = _lies_against(program, tuple(setups)) if can_forge else ()
+    return [replace(program.within(each), forged=forged) for each in setups]
+
+
+@lru_cache(maxsize=8)
+def _lies_against(program: Program, setups: tuple[Setup, ...]) -> tuple[Letter, ...]:
+    """`possible_letters`, cached: it runs many handlers, and even a saved verdict needs its result."""
+    return possible_letters(list(map(program.within, setups)), program.orders)
 
 
 def possible_letters(setups: Sequence[Setup], orders: Orders) -> tuple[Letter, ...]:
