@@ -31,7 +31,7 @@ CHECKSUMS = {
     "one-gate": 616154291,
     "road": 2267048510,
     "same-page": 2286090075,
-    "sealed-orders": 2314179908,
+    "sealed-orders": 4023372679,
     "senate": 2436427763,
     "the-audit": 2591770835,
     "ticket-office": 1149311441,

@@ -204,7 +204,7 @@ async def test_a_double_click_places_no_bet(tmp_path: Path) -> None:
 
 @pytest.mark.soak
 @pytest.mark.parametrize("key", "hv")
-async def test_only_a_deliberate_enter_spends_a_star_on_advice(tmp_path: Path, key: str) -> None:
+async def test_only_y_spends_a_star_on_advice(tmp_path: Path, key: str) -> None:
     async with typist(tmp_path, start="last-word") as you:
         await you.type("enter")
         await you.type(key, 5, 0.15)
@@ -212,6 +212,10 @@ async def test_only_a_deliberate_enter_spends_a_star_on_advice(tmp_path: Path, k
         assert f"{key} does nothing here." in you.shown()
         assert you.match.asking_costs
         await you.type("enter")
+        assert not isinstance(you.screen, Confirm)
+        assert you.match.asking_costs
+        await you.type(key)
+        await you.type("y")
         assert not you.match.asking_costs
 
 

@@ -1,6 +1,7 @@
 """One snapshot for each entry of `SHOTS`. Review every changed one before you commit it."""
 
 import pkgutil
+from contextlib import nullcontext
 from importlib import import_module
 from inspect import isawaitable
 from pathlib import Path
@@ -13,6 +14,7 @@ from tests.earlier_levels import earlier_level
 from tests.levels.page import treaty
 from tests.levels.page.samples import text_of
 from tests.levels.page.service.samples import text_of as text_of_service
+from tests.quick_wins import quick_wins
 from tests.tui.snapshots import states
 from tests.tui.snapshots.states import (
     Step,
@@ -261,8 +263,6 @@ async def screenshot(name, tmp_path, monkeypatch, request) -> str:
         return StrategikonApp(**options)
 
     shot = SHOTS[name]
-    if name == "page-finale-away":  # The finale shows nothing of the attack before it.
-        request.getfixturevalue("short_attacks")
     # Earlier frames matter behind a dialog, and after a key, where they reveal a missing refresh.
     if not name.startswith("screen-") and not any(isinstance(step, str) for step in shot.steps):
         request.getfixturevalue("unpainted")
@@ -302,7 +302,9 @@ async def test_screen(name, compare, tmp_path, monkeypatch, request):
 @pytest.mark.parametrize("name", SLOW)
 async def test_slow_screen(name, compare, tmp_path, monkeypatch, request):
     """A test of its own, because syrupy fails a run that leaves out only some snapshots of a test."""
-    compare(await screenshot(name, tmp_path, monkeypatch, request))
+    # The finale shows nothing of the attack before it.
+    with quick_wins() if name == "page-finale-away" else nullcontext():
+        compare(await screenshot(name, tmp_path, monkeypatch, request))
 
 
 def test_every_scene_has_a_snapshot():
