@@ -36,6 +36,7 @@ def test_an_edge_case_refutes_the_mistake(name):
 
 
 @pytest.mark.parametrize("name", soak_except(MISTAKES, "amount-as-flag"))
+@quick_wins()
 def test_the_mistake_wins_under_the_rules_without_edge_cases(name):
     mistake = MISTAKES[name]
     assert ruled(under_release(page_for(mistake.level), Release.V0_6), mistake.text).verdict.holds

@@ -14,7 +14,7 @@ from levels.page._attack.rematch import with_own_attack
 from levels.page.rulings import rule, tidied
 from tests.levels.page.ids import PAGES
 from tests.levels.page.odd_protocols import ONE_SIGNER_TWICE, odd_protocol
-from tests.soak import soak
+from tests.soak import soak, times_scale
 from tests.tui.screens.pages.test_blank_page import open_editor, screen_text
 from tests.tui.screens.pages.test_blank_page import run as run_on_screen
 from tests.tui.screens.player import player
@@ -26,7 +26,9 @@ from tui.view.hall.mistakes import example_text
 from tui.view.page.results import narrator_of
 
 LIES = "sealed-orders", "lies"
-CASES = [(id, use) for id in PAGES for use in ("stores", "outputs", "raises")]
+USES = "stores", "outputs", "raises"
+CASES = [(id, USES[(at + turn) % 3]) for at, id in enumerate(PAGES) for turn in range(min(3, times_scale(1)))]
+"""The pages take turns with the uses. `make soak SCALE=3` tries every pair."""
 pytestmark = pytest.mark.usefixtures("first_failure")
 every_case = pytest.mark.parametrize(("id", "use"), [LIES, *(soak(*each) for each in CASES)])
 
