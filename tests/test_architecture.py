@@ -16,7 +16,10 @@ from tests.sources import nodes_of
 
 ROOT = Path(__file__).parents[1]
 LAYERS = ("engine", "levels", "tui")
-HOOK = {f"strategikon.released{part}" for part in ("", "._warn", ".members", ".mocking", ".modules", ".moved")}
+HOOK = {
+    f"strategikon.released{part}"
+    for part in ("", "._spellings", "._warn", ".members", ".mocking", ".modules", ".moved")
+}
 
 
 @pytest.fixture(scope="module")
