@@ -105,5 +105,5 @@ def test_the_chart_has_room_for_its_labels(width, heading):
     assert_is_true(narrator)
     lines = run.draw(narrator, 8, [], width, 21, UNICODE).lines
     assert any(heading in plain(each) for each in lines)
-    assert any("lost: NEWS Ivy 53" in plain(each) for each in lines)
+    assert any("lost: NEWS(Ivy, 53)" in plain(each) for each in lines)
     assert max(map(width_of, lines)) <= width
