@@ -63,7 +63,8 @@ class _Module(ModuleType):
     """A module whose old names behave like its other attributes.
 
     Assigning to an old name assigns to the new one, so that the game uses the value too. Deleting an old name
-    hides it, and gives the new one its original value back.
+    hides it, and gives the new one its original value back. Assigning to a name that the module still has
+    also reaches the code that was split from it.
     """
 
     @property
@@ -98,6 +99,9 @@ class _Module(ModuleType):
         elif not _changes_of(self).deleted.pop(name, name in vars(self)) and (found := _locate(self, name)):
             _assign(self, name, found, value)
             return
+        else:
+            for part in _parts_sharing(self, name):
+                vars(part)[name] = value
         super().__setattr__(name, value)
 
     def __delattr__(self, name: str) -> None:
@@ -201,6 +205,14 @@ def _parts(module: ModuleType) -> Iterator[ModuleType]:
     if isinstance(module.__loader__, _Redirect):
         yield import_module(module.__loader__.target)
     yield from (_import(part) for name in _names_of(module) for part in SPLIT.get(name, "").split())
+
+
+def _parts_sharing(module: ModuleType, name: str) -> list[ModuleType]:
+    """The loaded modules that were split from this one, and have the same object under one of its names."""
+    if name.startswith("__") or name not in vars(module):
+        return []
+    parts = filter(None, map(sys.modules.get, SPLIT.get(module.__name__, "").split()))
+    return [each for each in parts if name in vars(each) and vars(each)[name] is vars(module)[name]]
 
 
 def _locate(module: ModuleType, name: str) -> tuple[ModuleType, str] | None:

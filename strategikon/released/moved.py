@@ -517,6 +517,7 @@ SPLIT = {
     "levels.page.explain.facts.steps": "strategikon.released.page_facts",
     "levels.page.explain.facts.values": "strategikon.released.page_facts",
     "levels.page.explain.facts.stalls": "strategikon.released.page_stalls",
+    "levels.page.explain.story": "levels.page.explain._scenes",
     "engine.machine": "engine.events",
     "engine.oracle.ben_or.valency": "engine.oracle.possible_decisions strategikon.released.ben_or_schedules",
     "engine.oracle.signed.position": "engine.oracle.signed.final_orders",

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from importlib import import_module
+from unittest.mock import patch
 
 import pytest
 
@@ -136,3 +137,10 @@ print(live.__name__, search.simulation.budget.__name__, World.__module__)
 def test_a_screen_that_became_a_package_can_still_be_patched(monkeypatch):
     monkeypatch.setattr("tui.screens.war_room.CHECKING", "Wait")
     assert import_module("tui.screens.war_room.screen").CHECKING == "Wait"
+
+
+def test_a_patch_reaches_the_code_that_was_split_from_its_module():
+    story, scenes = (import_module(f"levels.page.explain.{each}") for each in ("story", "_scenes"))
+    with patch.object(story, "CALM", "quiet"):
+        assert (story.CALM, scenes.CALM) == ("quiet", "quiet")
+    assert (story.CALM, scenes.CALM) == ("calm", "calm")
