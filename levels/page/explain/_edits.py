@@ -144,7 +144,7 @@ def _actions(step: Response, other: Response, messages: list[Envelope]) -> Itera
         receivers = [each.receiver for each in group]
         is_extra = any(each.letter.kind == letter.kind and each.receiver in receivers for each in other.sent)
         names = join_names([step.version.machine.names[each] for each in receivers])
-        yield "send", f"{'an extra ' * is_extra}{_message(step.version, letter)} to {names}"
+        yield "send", f"{'another ' * is_extra}{_message(step.version, letter)} to {names}"
     for name in sorted((step.timers ^ other.timers) & (step.timers ^ step.running), key=readable):
         timer = "the timer" if name is None else f"the timer {readable(name)}"
         yield "start" if name in step.timers else "cancel", timer

@@ -84,7 +84,7 @@ def test_a_harmless_edit_is_no_difference_and_hides_none(name):
         ("lease = 0", "lease = 10", "Now Lock sends GRANT(n=11) to A instead of GRANT(n=1)."),
         ("start_timer()", "pass", "Before your edit, Lock started the timer. Now Lock does not."),
         ("send(Store, READ, n)", "send(Store, READ, [][n])", "Now A raises an error instead."),
-        ("send(Store, READ, n)", "send(Store, READ, n); send(Store, READ, 0)", "an extra READ(n=0) to Store."),
+        ("send(Store, READ, n)", "send(Store, READ, n); send(Store, READ, 0)", "another READ(n=0) to Store."),
     ],
 )
 def test_values_timers_errors_and_extra_messages_are_differences(old, new, said):
