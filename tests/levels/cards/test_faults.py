@@ -310,7 +310,8 @@ server, on timer():
     )
 
 
-RELEASED = {"march-at-dawn", "open-sesame", "group-chat", *shipped().successors} - {"flight-computers"}
+RELEASED = {"march-at-dawn", "open-sesame", "group-chat", *shipped().successors}
+RELEASED -= {"flight-computers", "the-urn"}
 ATTACKS = [name for name, night in NIGHTS.items() if night.attack and name.rpartition("-")[0] in RELEASED]
 
 
