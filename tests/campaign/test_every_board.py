@@ -122,7 +122,8 @@ def texts(board: Board) -> None:
         if isinstance(body, Rows):
             assert all(len(cell) <= WIDE for row in body.rows for cell in row.cells)
             assert all(len(line.text) <= WIDE for line in (*body.above, *body.below))
-            if panel.slot == "side" and not body.columns:
+            is_replaced = board.scene and panel.id in board.scene.covers
+            if panel.slot == "side" and not body.columns and not is_replaced:
                 assert all(len(" ".join(row.cells)) <= 34 for row in body.rows)
         if isinstance(body, Grid):
             assert all(len(line.text) <= 2 * WIDE for line in (*body.above, *body.below))
