@@ -4,8 +4,9 @@ import gc
 import os
 from collections.abc import Generator, Iterator
 from contextlib import nullcontext
-from functools import cache
+from functools import cache, partial
 from itertools import takewhile
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -14,6 +15,7 @@ from hypothesis.internal.conjecture import providers
 
 from engine.checker._simulator.workers import cores
 from tests import shared_replies
+from tests.shared_verdicts import shared_verdict
 from tests.soak import apply_sample, attacked_level, scaled
 
 # The same examples in every run, and none failed because the machine was busy.
@@ -75,13 +77,19 @@ def _collect_garbage(request: pytest.FixtureRequest) -> Iterator[None]:
     gc.freeze()
 
 
+@pytest.fixture(scope="session")
+def _shared_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A folder that is new in each run, and the same for all of its workers."""
+    own = tmp_path_factory.getbasetemp()
+    folder = (own.parent if os.environ.get("PYTEST_XDIST_WORKER") else own) / "answers"
+    folder.mkdir(exist_ok=True)
+    return folder
+
+
 @pytest.fixture(autouse=True, scope="session")
-def _share_replies(tmp_path_factory: pytest.TempPathFactory) -> None:
-    """Only in `make soak`. The workers' temporary folders have a common parent, which is new in each run."""
-    if os.environ.get("SOAK") and os.environ.get("PYTEST_XDIST_WORKER"):
-        folder = tmp_path_factory.getbasetemp().parent / "replies"
-        folder.mkdir(exist_ok=True)
-        os.environ[shared_replies.FOLDER] = str(folder)
+def _share_replies(_shared_folder: Path) -> None:
+    if os.environ.get("SOAK"):
+        os.environ[shared_replies.FOLDER] = str(_shared_folder)
         shared_replies.share_replies()
 
 
@@ -98,7 +106,13 @@ _VERDICTS: dict[tuple[Any, Any, int], Any] = {}
 
 
 @pytest.fixture
-def shared_answers(monkeypatch: pytest.MonkeyPatch) -> None:
+def shared_verdicts(_shared_folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Search each protocol of cards once in a run. Not for tests that change, limit or count the searches."""
+    monkeypatch.setattr("levels.format.orders.night.verdict", partial(shared_verdict, _shared_folder))
+
+
+@pytest.fixture
+def shared_answers(shared_verdicts: None, monkeypatch: pytest.MonkeyPatch) -> None:
     """Share each stage's oracle, plans, days and verdicts between all tests with this fixture.
 
     Not for tests that replace a judge or the oracle, limit it, or expect to wait for it.

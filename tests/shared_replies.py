@@ -29,10 +29,15 @@ class SharingChild(deno_host._Child):
         if file.exists():
             return file.read_text(encoding="utf-8")
         if (reply := super()._ask(message)) is not None:
-            with NamedTemporaryFile("w", encoding="utf-8", dir=file.parent, delete=False) as unfinished:
-                unfinished.write(reply)
-            Path(unfinished.name).replace(file)
+            save(file, reply)
         return reply
+
+
+def save(file: Path, text: str) -> None:
+    """Write a file atomically, since another worker may be reading it."""
+    with NamedTemporaryFile("w", encoding="utf-8", dir=file.parent, delete=False) as unfinished:
+        unfinished.write(text)
+    Path(unfinished.name).replace(file)
 
 
 def share_replies() -> None:

@@ -49,6 +49,7 @@ ORDERS = distinct(VERDICTS, expected_verdict)
 
 @pytest.mark.sample(every=12)
 @pytest.mark.parametrize("file", soak_except(ORDERS, *(each for each in ORDERS if "-1-" in each)))
+@pytest.mark.usefixtures("shared_verdicts")
 def test_a_file_of_orders_keeps_its_verdict(file):
     level, holds = expected_verdict(file)
     assert check(shipped().level(level), read_text(str(HERE / file))).verdict.holds is holds

@@ -13,7 +13,7 @@ from tests.soak import times_scale
 from tests.tui.screens.player import player
 from tests.tui.storm import Storm
 
-pytestmark = pytest.mark.usefixtures("unpainted", "quick_pages")
+pytestmark = pytest.mark.usefixtures("unpainted", "quick_pages", "shared_verdicts")
 
 ALONE = os.environ.get("STORM")
 

@@ -321,6 +321,7 @@ def board_of(night, earlier):
 
 
 @pytest.mark.parametrize("name", soak_except(ATTACKS, "urn-2", "granary-1", "paymaster-3"))
+@pytest.mark.usefixtures("shared_verdicts")
 def test_the_attacker_has_the_whole_enemys_powers_and_finds_the_released_ones_first(name):
     level, _, number = name.rpartition("-")
     old, new = nights_of(released_level(level, "1912e0c9")), nights_of(shipped().level(level))

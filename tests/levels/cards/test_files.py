@@ -112,6 +112,7 @@ def test_a_redefined_card_may_not_lose_a_setting_that_a_line_could_have():
 
 @pytest.mark.soak
 @pytest.mark.parametrize("level", TEXTS)
+@pytest.mark.usefixtures("shared_verdicts")
 def test_a_file_with_a_line_missing_is_refused_or_gets_verdicts(level):
     count = times_scale(40)
     lines, refused = [line for line in TEXTS[level].split("\n") if line], 0

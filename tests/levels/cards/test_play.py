@@ -76,6 +76,7 @@ def test_the_player_can_make_an_attack_and_the_board_accounts_for_every_letter_a
 
 @pytest.mark.soak
 @pytest.mark.parametrize("level", TEXTS)
+@pytest.mark.usefixtures("shared_verdicts")
 def test_every_frame_of_every_nights_first_failure_is_drawn_within_a_small_screen(level):
     session = LevelSession(level_in(source(level)))
     while session.status != "won":

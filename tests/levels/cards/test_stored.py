@@ -53,7 +53,6 @@ def described(night, verdict):
 
 
 @pytest.mark.parametrize("id", soak_except(WITH_NIGHTS, "march-at-dawn"))
-@pytest.mark.usefixtures("shared_answers")
 def test_the_verdict_on_every_wrong_design_is_restored_exactly(id):
     for night in nights_of(shipped().level(id)):
         for orders in night.wrong.values():

@@ -61,6 +61,7 @@ def told(replayed: Replayed) -> tuple[object, ...]:
 
 @pytest.mark.parametrize("draws", [1, soak(times_scale(2))])
 @quick_wins()
+@pytest.mark.usefixtures("shared_verdicts")
 def test_sharing_stages_does_not_change_results(draws: int) -> None:
     shared = SharedLevelCache()
     for level in map(shipped().level, SAMPLE_LEVELS[::4] if draws == 1 else but_slow_levels(shipped().ids)):
