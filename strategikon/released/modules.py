@@ -50,6 +50,8 @@ class _Changes:
     """Name -> whether it was the module's own, rather than an old name."""
     replaced: dict[str, tuple[Any, Any]] = field(default_factory=dict)
     """Old name -> its original value, and the one that was assigned last."""
+    in_parts: dict[tuple[ModuleType, str], Any] = field(default_factory=dict)
+    """(A module that was split from it, name) -> the value there before an assignment reached it."""
 
 
 _changes: WeakKeyDictionary[ModuleType, _Changes] = WeakKeyDictionary()
@@ -64,7 +66,7 @@ class _Module(ModuleType):
 
     Assigning to an old name assigns to the new one, so that the game uses the value too. Deleting an old name
     hides it, and gives the new one its original value back. Assigning to a name that the module still has
-    also reaches the code that was split from it.
+    also reaches the private modules that were split from it.
     """
 
     @property
@@ -101,6 +103,7 @@ class _Module(ModuleType):
             return
         else:
             for part in _parts_sharing(self, name):
+                _changes_of(self).in_parts.setdefault((part, name), vars(part)[name])
                 vars(part)[name] = value
         super().__setattr__(name, value)
 
@@ -150,7 +153,8 @@ def _prepare_reload(module: ModuleType, spec: ModuleSpec | None) -> None:
     """`importlib.reload` is about to run a module again. Its old names and members must start afresh too."""
     for name in list(_changes_of(module).replaced):
         _restore(module, name)
-    del _changes[module]
+    for (part, name), original in _changes.pop(module).in_parts.items():
+        vars(part)[name] = original
     loader: Any = spec and spec.loader
     if isinstance(loader, _Redirect):
         reload(import_module(loader.target))
@@ -208,10 +212,11 @@ def _parts(module: ModuleType) -> Iterator[ModuleType]:
 
 
 def _parts_sharing(module: ModuleType, name: str) -> list[ModuleType]:
-    """The loaded modules that were split from this one, and have the same object under one of its names."""
+    """The loaded private modules that were split from this one, and have the same object under a name."""
     if name.startswith("__") or name not in vars(module):
         return []
-    parts = filter(None, map(sys.modules.get, SPLIT.get(module.__name__, "").split()))
+    private = (each for each in SPLIT.get(module.__name__, "").split() if "._" in each)
+    parts = filter(None, map(sys.modules.get, private))
     return [each for each in parts if name in vars(each) and vars(each)[name] is vars(module)[name]]
 
 

@@ -144,3 +144,13 @@ def test_a_patch_reaches_the_code_that_was_split_from_its_module():
     with patch.object(story, "CALM", "quiet"):
         assert (story.CALM, scenes.CALM) == ("quiet", "quiet")
     assert (story.CALM, scenes.CALM) == ("calm", "calm")
+
+
+def test_reloading_a_module_undoes_such_a_patch():
+    code = """
+from importlib import reload
+from levels.page.explain import _scenes, story
+story.CALM = "quiet"
+print(reload(story).CALM, _scenes.CALM)
+"""
+    assert python("-c", code) == "calm calm\n"
