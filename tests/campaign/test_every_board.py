@@ -122,7 +122,7 @@ def texts(board: Board) -> None:
         if isinstance(body, Rows):
             assert all(len(cell) <= WIDE for row in body.rows for cell in row.cells)
             assert all(len(line.text) <= WIDE for line in (*body.above, *body.below))
-            is_replaced = board.scene and panel.id in board.scene.covers
+            is_replaced = panel.id == "inbox" and board.scene and panel.id in board.scene.covers
             if panel.slot == "side" and not body.columns and not is_replaced:
                 assert all(len(" ".join(row.cells)) <= 34 for row in body.rows)
         if isinstance(body, Grid):
