@@ -26,8 +26,8 @@ play: ready
 
 # For the edit loop: ruff and the core tests of each layer. ARGS=tests/levels/exam adds more.
 QUICK := tests/engine/timing tests/engine/protocols tests/released/test_names.py \
-  $(addprefix tests/levels/,format io stage session panels tasks) \
-  tests/tui/widgets tests/tui/screens/test_won.py
+  tests/levels/format tests/levels/io tests/levels/stage tests/levels/session tests/levels/tasks \
+  tests/tui/view/panels tests/tui/widgets tests/tui/screens/test_won.py
 quick: STAMP = test
 quick: ready
 	$(BIN)/ruff check .
