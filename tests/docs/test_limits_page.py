@@ -8,12 +8,12 @@ from engine.checker import seals, setup
 from engine.checker._by_hand import literals, rules
 from engine.checker._simulator import schedule
 from engine.checker.parse import _portable, expressions, syntax
-from engine.checker.replay import _harassment, _requests, _run, budget, recovery
+from engine.checker.replay import _harassment, _requests, _run, recovery
 from engine.checker.run import counters, machine, typed_machine
 from engine.checker.search import endless, reliable_links, verdicts
 from engine.checker.search.asynchronous import exact_search, progress
 from engine.checker.search.rounds import forgery, typed_search
-from engine.checker.world import _calm, goals, lies, linearizability, moments, trace
+from engine.checker.world import _calm, goals, lies, moments, trace
 from engine.oracle.question import MAX_STATES
 from levels.format.orders import setups
 from levels.format.page import reader, service
@@ -21,17 +21,10 @@ from levels.page import _too_expensive
 from tests.docs.pages import text
 
 
-def tuning(group, name):
-    """Read a number from the simulator's JavaScript."""
-    source = text("engine/checker/_simulator/js/search/tuning.js")
-    return int(re.search(rf"const {group} = [^}}]*?\b{name}: ([\d_]+)", source)[1])
-
-
 def number(cell):
     return float(cell[:-1]) / 100 if cell.endswith("%") else int(cell.replace(",", ""))
 
 
-LONGER_STEPS = 2 * schedule.LONGER_STEPS
 LIMITS = {
     "Nesting of code": 2 * syntax.MAX_DEPTH,
     "Nesting of f-strings": _portable.MAX_F_STRING_DEPTH,
@@ -48,7 +41,7 @@ LIMITS = {
     "Letters in flight on a large page": reader._WIDE_ROAD,
     "Running timers in a service": goals.MAX_TIMERS,
     "States in a search": MAX_STATES * verdicts.STATE_FACTOR,
-    "States if one process has too many": exact_search.WITHOUT_GRAPH,
+    "States in a search without reductions": exact_search.WITHOUT_GRAPH,
     "Operations in a search": typed_machine.MAX_TOTAL_WORK,
     "States from repeating one event": endless.REPEATS,
     "States with `links`": reliable_links.MAX_STATES,
@@ -59,29 +52,11 @@ LIMITS = {
     "States tried to collect those letters": forgery.MAX_STATES,
     "Steps for which work must stay done": _calm.WATCHED_STEPS,
     "Steps of the first attack": schedule.GLANCE_STEPS + schedule.TEST_STEPS,
-    "Steps of the longer attack": LONGER_STEPS,
-    "Steps after a proof with bounds": schedule.LONGER_STEPS,
-    "Steps if a harder weather has failed": schedule.LONGER_STEPS * schedule.AFTER_FAILURE_SHARE,
-    "Steps for each generated input": schedule.INPUT_STEPS,
-    "Extra steps for rare situations": schedule.TARGETED_SHARES["races"] + schedule.TARGETED_SHARES["stalling"],
-    "Lost attempts beyond the bounds": exact_search.LOST_ATTEMPTS,
+    "Steps of the longer attack": 2 * schedule.LONGER_STEPS,
     "Clients in a run of a service": len(service.TICKETS),
     "Clients waiting at once": _requests.MAX_WAITING,
-    "Letters before a script's next client": _calm.CLIENT_WAIT,
-    "Timeouts while every letter is lost": tuning("OUTAGES", "blackoutTimeouts"),
-    "Steps of any other outage": tuning("OUTAGES", "steps"),
-    "Steps for which deeds are delayed": tuning("STALLING", "steps"),
     "Steps before a value may grow too large": _run.LONG_RUN,
-    "Operations that cost one more step": budget.OPERATIONS_PER_STEP,
-    "New strings in an average step": tuning("BUDGET", "freeStringsPerStep"),
     "Least share of the planned steps": _too_expensive.MIN_SHARE,
-    "Steps that try to split a vote": schedule.GLANCE_STEPS + schedule.BALLOT_STEPS,
-    "Steps with endless lies": schedule.HARASSMENT_STEPS + schedule.HARASSMENT_SHARE * LONGER_STEPS,
-    "Share of the longer attack for consensus": sum(schedule.CONSENSUS_SHARES.values()),
-    "That share if no lies are invented": sum(schedule.MILD_CONSENSUS_SHARES.values()),
-    "Sealed letters that random lies start from": forgery.MAX_SEALED_LETTERS,
-    "Relays of such a letter": forgery._LONGEST_CHAIN,
-    "Orderings tried without a reply": linearizability.CONFLICT_NODES,
     "States for one verdict": MAX_STATES * verdicts.STATE_FACTOR,
     "Operations in a search of cards": machine.MAX_TOTAL_WORK,
     "Operations in an asynchronous night": machine.MAX_TOTAL_WORK * machine.ASYNCHRONOUS_FACTOR,
