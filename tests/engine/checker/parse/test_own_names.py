@@ -24,7 +24,7 @@ WORDS = """
     start timer restart dawn death bell partition heal cancel request reply done read ticket
     history requests recent linearizable kind process time replies answered replier length number
     open close note enter awake report jam
-""".split()  # noqa: SIM905
+""".split()  # noqa: SIM905  # A list literal would take a line for each word.
 CAPITALS = ["CRASHES", "SECRET", "TIMER", "CANCEL", "REPLY", "DONE", "DEATH", "SEALS", "ERROR"]
 FEVER = f'{STORM}\ncrashes = "any"\nvictims = ["Bruno"]'
 SECRET = 'inputs = { SECRET = "(7,)" }'
