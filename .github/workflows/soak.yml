@@ -26,7 +26,8 @@ jobs:
           python-version: "3.13"
           cache: pip
       - run: make attack PYTHON=python
-  # Shows whether the upper bound on Textual in pyproject.toml can be raised.
+  # Shows whether the upper bound on Textual in pyproject.toml can be raised. It also compares the snapshots.
+  # Never upload snapshot_report.html: it contains the job's environment variables.
   newest-textual:
     runs-on: ubuntu-latest
     timeout-minutes: 60

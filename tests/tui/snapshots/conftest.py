@@ -1,7 +1,6 @@
-"""Compares screens with the stored snapshots. `make snapshots` updates them."""
+"""Compares screens with their snapshots, through pytest-textual-snapshot. `make snapshots` updates them."""
 
 import re
-import sys
 from collections import defaultdict
 from collections.abc import Callable
 from difflib import unified_diff
@@ -10,20 +9,34 @@ from importlib.metadata import version
 from pathlib import Path
 
 import pytest
-from syrupy.assertion import SnapshotAssertion
-from syrupy.extensions.image import SVGImageSnapshotExtension
 
-BASELINE = (3, 11)
-"""Snapshots are recorded on this Python, and compared on all."""
+from levels.format import campaign
+from tests.tui.snapshots.shots import Shot
+from tui.app import StrategikonApp
+from tui.capture.svg import clean_svg
+from tui.look.theme import palette
 
 CONSTRAINTS = Path(__file__).parents[3] / "constraints.txt"
 TEXT = re.compile(r'<text class="[^"]+" x="([\d.]+)" y="([\d.]+)"[^>]*>([^<]*)</text>')
+SVG_NAME = re.compile(r'(^ *\.|class="|id="|url\(#)s-', re.MULTILINE)
 CELL_WIDTH = 12.2
 
 
+def unpinned_versions() -> str:
+    """A sentence about any drawing library that is not at its pinned version, or else ""."""
+    pins = dict(line.split("==") for line in CONSTRAINTS.read_text(encoding="utf-8").split() if "==" in line)
+    return " ".join(
+        f"Snapshots are recorded with {name} {pins[name]}, but this is {version(name)}."
+        for name in ("textual", "rich")
+        if version(name) != pins[name]
+    )
+
+
 def pytest_collection_modifyitems(config: pytest.Config) -> None:
-    if config.getoption("update_snapshots", default=False) and sys.version_info[:2] != BASELINE:
-        raise pytest.UsageError("Record snapshots on Python {}.{}.".format(*BASELINE))
+    if config.getoption("update_snapshots") and (problem := unpinned_versions()):
+        raise pytest.UsageError(
+            f"{problem} Run `make clean snapshots`, or change constraints.txt if you mean to upgrade."
+        )
 
 
 def lines_of(svg: str) -> list[str]:
@@ -33,28 +46,60 @@ def lines_of(svg: str) -> list[str]:
     return [rows[y].rstrip() for y in sorted(rows)]
 
 
-@pytest.fixture(scope="session")
-def _pinned_versions() -> None:
-    pins = dict(line.split("==") for line in CONSTRAINTS.read_text(encoding="utf-8").split() if "==" in line)
-    for name in ("textual", "rich"):
-        if version(name) != pins[name]:
-            pytest.skip(f"the snapshots were recorded with {name} {pins[name]}, not {version(name)}")
+def small_svg(app: StrategikonApp, svg: str) -> str:
+    """Textual's SVG without redundant markup, and with one element on each line, for readable diffs."""
+    colours = palette(app.theme)
+    # The report tells the styles of its pictures apart by this prefix.
+    return SVG_NAME.sub(r"\1terminal-", clean_svg(svg, colours.ground, colours.muted))
 
 
 @pytest.fixture
-def compare(_pinned_versions: None, snapshot: SnapshotAssertion, tmp_path: Path) -> Callable[[str], None]:
-    """Compare an SVG with the test's snapshot. A failure shows a diff of the screen's text."""
-    stored = snapshot.use_extension(SVGImageSnapshotExtension)
+def compare(snap_compare, request, tmp_path, monkeypatch) -> Callable[[Shot], None]:
+    """Compare a screen with the test's snapshot. Unlike `snap_compare` alone, this fails if the app crashes."""
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr("levels.session.fooled.randbelow", lambda _: 99)
+    monkeypatch.setattr("tui.view.campaign.homework._local", lambda when: when)  # In every time zone.
+    file = request.path.with_name("__snapshots__") / request.path.stem / f"{request.node.name}.svg"
 
-    def check(svg: str) -> None:
-        assert len(lines_of(svg)) > 1, "the screen is blank"
-        if stored == svg:
-            return
-        file = tmp_path / "actual.svg"
-        file.write_text(svg, encoding="utf-8", newline="\n")
-        before = stored.executions[0].recalled_data or b""
-        diff = unified_diff(lines_of(before.decode()), lines_of(svg), "stored", "actual", lineterm="", n=0)
-        changes = "\n".join(diff) or "Only the colours differ."
-        pytest.fail(f"The screen differs from its snapshot; see {file}\n{changes}", pytrace=False)
+    def app_for(shot: Shot) -> StrategikonApp:
+        if not shot.has_title_screen:  # As with `strategikon play LEVEL`.
+            monkeypatch.delattr(StrategikonApp, "get_default_screen")
+        if not shot.colour:
+            monkeypatch.setenv("NO_COLOR", "1")
+        usual = {"pack": campaign.shipped(), "lesson": campaign.FIRST_LESSON, "theme": "strategikon-night"}
+        app = StrategikonApp(**usual | shot.setup(tmp_path))
+        app.animation_level = "none"
+        return app
+
+    def check(shot: Shot) -> None:
+        app, taken = app_for(shot), []
+        export = app.export_screenshot
+
+        def screenshot(**options) -> str:
+            if app._exception:  # Otherwise `--snapshot-update` would store the crashed screen.
+                raise app._exception
+            taken.append(small_svg(app, export(**options)))
+            assert any(lines_of(taken[0])[1:]), "the screen is blank"  # The first line is the title.
+            return taken[0]
+
+        monkeypatch.setattr(app, "export_screenshot", screenshot)
+        try:
+            is_same = snap_compare(app, terminal_size=shot.size, run_before=shot.follow)
+        finally:
+            if app._exception:
+                raise app._exception
+        if not is_same:
+            pytest.fail(difference(file, taken[0]), pytrace=False)
 
     return check
+
+
+def difference(file: Path, actual: str) -> str:
+    if not file.exists():
+        return "This screen has no snapshot yet. Run `make snapshots`, and review the new one."
+    stored = lines_of(file.read_text(encoding="utf-8"))
+    diff = "\n".join(unified_diff(stored, lines_of(actual), "stored", "actual", lineterm="", n=0))
+    return (
+        f"The screen differs from its snapshot. The snapshot report has both pictures. {unpinned_versions()}\n"
+        f"{diff or 'Only the colours differ.'}"
+    )

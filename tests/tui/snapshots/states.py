@@ -37,6 +37,7 @@ from tests.levels.page.samples import text_of
 from tests.levels.page.service_runs import OVERWRITE, USURPERS, scripted
 from tests.tui.screens.hall.test_host import URL, lecture_at
 from tests.tui.screens.player import Player
+from tests.tui.snapshots.shots import Step
 from tests.tui.test_challenge_watch import FORGETFUL, MAJORITY, slides_for
 from tui.capture.screenshots import MemoryHome, Studio, split_brain
 from tui.screens.campaign.chapter_end import ChapterEnd
@@ -52,8 +53,6 @@ from tui.view.campaign.cards import chapter_name
 from tui.view.game_board import board_of
 from tui.view.hall.show import Show
 from tui.web.phones.polling import Polling
-
-Step = Callable[[Studio], object]
 
 HOMEWORK = """\
 format = 1

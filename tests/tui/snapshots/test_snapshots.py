@@ -3,11 +3,9 @@
 import pkgutil
 from contextlib import nullcontext
 from importlib import import_module
-from inspect import isawaitable
 from pathlib import Path
 
 import pytest
-from textual.widgets import Input
 
 from levels.format.campaign import FIRST_LESSON
 from tests.earlier_levels import earlier_level
@@ -16,8 +14,8 @@ from tests.levels.page.samples import text_of
 from tests.levels.page.service.samples import text_of as text_of_service
 from tests.quick_wins import quick_wins
 from tests.tui.snapshots import states
+from tests.tui.snapshots.shots import LARGE, SMALLEST, STARS, Shot
 from tests.tui.snapshots.states import (
-    Step,
     before_last_move,
     blank_page,
     board,
@@ -28,24 +26,24 @@ from tests.tui.snapshots.states import (
     typed_puzzle,
     until,
 )
-from tui.app import StrategikonApp
-from tui.capture.screenshots import MemoryHome, studio
+from tui.capture.screenshots import MemoryHome
 from tui.view import scenes as scene_package
 from tui.view.scenes.knobs import KnobScene, PlanView
 from tui.view.tasks.arguments import CaseScene, CaseView
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
-SMALLEST, SMALL, LARGE = (60, 20), (80, 24), (120, 36)
-STARS = {"one-last-letter": 3, "chain-of-worlds": 3, "one-of-three": 2, "retreat-to-be-safe": 1}
 
+class SceneShot(Shot):
+    """A shot that must show this class of scene, or of the view inside it."""
 
-class Shot:
-    """The steps that lead to a screen, where a string is a key, and the arguments of the app."""
+    def __init__(self, *steps, scene: str, **options) -> None:
+        super().__init__(*steps, check=self._check_scene, **options)
+        self.scene = scene
 
-    def __init__(self, *steps: Step | str, size=SMALL, scene="", colour=True, setup=None, **options) -> None:
-        self.steps, self.size, self.scene, self.colour = steps, size, scene, colour
-        self.setup = setup or (lambda _: {"home": MemoryHome(STARS), **options})
+    def _check_scene(self, app) -> None:
+        scene = app.screen.board.scene
+        assert type(scene.view if isinstance(scene, KnobScene | CaseScene) else scene).__name__ == self.scene
 
 
 SCENES = {
@@ -87,7 +85,6 @@ SCENES = {
     "HandoverScene": ("change-of-view", 2, failed),
     "ReceiptsScene": ("one-more-receipt", 2, tried("capture letter 2")),
     "BallotScene": ("ballot-after-ballot", 3, failed),
-    "OrdersScene": ("pay-once", 1, tried("run")),
 }
 """For each scene class: a level, a stage and a way to fail it.
 
@@ -101,22 +98,22 @@ GATE = board("last-word", 2, before_last_move)
 NOTES = board("shared-seals", 1, before_last_move)
 
 SHOTS = {
-    **{f"scene-{name}-first": Shot(board(id, at), scene=name) for name, (id, at, _) in SCENES.items()},
+    **{f"scene-{name}-first": SceneShot(board(id, at), scene=name) for name, (id, at, _) in SCENES.items()},
     **{f"scene-{name}-failed": Shot(board(*state)) for name, state in SCENES.items()},
     "scene-Forge-failed": Shot(board("rule-forge"), "enter"),
     **{f"scene-{name}-won": Shot(board(id, at, solved), size=LARGE) for name, (id, at, _) in SCENES.items()},
-    "scene-RepairView-first": Shot(board("chain-of-worlds"), "i", "enter", scene="RepairView"),
-    "scene-TowerView-first": Shot(board("crashed-or-slow"), "i", "enter", scene="TowerView"),
-    "scene-LastLetterView-first": Shot(board("shared-seals", 2), "i", "enter", scene="LastLetterView"),
-    "scene-ForgeryView-first": Shot(board("broken-wax", 2), "i", "enter", scene="ForgeryView"),
-    "scene-DiaryView-first": Shot(board("broken-wax", 3), scene="DiaryView"),
-    "scene-exam-first": Shot(board("exam-17"), scene="QuestionScene"),
-    "scene-exam-result": Shot(board("exam-17", 1, solved), scene="MarksScene"),
-    "scene-TwoWorlds-won": Shot(board("three-tents", 2, solved), scene="TwoWorlds"),
-    "scene-AttackView-first": Shot(board("dominoes", 3), "i", "enter", scene="AttackView"),
-    "scene-QuorumView-first": Shot(board("echo-ready", 2), "i", "enter", scene="QuorumView"),
-    "scene-PlannedVotes-first": Shot(board("the-fourth-general"), "i", "enter", scene="PlannedVotes"),
-    "scene-NightOfBribes-first": Shot(board("retreat-to-be-safe", 2), scene="NightOfBribes"),
+    "scene-RepairView-first": SceneShot(board("chain-of-worlds"), "i", "enter", scene="RepairView"),
+    "scene-TowerView-first": SceneShot(board("crashed-or-slow"), "i", "enter", scene="TowerView"),
+    "scene-LastLetterView-first": SceneShot(board("shared-seals", 2), "i", "enter", scene="LastLetterView"),
+    "scene-ForgeryView-first": SceneShot(board("broken-wax", 2), "i", "enter", scene="ForgeryView"),
+    "scene-DiaryView-first": SceneShot(board("broken-wax", 3), scene="DiaryView"),
+    "scene-exam-first": SceneShot(board("exam-17"), scene="QuestionScene"),
+    "scene-exam-result": SceneShot(board("exam-17", 1, solved), scene="MarksScene"),
+    "scene-TwoWorlds-won": SceneShot(board("three-tents", 2, solved), scene="TwoWorlds"),
+    "scene-AttackView-first": SceneShot(board("dominoes", 3), "i", "enter", scene="AttackView"),
+    "scene-QuorumView-first": SceneShot(board("echo-ready", 2), "i", "enter", scene="QuorumView"),
+    "scene-PlannedVotes-first": SceneShot(board("the-fourth-general"), "i", "enter", scene="PlannedVotes"),
+    "scene-NightOfBribes-first": SceneShot(board("retreat-to-be-safe", 2), scene="NightOfBribes"),
     "scene-Ring-menu": Shot(board("broken-wax")),
     "scene-Ring-seats": Shot(board("retreat-to-be-safe")),
     "overview-traitor": Shot(board("your-own-lies"), "space"),
@@ -125,9 +122,7 @@ SHOTS = {
     "overview-two-tables": Shot(board("your-own-lies", 2, solved)),
     "overview-stories-smallest": Shot(board("your-own-lies", 3), "space", size=SMALLEST, ascii=True),
     "overview-stories": Shot(board("your-own-lies", 3), "space", "up", "right", "right"),
-    "overview-hasty-army": Shot(board("your-own-lies", 4, tried("10", "3"))),
-    "overview-general": Shot(board("one-of-three")),
-    "overview-seals": Shot(board("borrowed-seals", 3, tried("4"))),
+    "orders-won-large": SceneShot(board("pay-once", 1, solved), scene="OrdersScene", size=LARGE),
     "orders-cards": Shot(board("pay-once", 3, tried("run")), "enter", "a", "end"),
     "orders-running-line": Shot(board("pay-once", 1, tried("run")), *["up"] * 7, "left"),
     "orders-attack": Shot(board("pay-once", 4), "enter", "z", "z"),
@@ -194,9 +189,8 @@ SHOTS = {
     "drawer-log": Shot(NOTES, page("chronicle")),
     "drawer-worlds": Shot(LIES, "w"),
     "drawer-growth": Shot(board("the-price"), page("growth")),
-    "large-gate": Shot(board("last-word"), size=LARGE),
     "first-level-chain": Shot(board("one-last-letter", 3), "enter"),
-    "first-level-plan": Shot(board("one-last-letter", 4), "enter", scene="PlannedLetters", size=LARGE),
+    "first-level-plan": SceneShot(board("one-last-letter", 4), "enter", scene="PlannedLetters", size=LARGE),
     "first-level-claim": Shot(board("one-last-letter", 4), "i", "enter", "space", "enter"),
     "large-ring": Shot(LIES, size=LARGE),
     "large-paxos": Shot(states.sandbox("paxos"), "enter", "enter", size=LARGE),
@@ -246,10 +240,12 @@ SHOTS = {
     "screen-today": Shot(board("today-2026-12-22")),
     "screen-to-a-friend": Shot(WON, "f"),
     "screen-from-a-friend": Shot("f"),
-    "screen-friends-challenge": Shot(states.friends_challenge, scene="FriendsLetters"),
+    "screen-friends-challenge": SceneShot(states.friends_challenge, scene="FriendsLetters"),
     "screen-homework": Shot(setup=states.homework),
-    "screen-lesson-end": Shot(states.lesson_end, home=MemoryHome(dict.fromkeys(FIRST_LESSON, 3) | STARS)),
-    "screen-chapter-end": Shot(states.chapter_end),
+    "screen-lesson-end": Shot(
+        states.lesson_end, over_title=True, home=MemoryHome(dict.fromkeys(FIRST_LESSON, 3) | STARS)
+    ),
+    "screen-chapter-end": Shot(states.chapter_end, over_title=True),
     "screen-file-errors": Shot(GATE, states.file_errors),
     "screen-too-small": Shot(size=(50, 12)),
 }
@@ -257,54 +253,22 @@ SLOW = ("orders-number", "page-finale-away", "page-puzzle", "page-run-large-cast
 """It takes a long search to reach these screens, so `make soak` compares them."""
 
 
-async def screenshot(name, tmp_path, monkeypatch, request) -> str:
-    def without_colour(**options) -> StrategikonApp:
-        monkeypatch.setenv("NO_COLOR", "1")  # The studio has just unset it.
-        return StrategikonApp(**options)
-
+@pytest.mark.parametrize("name", [name for name in SHOTS if name not in SLOW])
+def test_screen(name, compare, request):
     shot = SHOTS[name]
     # Earlier frames matter behind a dialog, and after a key, where they reveal a missing refresh.
     if not name.startswith("screen-") and not any(isinstance(step, str) for step in shot.steps):
         request.getfixturevalue("unpainted")
-    if shot.steps and not isinstance(shot.steps[0], str) and not name.endswith("-end"):
-        # As with `strategikon play LEVEL`, there is no campaign screen underneath.
-        monkeypatch.delattr(StrategikonApp, "get_default_screen")
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("levels.session.fooled.randbelow", lambda _: 99)
-    monkeypatch.setattr("tui.view.campaign.homework._local", lambda when: when)  # In every time zone.
-    if not shot.colour:
-        monkeypatch.setattr("tui.capture.screenshots.StrategikonApp", without_colour)
-    async with studio(shot.size, **shot.setup(tmp_path)) as game:
-        for step in shot.steps:
-            if isinstance(step, str):
-                await game.pilot.press(step)
-            elif isawaitable(result := step(game)):
-                await result
-            await game.pilot.pause()
-            await game.app.workers.wait_for_complete()
-        for field in game.app.screen.query(Input):
-            field.cursor_blink = False
-        svg = await game.picture()
-        if shot.scene:
-            scene = game.app.screen.board.scene
-            assert (
-                type(scene.view if isinstance(scene, KnobScene | CaseScene) else scene).__name__ == shot.scene
-            )
-    return svg
-
-
-@pytest.mark.parametrize("name", [name for name in SHOTS if name not in SLOW])
-async def test_screen(name, compare, tmp_path, monkeypatch, request):
-    compare(await screenshot(name, tmp_path, monkeypatch, request))
+    compare(shot)
 
 
 @pytest.mark.soak
 @pytest.mark.parametrize("name", SLOW)
-async def test_slow_screen(name, compare, tmp_path, monkeypatch, request):
+def test_slow_screen(name, compare):
     """A test of its own, because syrupy fails a run that leaves out only some snapshots of a test."""
     # The finale shows nothing of the attack before it.
     with quick_wins() if name == "page-finale-away" else nullcontext():
-        compare(await screenshot(name, tmp_path, monkeypatch, request))
+        compare(SHOTS[name])
 
 
 def test_every_scene_has_a_snapshot():
@@ -318,12 +282,13 @@ def test_every_scene_has_a_snapshot():
         if issubclass(each, scene_package.Scene | PlanView | CaseView) and not each.__subclasses__()
     }
     # The ring's hand is part of its scene, and the other two only wrap a view.
-    assert scenes - {shot.scene for shot in SHOTS.values()} <= {"Hand", "KnobScene", "CaseScene"}
+    shown = {shot.scene for shot in SHOTS.values() if isinstance(shot, SceneShot)}
+    assert scenes - shown <= {"Hand", "KnobScene", "CaseScene"}
 
 
 def test_every_stored_snapshot_is_used(pytestconfig):
     """Syrupy checks this too, but not under xdist."""
     if pytestconfig.getoption("update_snapshots"):
         pytest.skip("unused snapshots are deleted after this run")
-    stored = {file.stem for file in Path(__file__).with_name("__snapshots__").glob("*/*")}
+    stored = {file.stem for file in Path(__file__).with_name("__snapshots__").glob("test_snapshots/*")}
     assert stored == {f"test_{'slow_' if name in SLOW else ''}screen[{name}]" for name in SHOTS}

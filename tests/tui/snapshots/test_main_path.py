@@ -1,0 +1,106 @@
+"""Snapshots of each level of the main path: its opening, a failure and its win, and one of them at 120x36."""
+
+from pathlib import Path
+
+import pytest
+
+from levels.format.campaign import shipped
+from levels.format.page.page import page_of
+from tests.tui.screens.player import Player
+from tests.tui.screens.test_main_path import win
+from tests.tui.snapshots.shots import LARGE, SMALL, Shot
+from tests.tui.snapshots.states import blank_page, board, failed, solved, tried
+from tui.view.campaign.cards import main_path
+
+pytestmark = pytest.mark.usefixtures("shared_answers")
+
+
+def session_of(app):
+    return next(screen.match for screen in reversed(app.screen_stack) if getattr(screen, "match", None))
+
+
+def is_opening(app):
+    assert session_of(app).step.position.tree.newest.number == 0
+
+
+def is_failure(app):
+    session = session_of(app)
+    assert session.status in ("playing", "lost")
+    shown = Player(app, None).shown()
+    assert any(words in shown for words in ("Not yet", "was wrong", "your protocol fails")), shown
+
+
+def is_win(app):
+    session = session_of(app)
+    assert session.status in ("won", "between")  # Optional stages may follow the win.
+    assert session.stage + 1 == stages_to_win(session.level)
+
+
+def stages_to_win(level):
+    return shipped().nights_to_win(level.id) or len(level.stages)
+
+
+def opening(level):
+    return blank_page(level.id) if level.is_page else board(level.id)
+
+
+def steps_to_win(level):
+    if not level.is_page:
+        return [board(level.id, stages_to_win(level), solved)]
+    steps = [opening(level), lambda studio: win(Player(studio.app, studio.pilot), level)]
+    # The fix first meets the player's own attack.
+    return [*steps, "enter"] if page_of(level).target else steps
+
+
+FAILURES = {
+    "one-last-letter": (board("one-last-letter", 2, failed),),
+    "one-of-three": (board("one-of-three", 1, tried("attack")),),
+    "the-voting-urn": (board("the-voting-urn", 1, tried("run")),),
+    "your-own-lies": (board("your-own-lies", 4, tried("10", "3")),),
+    "dead-or-slow": (board("dead-or-slow", 4, tried("run")),),
+    "sealing-wax": (board("sealing-wax", 2, failed),),
+    "borrowed-seals": (board("borrowed-seals", 3, tried("4")),),
+    "bad-sensor": (blank_page("bad-sensor"), "enter"),
+    "swordfish": (board("swordfish", 1, tried("run")),),
+    "post-office": (board("post-office", 1, tried("run")),),
+    "pay-once": (board("pay-once", 1, tried("run")),),
+    "first-page": (blank_page("first-page"), "enter", "f2"),
+}
+"""For each level, the steps to a typical failure."""
+
+LARGE_SCREENS = {"one-last-letter": "opening", "one-of-three": "win", "bad-sensor": "opening"}
+"""The screen that is also compared at 120x36, if it is not the failure."""
+
+
+def shot_of(id, moment, size):
+    level = shipped().level(id)
+    if moment == "opening":
+        return Shot(opening(level), size=size, check=is_opening)
+    if moment == "failure":
+        assert id in FAILURES, f"Add a way to lose {id} to FAILURES."
+        return Shot(*FAILURES[id], size=size, check=is_failure)
+    return Shot(*steps_to_win(level), size=size, check=is_win)
+
+
+CASES = {
+    f"{id}-{moment}-{size[0]}x{size[1]}": (id, moment, size)
+    for id in main_path(shipped())
+    for moment, size in (
+        ("opening", SMALL),
+        ("failure", SMALL),
+        ("win", SMALL),
+        (LARGE_SCREENS.get(id, "failure"), LARGE),
+    )
+}
+
+
+@pytest.mark.parametrize("name", CASES)
+def test_level(name, compare):
+    compare(shot_of(*CASES[name]))
+
+
+def test_the_stored_snapshots_are_those_of_the_main_path(pytestconfig):
+    if pytestconfig.getoption("update_snapshots"):
+        pytest.skip("snapshots are written after this run")
+    stored = {file.stem for file in Path(__file__).with_name("__snapshots__").glob("test_main_path/*")}
+    assert stored == {f"test_level[{name}]" for name in CASES}
