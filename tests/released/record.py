@@ -80,6 +80,18 @@ solved = 4
 per_star = 2
 """
 """Pages that open with an attack by hand, on the network and as a traitor, and two pages with inputs."""
+PATH_PACK = """\
+format = 6
+id = "week-4"
+title = "Week 4"
+order = ["your-own-lies", "sealing-wax", "the-voting-urn", "post-office", "first-page", "bad-sensor"]
+
+[points]
+solved = 4
+per_star = 2
+"""
+"""Levels of the main path, and two pages with edge cases."""
+EXAMS = ("exam-17", "exam-999999", "exam-1000000", "exam-1000017", "exam-1999999")
 ROSTER = """\
 id,name,email
 ada,Ada Lovelace,ada@example.org
@@ -102,8 +114,8 @@ def outcome(session):
 
 
 def record_wins(out, scratch):
-    """One win of each level."""
-    for level in map(shipped().level, shipped().ids):
+    """One win of each level, and of some exams."""
+    for level in map(shipped().level, (*shipped().ids, *EXAMS)):
         follow(open_match(level, home=Home(scratch)))
     shutil.copytree(scratch / "transcripts", out)
 
@@ -310,7 +322,7 @@ def record_course(out, scratch):
 
 
 def record_page_course(out, scratch, pack):
-    """A homework of blank pages. Ada runs their solutions, and Dan wrong protocols."""
+    """A homework with blank pages. Ada runs their solutions, and Dan wrong protocols."""
     run = partial(run_command, scratch, cwd=out)
     (out / "week-4").mkdir(parents=True)
     (out / "submissions").mkdir()
@@ -345,6 +357,7 @@ if __name__ == "__main__":
         record_course(folder / "course", Path(temporary, "course"))
         record_page_course(folder / "page-course", Path(temporary, "page-course"), PAGE_PACK)
         record_page_course(folder / "attack-course", Path(temporary, "attack-course"), ATTACK_PACK)
+        record_page_course(folder / "path-course", Path(temporary, "path-course"), PATH_PACK)
         record_room(folder / "room.json")
         record_orders(folder / "orders")
         record_pages(folder / "pages", Path(temporary, "pages"))

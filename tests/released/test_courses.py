@@ -25,7 +25,17 @@ from tui.cli.entry import run
 pytestmark = pytest.mark.usefixtures("quick_course")
 
 ROOT = Path(__file__).parents[2]
-RELEASES = ("d6e8fee8", "7db26e8c", "e05eec07", "1912e0c9", "40c156d8", "7be87469", "825033cb", "now")
+RELEASES = (
+    "d6e8fee8",
+    "7db26e8c",
+    "e05eec07",
+    "1912e0c9",
+    "40c156d8",
+    "7be87469",
+    "825033cb",
+    "3db329c9",
+    "now",
+)
 CAMPAIGN = ("three-tents", "the-fourth-general", "seven-tents", "retreat-to-be-safe", "seal-and-wax")
 COURSE = ["--roster", "students.csv", "--key-file", "course.key"]
 TIMERS = """\

@@ -19,7 +19,17 @@ from tui.cli.entry import run
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
-RELEASES = ("825033cb", "7be87469", "40c156d8", "1912e0c9", "e05eec07", "7db26e8c", "d6e8fee8", "2807cc6")
+RELEASES = (
+    "3db329c9",
+    "825033cb",
+    "7be87469",
+    "40c156d8",
+    "1912e0c9",
+    "e05eec07",
+    "7db26e8c",
+    "d6e8fee8",
+    "2807cc6",
+)
 FIRST_RELEASES = RELEASES[-3:]
 """These have bets, predictions that were removed, and no function `play` in the package `strategikon`."""
 QUICK = {("1912e0c9", "last-word"), ("1912e0c9", "march-at-dawn"), ("7db26e8c", "the-order")}

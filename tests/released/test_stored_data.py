@@ -141,10 +141,11 @@ def test_the_autograder_of_a_page_course_gives_the_same_points(page_course, stud
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("data", ["825033cb"], indirect=True)
-def test_attacks_by_hand_get_the_same_marks(data, week_4, tmp_path, monkeypatch):
+@pytest.mark.parametrize("homework", ["825033cb/attack", "3db329c9/attack", "3db329c9/path"])
+def test_attacks_by_hand_and_the_main_path_get_the_same_marks(homework, week_4, tmp_path, monkeypatch):
+    release, _, name = homework.partition("/")
     monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
-    monkeypatch.chdir(shutil.copytree(data / "attack-course", tmp_path / "course"))
+    monkeypatch.chdir(shutil.copytree(FOLDERS[release] / f"{name}-course", tmp_path / "course"))
     command = ["grade", "submissions", "--levels", week_4, *PAGE_COURSE[2:], "--format", "csv"]
     assert run([*command, "-o", "new.csv"]) == 0
     assert marks("new.csv") == marks("marks.csv")
