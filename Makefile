@@ -13,7 +13,7 @@ ARGS ?=
 # If this is set, every subprocess that a test starts recompiles the whole game.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: play quick test browser soak attack lint bench mutants snapshots pictures docs clean ready
+.PHONY: play test quick check browser soak attack lint bench mutants snapshots pictures docs clean ready
 
 # `ready STAMP=...` creates the virtual environment, or recreates it if it is broken.
 ready:
@@ -24,24 +24,23 @@ play: STAMP = play
 play: ready
 	@$(BIN)/strategikon $(ARGS)
 
-# For the edit loop: ruff and the core tests of each layer. ARGS=tests/levels/exam adds more.
-QUICK := tests/engine/timing tests/engine/protocols tests/released/test_names.py \
-  tests/levels/format tests/levels/io tests/levels/stage tests/levels/session tests/levels/tasks \
-  tests/tui/view/panels tests/tui/widgets tests/tui/screens/test_won.py
-quick: STAMP = test
-quick: ready
-	$(BIN)/ruff check .
-	$(BIN)/python -m pytest -x -n $(JOBS) $(QUICK) $(ARGS)
+# Run this before every commit. tests/quick.txt lists its tests.
+test: STAMP = test
+test: ready
+	$(BIN)/python -m pytest --suite=quick -n $(JOBS) $(ARGS)
 
-test: lint
-	$(BIN)/python -m pytest -n $(JOBS) $(ARGS)
+quick: test
+
+# The linters, and the tests that `make test` leaves out.
+check: lint
+	$(BIN)/python -m pytest --suite=rest -n $(JOBS) $(ARGS)
 
 # Builds the page and plays it in the Chromium on PATH.
 browser: STAMP = browser
 browser: ready
 	$(BIN)/python -m pytest tests/browser $(ARGS)
 
-# Tests too slow for `make test`. CI runs them weekly. SCALE=10 gives the random tests ten times as many examples.
+# Tests too slow for every change. CI runs them weekly. SCALE=10 gives the random tests ten times as many examples.
 soak: STAMP = test
 soak: ready
 	SOAK=1 $(BIN)/python -m pytest -m "soak or hypothesis" -n $(JOBS) \
@@ -68,7 +67,7 @@ bench: STAMP = test
 bench: ready
 	$(BIN)/python -m benchmarks $(ARGS)
 
-# Mutation testing (slow, not part of `make test`). ARGS="engine/protocols/oral/eig_tree.py" tests one file.
+# Mutation testing (slow). ARGS="engine/protocols/oral/eig_tree.py" tests one file.
 mutants: STAMP = mutants
 mutants: ready
 	@$(BIN)/python -m tests.mutants $(ARGS)

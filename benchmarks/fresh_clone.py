@@ -13,9 +13,9 @@ from tempfile import TemporaryDirectory
 from benchmarks.report import Figure
 from benchmarks.waits import cost_of
 
-_AIMS = {"play": 25, "test": 600, "soak": 3_120}
+_AIMS = {"play": 25, "test": 250, "check": 600, "soak": 3_120}
 """In CPU seconds."""
-BASELINE_AIM = {"the first make play": 1 / 2, "the first make test": 1 / 2, "the first make soak": 1 / 3}
+BASELINE_AIM = {"the first make play": 1 / 2, "the first make test": 1 / 3, "the first make soak": 1 / 3}
 
 
 def figures() -> Iterator[Figure]:

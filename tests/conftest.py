@@ -17,6 +17,7 @@ from engine.checker._simulator.workers import cores
 from tests import shared_replies
 from tests.shared_verdicts import shared_verdict
 from tests.soak import apply_sample, attacked_level, scaled
+from tests.suites import SUITES, suite_of
 
 # The same examples in every run, and none failed because the machine was busy.
 settings.register_profile("steady", derandomize=True, deadline=None, max_examples=scaled(100))
@@ -44,6 +45,15 @@ def pytest_pycollect_makeitem() -> Generator[None, Any, Any]:
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--attack", metavar="LEVEL", help="run only the exhaustive tests of a level, or of `all`")
+    parser.addoption("--suite", choices=SUITES, help="run only the tests in quick.txt, or only the rest")
+
+
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """Skip the other suite's files without importing them, since imports are slow."""
+    wanted = config.getoption("suite")
+    if wanted and collection_path.match("test_*.py") and suite_of(collection_path) != wanted:
+        return True
+    return None
 
 
 @pytest.hookimpl(tryfirst=True)

@@ -29,7 +29,7 @@ def soak(*values: Any) -> Any:
 
 
 def soak_except(values: Iterable[Any], *kept: Any) -> list[Any]:
-    """The cases for one parameter: `make test` runs those in `kept`, and `make soak` the others."""
+    """The cases for one parameter: all but those in `kept` are left to `make soak`."""
     values = list(values)
     assert all(value in values for value in kept), f"not all of {kept} are cases of this test"
     return [value if value in kept else soak(value) for value in values]
@@ -74,7 +74,7 @@ SAMPLE_LEVELS = (
     "the-crier",
     "change-of-view",
 )
-"""Quick levels from every chapter, for tests that need not play the whole campaign in `make test`."""
+"""Quick levels from every chapter, for tests that play the whole campaign only in `make soak`."""
 
 SLOW_LEVELS = (
     *("chronicle", "five-scribes", "head-count", "nine-towns", "ticket-office", "the-audit", "one-gate"),

@@ -21,7 +21,7 @@ jobs:
         with:
           python-version: ${{ matrix.python }}
           cache: pip
-      - run: make test PYTHON=python
+      - run: make test check PYTHON=python
   # The runner's image has Chrome and npm. With CI set, the tests fail if either is missing.
   browser:
     runs-on: ubuntu-latest

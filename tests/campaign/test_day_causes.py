@@ -18,7 +18,7 @@ from tests.soak import soak
 from tui.view.scenes.schedule.narrators import narrator
 
 SAMPLE = 40
-"""How many days of each stage `make test` checks, fewest faults first."""
+"""How many days of each stage are checked outside `make soak`, fewest faults first."""
 CHECKS = {}
 
 

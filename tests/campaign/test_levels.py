@@ -163,7 +163,7 @@ SLOW_TO_CERTIFY = (
     *("all-the-kings", "the-crier", "two-towers", "split-vote", "honest-for-profit"),
     *("chain-of-seals", "the-urn", "treaty", "watchtowers", "granary-key", "group-chat"),
 )
-"""Proving a par or refuting every wrong design costs far more than winning, so `make test` only wins these."""
+"""Proving a par or refuting every wrong design of these is slow, so outside `make soak` they are only won."""
 
 
 def quick_part(id: str) -> Level:

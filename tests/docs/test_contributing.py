@@ -6,7 +6,7 @@ from importlib import import_module
 
 import pytest
 
-from tests.docs.pages import ROOT, text
+from tests.docs.pages import text
 
 PAGE = text("CONTRIBUTING.md")
 RECIPES = "".join(text(f"docs/reference/{name}.md") for name in ("extending", "releases", "testing"))
@@ -16,12 +16,6 @@ NAMED = [
     *((file, name) for file, names in TOUR for name in re.findall(r"`(.+?)`", names)),
     *((file, name) for name, file in re.findall(r"`([\w.]+)`\s\(`(\S+)\.py`\)", PAGE + RECIPES)),
 ]
-
-
-def test_make_quick_names_tests_that_exist():
-    paths = re.search(r"QUICK := (.*)", text("Makefile").replace("\\\n", ""))[1].split()
-    assert paths
-    assert [path for path in paths if not (ROOT / path).exists()] == []
 
 
 def test_the_tour_has_ten_files():

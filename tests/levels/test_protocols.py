@@ -67,7 +67,7 @@ def bounds() -> list[tuple[str, Parameter, Any, str]]:
 
 
 def sampled_bounds() -> list[Any]:
-    """Protocols share many parameters. `make test` checks each distinct refusal once."""
+    """Protocols share many parameters. Outside `make soak`, each distinct refusal is checked once."""
     cases, seen = [], set()
     for case in bounds():
         _, parameter, value, bound = case

@@ -33,7 +33,7 @@ WITH_CODES = [each for each in DRAFTS if each.stem in codes(each)]
 
 
 def for_each(drafts, quick):
-    """Run a test on each of these drafts. `make test` runs only those of the level `quick`."""
+    """Run a test on each of these drafts. All but those of the level `quick` are left to `make soak`."""
     cases = [each if each.stem == quick else soak(each) for each in drafts]
     return pytest.mark.parametrize("draft", cases, ids=lambda draft: f"{draft.parents[2].name}-{draft.stem}")
 
