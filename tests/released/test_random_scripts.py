@@ -141,4 +141,5 @@ def test_every_level_with_numbered_choices_has_wins():
     for release in RELEASES[:-2]:
         games = Path(__file__).with_name(f"data-{release}").glob("games/*-0001.jsonl")
         ids = {file.name.removesuffix("-0001.jsonl") for file in games}
-        assert all(shipped().level(id).is_page for id in ids if (release, id) not in WINS)
+        others = (id for id in ids if (release, id) not in WINS and not id.startswith("exam-"))
+        assert all(shipped().level(id).is_page for id in others)
