@@ -30,7 +30,8 @@ class Keyboard:
 
     A screen can define `takes_text` if it reads text without an input field, and `input_context` if it shows
     several pages that each count as a separate screen. Its `final_keys` are those whose effect cannot be
-    undone. If it has `skip_animation`, keys and clicks call it. If it `edits_text`, typing may repeat.
+    undone. If it has `skip_animation`, keys and clicks call it, and its `_harmful_keys` do no more.
+    If it `edits_text`, typing may repeat.
 
     `guard` is None without a terminal, since scripted keys are never accidental. `clock` must be the clock that
     timestamps events. `hjkl` makes those letters act as arrow keys.
@@ -122,7 +123,8 @@ class Keyboard:
         self.explain("")
         skip_film = getattr(screen, "skip_animation", None)
         repeated, self._last_key = key == self._last_key, key
-        if skip_film is None or not skip_film() or key not in _ONLY_SKIP or typed_ahead:
+        only_skip = *_ONLY_SKIP, *getattr(screen, "_harmful_keys", ())
+        if skip_film is None or not skip_film() or key not in only_skip or typed_ahead:
             return True
         # The player follows the footer's "any key: skip", and has not seen the next round yet.
         return key == "enter" and not repeated and getattr(screen, "takes_moves", False)

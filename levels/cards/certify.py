@@ -12,6 +12,7 @@ from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.cards._drafts import first_draft
+from levels.cards._sprites import sprites_of
 from levels.cards.edits import Edit, edits
 from levels.cards.explain.diagnosis import diagnose, explain
 from levels.cards.lint.dead_parts import dead_parts
@@ -76,7 +77,8 @@ def _problems(night: Night, last_night: Orders, limits: SearchLimits) -> Iterato
             diagnose(night, verdict.attack)
             outcome_table(night, verdict.attack)
             world = verdict.attack.world
-            portraits(night, world.setup.cast, world.view(verdict.attack.states[-1]))
+            for drawn in (portraits, sprites_of):
+                drawn(night, world.setup.cast, world.view(verdict.attack.states[-1]))
         return verdict
 
     most = limits.states * STATE_FACTOR

@@ -28,7 +28,8 @@ _LONGEST_WAIT: Final = 4
 class Trick(NamedTuple):
     """One intervention in a run by the attacking player.
 
-    Makes `move` in place of the move with index `at`. A lie is inserted before it instead.
+    Makes `move` in place of the move with index `at`. A lie is inserted before it instead, and may also
+    come after the last move.
     """
 
     at: int
@@ -48,8 +49,10 @@ class Trick(NamedTuple):
 
     def applied_to(self, trace: Trace) -> Trace:
         """The run that results from this trick. Later tricks are kept as far as they still fit."""
-        old, new = trace.states[self.at + 1], trace.world.after(trace.states[self.at], self.move)
         moves = [*trace.moves[: self.at], self.move]
+        if self.at == len(trace.moves):
+            return board_run(trace.world, moves)
+        old, new = trace.states[self.at + 1], trace.world.after(trace.states[self.at], self.move)
         if "lie" in (self.move.kind, trace.moves[self.at].kind):
             later = _lies_from(trace, self.at + (self.move.kind != "lie"))
             if self.takes_back(trace) and not trace.world.enemy.duplicates:
@@ -61,7 +64,8 @@ class Trick(NamedTuple):
 
     def takes_back(self, trace: Trace) -> bool:
         """Whether this only removes a lie from the run."""
-        return trace.moves[self.at].kind == "lie" and self.move == calm_move(trace.world, trace.states[self.at])
+        is_at_lie = self.at < len(trace.moves) and trace.moves[self.at].kind == "lie"
+        return is_at_lie and self.move == calm_move(trace.world, trace.states[self.at])
 
     def text(self, night: Night, trace: Trace) -> str:
         """An instruction to use this trick, without a full stop."""
@@ -185,6 +189,11 @@ def tricks(trace: Trace) -> Iterator[Trick]:
                     # A lie can be told again, unless that only displaces the first one.
                     if move != made or (move.kind == "lie" and trick.applied_to(trace).moves != trace.moves):
                         yield trick
+    if trace.world.enemy.traitors and trace.ending != "cut" and not trace.failure:
+        with suppress(CodeError):
+            for move in (each for each in _focused(trace.world, trace.states[-1]) if each.kind == "lie"):
+                trace.world.reaction(trace.states[-1], move)
+                yield Trick(len(trace.moves), move)
 
 
 def _focused(world: World, state: State) -> list[Move]:
@@ -237,14 +246,14 @@ def why_not(kind: str, words: Words, trace: Trace) -> str:
     """Why a step of a run has no trick of this kind."""
     if kind == "delay" and (most := trace.world.enemy.holds):
         spent = trace.states[-1].holds == most
-        return "You cannot hold back any more letters." if spent else "No letter can be held back in this step."
+        return "You cannot hold back any more letters." if spent else "No letter can be held back here."
     return {
-        "capture": "No letter can be captured in this step.",
+        "capture": "No letter can be captured here.",
         "delay": f"To delay a letter, you need another to overtake it, or the {words.timer} to outwait.",
-        "copy": "No letter can be copied in this step.",
-        "lie": "No lie can be sent in this step.",
-        "crash": f"Nobody can {words.crash} in this step.",
-    }.get(kind, "You have no move in this step.")
+        "copy": "No letter can be copied here.",
+        "lie": "No lie can be sent here.",
+        "crash": f"Nobody can {words.crash} here.",
+    }.get(kind, "You have no move here.")
 
 
 def crash_before(trace: Trace, at: int, possible: Collection[object]) -> Trick | None:
@@ -348,7 +357,8 @@ def trick_towards(attack: Trace, trace: Trace) -> Trick | None:
     for at, (wanted, made) in enumerate(zip(attack.moves, trace.moves, strict=False)):
         if wanted != made:
             return Trick(at, wanted if _plain(wanted) == _plain(made) else _plain(wanted))
-    return None
+    after = attack.moves[len(trace.moves) :]
+    return Trick(len(trace.moves), after[0]) if after and after[0].kind == "lie" else None
 
 
 def powers_used(trace: Trace) -> Enemy:

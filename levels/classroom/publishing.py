@@ -18,7 +18,14 @@ from levels.io.toml_text import toml_text
 
 DATA: Final = {
     "engine": ("checker/_simulator/js/**/*.js",),
-    "levels": ("pages.toml", "tracks.toml", "campaign/**/*.toml", "codex/*.toml", "war_room/*/*.toml"),
+    "levels": (
+        "pages.toml",
+        "tracks.toml",
+        "format/_art/*.toml",
+        "campaign/**/*.toml",
+        "codex/*.toml",
+        "war_room/*/*.toml",
+    ),
     "tui": ("styles/*.tcss",),
 }
 _TIME: Final = (1980, 1, 1, 0, 0, 0)

@@ -27,7 +27,7 @@ def stake(position: "Position", tables: Stage) -> str:
     # The first board has enough to read, so this waits until the player has changed something.
     if level and level.counts_lines and position.status == "playing" and (best := best_lines(tables)):
         is_open = position.changed and position.run.now.phase == "writing" and _within_reach(position)
-        return f"Short orders earn a star: at most {amount(best, 'lines')} tonight" * is_open
+        return f"Short orders earn a star: at most {amount(best, 'lines')} here" * is_open
     if (
         goal.measure == "none"
         or position.status != "playing"
@@ -87,7 +87,7 @@ def invitation(position: "Position") -> str:
 
     if night and extra(night) <= extra(night - 1):
         return ""
-    which = "it" if position.status == "between" else f"night {night + 1}"
+    which = "it" if position.status == "between" else f"stage {night + 1}"
     best = amount(best_lines(level.stages[night]) or 0, "lines")
     return f"Can you win {which} with {best} instead of {position.score.spent[night]}, for a star?"
 

@@ -17,7 +17,7 @@ ORACLE_WARNING: Final = f"It costs a star. {_PAY_ONCE}"
 HINT_WARNING: Final = f"It may cost a star, unless it tells you nothing new. {_PAY_ONCE}"
 MOVE_WARNING: Final = f"The next hint may give you a move, which costs a star. {_PAY_ONCE}"
 HALF_WARNING: Final = (
-    "The next hint may give you a move. If so, winning this night afterwards earns at most half of its points, "
+    "The next hint may give you a move. If so, winning this stage afterwards earns at most half of its points, "
     "even if you undo or start again."
 )
 FREE_HINT: Final = "This hint is free."
@@ -210,12 +210,12 @@ def long_nights(level: Level, score: Score) -> dict[int, str]:
 
 def _short_orders(level: Level, score: Score) -> Star:
     long = long_nights(level, score)
-    why = "no night's orders are longer than the best known"
+    why = "no stage's orders are longer than the best known"
     if len(long) > 1:
-        why = f"nights {join_words([str(stage + 1) for stage in long], 'and')} can be won with fewer lines"
+        why = f"stages {join_words([str(stage + 1) for stage in long], 'and')} can be won with fewer lines"
     elif long:
         [(stage, comparison)] = long.items()
-        why = f"night {stage + 1} took {comparison}"
+        why = f"stage {stage + 1} took {comparison}"
     return Star("par", not long, why, "short orders")
 
 

@@ -23,6 +23,7 @@ from engine.oracle.question import MAX_STATES, Explanation, SearchLimits, stoppe
 from engine.owner import Owner
 from engine.run import Run
 from levels.cards._drafts import Toggle, drafted, first_draft, starts_drafted, toggles
+from levels.cards._moments import moment
 from levels.cards.edits import Edit, edit_towards, edits, next_edit
 from levels.cards.explain.diagnosis import explain
 from levels.cards.outcome_table import box_towards
@@ -137,7 +138,10 @@ class StandingOrders(Task[OrdersState]):
     def _actions(self, now: OrdersState) -> tuple[Action, ...]:
         """The possible moves, in the order of the options."""
         if now.phase == "attacking" and now.trace:
-            return None, *tricks(now.trace), *toggles(now.trace), *[CLAIM] * self.may_claim(now)
+            found = list(tricks(now.trace))
+            # Lies after the last step come last, since scripts choose the other options by their numbers.
+            within = sum(each.at < len(now.trace.moves) for each in found)
+            return None, *found[:within], *toggles(now.trace), *[CLAIM] * self.may_claim(now), *found[within:]
         if now.phase != "writing":
             return (None,)
         return None, *edits(self.night, now.orders), *[CLAIM] * self.may_claim(now)
@@ -225,12 +229,12 @@ class StandingOrders(Task[OrdersState]):
         if night.futile:
             return "Too early to say: send an attack of your own first."
         if night.impossible and not night.claim:
-            return f"Tonight ends only after your orders have led to {join_names(night.failure_labels)}."
+            return f"This stage ends only after your orders have led to {join_names(night.failure_labels)}."
         if night.level_has_claim and not (now.failed or night.attack_wins):
             return "Too early to say: your orders have not failed yet."
         if self.offers_claim(now) and not self._has_tried(now):
             return "Too early to say: other orders might avoid this failure. Try some, and then claim again."
-        return "Do not give up: tonight can be won."
+        return "Do not give up: this stage can be won."
 
     def why_no_file(self) -> str:
         """Why the orders cannot be saved as a file; "" if they can."""
@@ -272,7 +276,7 @@ class StandingOrders(Task[OrdersState]):
         if night.par and now.trace:
             return Judgement(True, _against_par(now.trace.tricks, night.par))
         if not self._wins(now.orders):
-            broken = "you are right: " * night.claim + "any orders would fail tonight"
+            broken = "you are right: " * night.claim + "any orders would fail here"
             return Judgement(True, "your attack works" if night.attack_wins else broken)
         held = f"{night.words.enemy} tried {runs_text(night, now.orders)}, and your orders held"
         if night.futile:
@@ -378,7 +382,7 @@ class StandingOrders(Task[OrdersState]):
         if now.phase == "won":
             return Hint(tier, "You are done.", free=True)
         if now.phase == "invited":
-            return _run_hint(tier, f"Press {{act}} to play {self.night.words.enemy}.")
+            return _run_hint(tier, f"Press {{act}} to watch a quiet run. Then play {self.night.words.enemy}.")
         if now.phase == "attacking" and now.trace and now.trace.failure:
             return _run_hint(tier, "These letters work. Press {act} to send them.")
         if self.may_claim(now):
@@ -390,7 +394,7 @@ class StandingOrders(Task[OrdersState]):
             return self._attack_hint(now.trace, attack, tier)
         if self.night.futile and now.trace:
             if isinstance(trick := self._best(now), Trick):
-                advice = f"In step {trick.at + 1}: {trick.text(self.night, now.trace)}."
+                advice = f"In {moment(now.trace, trick.at)}: {trick.text(self.night, now.trace)}."
                 return Hint(tier, advice, place=0, label=trick.label, free=True)
             return _run_hint(tier, "Press {act} to send this attack, and see what happens.")
         if not self._knows_a_way(now):
@@ -447,9 +451,9 @@ class StandingOrders(Task[OrdersState]):
         if trick is None:
             return _run_hint(tier, "Give up, and watch how it is done.")
         if tier == 2:
-            return Hint(2, f"Aim for this: {found.consequence} Begin at step {trick.at + 1}.")
+            return Hint(2, f"Aim for this: {found.consequence} Begin at {moment(trace, trick.at)}.")
         which = f" ({box.offer})" if box and box.switch.is_on else ""  # A table shows no step numbers.
-        text = f"In step {trick.at + 1}: {trick.text(self.night, trace)}.{which}"
+        text = f"In {moment(trace, trick.at)}: {trick.text(self.night, trace)}.{which}"
         return Hint(3, text, place=0, label=trick.label)
 
     def reference_answers(self, reference: Reference, done: int, run: Run[Any]) -> Mapping[int, str]:

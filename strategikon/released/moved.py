@@ -1710,6 +1710,9 @@ REMOVED: dict[str, dict[str, tuple[str, str]]] = {
     "levels.session.viewing": {"Viewing": ("sessions", "board")},
     "levels.war_room.session": {"Sandbox": ("sessions", "ANSWERED MOVES")},
     "tui.app": {"StrategikonApp": ("interface", "finish")},
+    "tui.screens.cards._attack": {"Attacking": ("card_keys", "labels")},
+    "tui.screens.cards._editing": {"Editing": ("card_keys", "labels note_command")},
+    "tui.screens.cards._keys": {"OrdersKeys": ("card_keys", "click footer")},
     "tui.screens.generals._drafting": {"DraftEditor": ("screen_members", "typing")},
     "tui.screens.generals._story_line": {"StoryLine": ("screen_members", "end_notice notice say")},
     "tui.screens.generals.board_screen": {
@@ -1724,6 +1727,7 @@ REMOVED: dict[str, dict[str, tuple[str, str]]] = {
     "tui.view.panels.scene": {"Scene": ("panels", "ELASTIC")},
     "tui.view.panels.timeline": {"Timeline": ("panels", "ELASTIC")},
     "tui.view.scenes.knobs": {"Draft": ("tasks", "evidence")},
+    "tui.widgets._scene_view": {"SceneView": ("card_keys", "hides_table switch_table")},
     "tui.widgets.board": {"BoardView": ("interface", "on_tab_line_chosen")},
     "tui.view.protocols.typed_protocol": {"ProtocolDetails": ("protocol_ring", "look legend row")},
 }

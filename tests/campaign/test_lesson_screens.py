@@ -38,4 +38,4 @@ async def test_the_outcome_is_hidden_until_the_letters_are_sent() -> None:
         await game.settled()
         for shown in (False, True):
             await game.pilot.press("enter")
-            assert any("3 : 0" in line.text for line in await game.settled()) == shown
+            assert any("3:0" in line.text for line in await game.settled()) == shown

@@ -51,7 +51,7 @@ def test_each_mistake_is_named(night, design, cause):
     assert cause in diagnose(night, night.verdict(night.wrong[design]).attack).cause
 
 
-@pytest.mark.parametrize(("key", "text"), [("x", "nobody but the drummer"), ("z", "drums now arrives")])
+@pytest.mark.parametrize(("key", "text"), [("x", "nobody but the drummer"), ("z", "The drums came late")])
 async def test_interfering_with_the_first_cue_only_delays_the_drums(tmp_path, key, text):
     async with player(tmp_path) as you:
         you.app.show_board(at_stage("post-office", 2))

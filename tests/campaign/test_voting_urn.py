@@ -67,8 +67,9 @@ def test_the_claim_needs_a_betrayal_that_was_sent():
 
 def test_the_win_shows_the_notes_that_convince_primus():
     [run] = victory_runs(FOUR, FOUR.solution, None)
-    primus = [cells[0] for cells in rows(FOUR, run).values()]
-    assert primus == ["RETREAT", "", "ATTACK", "ATTACK", "2 ATTACK 1 RETREAT", "ATTACK"]
+    primus = {label: cells[0] for label, cells in rows(FOUR, run).items()}
+    votes = [primus[each] for each in ("Caesar", "Primus", "Secundus", "Tertius", "In his urn")]
+    assert votes == ["RETREAT", "", "ATTACK", "ATTACK", "2 ATTACK 1 RETREAT"]
     assert {cells[0] for cells in rows(FOUR, run, 0).values()} == {"", "0 ATTACK 0 RETREAT"}
 
 

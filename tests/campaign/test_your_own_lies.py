@@ -33,13 +33,13 @@ def send(session, *labels):
     session.play(moves.Dispatch())
 
 
-def screen(session):
-    return [plain(line) for line in board_of(session).scene.draw(RenderContext(80, 16)).lines]
+def screen(session, width=80, height=16):
+    return [plain(line) for line in board_of(session).scene.draw(RenderContext(width, height)).lines]
 
 
 def table(session):
     """Label -> cells, for the rows of the Votes section. A general's own order is left out, as on the slide."""
-    rows = board_of(session).scene.sections[1].parts[0].rows
+    rows = board_of(session).scene.content.votes.parts[0].rows
     texts = [[cell.text.strip() for cell in row] for row in rows]
     return {label: "".join(each if len(each) == 1 else "-" for each in cells) for label, *cells in texts}
 
@@ -51,7 +51,7 @@ def test_the_tables_are_those_of_slide_28():
     assert table(session)["vote"] == "?AAARRR"
     send(session, "retreat")
     both = table(session)
-    assert "L5's table" in board_of(session).scene.sections[1].title
+    assert "L5's table" in board_of(session).scene.content.votes.title
     assert [both[f"L{p} got"] for p in range(2, 8)] == [f"{row}│{row}" for row in SLIDE_28]
     assert both["vote"] == "RAAARRR│RAAARRR"
     assert len(set(both["L1 got"].split("│"))) == 2
@@ -78,9 +78,11 @@ def test_a_loyal_general_sees_no_row_early_and_no_traitor_before_dawn():
     session = at_stage(ID, 2)
     assert [label for label, cells in table(session).items() if cells.strip("-")] == ["L2 got"]
     for answer in ("my row of notes", "L1", "retreat"):
-        assert not {"traitor", "retreats"} & {word for line in screen(session) for word in line.split()}
+        assert not {"traitor", "retreats"} & {
+            word for line in screen(session, 120, 30) for word in line.split()
+        }
         send(session, answer)
-    assert "".join(screen(session)).count("traitor") == 2
+    assert "".join(screen(session, 120, 30)).count("traitor") == 2
 
 
 def test_each_wrong_answer_gets_its_own_reason():
@@ -178,7 +180,7 @@ def test_a_students_variant_has_the_same_story(number):
             assert session.playing.model.exposed == [liar]
         if session.stage == 2:
             assert labels[0] == "2"
-            assert f"L{liar} (you)" in "".join(screen(session))
+            assert f"L{liar} (you)" in [each.name for each in board_of(session).scene.content.scene[0].cast]
         send(session, *labels)
 
 

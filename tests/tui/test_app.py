@@ -226,6 +226,7 @@ async def test_stepping_back_and_forward_through_history(small_app: Make) -> Non
         assert status(app) == "This is as far as you have played."
 
 
+@pytest.mark.usefixtures("ring")
 async def test_tab_but_no_digit_switches_panels_and_f1_explains_the_focused_one(small_app: Make) -> None:
     app = small_app(start="lies")
     async with app.run_test(size=SMALL) as pilot:

@@ -333,23 +333,23 @@ _OPENING = (
     ("", 2.5),
     # A faint pays the rider twice. With the two lines swapped, it leaves him unpaid, and no orders can hold.
     ("enter", 3.5),
-    ("enter down s", 1.2),
+    ("down s", 1.2),
     ("enter", 3.5),
     ("i enter", 2.5),
     # The proof: one faint just before a coin, and one just after.
     ("enter enter k 2", 3.0),
-    ("down down down down k 3", 4.5),
+    ("down down down down down k 3 enter", 4.5),
     # Both entries go on a draft page, but a faint leaves half a draft, so the clerk tears it up on waking.
-    ("enter down space down space a down down down down enter", 2.0),
+    ("enter down space enter down space enter a down down down down enter", 2.0),
     ("enter", 4.0),
-    ("enter down down down a end enter", 2.0),
+    ("right a end enter", 2.0),
     ("enter", 5.0),
 )
 """The animation in docs/playing.md: the keys to press, and how many seconds to show the resulting screen."""
 
 
 async def _record_opening() -> str:
-    """An animated SVG of three nights of `pay-once`, in which the orders are broken and repaired."""
+    """An animated SVG of three stages of `pay-once`, in which the orders are broken and repaired."""
     pack = campaign.shipped()
     match = LevelSession(before_encore(pack, pack.level("pay-once")), chapter=chapter_name(pack, "pay-once"))
     screen, frames = PlayScreen(match), []
@@ -365,7 +365,7 @@ async def _record_opening() -> str:
                 screen.animator.advance()
             frames.append((await app.picture(), seconds))
     if match.status == "playing":
-        raise RuntimeError("the keys in _OPENING no longer win the third night of pay-once")
+        raise RuntimeError("the keys in _OPENING no longer win the third stage of pay-once")
     return animated_svg(frames)
 
 

@@ -183,7 +183,7 @@ def _arrow(id: str, key: str, scopes: tuple[Scope, ...]) -> Command:
     )  # fmt: skip
 
 
-_TAB_HELP = "Moves the focus. On a board: the picture, the details below it, then each page of the drawer."
+_TAB_HELP = "Moves the focus. On a board: the scene, the orders, and then each page of the drawer."
 
 _LISTS: tuple[Scope, ...] = (
     "campaign",
@@ -205,7 +205,8 @@ COMMANDS: tuple[Command, ...] = (
             "Sends, decides or submits, as the footer says.",
             "Orders", ("play", "orders"), "dispatch", rank=1),
     Command("cycle", ("space",), "change", "Change the selected value",
-            "Changes the selection to its next value.", "Orders", ("play", "orders"), "set", rank=30,
+            "Changes the selected thing. If it has more than three values, opens a menu of them.",
+            "Orders", ("play", "orders"), "set", rank=30,
             idle=KeyText("There is nothing to change here. {Next-panel} moves on.")),
     _letter("letter-attack", "a", "Set ATTACK", "Sets the selection to ATTACK.",
             KeyText("There is no order to set to ATTACK here.")),
@@ -376,7 +377,7 @@ COMMANDS: tuple[Command, ...] = (
     Command("back-to-fatal", ("u",), "take it back", "Go back to try again",
             "Goes back to your last chance to win, or else one move.", "The game", ("debrief",), rank=1),
     Command("encore", ("E",), "encore", "Play the encore",
-            "Plays the nights of a level that follow its win. If you have not won it, plays all of it.",
+            "Plays the stages of a level that follow its win. If you have not won it, plays all of it.",
             "The game", ("debrief", "campaign"), rank=3),
     Command("twin", ("T", "t"), "related level", "Open the related level",
             "Opens a similar level to compare with this one.",
@@ -442,18 +443,18 @@ COMMANDS: tuple[Command, ...] = (
     _orders("replace-line", "equals_sign", "replace", "Replace the line",
             "Puts another line in the place of the selected one."),
     # Where there is nothing to capture, this still deletes, as it did before "delete-line" existed.
-    _orders("remove", "x", "capture", "Capture the letter",
-            "Captures the selected letter, so that it never arrives.", silent="delete"),
-    _orders("delay", "z", "delay", "Delay the letter",
+    _orders("remove", "x", "lose", "Lose the letter",
+            "Loses the selected letter, so that it never arrives.", silent="delete"),
+    _orders("delay", "z", "hold", "Hold the letter back",
             "Lets something else happen before the letter arrives. A held letter is held longer."),
     _orders("interrupt", "k", "crash", "Crash the process",
-            "Crashes the process between two lines of this step. In its menu, a digit means after that line."),
+            "Crashes the receiver of the selected letter. In its menu, a digit means after that line."),
     _orders("hand-over", "l", "skip the attack", "Let the enemy attack",
             "Skips your attack, at no cost. The enemy shows the simplest one.", rare=True),
     _orders("no-orders", "i", "impossible", "Claim: this cannot be done",
             "Claims that no orders can hold, or no attack can work. A false claim is free here.", rare=True),
     _orders("last-run", "p", "last run", "Switch between the orders and the last run",
-            "Switches between your orders and the last run. The arrows step through a run.", "Looking",
+            "Moves the cursor between your orders and the letters of the last run.", "Looking",
             silent="r"),
     _orders("code", "C", "code", "Show the orders as code",
             "Shows your orders as code, with the terms that programmers use.", "Looking", silent="c"),
@@ -513,7 +514,7 @@ COMMANDS: tuple[Command, ...] = (
             "Returns to the editor, at the selected step's code. In an answer, asks about the chosen link.",
             "Orders", ("page-run",), rank=2),
     Command("who-held-what", ("t",), "table", "Switch to the next view of the run",
-            "Shows another view of the run, such as its code or its clients.", "Looking",
+            "Shows another view of the run, such as its chart, its code or its clients.", "Looking",
             ("orders", "page-run"), rank=3),
     Command("jump-back", ("B", "b", "backspace"), "return", "Return from a jump",
             "Returns to the previous answer, or to the step from which you jumped.", "Time",

@@ -4,6 +4,7 @@ import re
 
 from textual._context import active_app
 from textual.content import Content
+from textual.style import Style
 
 from levels.key_text import fill_keys
 from tui.view.panels.glyphs import UNICODE
@@ -27,11 +28,11 @@ _INKS = {
 
 
 def keys_line(*pairs: tuple[str, str]) -> Content:
-    """A line of (key, label) pairs, for the bottom of a dialog."""
-    parts: list[tuple[str, str]] = []
-    for key, words in pairs:
-        parts += [(key, "$gold bold"), (f" {words}   ", "$muted")]
-    return Content.assemble(*parts)
+    """A line of (key, label) pairs, for the bottom of a dialog. Each pair carries its key, for a click."""
+    return Content("").join(
+        Content.assemble((key, "$gold bold"), (f" {words}   ", "$muted")).stylize(Style.from_meta({"key": key}))
+        for key, words in pairs
+    )
 
 
 def styled_line(line: InkLine) -> Content:

@@ -229,7 +229,8 @@ class Ink:
 
     A name is a tone plus any of `bold`, `under` and `chosen`, in any order: "attack bold chosen". `chosen` adds
     the cursor's background, or reverse video if there are too few colours. `solid` makes the tone a cell's
-    background. So does `edge`, for the cell's brackets, which are seen only without colour.
+    background. So does `edge`, for the cell's brackets, which are seen only without colour. `on-gold`
+    and its like name a background, for the lower half of a sprite's cell.
     """
 
     theme: str
@@ -261,7 +262,8 @@ def _style(theme: str, depth: Depth, name: str) -> Style:
     if depth == "sixteen" and chosen:
         # Use a single colour, since a reversed multicoloured line is unreadable.
         return Style(color=roles.text, bgcolor=roles.panel, reverse=True) + weight
-    background = roles.chosen if chosen else roles.panel
+    below = next((word.removeprefix("on-") for word in words if word.startswith("on-")), "")
+    background = getattr(roles, _ROLE[below]) if below in _ROLE else roles.chosen if chosen else roles.panel
     return Style(color=getattr(roles, _ROLE[tone]), bgcolor=background) + weight
 
 

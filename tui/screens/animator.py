@@ -24,6 +24,7 @@ class _Animation:
     done: Callable[[], None]
     started: float
     timer: Timer | None
+    is_smooth: bool
     tick: int = 0
 
 
@@ -49,18 +50,27 @@ class Animator:
     def running(self) -> bool:
         return self._animation is not None
 
-    def play(self, ticks: int, show: Callable[[int], None], done: Callable[[], None]) -> None:
-        """Call `show` with each tick, and then `done`, which is also called if the animation is cut short."""
+    def play(
+        self, ticks: int, show: Callable[[int], None], done: Callable[[], None], *, smooth: bool = False
+    ) -> None:
+        """Call `show` with each tick, and then `done`, which is also called if the animation is cut short.
+
+        A `smooth` animation has twice as many frames a second, and leaves some out if the machine is too slow.
+        """
         self.finish()
-        timer = None if self.manual else self._screen.set_interval(TICK, self.advance)
-        self._animation = _Animation(ticks, show, done, monotonic(), timer)
+        timer = None if self.manual else self._screen.set_interval(TICK / 2 if smooth else TICK, self.advance)
+        self._animation = _Animation(ticks, show, done, monotonic(), timer, smooth)
         show(0)
 
     def advance(self) -> None:
         if (animation := self._animation) is None:
             return
+        elapsed = 0 if self.manual else monotonic() - animation.started
         animation.tick += 1
-        if not self.manual and monotonic() - animation.started - animation.tick * TICK >= MAX_LAG_SECONDS:
+        if animation.is_smooth:
+            # A recording has a frame for each `TICK`.
+            animation.tick = animation.tick + 1 if self.manual else max(animation.tick, int(2 * elapsed / TICK))
+        if elapsed - animation.tick * TICK >= MAX_LAG_SECONDS:
             self.finish()
         elif animation.tick < animation.ticks:
             animation.show(animation.tick)

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 
-from textual import events
 from textual.app import ComposeResult
 from textual.widgets import Static
 
@@ -28,12 +27,6 @@ class Confirm(Dialog[bool]):
         with titled_box(self._title):
             yield Static(prose(self._text))
             yield Static(keys_line(*self.KEYS), classes="keys")
-
-    def on_click(self, event: events.Click) -> None:
-        """A click on a key or its label is the same as pressing the key."""
-        offset = event.get_content_offset(self.query_one(".keys"))
-        if offset is not None and offset.x < keys_line(*self.KEYS).cell_length:
-            self.dismiss(offset.x < keys_line(self.KEYS[0]).cell_length)
 
     def action_answer(self, yes: bool) -> None:
         self.dismiss(yes)

@@ -42,7 +42,7 @@ class Notice(Dialog[None]):
         return (("enter", self._close),)
 
     def on_click(self, event: events.Click) -> None:
-        if event.widget is self or (event.widget is not None and event.widget.has_class("keys")):
+        if event.widget is self:
             self.dismiss(None)
 
 

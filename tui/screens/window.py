@@ -1,6 +1,6 @@
 """Base classes for dialogs."""
 
-from typing import TYPE_CHECKING, TypeVar, cast
+from typing import TYPE_CHECKING, Final, TypeVar, cast
 
 from textual import events, on
 from textual.await_complete import AwaitComplete
@@ -16,6 +16,8 @@ if TYPE_CHECKING:
     from tui.app import StrategikonApp
 
 Result = TypeVar("Result")
+_KEY_NAMES: Final = {"esc": "escape"}
+"""A key as a dialog names it -> Textual's name."""
 
 
 def titled_box(title: str | Content, classes: str = "") -> Vertical:
@@ -62,6 +64,12 @@ class Dialog(ModalScreen[Result]):
     def on_key(self, event: events.Key) -> None:
         """Tell the player if a key has no effect."""
         self.game.keyboard.explain_if_unused(event)
+
+    def on_click(self, event: events.Click) -> None:
+        """A click on a key or its label is the same as pressing the key."""
+        key = event.style.meta.get("key", "")
+        if self.is_active and key.isascii() and key.isalnum():
+            self.app.simulate_key(_KEY_NAMES.get(key, key))
 
     def dismiss(self, result: Result | None = None) -> AwaitComplete:
         """Close this dialog if it is the topmost screen; see `ClosesOnce`."""

@@ -182,7 +182,7 @@ class Worker:
                     except Refused as error:
                         refused = error
                 # A step builds its board and scene on first use, which must not be on the UI thread.
-                board = board_of(steps[-1])
+                board = board_of(steps[-1]).framed
                 _ = board.scene, steps[-1].debrief and review_of(steps[-1].debrief)
                 if prepare is not None:
                     prepare(board)

@@ -5,7 +5,7 @@ in capitals (ATTACK, RETREAT) so that a screen can colour them.
 """
 
 from collections.abc import Callable, Hashable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Literal
 
 from levels.stage.snapshot import MoveKind
@@ -102,6 +102,7 @@ class Board:
         fresh: whether the player has yet to make a move in this stage.
         turn: identifies the pending choices: it changes with a dispatch, but not with a draft.
         build_scene: builds `scene` lazily, because plain mode does not need it.
+        build_frame: the same for the scene of `framed`.
         intro: the introduction, on the first stage of a level that has no briefing.
         story: the introduction to this stage; "" if the level has none, or showed it in a briefing.
         terms: what a mistake costs, such as "Trying is free"; "" in a level without `[score] free`.
@@ -127,8 +128,16 @@ class Board:
     story: str = field(default="", compare=False)
     costly: bool = field(default=False, compare=False)
     stake: str = field(default="", compare=False, kw_only=True)
+    build_frame: Callable[[], Scene | None] | None = field(
+        default=None, compare=False, repr=False, kw_only=True
+    )
 
     @property
     def scene(self) -> Scene | None:
         """The interactive picture; None if the main panel is shown instead."""
         return self.build_scene() if self.build_scene else None
+
+    @property
+    def framed(self) -> "Board":
+        """The board as the play screen shows it: a ring of tents is replaced by the frame."""
+        return replace(self, build_scene=self.build_frame, build_frame=None) if self.build_frame else self

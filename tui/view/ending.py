@@ -69,7 +69,7 @@ def ending(step: Step) -> Ending:
     lesson = task_lesson(position.turns.model, position.run) if won else None
     if position.status == "between":
         here = level.stages[stage].text
-        title = f"{'Night' if level.has_nights else 'Stage'} {stage + 1} of {len(level.stages)} won"
+        title = f"Stage {stage + 1} of {len(level.stages)} won"
         if praise := par.short_orders(position):
             title += f": {praise}"
         texts.append("\n".join(repair_lines(position.repaired)) if position.repaired else "")

@@ -46,6 +46,7 @@ def build_board(position: Position, snapshot: Snapshot) -> Board:
     plain, level, viewing = boards.board(snapshot), position.level, position.viewing
     # After a claim the picture shows an example, not the try that the player gave up.
     stale = ("messages", "votes", "facts") if snapshot.claimed else ()
+    scene = cache(plain.build_scene or (lambda: _scene(position, snapshot, plain)))
     board = replace(
         plain,
         header=replace(plain.header, subtitle=level.subtitle if level else ""),
@@ -59,7 +60,8 @@ def build_board(position: Position, snapshot: Snapshot) -> Board:
         costly=snapshot.costly,
         stake="" if viewing else snapshot.stake,
         fresh=position.tree.newest.number == 0 and not snapshot.over,
-        build_scene=cache(plain.build_scene or (lambda: _scene(position, snapshot, plain))),
+        build_scene=scene,
+        build_frame=cache(lambda: _framed(scene(), position, snapshot, only_tents=True)),
     )
     if isinstance(viewing, Recording):
         return replay_board(viewing, position, board)
@@ -68,11 +70,18 @@ def build_board(position: Position, snapshot: Snapshot) -> Board:
 
 def _scene(position: Position, snapshot: Snapshot, board: Board) -> Scene | None:
     scene, table = scenes.build(snapshot, board), position.level and position.level.board
-    if scene is None or not (table and table.overview):
-        return scene
-    from tui.view._overview.build import with_overview
+    return _framed(scene, position, snapshot) if table and table.overview else scene
 
-    return with_overview(scene, snapshot)
+
+def _framed(
+    scene: Scene | None, position: Position, snapshot: Snapshot, only_tents: bool = False
+) -> Scene | None:
+    """A ring of tents always gets the frame. Other scenes get it only in a level that asks for the overview."""
+    if scene is None or (only_tents and (snapshot.task or scene.HAS_OVERVIEW)):
+        return scene
+    from tui.view._frame.generals.build import framed
+
+    return framed(scene, snapshot, position.has_failed and "claim" in snapshot.moves, only_tents)
 
 
 def _story(position: Position) -> str:

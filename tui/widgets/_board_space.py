@@ -69,7 +69,7 @@ class BoardSpace:
     def stays_open(self) -> bool:
         """Whether the pinned pages are shown even if the player has not opened the drawer."""
         size, scene = self.size, self._view.stage.scene
-        if self._view.has_class(OWN_PANELS):
+        if self._view.has_class(OWN_PANELS) or (scene and scene.HAS_OVERVIEW):
             return False
         return is_large(size) and size.width - drawer_width(size) >= (scene.ROOMY_WIDTH if scene else 0)
 
@@ -142,7 +142,9 @@ class BoardSpace:
         """The lines for the story and the hand. They keep their room, so that the scene stays in place."""
         view = self._view
         opening = max(2, view.story.height_for(width, view._board.story))
-        story, total = self._reserved.get(width, (opening, opening + 1))
+        # A frame has better use for the empty line above the rule.
+        gap = 0 if view.stage.scene and view.stage.scene.HAS_OVERVIEW else 1
+        story, total = self._reserved.get(width, (opening, opening + gap))
         most = DETAIL_HEIGHT + 1 if view.stage.scene else self.hand_height
         selection = min(self.hand_height, most)
         total = max(total, story + selection, story + min(self._heights.get(("#hand", width), 0), most))

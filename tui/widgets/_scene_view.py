@@ -30,7 +30,7 @@ class SceneView(PanelView):
     def __init__(self, moved: Callable[[], None] = lambda: None) -> None:
         super().__init__()
         self._after_move = moved
-        self.hides_table = self._is_beside_votes = False
+        self.swapped = self._is_beside_votes = False
         self._cover_body: Body | None = None
         self._pending: str | None = None
         self._trail: tuple[tuple[Place, int, int], ...] = ()
@@ -48,8 +48,9 @@ class SceneView(PanelView):
             self._cover_body, self._pending = body, pending
             self._redraw()
 
-    def switch_table(self) -> None:
-        self.hides_table = not self.hides_table
+    def swap(self, swapped: bool) -> None:
+        """Give a frame's Orders the room of its scene, or take it back."""
+        self.swapped = swapped
         self._redraw()
 
     def set_beside_votes(self, is_beside: bool) -> None:
@@ -59,7 +60,7 @@ class SceneView(PanelView):
             self._redraw()
 
     def _draw(self, body: Body, room: RenderContext) -> Drawing:
-        room = replace(room, hides_table=self.hides_table or self._is_beside_votes)
+        room = replace(room, hides_table=self._is_beside_votes, swapped=self.swapped)
         if self._cover_body is not None:
             cover = drawn(self._cover_body, replace(room, cursor=None))
             return Drawing(cover.lines, [spot for spot in cover.spots if spot.node is not None])
@@ -102,6 +103,21 @@ class SceneView(PanelView):
         if self.cursor != before:
             self._trail = trail
         return moved
+
+    def move_far(self, way: int) -> None:
+        """In a frame, the cursor stays in its panel."""
+        if self.scene and self.scene.HAS_OVERVIEW and self.cursor:
+            self.select((min if way < 0 else max)(at for at in self.choices if at[1] == self.cursor[1]))
+        else:
+            super().move_far(way)
+
+    def _changes_at_one_click(self) -> bool:
+        return self.row is not None and self.row.state == "open"
+
+    def _wheel(self, by: int) -> None:
+        """A frame always fits, so the wheel moves through its rows."""
+        if not self.scroll_lines(by) and self.scene and self.scene.HAS_OVERVIEW:
+            self.move(0, by)
 
     def _moved(self) -> None:
         self._trail = ()

@@ -93,7 +93,7 @@ class BoardView(Widget):
         first = not self._board.panels
         if (board.story, board.rules, board.header.level) != self._stage_key or not scene:
             self._space.release_lines()
-            self.stage.hides_table = False
+            self.stage.swapped = False
         self._board, self._pending = board, None
         main, self._below, panels, covers = parts_of(board)
         self._home = "#hand" if self._below and self._below.first else "#scene"

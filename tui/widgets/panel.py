@@ -12,6 +12,7 @@ from textual.geometry import Offset, Region
 from textual.message import Message
 from textual.strip import Strip
 
+from tui.view._frame.description import SELECT_ONLY
 from tui.view.board import Panel
 from tui.view.board_queries import choices_of
 from tui.view.panels.body import Body, RenderContext, Row, drawn
@@ -443,12 +444,19 @@ class PanelView(Selectable):
         return self.outer_size == region.size and self._key is not None and self._key[:2] == self._room
 
     def on_mouse_scroll_down(self, event: events.MouseScrollDown) -> None:
-        self.scroll_lines(1)
+        self._wheel(1)
         event.stop()
 
     def on_mouse_scroll_up(self, event: events.MouseScrollUp) -> None:
-        self.scroll_lines(-1)
+        self._wheel(-1)
         event.stop()
+
+    def _wheel(self, by: int) -> None:
+        self.scroll_lines(by)
+
+    def _changes_at_one_click(self) -> bool:
+        """Whether a click changes the row that it selects. In the drawer, that takes a second one."""
+        return False
 
     def on_click(self, event: events.Click) -> None:
         if self.panel is None:
@@ -466,7 +474,7 @@ class PanelView(Selectable):
         if spot.at in self._choices:
             self.select(spot.at)
         sets = spot.sets or self.sets
-        if again or sets:
+        if sets != SELECT_ONLY and (again or sets or self._changes_at_one_click()):
             self.post_message(self.Pressed(self.panel.id, self.place, sets))
 
     def _spot(self, event: events.Click) -> Spot | None:

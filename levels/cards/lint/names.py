@@ -149,9 +149,8 @@ class _Reader:
             it = Process(frozenset([figure.role])) if figure.role else None
             scope = {**outside, "it": self.meaning(figure.each.body[0], outside) if figure.each else it}
             notes = (code for when, text in figure.notes for code in (when, *_parts(text)))
-            yield from (
-                (code, scope) for code in (figure.each, figure.happy, *notes, *_parts(figure.name)) if code
-            )
+            codes = figure.each, figure.happy, *notes, *(when for when, _ in figure.sprites)
+            yield from ((code, scope) for code in (*codes, *_parts(figure.name)) if code)
 
     def meaning(self, node: ast.AST, scope: Scope) -> Meaning:
         match node:

@@ -197,12 +197,17 @@ class Definitions:
                 for index, (when, text) in enumerate(table.notes)
                 for place in [(*path, "notes", index)]
             )
+            sprites = (
+                (parsed(parse_expression, when, words, (*path, "sprites", index)), name)
+                for index, (when, name) in enumerate(table.sprites)
+            )
             yield Figure(
                 parsed(parse_template, table.name or "", words, (*path, "name")),
                 table.role and known(table.role, self.roles, "role", (*path, "role")),
                 expression(table.each, *path, "each"),
                 expression(table.happy, *path, "happy"),
                 tuple(notes),
+                tuple(sprites),
             )
 
     def block(self, name: str, path: Path) -> Block:

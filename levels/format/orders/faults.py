@@ -21,8 +21,6 @@ def rule_of(faults: FaultsTable, setups: Sequence[Setup], words: Words) -> str:
     setup = setups[0]
     parts = [*_traitors(faults, setup, words), *_letters(faults, setup, words)]
     parts += *_late_starts(faults, words), *_crashes(setup, words)
-    if limit := _lie_limit(setups):
-        parts.append(f"checked up to {limit}")
     return " ".join(f"{upper(each)}." for each in parts) or "Every letter arrives on time."
 
 
@@ -129,8 +127,6 @@ def _banned_lies(faults: FaultsTable) -> Iterator[str]:
         yield "repeat letters"
     if not faults.copies:
         yield "copy a sealed letter"
-    if faults.on_time:
-        yield "write early or late"
 
 
 def bounds_text(night: Night, orders: Orders | None = None) -> str:

@@ -61,6 +61,7 @@ class Figure:
     each: Code | None
     happy: Code | None
     notes: tuple[tuple[Code, Template], ...]
+    sprites: tuple[tuple[Code, str], ...] = ()
 
 
 class OutcomeRow(NamedTuple):

@@ -4,6 +4,7 @@ from typing import Annotated, Any, Final, Literal, Self
 
 from pydantic import Field, StringConstraints, model_validator
 
+from levels.format._art import SpriteName
 from levels.format.field_types import Id, Label, Prose, Sentence, Table, Title
 from levels.format.level import Head, Hint, LevelText, Outline
 from levels.io.problems import report
@@ -134,6 +135,11 @@ class FigureTable(Table):
     happy: str | None = Field(None, description="When the figure looks happy.")
     notes: Annotated[tuple[tuple[str, Label], ...], Field(max_length=12)] = Field(
         (), description="Pairs of a condition and a text to show with the figure."
+    )
+    sprites: Annotated[tuple[tuple[str, SpriteName], ...], Field(max_length=12)] = Field(
+        (),
+        description="Pairs of a condition and a sprite. The first that holds is drawn. Default: the sprite "
+        "that is named after the role, or else a person.",
     )
 
     @model_validator(mode="after")

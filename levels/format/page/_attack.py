@@ -13,6 +13,7 @@ from engine.checker.parse.program import Program
 from engine.checker.search.rounds.forgery import situations
 from engine.checker.setup import Setup
 from engine.grammar import quantity
+from levels.format._art import SpriteName
 from levels.format.field_types import Prose, Sentence, Table, Title
 from levels.format.orders.mistakes import known, refuse
 from levels.format.orders.tables import Names
@@ -31,12 +32,18 @@ class ForecastTable(Table):
     survived: Sentence = Field(description="Shown after an attack that fails.")
     lie: str = Field(description="The kind of letter that carries the number.")
     offers: tuple[Annotated[int, Field(ge=0, le=MAX_LIE)], ...] = Field(
-        min_length=1, description="The numbers that `space` goes through. Others can be typed."
+        min_length=1, description="The numbers that `space` offers. Others can be typed."
     )
     letters: dict[str, Title] = Field(description="The kinds of letter in Messages, each with its heading.")
     votes: str = Field(description="A receiver's dictionary of what it has heard, by sender.")
     pick: str = Field(description="A receiver's dictionary that has its choice under its own name.")
     deeds: dict[str, Title] = Field(description="The words for each deed in Outcome. Its value follows them.")
+    orders: tuple[tuple[Title, tuple[Sentence, ...]], ...] = Field(
+        (), description="The protocol in plain words, for Orders: pairs of a heading and its lines."
+    )
+    sprites: tuple[SpriteName, SpriteName] | None = Field(
+        None, description="What is at stake: its sprite, and that after an attack which works."
+    )
 
 
 class AttackTable(Table):

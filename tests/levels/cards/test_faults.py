@@ -96,25 +96,26 @@ def test_the_rule_says_who_starts_only_after_earlier_letters(name, restriction):
     assert "".join(re.findall(r"[A-Z][^.]* starts\.", NIGHTS[name].rule)) == restriction
 
 
-def test_nights_of_a_level_that_state_the_same_rule_have_the_same_enemy():
+def test_nights_of_a_level_that_state_the_same_rule_and_details_have_the_same_enemy():
     """“One traitor” is anybody in tonight's cast, and `first` only chooses which run is shown."""
     enemies = {}
     for name, night in NIGHTS.items():
         faults = night.faults.model_dump(exclude={"first", "suspects"})
-        assert enemies.setdefault((name.rpartition("-")[0], night.rule), faults) == faults, name
+        assert (
+            enemies.setdefault((name.rpartition("-")[0], night.rule, *details_of(night)), faults) == faults
+        ), name
 
 
-def test_the_rule_states_the_limit_on_lies_that_the_search_has_and_the_win_reports():
+def test_the_details_state_the_limit_on_lies_that_the_search_has_and_the_win_reports():
     limited = []
     for name, night in NIGHTS.items():
         searched = [each.searched.enemy.lies for each in night.setups if each.searched and each.enemy.traitors]
         if night.faults.traitors and night.faults.lies == "any":
             limit = f"up to {min(searched)} lies"
-            assert f"Checked up to {min(searched)} lies." in night.rule, name
+            assert f"The search covers every run with {limit}" in " ".join(details_of(night)), name
             assert runs_text(night).startswith(f"every run with {limit}"), name
             limited.append(name)
-        else:
-            assert "The check covers" not in night.rule, name
+        assert "check" not in night.rule.lower(), name
     assert {"the-urn-2", "chain-of-seals-4"} <= set(limited)
 
 

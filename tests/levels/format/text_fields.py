@@ -62,7 +62,7 @@ WORDING = fields(
     PuzzleTable="story",
     EdgeCaseTable="means",
     AttackTable="goal story simplifies broken hints so_far prompt guide",
-    ForecastTable="intro rule survived letters deeds",
+    ForecastTable="intro rule survived letters deeds orders",
 )
 
 CODE = fields(
@@ -70,7 +70,7 @@ CODE = fields(
     CardTable="code",
     GoalTable="never at_the_end each",
     DiagnosisTable="when",
-    FigureTable="each happy",
+    FigureTable="each happy sprites",
     OutcomeTable="columns",
     OutcomeRowTable="each steps",
     EnemyTable="captures_only holds_only lies_only constants",
@@ -130,7 +130,7 @@ NAMES = fields(
     RecordsTable="best par measures",
     PageHint="goal",
     AttackTable="traitors without quiet",
-    ForecastTable="lie votes pick",
+    ForecastTable="lie votes pick sprites",
     WeatherTable="victims deaths bounds",
     SituationTable="away",
 )

@@ -4,8 +4,10 @@ import re
 from collections.abc import Iterator
 from unittest.mock import patch
 
-from tests.tui.screens.reference_keys import ARROWS, routes
+from levels.format.campaign import shipped
+from tests.tui.screens.hands import ARROWS, routes
 from tui.screens.generals.play import PlayScreen
+from tui.view.campaign.cards import main_path
 from tui.view.panels.body import RenderContext
 from tui.view.panels.canvas import Canvas
 from tui.view.panels.cells import cell_len
@@ -72,12 +74,13 @@ def repeated(texts: dict[str, str]) -> Iterator[str]:
 
 def misdirected(view: PanelView) -> Iterator[str]:
     """The arrows reach every choice, and each moves in its own direction."""
-    reached, start = [at for at, _ in routes(view)], view.cursor
+    reached, start, scene = [at for at, _ in routes(view)], view.cursor, getattr(view, "scene", None)
     # The board of standing orders has two views, and a key of its own switches between them.
     choices = {at for at in view.choices if not isinstance(view.scene, OrdersScene) or at[1] == start[1]}
     if missing := choices - set(reached):
         yield f"the arrows do not reach {sorted(missing)}"
-    for at in reached:
+    # In a frame, the arrows go round all the choices in order.
+    for at in () if scene and scene.HAS_OVERVIEW else reached:
         view._cursor, view._trail = at, ()
         spots = view.panel.body.draw(RenderContext(*view.content_size, cursor=at)).spots
         for key, (dx, dy) in ARROWS.items():
@@ -86,9 +89,6 @@ def misdirected(view: PanelView) -> Iterator[str]:
                 [(spot.x + spot.width / 2) * dx + spot.y * dy for spot in spots if spot.at == each]
                 for each in (at, target)
             )
-            if dx and target and at[1] and isinstance(view.scene, OrdersScene) and not view.scene.boxes:
-                # While a run is watched, left and right go back and forth in time.
-                here, there = [at[0] * dx], [target[0] * dx]
             if here and there and sum(there) / len(there) <= sum(here) / len(here):
                 yield f"{key} from {at} goes to {target}, which is not in that direction"
     view._cursor = start
@@ -96,9 +96,12 @@ def misdirected(view: PanelView) -> Iterator[str]:
 
 def complaints(screen: PlayScreen, moment: str) -> Iterator[str]:
     view, texts = screen.view, parts(screen)
-    yield from cut(screen, texts)
-    yield from overlapped(view.stage)
-    yield from repeated(texts)
+    # The tables of an optional level of cards may be too long for Votes. The chart's key shows them whole.
+    if not isinstance(view.stage.scene, OrdersScene) or screen.match.level.id in main_path(shipped()):
+        yield from cut(screen, texts)
+        yield from overlapped(view.stage)
+    # Orders may repeat a sentence of the rule.
+    yield from repeated({id: text for id, text in texts.items() if id != "#rules" or not screen._in_frame})
     yield from (f"{id} says “{found[0]}”" for id, text in texts.items() if (found := UNDEFINED.search(text)))
     if moment.endswith("won"):
         if _overflows(screen):
@@ -113,7 +116,7 @@ def complaints(screen: PlayScreen, moment: str) -> Iterator[str]:
         return
     level = screen.match.level
     is_loyal = level.stages[screen.match.step.position.stage].player.role == "general"
-    if is_loyal or not level.data.get("board", {}).get("preview"):
+    if is_loyal or not (level.has_nights or level.data.get("board", {}).get("preview")):
         yield from (
             f"{id} forecasts: {found[0]}" for id, text in texts.items() if (found := FORECASTS.search(text))
         )

@@ -5,8 +5,10 @@ from engine.checker._by_hand.rules import attempt, decide
 from engine.checker.seals import seals_in
 from levels.page._attack import words
 from levels.page._attack.options import Item, items, options
+from tests.tui.screens.hands import Mouse
 from tui.screens.menu import Menu
 from tui.screens.pages._attack.forecast import ForecastScreen
+from tui.view._frame.description import SELECT_ONLY
 
 KEYS = {"hold": "z", "lose": "x"}
 
@@ -72,13 +74,30 @@ async def lie(you, decision):
     await you.press("enter")
 
 
+async def _open_letter(you, receiver):
+    screen = you.screen
+    if isinstance(you.hands, Mouse):
+        region = screen.query_one("#page-run").content_region
+        assert you.says("Messages")
+        while not isinstance(you.screen, Menu):  # A click on the count of hidden rows brings them in.
+            spots = [
+                each for each in screen._drawing.spots if each.at[0] == receiver or each.sets == SELECT_ONLY
+            ]
+            spot = max(spots, key=lambda each: each.at[0] == receiver)
+            await you.hands.click(region.x + spot.x + 1, region.y + spot.y)
+    else:
+        await move_to(you, screen.items.index(Item("process", receiver)))
+        await you.press("space")
+
+
 async def break_it(you):
     """Close the story, and play the page's own attack."""
     if isinstance(screen := you.screen, ForecastScreen):
         for each in (each for each in screen.page.target.solution if each.verb == "lie"):
-            await move_to(you, screen.items.index(Item("process", screen.now.names.index(each.words[1]))))
-            await you.press(str(parse_message(each.message).values[0]))
-        await you.press("enter")
+            await _open_letter(you, screen.now.names.index(each.words[1]))
+            await you.hands.pick(you.screen.options.index(str(parse_message(each.message).values[0])))
+        await you.hands.run()
+        await you.settled()
     else:
         await you.press("enter")
         for decision in you.screen.page.target.solution:

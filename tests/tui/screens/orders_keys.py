@@ -1,80 +1,105 @@
-"""Makes any move of standing orders with the keys."""
+"""Makes any move of standing orders with the player's `hands`, and without a shortcut."""
 
 from levels.cards._drafts import drafted
 from levels.cards.edits import Edit
 from levels.cards.lie_switches import switches
 from levels.tasks.orders import CLAIM, label_of
-from tui.screens.cards._attack import REORDER
 from tui.screens.cards.lie_dialog import LieDialog
-from tui.screens.cards.menus import BlockMenu, CardMenu, card_text
-from tui.screens.menu import Menu
+from tui.screens.cards.menus import BlockMenu, CrashMenu, card_text
+from tui.screens.generals._change_menu import ChangeMenu
+from tui.view._frame.cards.letters import entries_of, is_new_letter
+from tui.view._frame.description import Button, command_at
+from tui.view.scenes.orders.attack_words import crash_text
 from tui.view.scenes.orders.listing import place_of
 from tui.view.scenes.orders.run import BOXES
 
-KEYS = {"add": "+", "delete": "-", "change": "space", "up": "<", "down": ">"}
+EDITS = {"add": "Add a line above it", "delete": "Delete it", "up": "Move it up", "down": "Move it down"}
 
 
-async def make_move(player, label, select):
-    """`select` moves the cursor to a position with the arrows."""
+async def make_move(player, label):
     task, now = player.match.turns.model, player.match.run.now
     [action] = [each for each in task.actions(now) if label_of(each) == label]
-    night, scene = task.night, player.screen.board.scene
-    if action == CLAIM or task.is_exhausted(now) or (action is None and scene.boxes):
-        await player.press("i enter" if action == CLAIM else "enter")
-        return
-    if now.phase == "writing" and player.panel.cursor[1]:
-        await player.press("enter")
-    if action is None:
-        await select(place_of(night, night.open[0], 0))
-        await player.press("enter")
+    if action == CLAIM:
+        await player.hands.claim()
+    elif action is None:
+        await _run(player)
     elif isinstance(action, Edit):
-        await select(place_of(night, action.block, action.at))
-        await player.press(KEYS[action.kind])
-        if isinstance(player.screen, CardMenu) and player.screen.gap.at > action.at:
-            await player.press("left")
-        for text in (card_text(night.cards[action.line.card]), night.text(action.line)):
-            await _pick(player, text)
-    elif scene.boxes:
-        await _switch_box(player, action, select)
+        await _edit(player, task.night, action)
+    elif player.screen.board.scene.boxes:
+        await _switch_box(player, action)
     else:
-        await select(scene.run.places[action.at])
-        await player.press("enter")
-        if action.kind == "lie":
-            await _write_lie(player, action)
-            return
-        if isinstance(player.screen, LieDialog):
-            await player.press("tab")
-        if (
-            isinstance(player.screen, Menu | BlockMenu)
-            and action.text(night, now.trace) not in player.screen.options
-        ):
-            await _pick(player, REORDER)
-        await _pick(player, action.text(night, now.trace))
+        await _interfere(player, action)
+        await player.settled()
+        if player.match.drafts:  # A trick that wins waits for enter.
+            await player.hands.run()
+    await player.settled()
 
 
-async def _switch_box(player, trick, select):
+async def _run(player):
+    """An attack that has not worked is given up with a button."""
+    now, give_up = player.match.run.now, Button.for_command("hand-over", "").at
+    if give_up in player.panel.choices and not now.trace.failure:
+        await player.hands.change(give_up)
+        return
+    if command_at(player.panel.cursor):  # Enter would press that button.
+        await player.hands.select(player.screen.board.scene.start())
+    await player.hands.run()
+
+
+async def _edit(player, night, edit):
+    await player.hands.change(place_of(night, edit.block, edit.at))
+    if isinstance(player.screen, ChangeMenu):
+        await _pick(player, EDITS.get(edit.kind) or night.text(edit.line))
+    for text in (card_text(night.cards[edit.line.card]), night.text(edit.line)):
+        if isinstance(player.screen, BlockMenu):
+            await _pick(player, text)
+
+
+async def _interfere(player, trick):
+    run = player.screen.board.scene.run
+    rows = [each for each in entries_of(run, True) if each.step == trick.at]
+    row = max(rows, key=lambda each: (is_new_letter(each) and trick.kind == "lie", bool(each.letter.opens)))
+    await player.hands.change(row.letter.at)
+    if isinstance(menu := player.screen, ChangeMenu):
+        await player.hands.pick(next(at for at, each in enumerate(menu.entries) if _leads_to(each, trick)))
+    if isinstance(player.screen, CrashMenu):
+        text = crash_text(run, run.block(trick.at), trick)
+        await player.hands.pick(next(n for n, e in enumerate(player.screen.options) if e.startswith(text)))
+    elif isinstance(menu := player.screen, ChangeMenu):  # A submenu.
+        await player.hands.pick(next(at for at, each in enumerate(menu.entries) if _leads_to(each, trick)))
+    elif isinstance(player.screen, LieDialog):
+        await _write_lie(player, trick)
+
+
+def _leads_to(option, trick):
+    if trick.kind == "lie":
+        return option.text.startswith("Write a letter")
+    made = getattr(option.choose, "args", ())[:1]
+    return any(each == trick or (isinstance(each, list) and trick in each) for each in made)
+
+
+async def _switch_box(player, trick):
     """Letters that exclude each other share a box. Those that work are sent."""
     trace = player.match.run.now.trace
     [switch] = [each for each in switches(trace) if each.trick == trick]
     same = slice(None if trace.world.enemy.repeats else 2)
     boxes = [each.switch.envelope[same] for each in player.screen.board.scene.boxes]
-    await select((boxes.index(switch.envelope[same]), BOXES))
     while (switch.envelope in drafted(player.match.run.now.trace)) == switch.is_on:
-        await player.press("space")
+        await player.hands.change((boxes.index(switch.envelope[same]), BOXES))
     if player.match.run.now.trace.failure:
-        await player.press("enter")
+        await player.hands.run()
 
 
 async def _write_lie(player, lie):
     dialog, row = player.screen, 0
     while row < len(dialog.parts):
-        part, row = dialog.parts[row], row + 1
-        steps = (part.values.index(dialog.form.lies[lie].get(part.key)) - part.chosen) % len(part.values)
-        await player.strike(*["right"] * steps, "down")
-    await player.press("enter")
+        part = dialog.parts[row]
+        await player.hands.set_part(row, part.values.index(dialog.form.lies[lie].get(part.key)))
+        row += 1
+    await player.hands.run()
 
 
 async def _pick(player, text):
-    if isinstance(player.screen, Menu | BlockMenu):
-        await player.strike(*["down"] * player.screen.options.index(text), "enter")
-        await player.settled()
+    menu = player.screen
+    texts = [each.text for each in menu.entries] if isinstance(menu, ChangeMenu) else menu.options
+    await player.hands.pick(texts.index(text))

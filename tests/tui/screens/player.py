@@ -18,6 +18,7 @@ from levels.player_data.home import Home
 from levels.session import moves, opening
 from levels.session.level_session import LevelSession
 from tests.levels.stages import win
+from tests.tui.screens.hands import Keys
 from tui.app import StrategikonApp
 from tui.screens.campaign.screen import CampaignScreen
 from tui.screens.generals.briefing import BriefingScreen
@@ -76,6 +77,8 @@ class Player:
 
     def __init__(self, app: StrategikonApp, pilot: Pilot[Any]) -> None:
         self.app, self.pilot = app, pilot
+        self.hands = Keys(self)
+        """How the helpers that win a stage work the board."""
 
     # What he does.
 
@@ -155,11 +158,13 @@ class Player:
         raise AssertionError(f"“{words}” never came:\n{self.shown()}")
 
     async def open(self, page: str) -> None:
-        """Press tab until a page of the drawer has the focus."""
+        """Press tab until a page of the drawer has the focus. In the frame, shift+tab leads to all of them."""
+        scene = self.board.stage.scene
+        key = "shift+tab" if scene and scene.HAS_OVERVIEW else "tab"
         for _ in range(len(self.board.drawer.pages) + 2):
             if self.chosen[0] == page:
                 return await self.settled()
-            await self.strike("tab")
+            await self.strike(key)
         raise AssertionError(f"Tab does not lead to {page}:\n{self.shown()}")
 
     def skip_stage(self) -> None:
@@ -184,7 +189,9 @@ class Player:
     async def onwards(self) -> None:
         """From a stage that is won to the next one."""
         assert self.match.status == "between"
-        await self.press(f"enter*{len(self.screen.result.pages) - self.screen.result.page}")
+        for _ in range(len(self.screen.result.pages) - self.screen.result.page):
+            await self.hands.run()
+        await self.settled()
         await self.predict()
 
     async def click(

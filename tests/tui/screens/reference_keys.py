@@ -1,22 +1,22 @@
 """Plays the reference solution of a stage with key presses, finding each choice on the screen."""
 
-from collections.abc import Callable, Iterator
-from unittest.mock import patch
+from collections.abc import Callable
 
 from levels.certification.reference_play import _by_task, _Run
 from levels.format.stage_tables import Reference
 from levels.stage.task import Task
 from levels.tasks.cases import NEXT, Cases
 from levels.tasks.day import END
+from tests.tui.screens.hands import routes
 from tests.tui.screens.orders_keys import make_move
 from tests.tui.screens.player import Player
+from tui.screens.generals._change_menu import ChangeMenu
 from tui.screens.generals._numbers import numbers
+from tui.view._frame.generals.scene import FramedScene
 from tui.view.game_board import board_of
 from tui.view.panels.body import Row
 from tui.view.panels.lines import Place
-from tui.widgets.panel import PanelView
-
-ARROWS = {"down": (0, 1), "right": (1, 0), "up": (0, -1), "left": (-1, 0)}
+from tui.view.tasks.exam import QuestionScene
 
 
 async def win_stage(player: Player) -> None:
@@ -27,7 +27,7 @@ async def win_stage(player: Player) -> None:
         await player.press(f"i {reference.number} enter")
         return
     if reference.claim is not None and match.step.position.claimant is None:
-        await player.press("i enter")
+        await player.hands.claim()
     answers = _by_task if isinstance(match.playing.model, Task) else _Run(reference).answers
     turns = 0
     while match.status == "playing":
@@ -36,9 +36,10 @@ async def win_stage(player: Player) -> None:
         for place, label in answers(match, reference, turns).items():
             await choose(player, place, label)
         if board_of(match).turn == turn:
-            await player.strike("enter")
+            await player.hands.run()
         assert board_of(match).turn != turn, f"Enter does not end the turn:\n{player.shown()}"
         turns += 1
+        assert turns < 200, f"The reference does not win:\n{player.shown()}"
     await player.settled()
 
 
@@ -46,7 +47,10 @@ async def choose(player: Player, place: int, label: str) -> None:
     """Select a choice and set it. In some scenes that also ends the turn."""
     match = player.match
     if match.level.has_nights:
-        await make_move(player, label, lambda at: player.strike(*dict(routes(player.panel))[at]))
+        await make_move(player, label)
+        return
+    if isinstance(player.board.stage.scene, FramedScene | QuestionScene):
+        await _choose_by_hand(player, place, match.batch[place].option(label).label)
         return
     turn, choice = board_of(match).turn, match.batch[place]
     label, alone = choice.option(label).label, len(match.batch) == 1
@@ -82,6 +86,28 @@ async def choose(player: Player, place: int, label: str) -> None:
     raise AssertionError(f"No key sets {label!r} at {place}:\n{player.shown()}")
 
 
+async def _choose_by_hand(player: Player, place: int, label: str) -> None:
+    """Change a letter, a dial or an answer until it has this label."""
+    match, choice = player.match, player.match.batch[place]
+    for _ in range(len(choice.options) + 1):
+        rows = {at: row for at, row in player.board.stage.choices.items() if row.place == place}
+        is_shown = any(row.value == label and not row.sets for row in rows.values())
+        if match.drafts.get(place) == label or is_shown or (not rows and choice.option(None).label == label):
+            return
+        offering = (
+            at
+            for at, row in rows.items()
+            if label in ([row.sets or row.turns] if row.sets or row.turns else row.options)
+        )
+        at = next(offering, None)
+        assert at, f"Nothing offers {label!r} at {place}:\n{player.shown()}"
+        await player.hands.change(at)
+        if isinstance(player.screen, ChangeMenu):
+            await player.hands.pick(rows[at].options.index(label))
+        await player.predict()
+    raise AssertionError(f"Nothing sets {label!r} at {place}:\n{player.shown()}")
+
+
 def assert_shows(player: Player, text: str) -> None:
     """The text is on the screen, however it is wrapped."""
     assert player.says(text), player.shown()
@@ -92,21 +118,6 @@ def assert_selection_is_visible(player: Player) -> None:
     shown, view = player.shown(), player.panel
     lines = [spot.y - view._top for spot in view._drawing.spots_of(view.cursor)]
     assert any(0 <= y < view.content_size.height for y in lines), f"No selection is visible:\n{shown}"
-
-
-def routes(view: PanelView) -> Iterator[tuple[Place, list[str]]]:
-    """Each place that the arrows reach from the cursor, nearest first, with the keys that lead there."""
-    queue, seen = [(view.cursor, [])] if view.cursor else [], {view.cursor, None}
-    trails = {view.cursor: getattr(view, "_trail", ())}
-    for at, keys in queue:
-        yield at, keys
-        # A copy of the view would have no size, on which the layout depends.
-        with patch.multiple(view, create=True, _cursor=at, _trail=trails[at]):
-            for key, direction in ARROWS.items():
-                if (target := view.neighbour(*direction)) not in seen:
-                    seen.add(target)
-                    trails[target] = view.trail_after(*direction) if hasattr(view, "trail_after") else ()
-                    queue.append((target, [*keys, key]))
 
 
 async def _select(player: Player, wanted: Callable[[Row], bool]) -> bool:

@@ -12,7 +12,7 @@ from textual import events
 
 from levels.session.session import Session
 from tests.earlier_levels import earlier_pack
-from tests.tui.screens.cards.test_standing_orders import NIGHTS
+from tests.tui.screens.cards.test_standing_orders import FIRST_WIN
 from tests.tui.screens.generals.test_oracle import quick, until
 from tests.tui.screens.player import BriefingScreen, CampaignScreen, Player, PlayScreen, keys, player
 from tui.input.guard import AUTO_REPEAT, InputGuard
@@ -123,7 +123,7 @@ async def test_a_night_is_won_by_one_burst_however_slow_the_moves_are(
 ) -> None:
     monkeypatch.setattr(worker, "HOLD_SECONDS", 0)
     async with typist(tmp_path, start="paymaster") as you:
-        await you.type(NIGHTS[0])
+        await you.type(FIRST_WIN)
         while any(you.app.waiting_keys()):
             await you.type("")
         assert you.match.status == "between"
@@ -132,7 +132,7 @@ async def test_a_night_is_won_by_one_burst_however_slow_the_moves_are(
 @pytest.mark.soak
 async def test_enter_typed_during_the_winning_search_does_not_skip_the_lesson(tmp_path: Path) -> None:
     async with typist(tmp_path, start="paymaster") as you:
-        await you.type(f"{NIGHTS[0]} enter enter")
+        await you.type(f"{FIRST_WIN} enter enter")
         while any(you.app.waiting_keys()):
             await you.type("")
         assert (you.match.status, you.screen.result.page) == ("between", 0)

@@ -7,8 +7,9 @@ import pytest
 from levels.format.campaign import shipped
 from tests.levels.page.ids import ON_A_BOARD
 from tests.soak import soak_except
+from tests.tui.screens.hands import routes
 from tests.tui.screens.player import CampaignScreen, Player, player
-from tests.tui.screens.reference_keys import assert_selection_is_visible, assert_shows, routes, win_stage
+from tests.tui.screens.reference_keys import assert_selection_is_visible, assert_shows, win_stage
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 

@@ -28,6 +28,7 @@ from tests.tui.snapshots.states import (
 )
 from tui.capture.screenshots import MemoryHome
 from tui.view import scenes as scene_package
+from tui.view._frame.generals.scene import FramedScene
 from tui.view.scenes.knobs import KnobScene, PlanView
 from tui.view.tasks.arguments import CaseScene, CaseView
 
@@ -43,6 +44,7 @@ class SceneShot(Shot):
 
     def _check_scene(self, app) -> None:
         scene = app.screen.board.scene
+        scene = scene.source if isinstance(scene, FramedScene) else scene
         assert type(scene.view if isinstance(scene, KnobScene | CaseScene) else scene).__name__ == self.scene
 
 
@@ -114,29 +116,29 @@ SHOTS = {
     "scene-QuorumView-first": SceneShot(board("echo-ready", 2), "i", "enter", scene="QuorumView"),
     "scene-PlannedVotes-first": SceneShot(board("the-fourth-general"), "i", "enter", scene="PlannedVotes"),
     "scene-NightOfBribes-first": SceneShot(board("retreat-to-be-safe", 2), scene="NightOfBribes"),
-    "scene-Ring-menu": Shot(board("broken-wax")),
-    "scene-Ring-seats": Shot(board("retreat-to-be-safe")),
-    "overview-traitor": Shot(board("your-own-lies"), "space"),
-    "overview-traitor-large": Shot(board("your-own-lies"), "space", size=LARGE),
-    "overview-columns": Shot(board("your-own-lies", 2, tried("my row of notes"))),
-    "overview-two-tables": Shot(board("your-own-lies", 2, solved)),
-    "overview-stories-smallest": Shot(board("your-own-lies", 3), "space", size=SMALLEST, ascii=True),
-    "overview-stories": Shot(board("your-own-lies", 3), "space", "up", "right", "right"),
+    "frame-seals": Shot(board("broken-wax")),
+    "frame-seats": Shot(board("retreat-to-be-safe")),
+    "frame-traitor": Shot(board("your-own-lies"), "space"),
+    "frame-orders": Shot(board("your-own-lies"), "tab"),
+    "frame-columns": Shot(board("your-own-lies", 2, tried("my row of notes"))),
+    "frame-two-tables": Shot(board("your-own-lies", 2, solved)),
+    "frame-smallest": Shot(board("your-own-lies", 3), "space", size=SMALLEST, ascii=True),
+    "frame-menu": Shot(board("post-office", 2), "enter", "down", "space"),
     "orders-won-large": SceneShot(board("pay-once", 1, solved), scene="OrdersScene", size=LARGE),
-    "orders-cards": Shot(board("pay-once", 3, tried("run")), "enter", "a", "end"),
-    "orders-running-line": Shot(board("pay-once", 1, tried("run")), *["up"] * 7, "left"),
+    "orders-cards": Shot(board("pay-once", 3, tried("run")), "a", "end"),
+    "orders-running-line": Shot(board("pay-once", 1, tried("run")), "tab", "up"),
     "orders-attack": Shot(board("pay-once", 4), "enter", "z", "z"),
-    "orders-broken": Shot(board("pay-once", 4), "enter", "down", "x"),
-    "orders-repair-large": Shot(board("watchtowers", 2, tried("run")), "enter", size=LARGE),
+    "orders-broken": Shot(board("pay-once", 4), "enter", "down", "x", "enter"),
+    "orders-repair-large": Shot(board("watchtowers", 2, tried("run")), size=LARGE),
     "orders-price": Shot(board("paymaster", 4, solved)),
     "orders-dare": Shot(board("pay-once", 1, tried("run")), "f"),
     "orders-code": Shot(board("pay-once", 3), "c", size=LARGE),
-    "orders-crowded": Shot(board("three-scribes", 2), "enter", "right", "x", "k", "end", "enter"),
-    "orders-number": Shot(board("flight-computers", 3), "enter", "enter", "5", "3", "7"),
+    "orders-crowded": Shot(board("three-scribes", 2), "enter", "x", "down", "k", "end", "enter", "t"),
+    "orders-number": Shot(board("flight-computers", 3), "enter", "end", "space", "5", "3", "7"),
     "orders-two-worlds": Shot(board("the-urn", 4, solved)),
     "orders-table": Shot(board("two-traitors", 1), "enter", "space", "right", "space", "down", "space"),
     "orders-votes": Shot(board("the-voting-urn", 3), "space", "enter"),
-    "orders-rounds": Shot(board("chain-of-seals", 3, tried("run")), "up", "up", "up"),
+    "orders-rounds": Shot(board("chain-of-seals", 3, tried("run")), "t", "up", "up", "up"),
     "orders-lease-large": Shot(board("granary-key", 2), size=LARGE),
     "orders-smallest": Shot(board("pay-once", 4), "enter", "z", "z", "z", "z", size=SMALLEST, ascii=True),
     "page-briefing": Shot(blank_page("treaty")),
@@ -192,14 +194,14 @@ SHOTS = {
     "first-level-chain": Shot(board("one-last-letter", 3), "enter"),
     "first-level-plan": SceneShot(board("one-last-letter", 4), "enter", scene="PlannedLetters", size=LARGE),
     "first-level-claim": Shot(board("one-last-letter", 4), "i", "enter", "space", "enter"),
-    "large-ring": Shot(LIES, size=LARGE),
+    "large-tents": Shot(LIES, size=LARGE),
     "large-paxos": Shot(states.sandbox("paxos"), "enter", "enter", size=LARGE),
     "large-campaign": Shot(size=LARGE),
-    "smallest-ring": Shot(LIES, size=SMALLEST),
+    "smallest-tents": Shot(LIES, size=SMALLEST),
     "ascii-gate": Shot(GATE, ascii=True),
     "ascii-drawer": Shot(LIES, page("messages"), ascii=True),
     "ascii-campaign": Shot(ascii=True),
-    "no-colour-ring": Shot(LIES, colour=False),
+    "no-colour-tents": Shot(LIES, colour=False),
     "no-colour-result": Shot(WON, colour=False),
     "no-colour-help": Shot(LIES, "?", colour=False),
     "theme-parchment": Shot(GATE, theme="strategikon-parchment"),
@@ -249,6 +251,12 @@ SHOTS = {
     "screen-file-errors": Shot(GATE, states.file_errors),
     "screen-too-small": Shot(size=(50, 12)),
 }
+ON_THE_RING = (
+    *(f"scene-Ring-{each}" for each in ("first", "failed", "won")),
+    *(f"drawer-{each}" for each in ("messages", "votes", "outcome")),
+    "ascii-drawer",
+)
+"""These show a small army as the game shows one that is too large for the frame."""
 SLOW = ("orders-number", "page-finale-away", "page-puzzle", "page-run-large-cast", "scene-PokeScene-won")
 """It takes a long search to reach these screens, so `make soak` compares them."""
 
@@ -259,6 +267,8 @@ def test_screen(name, compare, request):
     # Earlier frames matter behind a dialog, and after a key, where they reveal a missing refresh.
     if not name.startswith("screen-") and not any(isinstance(step, str) for step in shot.steps):
         request.getfixturevalue("unpainted")
+    if name in ON_THE_RING:
+        request.getfixturevalue("ring")
     compare(shot)
 
 

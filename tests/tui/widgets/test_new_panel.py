@@ -9,7 +9,7 @@ from tui.view.panels.lines import plain
 from tui.widgets.panel import PanelView
 
 
-async def test_votes_panel_is_drawn_after_a_seat_is_chosen(tmp_path: Path) -> None:
+async def test_votes_panel_is_drawn_after_a_seat_is_chosen(tmp_path: Path, ring: None) -> None:
     level = shipped().level("retreat-to-be-safe")
     app = StrategikonApp(home=Home(tmp_path), pack=shipped(), level=level)
     app.animation_level = "none"

@@ -1,421 +1,274 @@
-"""The keys with which you play the enemy, and attack standing orders."""
+"""The keys with which you play the enemy: each letter has a menu of what you can do to it."""
 
-from collections.abc import Sequence
-from contextlib import suppress
-from dataclasses import replace
+from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from engine.checker.parse.syntax import CodeError
-from engine.grammar import join_names
-from levels.cards.journeys import Journey
+from engine.checker.world.state import Move
+from engine.checker.world.trace import Trace
+from engine.grammar import join_names, upper
+from levels.cards.explain.diagnosis import explain
 from levels.cards.later_tricks import Sequel, sequel
 from levels.cards.lie_form import LieForm
-from levels.cards.tricks import (
-    Trick,
-    crash_before,
-    crash_before_text,
-    longer_hold,
-    next_delay,
-    why_not,
-)
-from levels.key_text import KeyText
+from levels.cards.tricks import Trick, crash_before, longer_hold, next_delay, tricks, why_not
+from levels.key_text import KeyText, template
+from levels.session import moves
 from levels.tasks.orders import Action
 from tui.screens.cards._mode import OrdersMode
 from tui.screens.cards.lie_dialog import LieDialog
 from tui.screens.cards.menus import CrashMenu, Gap
-from tui.screens.menu import Menu
-from tui.view.panels.lines import wrap
-from tui.view.scenes.orders.attack_words import (
-    crash_after_sending,
-    crash_keys,
-    crash_text,
-    landing_text,
-    letter_text,
-)
-from tui.view.scenes.orders.run import OUTCOME, Run
-from tui.widgets.status import StatusLine
-
-if TYPE_CHECKING:
-    from tui.screens.generals.play import PlayScreen
+from tui.screens.generals._change_menu import Option
+from tui.view._frame.cards.letters import LETTERS, is_new_letter
+from tui.view.scenes.orders.attack_words import crash_keys, crash_text, letter_text
+from tui.view.scenes.orders.run import Run
 
 TRICKS: Final = {"remove": "capture", "delay": "delay", "interrupt": "crash"}
 """Command id -> the kind of trick that it makes."""
 REORDER: Final = "Let another letter arrive first…"
-_STATUS_ROWS: Final = 2
 _FEW_REORDERINGS: Final = 3
 """The most reorderings that are listed among other moves. With more, they all move to a submenu."""
 
 
 class Attacking(OrdersMode):
-    def __init__(self, screen: "PlayScreen") -> None:
-        super().__init__(screen)
-        self._chosen: Trick | None = None
-        """The trick that the cursor follows, if others are made along with it."""
-        self._notice = ""
-        """The notice to show once all the tricks of a key press have been made."""
-        self._took_back = False
-        self._delayed: Journey | None = None
-        """The letter that `delay` has just acted on."""
-        self._detour = ""
-        """Why a key acts in another step than the one that was selected."""
+    """Tricks change the run on the board at once. One that would win stays a draft, until enter runs it."""
 
     @property
-    def _step(self) -> int | None:
-        run, cursor = self._scene.run, self._view.stage.cursor
-        return run.frames[cursor[0]].step if run and cursor and cursor[0] < len(run.frames) else None
+    def _run(self) -> Run:
+        assert self._scene.run is not None
+        return self._scene.run
 
     @property
-    def _round(self) -> int:
-        """The round of the selected step, or 0 if it is in none."""
-        trace, step = self._scene.now.trace, self._step
-        round_ = trace.states[step].round if trace and step is not None else 0
-        return round_ if trace and round_ <= trace.world.setup.rounds else 0
+    def _trace(self) -> Trace:
+        return self._run.trace
+
+    @property
+    def _is_drafted(self) -> bool:
+        return bool(self._screen.match.drafts)
+
+    def _tricks(self, step: int | None, *kinds: str) -> list[Trick]:
+        """The possible tricks in a step whose moves are of these kinds. A crash is of the kind "crash"."""
+        here = (each for each in self._actions if isinstance(each, Trick) and each.at == step)
+        return [each for each in here if ("crash" if each.move.crash is not None else each.move.kind) in kinds]
+
+    def commands(self) -> set[str]:
+        return {"cycle", *(each.command for each in self._options() if each.command)}
+
+    def act(self) -> None:
+        night, screen = self._scene.night, self._screen
+        if self._is_drafted:
+            self._controls.send(moves.Dispatch(), partial(self._follow, None))
+        elif self._trace.failure or night.futile:
+            self._make(None)
+        else:
+            cause = template(explain(night, self._trace).cause) or "The orders hold."
+            if not (self._trace.tricks or self._scene.boxes):
+                cause = "Nothing went wrong in this run. Select a letter, and change it with {cycle}."
+            self._controls.replay(lambda: screen.say(KeyText(f"Not yet. {cause}"), "gold"))
+
+    def run(self, id: str) -> None:
+        entry, options = self._entry, self._options()
+        wanted = "remove" if id == "delete-line" else id
+        if id == "cycle" and entry and is_new_letter(entry) and not self._is_drafted:
+            self._write(entry.step)
+        elif id == "cycle" and len(options) == 1 and options[0].text.endswith("…"):
+            options[0].choose()  # It has a menu of its own.
+        elif id == "cycle" and options:
+            self._offer(self._title, options)
+        elif option := next((each for each in options if each.command == wanted), None):
+            option.choose()
+        elif self._is_drafted:
+            self._screen.say(KeyText("This already works. {Act} runs it, and {undo} takes it back."), "gold")
+        elif id == "delay" and entry and entry.journey and entry.journey.held is not None:
+            self._screen.say("That letter is already held, and nothing is left to wait for.", "gold")
+        elif wanted == "remove" and entry and entry.letter.state == "lost":
+            self._screen.say(KeyText("That letter is already lost. {Cycle} can deliver it after all."), "gold")
+        else:
+            refusal = why_not(TRICKS.get(wanted, ""), self._scene.night.words, self._trace)
+            self._screen.say(refusal, "gold")
+
+    # The menu.
 
     @property
     def _title(self) -> str:
-        step = "" if self._step is None else f" in step {self._step + 1}"
-        return self._detour + (f"Your move in round {self._round}" if self._round else f"Your move{step}")
+        step = self._step
+        if step is None or step >= len(self._trace.moves):
+            return "Your move"
+        letter = self._run.journey_ending(step)
+        return upper(letter_text(self._run, letter)) if letter else self._run.sentence(step).removesuffix(".")
 
-    @property
-    def _take_back(self) -> Trick | None:
-        """The trick that removes the lie in the selected step.
+    def _options(self) -> list[Option]:
+        """What the player can do to the selected letter, or at the selected event."""
+        if self._is_drafted:
+            return [Option("Take back your last change", self._screen.do_undo, "undo")]
+        entry, step = self._entry, self._step
+        if step is None or (entry and entry.journey and entry.journey.ended != step):
+            return []  # This letter never arrives.
+        if step == len(self._trace.moves):
+            return list(self._lies(step))
+        return [*self._fates(step), *self._crashes(step), *self._lies(step), *self._timings(step)]
 
-        If that step has neither a lie nor a letter to capture, it removes the last lie before it.
-        """
-        trace, step = self._scene.now.trace, self._step
-        if trace is None or step is None:
-            return None
-        first = step if self._tricks("capture") else 0
-        steps = [at for at in range(step, first - 1, -1) if trace.moves[at].kind == "lie"]
-        return next((each for at in steps for each in self._tricks_in(at, "") if each.takes_back(trace)), None)
+    def _option(self, text: str, *made: Trick, command: str = "") -> Option:
+        return Option(text, partial(self._play, *made), command)
 
-    @property
-    def _held_step(self) -> int | None:
-        """The step whose hold `delay` extends, if it has no other use here.
+    def _fates(self, step: int) -> Iterator[Option]:
+        trace, letter = self._trace, self._run.journey_ending(step)
+        if letter is None or trace.moves[step].kind == "lie":
+            return
+        changed = step if letter.held is None else letter.held
+        plain = Trick(changed, Move("deliver", trace.moves[changed].subject))
+        if trace.moves[changed].crash is None and plain in self._actions:
+            yield self._option("Take back this copy" if letter.is_copy else "Deliver it on time", plain)
+        yield from (self._option("Lose it", each, command="remove") for each in self._tricks(step, "capture"))
+        if longer := longer_hold(trace, step):
+            yield self._option("Hold it longer", *longer, command="delay")
+        elif holds := self._tricks(step, "hold"):
+            yield self._option("Hold it back", holds[0], command="delay")
+        yield from (self._option("Copy it, to arrive twice", each) for each in self._tricks(step, "copy"))
 
-        This may be the previous step, because the cursor moves on after a hold.
-        """
-        trace, step = self._scene.now.trace, self._step
-        if trace is None or step is None or self._tricks("delay"):
-            return None
-        return next((at for at in (step, step - 1) if at >= 0 and trace.moves[at].kind == "hold"), None)
+    def _crashes(self, step: int) -> Iterator[Option]:
+        run, trace, words = self._run, self._trace, self._scene.night.words
+        move = trace.moves[step]
+        if (reaction := run.reactions[step]) is not None:
+            who = run.name(reaction.process)
+            if move.crash is not None and (spared := Trick(step, move._replace(crash=None))) in self._actions:
+                yield self._option(f"Spare {who}", spared)
+            if crashes := self._tricks(step, "crash"):
+                yield Option(f"Make {who} {words.crash}…", partial(self._offer_crashes, crashes), "interrupt")
+        for each in self._tricks(step, "kill"):
+            yield self._option(each.text(run.night, trace), each, command="interrupt")
 
-    @property
-    def _longer_hold(self) -> list[Trick]:
-        """The tricks that extend a hold until the timers run out, or else past whatever can come first."""
-        run, step = self._scene.run, self._held_step or self._step
-        if run is None or step is None:
-            return []
-        letter = run.journey_ending(step)
-        arrival = letter.ended if letter and letter.held == step else None
-        delays = [e for e in self._actions if isinstance(e, Trick) and (e.at, e.kind) == (arrival, "delay")]
-        return longer_hold(run.trace, step) or next_delay(delays, run.trace)[:1]
+    def _lies(self, step: int) -> Iterator[Option]:
+        trace, letter = self._trace, self._run.journey_ending(step)
+        if own := [each for each in self._actions if isinstance(each, Trick) and each.at == step]:
+            for take_back in (each for each in own if each.takes_back(trace)):
+                yield Option("Rewrite it…", partial(self._write, step, take_back=take_back))
+                yield self._option("Take it back", take_back, command="remove")
+        is_seen = letter is not None and letter.envelope.letter in trace.states[step + 1].seen
+        if letter and is_seen and self._tricks(step + 1, "lie"):
+            yield Option("Copy it, and send the copy…", partial(self._write, step + 1, letter.envelope.letter))
+        if self._tricks(step, "lie"):
+            yield Option("Write a letter before this…", partial(self._write, step))
 
-    @property
-    def _delay_target(self) -> Journey | None:
-        """The letter on which `delay` would act in the selected step."""
-        run, step = self._scene.run, self._held_step or self._step
-        possible = self._longer_hold or self._held_step is not None or self._tricks("delay")
-        return run.journey_ending(step) if run and step is not None and possible else None
+    def _timings(self, step: int) -> Iterator[Option]:
+        """The ways to let something else happen first. Without a hold, one of them gets its shortcut."""
+        trace, night = self._trace, self._scene.night
+        others = [
+            each
+            for each in self._tricks(step, "deliver", "release", "timeout", "wake", "bell")
+            if not each.takes_back(trace) and each.move != Move("deliver", trace.moves[step].subject)
+        ]
+        has_hold = any(each.command == "delay" for each in self._fates(step))
+        first = [] if has_hold else next_delay(others, trace)[:1]
+        many = [each for each in others if each.move.kind == "deliver" and each not in first]
+        many = many if len(many) > _FEW_REORDERINGS else []
+        for each in (each for each in others if each not in many):
+            yield self._option(each.text(night, trace), each, command="delay" if each in first else "")
+        if many:
+            yield Option(REORDER, partial(self._offer_reorderings, many))
 
-    @property
-    def _holds(self) -> bool:
-        """Whether `delay` would hold the selected letter, rather than delay it by one step."""
-        return any(each.move.kind == "hold" for each in self._tricks("delay"))
+    def _offer_reorderings(self, reorderings: list[Trick]) -> None:
+        night, trace = self._scene.night, self._trace
+        self._offer(REORDER, [self._option(each.text(night, trace), each) for each in reorderings])
 
-    @property
-    def _releases(self) -> list[Trick]:
-        """The tricks that make a held letter arrive in the selected step."""
-        return [each for each in self._tricks() if each.move.kind == "release" and each.kind == "delay"]
+    # Dialogs.
 
-    @property
-    def _sender_crashes(self) -> list[Trick]:
-        """The crashes in the step that sent the selected step's letter."""
-        run, step = self._scene.run, self._step
-        letter = run.journey_ending(step) if run and step is not None and not run.night.typed else None
-        if run is None or letter is None or letter not in run.sent_in(letter.sent):
-            return []
-        return [each for each in self._tricks_in(letter.sent, "crash") if each.move.crash is not None]
+    def _write(self, step: int, copy: object = None, take_back: Trick | None = None) -> None:
+        """Let the player write a letter before a step, or in place of the one that `take_back` removes."""
+        night, trace = self._scene.night, take_back.applied_to(self._trace) if take_back else self._trace
+        lies = [each for each in tricks(trace) if each.at == step and each.kind == "lie"]
+        if not lies:
+            self._screen.say("No other letter can be written here.", "gold")
+            return
+        others = partial(self._offer, self._title, self._options())
+        dialog = LieDialog(LieForm(night, trace, lies, resend=True), "", others, copy=copy)
 
-    def _tricks(self, kind: str = "") -> list[Trick]:
-        """The possible tricks in the selected step."""
-        return self._tricks_in(self._step, kind)
+        def send(lie: Trick | None) -> None:
+            if lie:
+                self._play(*filter(None, [take_back]), lie)
 
-    def _tricks_in(self, step: int | None, kind: str) -> list[Trick]:
-        run = self._scene.run
-        tricks = [each for each in self._actions if isinstance(each, Trick) and each.at == step]
-        tricks = [each for each in tricks if kind in ("", each.kind)]
-        if run and kind == "delay":
-            return [] if self._is_held(step) else next_delay(tricks, run.trace)
-        return tricks
+        self._screen.app.push_screen(dialog, send)
 
-    def _is_held(self, step: int | None) -> bool:
-        """Whether a step holds a letter, so that any other delay would only shorten the wait."""
-        trace = self._scene.now.trace
-        if trace is None or step is None or trace.world.enemy.asynchronous:
-            return False
-        return trace.moves[step].kind == "hold"
-
-    def labels(self) -> dict[str, str]:
-        scene, words = self._scene, self._scene.night.words
-        keys = {
-            id: words.crash if kind == "crash" else kind for id, kind in TRICKS.items() if self._tricks(kind)
-        }
-        if self._holds:
-            keys["delay"] = "hold back"
-        elif self._longer_hold:
-            keys["delay"] = "hold longer"
-        elif self._round:
-            keys.pop("delay", "")  # Within a round it only reorders letters, which is seldom the point.
-        elif "delay" in keys:
-            keys["delay"] = "1 step later"
-        if {each.move.kind for each in self._tricks("crash")} == {"kill"}:
-            keys["interrupt"] = "stop for good"
-        if self._releases:
-            keys["cycle"] = "release here"
-        if self._take_back:
-            keys.pop("remove", "")
-            keys["delete-line"] = "delete lie"
-        arrows = {"up": "row", "right": "step"} if scene.steps_in_rows else {"up": "step"}
-        act = "lie" if self._tricks("lie") else "all moves" if self._tricks() else "find a move"
-        return {**arrows, **keys, "act": act, **self._hand_over_label}
-
-    def act(self) -> None:
-        self._detour, self._delayed = "", None
-        self._attack("")
-
-    def run(self, id: str) -> None:
-        self._detour, self._delayed = "", None
-        if id in ("delete-line", "remove") and (trick := self._take_back):
-            self._play(trick)
-        elif id == "delete-line":
-            self._screen.say(
-                KeyText("There is no lie to delete here. {Undo} takes back your last move."), "gold"
-            )
-        else:
-            self._attack("release" if id == "cycle" and self._releases else TRICKS.get(id, ""))
-
-    def _attack(self, kind: str) -> None:
-        """Use a trick of this kind. With "", offer all tricks of the step."""
-        night, trace = self._scene.night, self._scene.now.trace
-        tricks = self._releases if kind == "release" else self._tricks(kind)
-        assert trace is not None
-        self._delayed = self._delay_target if kind == "delay" else None
-        if kind == "delay" and (longer := self._longer_hold):
-            self._make(*longer)
-        elif kind == "delay" and self._held_step is not None:
-            self._screen.say("That letter is already held, and nothing is left to wait for.", "gold")
-        elif kind == "crash" and not tricks and self._sender_crashes:
-            self._offer_sender_crashes()
-        elif not tricks:
-            self._find(kind)
-        elif kind in ("capture", "delay") or (kind == "release" and len(tricks) == 1):
-            self._play(tricks[0])
-        elif not kind and (lies := self._tricks("lie")):
-            others = partial(self._offer, [each for each in tricks if each not in lies], kind)
-            lead = f"Round {self._round}: " if self._round else f"Before step {lies[0].at + 1}: "
-            dialog = LieDialog(LieForm(night, trace, lies, resend=True), lead, others, self._preview)
-            self._screen.app.push_screen(dialog, self._tell)
-        elif kind == "crash" and not night.typed and all(each.move.crash is not None for each in tricks):
-            self._offer_crashes(tricks)
-        else:
-            self._offer(tricks, kind)
-
-    def _preview(self, lie: Trick) -> None:
-        """Show how the run would end with the lie that is being written, in a level where generals vote."""
-        scene = self._scene
-        if scene.night.sections and scene.now.trace:
-            with suppress(CodeError):  # The move itself reports a mistake in the level.
-                run = Run(scene.night, lie.applied_to(scene.now.trace))
-                self._view.show_frame(replace(scene, run=run, playhead=len(run.frames)))
-
-    def _tell(self, lie: Trick | None) -> None:
-        self._view.show_frame(None)
-        if lie:
-            self._play(lie)
-
-    def _find(self, kind: str) -> None:
-        """Use a trick of this kind in the nearest step that has one."""
-        run, here = self._scene.run, self._step
-        assert run is not None
-        # A capture before one that is already made could cancel that, so the player has to select it.
-        captured = [at for at, move in enumerate(run.trace.moves) if kind == move.kind == "capture"]
-        first = max(captured, default=0)
-        steps = [step for step in range(first, len(run.trace.moves)) if self._tricks_in(step, kind)]
-        if steps:
-            start = len(run.trace.moves) if here is None else here
-            step = min(steps, key=lambda each: (abs(each - start), -each))
-            if here in captured:
-                self._detour = "That letter is already captured, so you take a later one. "
-            elif kind == "capture" and here is not None:
-                name = letter_text(run, letter) if (letter := run.journey_ending(step)) else "the letter"
-                self._detour = (
-                    f"Step {here + 1} had nothing to capture, so you took {name} in step {step + 1}. "
-                )
-            elif kind and here is not None:
-                nothing = f"Nobody can {run.night.words.crash}" if kind == "crash" else "Nothing can be delayed"
-                self._detour = f"{nothing} in step {here + 1}. "
-            self._select(run.places[step])
-            self._attack(kind)
-        elif captured:
-            name = "That letter" if here == first else f"The letter in step {first + 1}"
-            text = f"{name} is already captured, and no later one can be. {{undo}} takes back your last move."
-            self._screen.say(KeyText(text), "gold")
-        elif kind:
-            others = " No other step allows it either." * (kind != "delay")
-            self._screen.say(why_not(kind, self._scene.night.words, run.trace) + others, "gold")
-        else:
-            self._offer([], kind)
-
-    def _play(self, action: Action) -> None:
-        """Make a move, keep held letters held, and keep the later tricks."""
-        night, trace, after = self._scene.night, self._scene.now.trace, Sequel([], [])
-        if trace and isinstance(action, Trick):
-            after = self._sequel(action)
-            self._chosen, self._took_back = action, action.takes_back(trace)
-            lost = join_names([f"“{each.text(night, trace)}”" for each in after.lost])
-            self._notice = lost and f"This move cancels {lost}. Undo to get it back."
-        self._make(action, *after.moves)
-
-    def _sequel(self, trick: Trick) -> Sequel:
-        trace = self._scene.now.trace
-        assert trace is not None
-        try:
-            return sequel(trace, trick)
-        except CodeError:  # The move itself reports a mistake in the level.
-            return Sequel([], [])
-
-    def _offer_sender_crashes(self) -> None:
-        """Go to the step that sent the selected letter, and suggest the moment right after it has left."""
-        run, step, tricks = self._scene.run, self._step, self._sender_crashes
-        assert run is not None
-        assert step is not None
-        letter = run.journey_ending(step)
-        assert letter is not None
-        self._detour = ""
-        self._select(run.places[letter.sent])
-        self._offer_crashes(tricks, crash_after_sending(run, letter, tricks))
-
-    def _offer_crashes(self, tricks: list[Trick], suggested: int | None = None) -> None:
-        """A menu of the moments in the selected step. It starts on one that keeps the player's other moves."""
-        run, step = self._scene.run, tricks[0].at
-        assert run is not None
-        night, trace = run.night, run.trace
-        block, reaction = run.block(step), trace.world.reaction(trace.states[step], tricks[0].move)
+    def _offer_crashes(self, crashes: list[Trick]) -> None:
+        """A menu of the moments in a step. It starts on one that keeps the player's other moves."""
+        run, night, trace, step = self._run, self._scene.night, self._trace, crashes[0].at
+        block, reaction = run.block(step), trace.world.reaction(trace.states[step], crashes[0].move)
         assert block is not None
         assert reaction is not None
-        texts = [crash_text(run, block, each) for each in tricks]
-        places = [(int(each.move.crash or 0), f"{night.words.crashes} here") for each in tricks]
-        cursor, keys = suggested or 0, crash_keys(tricks)
+        title = f"When does {run.name(reaction.process)} {night.words.crash}?"
+        if night.typed:
+            self._offer(title, [self._option(upper(e.crash_moment(night, trace)), e) for e in crashes])
+            return
+        texts, keys = [crash_text(run, block, each) for each in crashes], crash_keys(crashes)
+        places = [(int(each.move.crash or 0), f"{night.words.crashes} here") for each in crashes]
         if waiting := crash_before(trace, step, self._actions):
-            cursor += suggested is not None
-            tricks, keys = [waiting, *tricks], f"w{keys}"
-            texts.insert(0, f"While waiting, right after step {waiting.at + 1}")
+            crashes, keys = [waiting, *crashes], f"w{keys}"
+            texts.insert(0, "Earlier, while waiting")
             places.insert(0, (0, f"{night.words.crashes} before this"))
-        harmless = []
-        for at, trick in enumerate(tricks):
-            if self._sequel(trick).lost:
-                texts[at] += " (cancels another move)"
-            else:
-                harmless.append(at)
-        if harmless and cursor not in harmless:
-            cursor = next((at for at in harmless if at > cursor), harmless[-1])
-        letter = run.journey_ending(step)
-        if letter and letter.envelope.sender != reaction.process and self._sender_crashes:
-            texts.append(f"The sender, {run.name(letter.envelope.sender)}, {night.words.crashes} instead…")
-            places.append((0, ""))
-            keys += "s"
-        where = "Your nearest chance is step" if self._detour else "Step"
-        title = f"{where} {step + 1}: when does {run.name(reaction.process)} {night.words.crash}?"
+        cancels = [bool(_sequel(trace, each).lost) for each in crashes]
+        texts = [
+            f"{text} (cancels another move)" if it else text for text, it in zip(texts, cancels, strict=True)
+        ]
         gap = Gap(night.headings[block], [night.text(each) for each in trace.world.orders[block]], 0, False)
+        menu = CrashMenu(title, gap, texts, places, cancels.index(min(cancels)), keys)
+        self._screen.app.push_screen(menu, lambda at: None if at is None else self._play(crashes[at]))
 
-        def choose(at: int | None) -> None:
-            if at == len(tricks):
-                self._offer_sender_crashes()
-            elif at is not None:
-                self._play(tricks[at])
+    # Moves.
 
-        self._screen.app.push_screen(CrashMenu(title, gap, texts, places, cursor, keys), choose)
+    def _play(self, *chosen: Trick) -> None:
+        """Make these tricks, keep held letters held, and keep the later tricks."""
+        night, trace, made, after = self._scene.night, self._trace, list(chosen), Sequel([], [])
+        letter = self._run.journey_ending(chosen[-1].at) if chosen[-1].kind == "delay" else None
+        if len(chosen) == 1:
+            after = _sequel(trace, chosen[0])
+            made += after.moves
+        lost = join_names([f"“{each.text(night, trace)}”" for each in after.lost])
+        winning = _first_win(trace, made)
 
-    def _offer(self, tricks: Sequence[Trick], kind: str) -> None:
-        """A menu of tricks that are not lies."""
-        night, trace, step = self._scene.night, self._scene.now.trace, self._step
-        assert trace is not None
-        options: dict[str, Action | list[Trick]] = {}
-        if (
-            kind not in ("release", "reorder")
-            and step is not None
-            and (waiting := crash_before(trace, step, self._actions))
-        ):
-            options[crash_before_text(night, trace, waiting)] = waiting
-        reorderings = [each for each in tricks if each.kind == "delay" and each.move.kind == "deliver"]
-        folds = not kind and _FEW_REORDERINGS < len(reorderings) < len(tricks)
-        tricks = [each for each in tricks if not (folds and each in reorderings)]
-        # The many ways to reorder letters come last.
-        options |= {each.text(night, trace): each for each in sorted(tricks, key=lambda e: e.kind == "delay")}
-        if folds:
-            options[REORDER] = reorderings
-        if not kind:
-            give_up = "Start again" if night.attack_wins else f"Give up, and let {night.words.enemy} show you"
-            options["Send this attack" if night.futile else give_up] = None
-        menu = Menu(self._title, list(options), "do it")
-        actions = list(options.values())
-        self._screen.app.push_screen(menu, lambda at: None if at is None else self._choose(actions[at]))
+        def follow() -> None:
+            self._point_at(chosen[-1].at, letter.number if letter else 0)
+            if lost:
+                self._screen.say(f"This move cancels {lost}. Undo to get it back.")
 
-    def _choose(self, option: Action | list[Trick]) -> None:
-        if isinstance(option, list):
-            self._offer(option, "reorder")
+        then = self._controls.drafting.as_one_edit(follow)
+        if winning is not None:
+            then = partial(self._controls.send, moves.Draft(0, made[winning].label), then)
+        for each in reversed(made[:winning]):
+            then = partial(self._send, each, then)
+        then()
+
+    def _point_at(self, step: int, letter: int) -> None:
+        """Keep the cursor on the letter with this number, or else on a step."""
+        if not (self._attacking and self._screen.takes_moves):
+            self._follow(None)
+        elif self._in_chart:
+            self._select(self._run.places[min(step, len(self._trace.moves) - 1)])
         else:
-            self._play(option)
+            rows = (
+                at for at, each in enumerate(self._entries) if each.journey and each.journey.number == letter
+            )
+            if place := next(((at, LETTERS) for at in rows), self._row_of(step)):
+                self._select(place)
 
     def _follow(self, action: Action) -> None:
-        """Move the cursor on from a trick."""
-        scene, action, self._chosen = self._scene, self._chosen or action, None
-        notice, took_back, self._notice, self._took_back = self._notice, self._took_back, "", False
-        if isinstance(action, Trick) and scene.run and self._attacking:
-            is_delay = action.kind == "delay" and action.move.kind != "release" and not took_back
-            # The next lie comes after this one, so that it can use the reply.
-            onward = is_delay or action.kind == "lie" or (action.kind == "capture" and scene.run.crowded)
-            step = min(action.at + onward, len(scene.run.trace.moves) - 1)
-            self._select((scene.run.places[step][0], OUTCOME))
-            detour = self._detour * (action.kind != "crash")  # The menu of crashes has said it.
-            if news := f"{detour}{self._delay_news()}".strip():
-                self._say_first(news, notice)
-            elif notice:
-                self._screen.say(notice)
-        else:
+        """An attack that the orders have survived leaves the cursor where it is."""
+        if not self._attacking:
             super()._follow(action)
 
-    def _delay_news(self) -> str:
-        """Where the delayed letter now lands, and what another press would do."""
-        run, old, target = self._scene.run, self._delayed, self._delay_target
-        if run is None or old is None:
-            return ""
-        letter = run.journeys[old.number - 1]
-        key = self._screen.game.keyring.key("delay")
-        if target is None:
-            again = f"That is as late as {key} can make it." * (letter.ended == self._step)
-        elif target is not letter:
-            name, holds = letter_text(run, target), self._holds or self._longer_hold
-            again = (
-                f"Another {key} holds back {name}." if holds else f"Another {key} delays {name} by one step."
-            )
-        elif self._longer_hold:
-            again = f"Another {key} holds it longer."
-        elif self._held_step is not None:
-            again = "It cannot wait any longer."
-        elif self._holds:
-            again = f"Another {key} holds it back."
-        else:
-            again = f"Another {key} delays it by one more step."
-        return f"{landing_text(run, letter)} {again}"
 
-    def _say_first(self, news: str, notice: str) -> None:
-        """Show `news` in the status line, followed by `notice` if there is one.
+def _sequel(trace: Trace, trick: Trick) -> Sequel:
+    try:
+        return sequel(trace, trick)
+    except CodeError:  # The move itself reports a mistake in the level.
+        return Sequel([], [])
 
-        Without a notice, the level's own comment on the run stays, if the status has room for both.
-        """
-        both = f"{news} {notice or self._screen.query_one(StatusLine).text}"
-        fits = len(wrap(both, self._screen.size.width - 2)) <= _STATUS_ROWS
-        self._screen.say(both if fits or notice else news)
+
+def _first_win(trace: Trace, made: list[Trick]) -> int | None:
+    """The index of the trick after which the orders fail."""
+    try:
+        for at, each in enumerate(made):
+            if (trace := each.applied_to(trace)).failure:
+                return at
+    except CodeError:
+        pass
+    return None

@@ -1,18 +1,19 @@
 """The keys with which you edit and run your standing orders."""
 
 from collections.abc import Callable, Sequence
+from functools import partial
 from itertools import groupby, takewhile
 from typing import Final
 
-from engine.checker.setup import Line, Orders
-from levels.cards.edits import Edit, move_out, next_setting
+from engine.checker.setup import Block, Line, Orders
+from levels.cards.edits import Edit, move_out
 from levels.format.orders.night import MAX_LINES, Night
 from levels.format.orders.stages import nights_of
-from levels.key_text import KeyText
 from levels.tasks.orders import Action
-from tui.input.keymap import BY_ID
 from tui.screens.cards._mode import OrdersMode
 from tui.screens.cards.menus import CardMenu, Gap, card_keys, card_text
+from tui.screens.generals._change_menu import Option
+from tui.view._frame.cards.letters import LETTERS, decisive_row
 from tui.view.panels.lines import Place
 from tui.view.scenes.orders.listing import place_of
 
@@ -21,17 +22,23 @@ EDITS: Final = {
     "add-above": "add",
     "delete-line": "delete",
     "remove": "delete",
-    "cycle": "change",
     "line-up": "up",
     "line-down": "down",
     "replace-line": "replace",
 }
 """Command id -> the kind of edit that it makes."""
+_MENU: Final = {
+    "line-up": "Move it up",
+    "line-down": "Move it down",
+    "add-above": "Add a line above it",
+    "add-line": "Add a line below it",
+    "replace-line": "Replace it",
+    "delete-line": "Delete it",
+}
 _NO_EDIT: Final = {
     "add": f"A block holds at most {MAX_LINES} lines.",
     "delete": "Select a line to delete it.",
     "replace": "Select a line to replace it.",
-    "change": "This line has no setting in [brackets].",
     "up": "Nothing can move up here.",
     "down": "Nothing can move down here.",
 }
@@ -56,16 +63,8 @@ def _dealt(nights: Sequence[Night]) -> dict[str, str]:
 
 
 class Editing(OrdersMode):
-    _just_skipped = False
     _left_at: tuple[int, Place] | None = None
-    """The stage, and the line that the cursor was on when the player last left the orders for a run."""
-
-    def note_command(self, id: str) -> None:
-        """Forget a skip to the end of the run, unless this command repeats it.
-
-        The screen calls this before every command, since one press too many must do no harm.
-        """
-        self._just_skipped &= id == "cycle"
+    """The stage, and the line that the cursor was on when the player last left the orders."""
 
     @property
     def at_end_of_block(self) -> bool:
@@ -79,82 +78,61 @@ class Editing(OrdersMode):
             return move_out(self._scene.night, self._scene.now.orders, *self._line, upwards=kind == "up")
         return found
 
-    def labels(self) -> dict[str, str]:
-        scene, words = self._scene, self._scene.night.words
-        if scene.now.phase == "invited":
-            keys = {"act": f"be {words.enemy}", **self._hand_over_label}
-            return keys | ({} if scene.night.typed else {"up": "select"})
-        if self._task.is_exhausted(scene.now):
-            return {"act": "see why", "up": "select" if self._line else "step"}
-        if self._line is None:
-            return {
-                "act": "edit the orders",
-                "up": "step",
-                "right": "line by line",
-                "last-run": "orders",
-            }
-        last_run = {"last-run": "last run"} if scene.run else {}
-        if self.at_end_of_block:
-            return {"act": "run", "add-line": "add a line", "up": "select", **last_run}
-        keys = {id: BY_ID[id].words for id, kind in EDITS.items() if id != "remove" and self._edits(kind)}
-        return {"act": "run", **keys, **(last_run or {"up": "select"})}
+    def commands(self) -> set[str]:
+        """The ids of the commands that do something at the cursor."""
+        ids = {id for id, kind in EDITS.items() if self._edits(kind)}
+        return ids | {"cycle"} if self._scene.now.phase == "writing" else ids
 
     def act(self) -> None:
-        """Enter runs the orders, which is the action None. From a run, it first returns to them."""
-        if self._line is None and not self._task.is_exhausted(self._scene.now):
-            self._switch_view()
-        else:
-            self._note_line()
-            self._make(None)
+        """Enter runs the orders, which is the action None."""
+        self._note_line()
+        self._make(None)
 
     def _note_line(self) -> None:
-        """Remember the selected line, to return to it after a run.
+        if self._line and (cursor := self._view.stage.cursor):
+            self._left_at = self._screen.match.stage, cursor
 
-        A player who begins the night with an attack has no line to come back to, unless they chose one.
-        """
-        scene, stage, cursor = self._scene, self._screen.match.stage, self._view.stage.cursor
-        if self._line and cursor:
-            chosen = scene.now.phase == "writing" or cursor != scene.first_line
-            self._left_at = (stage, cursor) if chosen else None
-
-    def _switch_view(self) -> None:
-        """Show the run, or go back to the line that the player left."""
+    def switch_pane(self) -> None:
+        """Go to the decisive letter of the last run, or back to the line that the player left."""
         scene = self._scene
         self._view.close()
-        self._note_line()
-        stage, line = self._left_at or (None, scene.first_line)
-        if stage != self._screen.match.stage or line not in scene.choices():
-            line = scene.first_line
-        self._select(scene.run.places[-1] if scene.run and self._line else line)
+        if self._line and scene.run and self._entries:
+            self._note_line()
+            self._select((decisive_row(scene.run, self._entries), LETTERS))
+        else:
+            self._select(self._last_line or scene.first_line)
+
+    @property
+    def _last_line(self) -> Place | None:
+        """The line that the player left in this stage, if it can still be edited."""
+        stage, line = self._left_at or (None, None)
+        return line if stage == self._screen.match.stage and line in self._scene.choices() else None
 
     def run(self, id: str) -> None:
-        if id == "cycle" and self._line is None:
-            self._skip_to_end()
-        elif id == "last-run" or self._line is None:
-            self._switch_view()
+        if self._line is None:
+            self.switch_pane()
             if EDITS.get(id) == "add":  # The other keys would change a line that the player has not seen yet.
                 self._edit(id)
+        elif id != "cycle":
+            self._edit(id)
+        elif self.at_end_of_block or not self._edits("delete"):
+            self._edit("add-line")
         else:
-            self._edit("add-line" if id == "cycle" and self.at_end_of_block else id)
+            self._offer_edits(*self._line)
 
-    def _skip_to_end(self) -> None:
-        """Select the end of the run.
-
-        Space never leaves a run, so no press that was meant for its animation can reach a line.
-        """
-        assert self._scene.run is not None
-        self._select(self._scene.run.places[-1])
-        # The first press may only have come too late, and the notice would hide why the run failed.
-        if self._just_skipped:
-            self._screen.say(KeyText("In a run, {cycle} only skips to the end. {Act} leaves the run."), "gold")
-        self._just_skipped = True
+    def _offer_edits(self, block: Block, at: int) -> None:
+        """A menu of the selected line's other settings, and of what else can be done with it."""
+        night = self._scene.night
+        options = [Option(night.text(each.line), partial(self._make, each)) for each in self._edits("change")]
+        options += (
+            Option(text, partial(self._edit, id), id) for id, text in _MENU.items() if self._edits(EDITS[id])
+        )
+        self._offer(night.text(self._scene.now.orders[block][at]), options)
 
     def _edit(self, id: str) -> None:
         edits = self._edits(kind := EDITS[id])
         if not edits:
             self._screen.say(_NO_EDIT[kind], "gold")
-        elif kind == "change":
-            self._make(next_setting(edits, self._scene.now.orders))
         elif kind == "add":
             self._choose_card(edits[0].at + (id == "add-line" and not self.at_end_of_block))
         elif kind == "replace":
@@ -211,5 +189,7 @@ class Editing(OrdersMode):
         if isinstance(action, Edit):
             last = max(0, len(scene.now.orders[action.block]) - 1)
             self._select(place_of(scene.night, action.block, min(action.target, last)))
+        elif (line := self._last_line) and self._screen.takes_moves:
+            self._select(line)
         else:
             super()._follow(action)

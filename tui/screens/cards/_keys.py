@@ -1,4 +1,4 @@
-"""The keys and the footer of standing orders. Editing and attacking each have a module of their own."""
+"""The keys of standing orders. Editing and attacking each have a module of their own."""
 
 from functools import partial
 from itertools import pairwise
@@ -15,7 +15,7 @@ from levels.session.dares import dare, may_dare
 from levels.session.fooled import FriendMessage
 from levels.session.move_rules import Refused
 from levels.tasks.orders import CLAIM
-from tui.input.keymap import BY_ID, fit
+from tui.input.keymap import BY_ID
 from tui.screens.cards._attack import TRICKS, Attacking
 from tui.screens.cards._boxes import Switching
 from tui.screens.cards._code import CodeNotice
@@ -24,21 +24,16 @@ from tui.screens.cards._mode import OrdersMode
 from tui.screens.confirm import Confirm
 from tui.screens.dialogs import Notice
 from tui.screens.friend import ToFriend
-from tui.screens.generals._board_keys import tab_labels
 from tui.screens.worker import Wait
+from tui.view._frame.description import command_at
 from tui.view.panels.glyphs import spell
 from tui.view.panels.prose import Prose
-from tui.view.scenes.orders.scene import TOOLS, WIDE
-from tui.view.scenes.orders.table import table_of
-from tui.widgets.footer import ANY_KEY
 
 if TYPE_CHECKING:
     from tui.screens.generals.play import PlayScreen
 
 _STYLES: Final = {"muted": "$muted", "network": "$network bold", "gold": "$gold"}
-_OWN: Final = frozenset((*EDITS, *TRICKS, "last-run", "hand-over", "no-orders"))
-_IN_SCENE: Final = (*TOOLS, "add-above")
-_USUAL_WIDTH: Final = 80
+_OWN: Final = frozenset((*EDITS, *TRICKS, "cycle", "last-run", "hand-over", "no-orders"))
 
 
 class OrdersKeys(OrdersMode):
@@ -64,95 +59,58 @@ class OrdersKeys(OrdersMode):
     def wait(self) -> Wait:
         return Wait(f"{upper(self._scene.night.words.enemy)} is trying every run", "input", has_count=False)
 
-    def _labels(self) -> dict[str, str]:
-        """Command id -> label, for the commands that do something here. The most important come first."""
-        labels = self._mode.labels() if self._screen.takes_moves else {}
-        if labels and self._task.offers_claim(self._scene.now):
-            return {"act": labels["act"], "no-orders": BY_ID["no-orders"].words} | labels
-        return labels
+    def _commands(self) -> set[str]:
+        """The ids of this level's own commands that do something here."""
+        if not self._screen.takes_moves:
+            return set()
+        scene = self._scene
+        applies = {
+            "no-orders": self._task.offers_claim(scene.now),
+            "hand-over": scene.now.phase in ("invited", "attacking") and not scene.night.attack_wins,
+            "last-run": self.switches_panes,
+            "cycle": scene.now.phase == "invited" or bool(command_at(self._view.stage.cursor)),
+        }
+        return self._mode.commands() | {id for id, does in applies.items() if does}
 
-    def _other_view(self) -> str:
-        """What the key for the table would show, or "" if there is no table."""
-        scene, stage = self._scene, self._view.stage
-        if scene.run is None or scene.boxes or self._line or table_of(scene.run) is None:
-            return ""
-        if stage.cursor == scene.run.places[-1]:
-            return "chart"
-        if scene.night.sections and self._attacking:
-            return ""
-        if stage.hides_table or not self._attacking:
-            return "table"
-        return "code" if self._screen.size.width < WIDE else "hide table"
+    @property
+    def is_editing(self) -> bool:
+        return self._scene.now.phase == "writing"
 
-    def footer(self) -> list[tuple[str, str]]:
-        screen, keyring, idle = self._screen, self._screen.game.keyring, self._screen.inactive_commands()
-        if self._controls.is_animating:
-            return [(ANY_KEY, "skip to the end of the run"), (keyring.key("story"), "story")]
-        own = {"leave": "close"} if screen.covered else self._labels()
-        # The scene has the keys that move a line or add one above, and enter also leaves the run.
-        own = {id: text for id, text in own.items() if id not in _IN_SCENE and (id != "last-run" or self._line)}
-        if self._other_view() and screen.takes_moves and not screen.covered:
-            own["who-held-what"] = self._other_view()
-        run = self._scene.run
-        if "dare" not in idle and run and self._view.stage.cursor == run.places[-1] and not screen.covered:
-            own["dare"] = BY_ID["dare"].words
-        arrows = {"up": "↑↓←→" if self._line else "↑↓", "right": "←→"}
-        if screen.size.width < WIDE:
-            own = self._shortened(own)
-            if self._attacking and own.get("right") == "step":
-                arrows["up"], own["up"] = "↑↓←→", own.pop("right")
-        if keyring.changed.keys() & {"up", "right"}:
-            arrows = {}
-        others = {
-            "hint": "hint",
-            "undo": "undo",
-            "next-panel": tab_labels(self._view)[1],
-            "story": "story",
-            "code": "code" * ("code" not in own.values()),
-            "go-live": "live",
+    @property
+    def switches_panes(self) -> bool:
+        """Whether tab moves the cursor between the orders and the letters of the last run."""
+        return self.is_editing and bool(self._entries) and self._screen.takes_moves
+
+    def switch_pane(self) -> None:
+        self._editing.switch_pane()
+
+    @property
+    def tab_label(self) -> str:
+        return "letters" if self._line else "Orders"
+
+    @property
+    def _has_chart(self) -> bool:
+        return self._scene.run is not None and not self._scene.boxes
+
+    def more_keys(self) -> dict[str, str]:
+        """The keys that a wide footer has room for."""
+        return {
+            "who-held-what": "board" if self._in_chart else "chart",
+            "code": "code",
             "dare": BY_ID["dare"].words,
         }
-        labels = own | {id: text for id, text in others.items() if text and id not in (*idle, *own)}
-        items = {
-            id: (arrows.get(id) or keyring.key(id), text) for id, text in (labels | {"help": "help"}).items()
-        }
-        first = self._kept_keys()
-        kept = fit([items[id] for id in sorted(items, key=lambda id: id not in first)], screen.size.width - 2)
-        return [item for item in items.values() if item in kept]
-
-    def _kept_keys(self) -> list[str]:
-        """The commands that a full footer keeps, wherever they are in it."""
-        if self._screen.size.width < _USUAL_WIDTH:
-            return []
-        kept = ["act", "who-held-what"]
-        if not self._controls.shows_story(self._scene.night.story):
-            kept.append("story")
-        if not self._attacking:  # An attack needs the room for its own keys.
-            kept.append("hint")
-        return kept
-
-    def _shortened(self, labels: dict[str, str]) -> dict[str, str]:
-        """The labels for a narrow footer."""
-        labels = dict(labels)
-        if "last-run" in self._labels() and not self._line and labels.keys() & {"no-orders", "who-held-what"}:
-            labels["act"] = "edit"
-        if "dare" in labels:
-            labels.pop("right", "")  # “Line by line” waits for the first step back.
-        if self._line and "cycle" in labels:
-            labels.pop("add-line", "")  # “Change” needs the room, and every block ends with “add a line”.
-        return labels
 
     def button_labels(self) -> dict[str, str]:
-        labels = self._labels()
-        ids = ("remove", "delay", "interrupt") if self._attacking else ("delete-line",)
-        return {id: labels.get(id, "") for id in (*ids, "last-run")}
+        """The touch buttons that keep their place; "" for those that do nothing here."""
+        useful, ids = self._commands(), TRICKS if self._attacking else ("delete-line",)
+        return {id: BY_ID[id].words if id in useful else "" for id in ids}
 
     def inactive(self, usual: set[str]) -> set[str]:
         """The unavailable commands, given those of an ordinary board."""
-        useful = set(self._labels())
+        useful = self._commands() | ({"act"} if self._screen.takes_moves else set())
         useful |= {"dare"} if may_dare(self._screen.match.step.position) else set()
-        useful |= {"who-held-what"} if self._other_view() else set()
-        passing = {"dare", "who-held-what", *["go-live"] * bool(self._task.why_not_live())}
+        useful |= {"who-held-what"} if self._has_chart else set()
+        passing = {"dare", "who-held-what", *(["go-live"] if self._task.why_not_live() else [])}
         return (usual | _OWN | passing) - useful
 
     # Commands.
@@ -160,11 +118,12 @@ class OrdersKeys(OrdersMode):
     def run(self, id: str) -> bool:
         """Run a command. Returns False if the screen should handle it instead."""
         screen = self._screen
-        self._editing.note_command(id)
-        if id == "code":
+        if id == "leave" and self._in_chart and not self._view.opened:
+            self._switch_chart()
+        elif id == "code":
             self._show_code()
         elif id == "who-held-what":
-            self._switch_table()
+            self._switch_chart()
         elif id == "save-orders" and (why := self._task.why_no_file()):
             screen.say(why, "gold")
         elif id == "save-orders":
@@ -176,7 +135,7 @@ class OrdersKeys(OrdersMode):
         elif id == "dare":
             position = screen.match.step.position
             self._controls.worker.start(lambda _: dare(position), self._share, self.wait, self._explain)
-        elif id == "act" and screen.takes_moves and not screen.covered:
+        elif id in self._starts and screen.takes_moves and not screen.covered:
             self._mode.act()
         elif id not in _OWN:
             return False
@@ -186,9 +145,16 @@ class OrdersKeys(OrdersMode):
             self._hand_over()
         elif id == "no-orders":
             self._claim()
+        elif id == "last-run":
+            self.switch_pane()
         else:
             self._mode.run(id)
         return True
+
+    @property
+    def _starts(self) -> tuple[str, ...]:
+        """The commands that run the orders. Before an attack there is nothing to change, so space does too."""
+        return ("act", "cycle") if self._scene.now.phase == "invited" else ("act",)
 
     def asks_before_leaving(self) -> bool:
         """Ask the player to confirm, if esc would leave the level. Returns whether it has asked.
@@ -196,7 +162,7 @@ class OrdersKeys(OrdersMode):
         Esc also closes menus and pages, so no number of presses may leave a level that is not over.
         """
         screen = self._screen
-        if self._view.opened or self._controls.worker.wait.text or screen.match.over:
+        if self._view.opened or self._in_chart or self._controls.worker.wait.text or screen.match.over:
             return False
         text = "Your game is saved after every move."
         question = Confirm("Leave this level?", text, yes="leave", no="keep playing")
@@ -216,7 +182,7 @@ class OrdersKeys(OrdersMode):
                 self._screen.say(self._task.why_no_claim(self._scene.now), "gold")
 
         claim = "no attack can work" if self._scene.night.attack_wins else "no orders can hold"
-        text = f"You claim that {claim} tonight. A false claim costs nothing here."
+        text = f"You claim that {claim}. A false claim costs nothing here."
         question = Confirm("Your claim: this cannot be done", text, yes="make the claim", no="play on")
         self._screen.app.push_screen(question, answered)
 
@@ -257,9 +223,6 @@ class OrdersKeys(OrdersMode):
                 return moves.Goto(self._controls.drafting.before_edit(entry).number) if skips else None
         return None
 
-    def click(self, tool: int) -> None:
-        self._screen.action_command(TOOLS[tool])
-
     def _refusal(self, id: str) -> str:
         scene = self._scene
         if not self._screen.takes_moves:
@@ -271,40 +234,33 @@ class OrdersKeys(OrdersMode):
                 "" if scene.night.claim or scene.night.level_has_claim else self._task.why_no_claim(scene.now)
             )
         if id == "hand-over" and scene.night.attack_wins:
-            return "Tonight, the attack is up to you. Press {hint} for a hint."
+            return "This attack is up to you. Press {hint} for a hint."
         if id == "hand-over":
             return "There is no attack to skip." * (scene.now.phase == "writing")
         if scene.now.phase == "invited":
-            skip = ", or skip the attack with {hand-over}" * (not scene.night.attack_wins)
-            return f"First be {scene.night.words.enemy}: press {{act}}{skip}."
+            return "First watch a quiet run: press {act}."
         if self._attacking:
             return "" if id in (*TRICKS, "cycle", "delete-line") else self._attack_first
         if id == "last-run":
             return "" if scene.run else "You have not run these orders yet."
-        return "" if id in EDITS else f"Only {scene.night.words.enemy} can do that."
+        return "" if id in (*EDITS, "cycle") else f"Only {scene.night.words.enemy} can do that."
 
     @property
     def _attack_first(self) -> str:
         skip = " Press {hand-over} to skip it." * (not self._scene.night.attack_wins)
         return f"You can change the orders after this attack.{skip}"
 
-    def _switch_table(self) -> None:
-        """Switch between the table and the other view of the run.
-
-        A run's end has the table, and its steps the chart. In an attack, the table gives way to the code.
-        """
-        run, stage = self._scene.run, self._view.stage
-        if run is None or not self._other_view():
-            self._screen.say("There is no table here.", "gold")
+    def _switch_chart(self) -> None:
+        """Switch between the frame and the sequence chart, at the same step."""
+        scene, step = self._scene, self._step
+        if scene.run is None or not self._has_chart:
+            self._screen.say("There is no chart here.", "gold")
             return
         self._view.close()
-        if stage.cursor == run.places[-1]:
-            self._select(run.places[-2])
-        elif self._attacking:
-            stage.switch_table()
-            self._screen.cursor_moved()
-        else:
-            self._select(run.places[-1])
+        if not self._in_chart:
+            self._select(scene.run.places[-1 if step is None else step])
+        elif place := (scene.start() if step is None else self._row_of(step)):
+            self._select(place)
 
     def _show_code(self) -> None:
         [code] = [panel.body for panel in self._screen.board.panels if panel.id == "code"]

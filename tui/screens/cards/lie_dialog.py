@@ -1,7 +1,6 @@
 """The dialog in which the attacking player writes a lie: a few rows, whose values change in place."""
 
 from collections.abc import Callable
-from itertools import accumulate
 from typing import Any, Final
 
 from textual import events
@@ -52,16 +51,18 @@ class LieDialog(Dialog[Trick | None]):
         lead: str,
         others: Callable[[], None],
         preview: Callable[[Trick], None] | None = None,
+        *,
+        copy: object = None,
     ) -> None:
-        """Start with the form's default lie.
+        """Start with the form's default lie, or with a `copy` of a letter that the traitors have seen.
 
         `lead` begins the title, `others` offers the moves that are not lies, and `preview` shows a draft.
         """
         super().__init__()
         self._preview = preview
         self.form, self._lead, self._others = form, lead, others
-        self._wanted: dict[str, Any] = {}
-        self.lie, self.parts = form.fill({})
+        self._wanted: dict[str, Any] = {} if copy is None else {"Copy": copy}
+        self.lie, self.parts = form.fill(self._wanted)
         self._extra_lines = 0
         """The most lines that wrapping has added. The box never shrinks, which would move its rows."""
         self.row, self._typed, self._explains = 0, "", form.has_missing_seals
@@ -175,16 +176,11 @@ class LieDialog(Dialog[Trick | None]):
         self._others()
 
     def on_click(self, event: events.Click) -> None:
-        """Pick the clicked value, or act on the clicked key. A click outside the box cancels."""
+        """Pick the clicked value. A click outside the box cancels."""
         x, y = event.screen_offset - self.query_one("#parts").region.offset
         box = self.query_one(".dialog").region
         if not box.contains_point(event.screen_offset):
             self.dismiss(None)
-        elif event.screen_y == box.bottom - 1:
-            ends = accumulate(len(keys_line(each)) for each in _BUTTONS)
-            actions = zip(ends, (self.action_send, self.action_others, self.action_close), strict=True)
-            if action := next((action for end, action in actions if x < end), None):
-                action()
         elif spot := next((at for at, region in self._spots.items() if region.contains(x, y)), None):
             self.row = spot[0]
             self.action_pick(spot[1])

@@ -52,16 +52,23 @@ def enter_label(screen: "BoardScreen") -> str:
     row = screen.view.selection.row
     if row is None or not enter_picks(screen):
         return ""
-    return (row.act or screen.board.act or "confirm") if row.at_once or screen.board.act else "choose"
+    return (row.act or screen.board.act or "confirm") if enter_sends(screen, row) else "choose"
+
+
+def enter_sends(screen: "BoardScreen", row: Row) -> bool:
+    """Whether enter also sends the alternative that it takes. A final answer is only marked at first."""
+    level = screen.match.level
+    return row.at_once or (bool(screen.board.act) and not (level and level.once))
 
 
 def enter_picks(screen: "BoardScreen") -> bool:
-    """Whether enter takes the selected alternative. It never replaces an answer that is set."""
+    """Whether enter takes the selected alternative, so that it never sends another one."""
     row, match = screen.view.selection.row, screen.match
     if row is None or row.place is None or "set" not in screen.board.moves or screen._enter_waits:
         return False
-    unanswered = bool(row.sets) and row.place not in match.drafts
-    return row.at_once or (unanswered and (not screen.board.act or len(match.batch) == 1))
+    if row.sets and row.place in match.drafts:
+        return row.at_once or match.drafts[row.place].lower() != row.sets.lower()
+    return row.at_once or (bool(row.sets) and (not screen.board.act or len(match.batch) == 1))
 
 
 def inactive_commands(screen: "BoardScreen") -> set[str]:

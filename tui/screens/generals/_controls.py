@@ -25,12 +25,9 @@ class PlayControls:
     def drafting(self) -> DraftEditor:
         return self._screen._drafting
 
-    @property
-    def is_animating(self) -> bool:
-        return self._screen._films.playing
-
-    def shows_story(self, story: str) -> bool:
-        return self._screen._story_line.shows(story)
+    def replay(self, then: Callable[[], None]) -> None:
+        """Play the run on the board again, and call `then`."""
+        self._screen._films.replay(then)
 
     def send(self, move: moves.Move, then: Callable[[], None]) -> None:
         """Make a move in the worker, and call `then`."""

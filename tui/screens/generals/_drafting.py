@@ -5,11 +5,14 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from levels.key_text import template
+from levels.phrases import shown, upper
 from levels.session import moves
 from levels.session.run_moves import displaced_draft
 from levels.stage.entry import Entry
 from tui.input.keymap import LETTERS
+from tui.screens.generals._change_menu import ChangeMenu, Option
 from tui.screens.generals._numbers import allowed, append_digit, numbers
+from tui.view._frame.generals.scene import FramedScene
 from tui.view.board import KeyAction
 from tui.view.board_queries import cycle_direction, next_blank, places_of
 from tui.view.boards.letter_keys import letter_for
@@ -18,6 +21,9 @@ from tui.view.panels.body import Row
 if TYPE_CHECKING:
     from tui.screens.generals.board_screen import BoardScreen
     from tui.widgets.board import BoardView
+
+_FEW_VALUES = 3
+"""In the frame, space cycles through this many values. More open a menu."""
 
 
 def slides(board: "BoardView") -> bool:
@@ -234,6 +240,8 @@ class DraftEditor:
             self.fill(self.places_offering(label, block), label)
         elif row.place is None or not self.can_cycle:
             self._refuse(self._why or "There is nothing to change here.")
+        elif len(row.options) > _FEW_VALUES and isinstance(self._view.stage.scene, FramedScene):
+            self.offer_values()
         elif row.undoes:
             self._screen.do_undo()
         elif row.keys and not (row.options or row.sets or row.turns):
@@ -244,6 +252,15 @@ class DraftEditor:
             self.set(row.place, row.sets or row.turns)
         else:
             self._step(row.place, cycle_direction(match.batch[row.place]), wrap=True)
+
+    def offer_values(self) -> None:
+        """Open a menu of the selected row's values."""
+        screen, row, scene = self._screen, self.row, self._view.stage.scene
+        place, texts = row.place or 0, scene.value_texts if isinstance(scene, FramedScene) else {}
+        options = [Option(texts.get(each, shown(each)), partial(self.set, place, each)) for each in row.options]
+        at = row.options.index(row.value) if row.value in row.options else 0
+        title = upper(row.cells[0]) if row.cells else "Choose"
+        screen.app.push_screen(ChangeMenu(title, options, screen.game.keyring.key, at))
 
     def _take_alternative(self, place: int) -> None:
         """Pick the selected alternative, or the next if it is already picked or was just rejected."""

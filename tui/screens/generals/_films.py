@@ -24,22 +24,13 @@ class MoveAnimations:
     def play(self, before: Step, kind: MoveKind | None, then: Callable[[], None]) -> None:
         """Animate the last move. The rest of the screen hides its outcome until the animation ends."""
         screen = self._screen
-        old, new = board_of(before), screen.board
+        old, new = board_of(before).framed, screen.board
         turned = kind in ("dispatch", "empty", "finish") or (kind in ("redo", "forge") and old.turn != new.turn)
         wanted = turned and before.position.stage == screen.match.stage and not screen._worker.typed_ahead
         wanted = wanted and screen.animator.enabled
-        film = Animation(old.scene, new.scene) if wanted and old.scene and new.scene else None
-        if film is None or not film.ticks:
+        if not (wanted and old.scene and new.scene and self._start(Animation(old.scene, new.scene), then)):
             then()
             return
-
-        def done() -> None:
-            self.playing = False
-            screen.view.show_frame(None)
-            then()
-
-        screen.animator.play(film.ticks, lambda tick: screen.view.show_frame(film.at(tick)), done)
-        self.playing = True
         if screen._stage_over:
             screen.view.close()
             if (end := ending(screen.match.step)).won:
@@ -47,5 +38,35 @@ class MoveAnimations:
                 room = screen.view.detail_text_space()
                 first = pages(end, None, room, room.height)[0]
                 screen.view.show_detail_text(first, first.natural_height(room))
-        screen._story_line.show("")
         screen.show_keys()
+
+    def replay(self, then: Callable[[], None]) -> None:
+        """Play the run on the board again, without a move."""
+        screen, scene = self._screen, self._screen.board.scene
+
+        def done() -> None:
+            screen.redraw()
+            then()
+
+        if screen.animator.enabled and scene and self._start(Animation(scene, scene), done):
+            screen.show_keys()
+        else:
+            then()
+
+    def _start(self, film: Animation, then: Callable[[], None]) -> bool:
+        """Returns False if nothing moves."""
+        screen = self._screen
+        if not film.ticks:
+            return False
+
+        def done() -> None:
+            self.playing = False
+            screen.view.show_frame(None)
+            then()
+
+        screen.animator.play(
+            film.ticks, lambda tick: screen.view.show_frame(film.at(tick)), done, smooth=film.after.HAS_OVERVIEW
+        )
+        self.playing = True
+        screen._story_line.show("")
+        return True

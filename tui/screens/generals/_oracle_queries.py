@@ -65,7 +65,7 @@ class OracleQueries:
     def _show_progress(self, searched: int) -> None:
         session = self._screen.match
         if not session.slow_board:
-            self._screen.query_one(BoardView).show(board_of(replace(session.step, searched=searched)))
+            self._screen.query_one(BoardView).show(board_of(replace(session.step, searched=searched)).framed)
 
     def _show_answer(self, step: Step) -> None:
         self._screen.redraw(quiet=True)

@@ -17,6 +17,7 @@ from tui.input.keymap import LETTERS, scope_commands
 from tui.screens.base import GameScreen
 from tui.screens.campaign._after_win import go_on, leave_won
 from tui.screens.friend import ToFriend
+from tui.screens.generals import _frame_keys
 from tui.screens.generals._board_keys import fitting_keys, tab_labels
 from tui.screens.worker import Wait
 from tui.view.campaign.cards import card_of, title_of
@@ -165,9 +166,8 @@ class Result:
         """Command id -> footer label, most important first. Unavailable commands have ""."""
         lost, view = self._status == "lost", self._screen.view
         undoes = lost and (self.debrief is None or self.debrief.fatal is not None)
-        stage = "night" if self._match.level and self._match.level.has_nights else "stage"
         onward = {
-            "between": "read on" if self._more else f"next {stage}",
+            "between": "read on" if self._more else "next stage",
             "over": "war room",
             "lost": "campaign" if self._once else "try again",
             "won": "summary" if self._ends_lesson else "next level" if self._next else "campaign",
@@ -177,17 +177,19 @@ class Result:
         position = self._match.step.position
         retry = "retry for the star" * par.retry_helps(position)
         if (night := par.night_to_shorten(position)) is not None:
-            retry = "shorten the orders" if self._status == "between" else f"shorten night {night + 1}"
+            retry = "shorten the orders" if self._status == "between" else f"shorten stage {night + 1}"
         return {
             "next-level": onward,
-            "encore": f"encore: {quantity(self._encore, 'more night')}" if self._encore else "",
+            "encore": f"encore: {quantity(self._encore, 'more stage')}" if self._encore else "",
             **({} if night is None else {"restart": retry}),
             "hint": "hint" * (helps and not self._match.refusal("hint")),
             "claim": "impossible" * (helps and not self._match.refusal("claim")),
             "story": "story" * (self._match.level is not None),
             "read-on": "" if self._in_story else reading,
             "describe": "details" * self._in_story,
-            "next-panel": tab_labels(view)[1],
+            "next-panel": _frame_keys.tab_label(self._screen)
+            if self._screen._in_frame
+            else tab_labels(view)[1],
             "to-a-friend": _SHARE.get(self._sends, "fool a friend") if self._sends else "",
             "back-to-fatal": "undo" * undoes,
             "undo": "" if lost or self._match.refusal("undo") else "undo",
@@ -222,6 +224,8 @@ class Result:
                 self._continue()
             case "read-on" | "cycle" if self._in_story and self._just_animated:
                 pass
+            case "read-on" | "cycle" if self._in_story and self._screen._in_frame:
+                self.try_again(partial(self._screen.action_command, "cycle"))
             case _ if id in _EDITS and self._in_story and not view.in_drawer:
                 if id not in ("up", "down") or not view.stage.scroll_lines(-1 if id == "up" else 1):
                     self.try_again()
@@ -300,7 +304,11 @@ class Result:
             GameScreen.do_leave(self._screen)
 
     def try_again(self, then: Callable[[], None] = lambda: None) -> None:
-        """Go back to the choice of tent if the stage has one, or else to the losing move. Then call `then`."""
+        """Go back to the losing move, and call `then`.
+
+        That move could give away the right tent, so a stage with a choice of tents goes back to its last turn.
+        Outside the frame, it goes back to that choice.
+        """
         screen, first = self._screen, self._match.step.position.tree.root.run.pending
 
         def arrive() -> None:
@@ -323,7 +331,10 @@ class Result:
             else:
                 screen._history.goto(with_drafts(self._match.step.position, self.debrief.fatal), then=arrive)
 
-        if first is not None and first.subject.kind == "seat":
+        last_turn = self._match.step.position.node.parent
+        if first is not None and first.subject.kind == "seat" and screen._in_frame and last_turn:
+            screen._history.goto(last_turn.number, then=arrive)
+        elif first is not None and first.subject.kind == "seat":
             screen._send(moves.Restart(), arrive)
         else:
             self._when_complete(go_back)

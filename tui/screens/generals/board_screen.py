@@ -100,7 +100,7 @@ class BoardScreen(GameScreen):
     @property
     def board(self) -> Board:
         """The board of the last step. It stays on the screen while the worker plays the next move."""
-        return board_of(self.match)
+        return board_of(self.match).framed
 
     @property
     def panel(self) -> PanelView | None:

@@ -19,12 +19,14 @@ from tui.input.keymap import BY_ID, LETTERS, Scope, shown
 from tui.screens.base import END_DISTANCE
 from tui.screens.confirm import Confirm
 from tui.screens.dialogs import Argue, BeginAgain, Missed
-from tui.screens.generals._board_keys import enter_picks
+from tui.screens.generals import _frame_keys
+from tui.screens.generals._board_keys import enter_picks, enter_sends
 from tui.screens.generals._drafting import DraftEditor
 from tui.screens.generals._predicting import INVITATION, PredictionPrompt
 from tui.screens.generals.board_screen import BoardScreen
 from tui.screens.generals.watch import WatchScreen
 from tui.screens.worker import QUICK, Wait
+from tui.view._frame.description import COMMANDS, command_at
 from tui.view.ending import NOT_YET
 from tui.widgets.panel import PanelView
 
@@ -120,8 +122,33 @@ class PlayScreen(BoardScreen):
         return "debrief" if self.result else self.SCOPE
 
     def footer_keys(self) -> list[tuple[str, str]]:
-        shown = self.result or self._predicting or self._orders
-        return shown.footer() if shown else super().footer_keys()
+        if shown := self.result or self._predicting:
+            return shown.footer()
+        if not self._in_frame or self._films.playing:
+            return super().footer_keys()
+        orders = self._orders
+        tab = orders.tab_label if orders and orders.switches_panes else _frame_keys.tab_label(self)
+        return _frame_keys.footer(self, tab, orders.more_keys() if orders else {})
+
+    @property
+    def _in_frame(self) -> bool:
+        """Whether the keys go to a board that has the frame, and not to a page of its drawer."""
+        scene = self.view.stage.scene
+        return scene is not None and scene.HAS_OVERVIEW and not self.view.in_drawer
+
+    @property
+    def _harmful_keys(self) -> list[str]:
+        """The keys that would delete a line unseen, if they did more than skip an animation."""
+        ids = ("remove", "delete-line") if self._orders else ()
+        return [key for id in ids for key in self.game.keyring.keys(BY_ID[id])]
+
+    def do_next_panel(self) -> None:
+        if not self._in_frame:
+            super().do_next_panel()
+        elif self._orders and self._orders.switches_panes:
+            self._orders.switch_pane()
+        else:
+            _frame_keys.next_pane(self)
 
     def button_labels(self) -> dict[str, str]:
         """The labels of the touch buttons that depend on the moment; "" if the command does not apply."""
@@ -270,6 +297,8 @@ class PlayScreen(BoardScreen):
         return edits and self._drafting.pending is not None and not self._worker.queued
 
     def _run_command(self, id: str) -> None:
+        if id in ("act", "cycle") and self.takes_moves and self._in_frame:
+            id = command_at(self.view.stage.cursor) or id
         if id == "leave" and self._orders and not self._predicting and self._orders.asks_before_leaving():
             return
         if any(each and each.run(id) for each in (self.result or self._predicting, self._orders)):
@@ -323,13 +352,23 @@ class PlayScreen(BoardScreen):
             self.say(self.board.scene.unfinished, "gold")
         elif self.match.step.position.hidden_conflict and "dispatch" in self.board.moves:
             self._send(moves.TryOut(), self._after_try_out)
+        elif self._has_open_part:
+            self._drafting.offer_values()
         elif row.place is None or not enter_picks(self):
             self._send(moves.Dispatch())
-        elif row.at_once or self.board.act:
+        elif enter_sends(self, row):
             self._drafting.send(row.place, row.sets or row.value)
         else:
             # This answer may be final, so the player sees it before it is sent.
             self._drafting.set(row.place, row.sets)
+
+    @property
+    def _has_open_part(self) -> bool:
+        """Whether one of an exam question's several parts has no answer yet. If so, this selects it."""
+        level, undecided = self.match.level, self.match.undecided
+        if not (level and level.exam and undecided and len(self.match.batch) > 1) or self._enter_waits:
+            return False
+        return self._drafting.row.place in undecided or self.view.point_at(undecided[0])
 
     def _after_try_out(self) -> None:
         """If the drafts were only unfinished, select what is left to do."""
@@ -374,7 +413,9 @@ class PlayScreen(BoardScreen):
         self._send(moves.Forge(place))
 
     def do_restart(self) -> None:
-        if self.match.refusal("restart") or self.match.step.position.node.parent is None or self.match.over:
+        is_asked_for = self._in_frame and command_at(self.view.stage.cursor) == "restart"
+        has_begun = self.match.step.position.node.parent is not None and not self.match.over
+        if self.match.refusal("restart") or is_asked_for or not has_begun:
             self._restart()
         else:
             self.app.push_screen(BeginAgain(self._restart))
@@ -387,8 +428,8 @@ class PlayScreen(BoardScreen):
     def _clicked(self, panel: str, node: int) -> None:
         if self._predicting and self.view.panel_view(panel) is self.view.hand:
             self._predicting.click(node)
-        elif self._orders and self.view.panel_view(panel) is self.view.stage:
-            self._orders.click(node)
+        elif self._in_frame and self.view.panel_view(panel) is self.view.stage:
+            self.action_command(COMMANDS[node])
         else:
             super()._clicked(panel, node)
 
@@ -402,7 +443,7 @@ class PlayScreen(BoardScreen):
             self._worker.after_current_job(lambda: self._drafting.set(place, label))
         else:
             self._worker.after_current_job(
-                partial(self._run_command, "cycle") if self._orders else self.do_cycle
+                partial(self._run_command, "cycle") if self._in_frame else self.do_cycle
             )
 
 

@@ -62,6 +62,7 @@ class RenderContext:
         search: the search text, in a panel with `LOG`.
         hides_table: whether a scene leaves out its table, because the player has asked for its code or the
             Votes panel is open.
+        swapped: whether the player has given the room of a frame's scene to its Orders.
     """
 
     width: int
@@ -71,6 +72,7 @@ class RenderContext:
     lit: bool = True
     search: str = ""
     hides_table: bool = False
+    swapped: bool = False
 
 
 class Table(NamedTuple):

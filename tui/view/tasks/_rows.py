@@ -4,13 +4,14 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
+from levels.key_text import KeyText
 from levels.phrases import initial, shown
 from levels.stage.snapshot import Snapshot
 from levels.tasks._rows import ROW, Phase, RowExchange
-from tui.view._overview import messages, outcome, votes
-from tui.view._overview.cells import Cell, Cells
-from tui.view._overview.scene import Overview, Section
-from tui.view._overview.tasks import _armies
+from tui.view._frame.cells import Cell, Cells
+from tui.view._frame.description import Frame, Letter, Pane, World, waiting
+from tui.view._frame.generals import army, dials, messages, orders, outcome, votes
+from tui.view._frame.generals.scene import FramedScene
 from tui.view.board import Board, Panel
 from tui.view.boards import goal
 from tui.view.boards.assemble import as_tab, assemble_board
@@ -23,12 +24,9 @@ from tui.view.panels.lines import Place
 from tui.view.panels.prose import Prose
 from tui.view.panels.rows import Rows
 from tui.view.panels.scene import Scene
-from tui.view.scenes.ring.picture import Rider
-from tui.view.scenes.ring.scene import Ring
 
 _HELP: Final = "Each row has the notes that one lieutenant says he got. A is ATTACK, and R is RETREAT."
-_TICKS_PER_ROW: Final = 5
-_MESSAGES_WIDTH: Final = 22
+_TICKS_PER_ROW: Final = 10
 
 
 def board(snapshot: Snapshot, task: RowExchange) -> Board:
@@ -49,34 +47,35 @@ def build_scene(snapshot: Snapshot, task: RowExchange) -> Scene:
     sight, phase = _sight(snapshot, task), snapshot.run.now.phase
     if phase == "done":
         return _ending(sight, task)
-    answers = [replace(row, at_once=True, act=phase, why="") for row in _answers(snapshot)]
-    buttons = {(0, n) if phase == "accuse" else (n, 0): row for n, row in enumerate(answers)}
-    menu = Cells(tuple((Cell(row.cells[0], "plain bold", at, True),) for at, row in buttons.items()))
-    if phase == "send":
-        letters = _notes(sight, task, menu)
-        hasty = f"Your row alone says {shown(task.hasty.result)}, {votes.tally(task.hasty)}."
-        result = Section("Outcome", (Prose((Line(hasty),)),))
+    answers, machine = _answers(snapshot), sight.model.machine
+    plan, outcome_text = orders.of_army(machine, rounds=2 if phase == "send" else 0), "Not decided yet."
+    if phase == "accuse":
+        rows = {(0, n): dials.switch(row) for n, row in enumerate(answers)}
+        if accused := snapshot.drafts.get(0):
+            outcome_text = f"You accuse {accused}."
     else:
-        letters, result = (
-            _arrivals(sight, task, len(task.others)),
-            outcome.waiting("Outcome", "Not decided yet."),
-        )
-    if phase == "decide":
-        result = Section("Outcome", (Prose((Line("At dawn you will", "gold"),)), menu))
+        rows = {(0, 0): dials.one_dial(answers)}
+        asked = "In round 3, everybody sends" if phase == "send" else "At dawn you will"
+        plan = plan.with_dials(dials.question(asked, rows[0, 0], (0, 0)))
+    letters = _arrivals(sight, task, len(task.others))
+    if phase == "send":
+        letters = messages.queue(sight, [each for each in sight.messages_to[task.general] if each.round < 3])
+        outcome_text = f"Your row alone says {shown(task.hasty.result)}, {votes.tally(task.hasty)}."
+    world = World(army.at_night(machine.names, sight.seats))
+    frame = Frame((world,), plan, letters, _table(sight, task, phase), waiting("Outcome", outcome_text))
     innocent = [(0, at) for at, p in enumerate(task.others) if phase == "accuse" and p not in task.exposed]
-    scene = Overview(
-        _armies.at_night(sight.model.machine.names, sight.seats),
-        (letters, _table(sight, task, phase), result),
-        len(sight.processes) + 4,
-        buttons,
+    is_just_sent = phase != "send" and ROW in snapshot.run.choices[-1].labels
+    ticks = range(_TICKS_PER_ROW * len(task.others) if is_just_sent else 0)
+    return FramedScene(
+        frame,
+        rows,
         first=max(innocent, default=None),
+        film=lambda _: [partial(_arriving, frame, sight, task, tick) for tick in ticks],
         story=_story(task, phase),
         cause=task.answer(snapshot.run.now),
         covers=("decision",),
+        unfinished="" if snapshot.drafts else KeyText("Choose first, with {cycle}."),
     )
-    is_just_sent = phase != "send" and ROW in snapshot.run.choices[-1].labels
-    ticks = range(_TICKS_PER_ROW * len(task.others) * is_just_sent)
-    return replace(scene, film=tuple(partial(_frame, scene, sight, task, tick) for tick in ticks))
 
 
 def _sight(snapshot: Snapshot, task: RowExchange) -> Visibility:
@@ -106,34 +105,21 @@ def _story(task: RowExchange, phase: Phase) -> str:
     return ""
 
 
-def _notes(sight: Visibility, task: RowExchange, menu: Cells) -> Section:
-    """The letters of rounds 1 and 2, and the choice for round 3."""
-    received = [each for each in sight.messages_to[task.general] if each.round < 3]
-    section = messages.section(sight, received)
-    return section._replace(
-        text_width=_MESSAGES_WIDTH, parts=(*section.parts, Prose((Line("Round 3: you send", "gold"),)), menu)
-    )
-
-
-def _arrivals(sight: Visibility, task: RowExchange, arrived: int, tick: int = 0) -> Section:
-    """A line beside each row of the table. The next row to arrive slides towards it."""
-    lines = [Cell("Round 3: rows", "muted")]
-    for sender, row in zip(sight.processes[1:], votes.table(sight, task.general)[1:], strict=True):
-        name = sight.name(sender)
+def _arrivals(sight: Visibility, task: RowExchange, arrived: int) -> tuple[Letter, ...]:
+    """A letter beside each row of the table."""
+    letters = [messages.heading("Round 3")]
+    for sender in sight.processes[1:]:
         if sender == task.general:
-            lines.append(Cell("you → all: your row", "gold"))
-        elif sender in task.others[:arrived]:
-            is_silent = all(each.sender != sender or each.round < 3 for each in sight.messages_to[task.general])
-            lines.append(Cell(f"{name} → you: {'nothing' if is_silent else 'his row'}"))
-        elif sender == task.others[arrived]:
-            letter = "".join(cell.text.strip() or "-" for cell in row[1:])
-            lines.append(Cell(f"{name} {'  ' * tick}[{letter}]", "gold bold"))
+            letters.append(Letter("you → all", "your row", "read"))
         else:
-            lines.append(Cell())
-    return Section("Messages", (Cells(tuple((line,) for line in lines)),), _MESSAGES_WIDTH)
+            is_silent = all(each.sender != sender or each.round < 3 for each in sight.messages_to[task.general])
+            state = "read" if sender in task.others[:arrived] else "waits"
+            route = messages.route(sight, sender, task.general)
+            letters.append(Letter(route, "nothing", "") if is_silent else Letter(route, "his row", state))
+    return tuple(letters)
 
 
-def _table(sight: Visibility, task: RowExchange, phase: Phase, arrived: int = 0) -> Section:
+def _table(sight: Visibility, task: RowExchange, phase: Phase, arrived: int = 0) -> Pane:
     """The player's table. Before the exchange is over, it has their own row and those that have `arrived`."""
 
     def column_at(column: int) -> Place | None:
@@ -148,41 +134,47 @@ def _table(sight: Visibility, task: RowExchange, phase: Phase, arrived: int = 0)
         ]
     wide = tuple(tuple(cell._replace(min_width=4 - 2 * cell.button) for cell in row) for row in rows)
     legend = Prose((Line("( ) = your order; grey = your note", "muted"),))
-    return Section("Votes: your table", (Cells(wide, gap=0), legend))
+    cells = Cells(wide, gap=0)
+    return Pane("Votes: your table", (cells, legend), cells.width)
 
 
-def _side_by_side(sight: Visibility, task: RowExchange) -> Section:
+def _side_by_side(sight: Visibility, task: RowExchange) -> Pane:
     ours, theirs = ([*votes.table(sight, p), votes.bottom_row(sight, p)] for p in (task.general, task.opposite))
     rows = tuple((*left, Cell(" │ ", "line"), *right[1:]) for left, right in zip(ours, theirs, strict=True))
     title = (
         "Votes: your table".ljust(Cells(tuple(ours), gap=0).width + 2) + f"{sight.name(task.opposite)}'s table"
     )
-    return Section(title, (Cells(rows, gap=0),))
+    cells = Cells(rows, gap=0)
+    return Pane(title, (cells,), cells.width)
 
 
-def _ending(sight: Visibility, task: RowExchange) -> Overview:
+def _ending(sight: Visibility, task: RowExchange) -> FramedScene:
     pair, name = (task.general, task.opposite), sight.name
-    notes = [
-        Line(f"{name(liar)} → {name(p)} {initial(task.note(liar, p))}", "lie")
+    notes = (
+        Letter(messages.route(sight, liar, p), initial(task.note(liar, p)), tone="lie")
         for liar in task.exposed
         for p in pair
-    ]
-    letters = Section(
-        "Messages", (Prose((Line("Round 2", "muted"), *notes, Line("Round 3", "muted"), Line("the rows"))),), 11
     )
     is_same = len({task.ballot(p).votes for p in pair}) == 1
     headline = f"Your table and {name(task.opposite)}'s end in {'the same' if is_same else 'different'} votes."
-    sections = letters, _side_by_side(sight, task), outcome.section(sight)._replace(text_width=13)
-    return Overview(
-        _armies.at_dawn(sight), sections, len(sight.processes) + 3, headline=headline, covers=("decision",)
+    frame = Frame(
+        (World(army.of_run(sight), is_day=True),),
+        orders.of_army(sight.model.machine),
+        (messages.heading("Round 2"), *notes),
+        _side_by_side(sight, task),
+        outcome.pane(sight),
+    )
+    return FramedScene(
+        frame, film=lambda _: army.film(frame, (), True), headline=headline, covers=("decision",)
     )
 
 
-def _frame(scene: Overview, sight: Visibility, task: RowExchange, tick: int) -> Overview:
+def _arriving(end: Frame, sight: Visibility, task: RowExchange, tick: int) -> Frame:
     """After the player has sent their row, the others arrive one by one."""
     arrived, part = divmod(tick, _TICKS_PER_ROW)
-    assert isinstance(scene.picture, Ring)
-    rider = Rider(3, task.others[arrived], task.general, "row", lost=False)
-    picture = replace(scene.picture, riders=(rider,), ride=(part + 1) / _TICKS_PER_ROW)
-    sections = _arrivals(sight, task, arrived, part), _table(sight, task, "send", arrived), scene.sections[2]
-    return replace(scene, picture=picture, sections=sections)
+    sender = task.others[arrived]
+    row = "".join(cell.text.strip() or "-" for cell in votes.table(sight, task.general)[sender][1:])
+    rider = Letter("", row, ends=(sender, task.general), progress=(part + 1) / _TICKS_PER_ROW)
+    world = World(army.at_night(sight.model.machine.names, sight.seats), (rider,))
+    table = _table(sight, task, "send", arrived)
+    return replace(end, scene=(world,), letters=_arrivals(sight, task, arrived), votes=table)

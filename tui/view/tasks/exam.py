@@ -1,5 +1,6 @@
 """The view of the task "exam": each question with its picture and options, and the score at the end."""
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from functools import singledispatch
@@ -121,6 +122,10 @@ class QuestionScene(Scene):
         """Whether the options have notes that fit beside them. The others fit only below the scene."""
         return len(self.question.asks) == 1 and len(self.rows[0].cells) > 1 and len(self.rows) <= 4
 
+    def status(self, feedback: str) -> str:
+        """The last answer's verdict is among the marks. Below this question, it would seem to be about it."""
+        return self.story
+
     def detail_pane(self, cursor: Place | None) -> Prose:
         row = self.choices().get(cursor) if cursor else None
         if row and not row.sets:
@@ -222,7 +227,23 @@ def build_scene(snapshot: Snapshot, task: Exam) -> Scene | None:
     if not snapshot.batch:
         return None
     question = task.questions[len(marks)]
-    rows = _answer(question, snapshot.drafts).rows
+    rows = _in_order(_answer(question, snapshot.drafts).rows)
     return QuestionScene(
         question, rows, marks, total, story=_status(question, snapshot.drafts), covers=("question", "answer")
     )
+
+
+_NUMBERED = re.compile(r"(?:[a-z]+ )?([0-9]+)\b")
+"""An answer such as "12", "3 rounds" or "letter 5"."""
+
+
+def _in_order(rows: tuple[Row, ...]) -> tuple[Row, ...]:
+    """Sort the answers that are numbers. Plain mode keeps the order of the question, on which scripts rely."""
+
+    def ordered(options: tuple[str, ...]) -> tuple[str, ...]:
+        numbers = [_NUMBERED.match(each.replace(",", "")) for each in options]
+        keys = [int(each[1]) for each in numbers if each]
+        return tuple(e for _, e in sorted(zip(keys, options, strict=True))) if all(numbers) else options
+
+    rows = tuple(replace(row, options=ordered(row.options)) for row in rows)
+    return tuple(sorted(rows, key=lambda row: row.options.index(row.sets) if row.sets else 0))

@@ -2,11 +2,13 @@
 
 from collections import Counter
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import replace
 from functools import lru_cache
 from string import ascii_lowercase
 from typing import Final
 
+from engine.checker.parse.syntax import CodeError
 from engine.checker.setup import ANY, TIMER, Block, Enemy, Orders
 from engine.grammar import join_names, upper
 from levels.cards._drafts import starts_drafted
@@ -20,6 +22,7 @@ from levels.key_text import KeyText, template
 from levels.phrases import amount, count, format_sentence
 from levels.stage.snapshot import Snapshot
 from levels.tasks.orders import OrdersState, StandingOrders
+from tui.view._frame.description import Button
 from tui.view.board import Board, Panel
 from tui.view.boards import goal
 from tui.view.boards.assemble import as_tab, assemble_board
@@ -37,7 +40,6 @@ HELP: Final = KeyText(
     "When the event in a heading happens, its lines run from top to bottom, until one says stop. {Act} lets the"
     " enemy search every run, and show the simplest one that fails. Trying is free."
 )
-_BOX_KEYS: Final = "{pointing}{Cycle} changes a letter; {act} sends them."
 _ACTS: Final = {"invited": "attack", "attacking": "give up", "writing": "run", "won": ""}
 
 
@@ -80,22 +82,15 @@ def board(snapshot: Snapshot, task: StandingOrders) -> Board:
         _state(night, run),
         Panel("outcome", "Outcome", outcome, "more", "How the last run ends."),
         Panel("code", "Code", code, "more", "Your orders as code, with the terms that programmers use."),
-        Panel("story", "Story", Prose(tuple(_night_lines(night))), "more", "Tonight's story, and every rule."),
+        Panel("story", "Story", Prose(tuple(_night_lines(night))), "more", "The story, and every rule."),
         as_tab(goal.panel(snapshot, None)),
     ]
     built = assemble_board(snapshot, None, panels, "Write the orders.", told=_spent(task, now))
     act = "start again" if night.attack_wins and now.phase == "attacking" else _ACTS[now.phase]
     if now.phase == "attacking" and (night.futile or (now.trace and now.trace.failure)):
         act = "send"
-    header = built.header
-    if snapshot.stages > 1:
-        clock = f"night {snapshot.number + 1} of {snapshot.stages}"
-        header = replace(
-            header, short_clock=clock, short_stage=f"night {snapshot.number + 1}/{snapshot.stages}"
-        )
     return replace(
         built,
-        header=header,
         act="see why" if now.phase == "writing" and task.is_exhausted(now) else act,
         describe=(),
     )
@@ -126,36 +121,66 @@ def _spent(task: StandingOrders, now: OrdersState) -> str:
 
 
 def build_scene(snapshot: Snapshot, task: StandingOrders) -> OrdersScene:
-    night, now = task.night, snapshot.run.now
+    night, now = task.night, _with_draft(task, snapshot.run.now, snapshot.drafts.get(0, ""))
     run, twin, third, *_ = *_runs(night, now), None, None, None
     return OrdersScene(
         night,
         now,
         run,
-        headline=format_sentence(snapshot.why) * (now.phase == "won"),
+        headline=_headline(snapshot, task) if now.phase == "won" else "",
         cause=_with_ending(_cause(run), task, now) if run and now.news == "refuted" else task.answer(now),
         story=_story(task, now, run),
         covers=("orders", "run", "code"),
         twin=twin,
         third=third,
+        buttons=_buttons(task, now) if "set" in snapshot.moves else (),
     )
 
 
+def _with_draft(task: StandingOrders, now: OrdersState, label: str) -> OrdersState:
+    """A trick that would win stays a draft until the player runs it. The board already shows its effect."""
+    if now.trace and label:
+        for each in task.actions(now):
+            if isinstance(each, Trick) and each.label == label:
+                with suppress(CodeError):  # The move itself reports a mistake in the level.
+                    return replace(now, trace=each.applied_to(now.trace), news="")
+    return now
+
+
+def _headline(snapshot: Snapshot, task: StandingOrders) -> str:
+    """How far the search went is left to the details."""
+    night = task.night
+    if night.futile:
+        return "You are right: no attack can work."
+    if night.attack_wins or night.impossible:
+        return format_sentence(snapshot.why)
+    lead = "There was nothing to attack. " if snapshot.run.now.news == "unbreakable" else ""
+    return f"{lead}Your orders hold: {night.words.enemy} found no way to break them."
+
+
+def _buttons(task: StandingOrders, now: OrdersState) -> tuple[Button, ...]:
+    if task.offers_claim(now):
+        return (Button.for_command("no-orders", "It is impossible"),)
+    if now.phase == "attacking" and not (task.night.attack_wins or (now.trace and now.trace.failure)):
+        return (Button.for_command("hand-over", "Show me how"),)
+    return ()
+
+
 def _cause(run: Run) -> str:
-    """Why a run fails. The picture's caption has the consequence."""
+    """Why a run fails. Outcome has the consequence."""
     assert run.explanation is not None
     # A traitor's silence is a move too, although it uses no power.
     has_traitors = any(each.enemy.traitors for each in run.night.setups)
     is_idle = powers_used(run.trace) == Enemy() and not has_traitors
     note = f"{upper(run.night.words.enemy)} did not have to do anything." * is_idle
-    return f"{run.explanation.cause or run.explanation.consequence} {note}".strip()
+    return f"{run.explanation.cause or 'The orders fail in this run.'} {note}".strip()
 
 
 def _with_ending(text: str, task: StandingOrders, now: OrdersState) -> str:
     if task.suggests_claim(now):
-        return KeyText(f"{template(text)} Can any orders hold? If you think not, press {{no-orders}}.")
+        return KeyText(f"{template(text)} Can any orders hold?")
     if task.night.claim:
-        return KeyText(f"{template(text)} Try other orders; if none can hold, press {{no-orders}}.")
+        return text
     return text + _ending(task, now)
 
 
@@ -178,24 +203,15 @@ def _story(task: StandingOrders, now: OrdersState, run: Run | None) -> str:
     removed = any(line.card not in night.hand for block in kept for line in task.inherited[block])
     story = f"{night.story} {night.removed}" if removed else night.story
     if now.phase == "invited":
-        return KeyText(f"{story} Press {{act}} to attack{' first' * (not night.attack_wins)}.")
+        return KeyText(f"{story} Press {{act}} to watch a quiet run{'' if night.attack_wins else ' first'}.")
     if now.phase == "attacking":
-        has_boxes = run and (table := table_of(run)) and table.boxes
         if run and run.explanation:
-            return KeyText("These letters will do it. Press {act} to send them.")
+            return KeyText("That will do it. Press {act} to run it.")
         if starts_drafted(night):
-            if night.futile and task.offers_claim(now):
-                story = f"{night.attack} If that is impossible, press {{no-orders}}."
-            return KeyText(f"{story} {_BOX_KEYS if has_boxes else '{pointing}Select a step, and press {act}.'}")
+            return story
         if run and powers_used(run.trace) != Enemy():
             return explain(night, run.trace).cause or f"That has not worked yet. {night.attack}"
-        if has_boxes:
-            return KeyText(f"{night.attack} {_BOX_KEYS}")
-        if any(isinstance(each, Trick) and each.kind == "lie" for each in task.actions(now)):
-            return KeyText(
-                f"{night.attack} {{pointing}}Select a step of this run, and press {{act}} to write a lie."
-            )
-        return KeyText(f"{night.attack} {{pointing}}Select a step of this run, and interfere.")
+        return night.attack or story
     if run and run.explanation and now.phase == "writing":
         last = f"Earlier run: {run.explanation.cause or run.explanation.consequence}"
         return _with_ending(f"Your attack works! {_cause(run)}" if now.news == "broken" else last, task, now)

@@ -39,7 +39,7 @@ def has_read_before(story: Story, step: Scene) -> bool:
 
 def request_words(story: Story, step: Scene) -> str:
     assert step.call is not None
-    return f"gets {short(as_call(step.call))}{', a retry' if story.is_retry(step) else ''}"
+    return f"gets {short(as_call(step.call))}{' again' if story.is_retry(step) else ''}"
 
 
 def opening(story: Story, step: Scene) -> str:

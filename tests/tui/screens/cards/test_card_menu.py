@@ -42,9 +42,9 @@ async def test_a_card_has_one_key_in_every_block_and_the_cursor_stays_where_it_w
         start, dawn = you.panel.cursor, Block("lieutenant", "dawn")
         await you.press("enter enter")
         assert you.panel.cursor == start, "although the run blames another block"
-        await you.press("right")
+        await you.press("right down down")
         line = you.panel.cursor
-        assert you.says("+ add a line (press +)")
+        assert you.says("+ add a line")
         await you.press("A 1 6")
         assert [each.card for each in you.match.run.now.orders[dawn]] == ["unanimous", "obey"]
         await you.press("left enter u")
@@ -98,7 +98,7 @@ async def test_the_menu_of_crashes_starts_on_a_moment_that_keeps_an_earlier_move
         assert you.says("This move cancels “Make Claudius choke")
         await you.press("u")
         assert you.match.run.now.trace.tricks == 1
-        await you.press("k enter")
+        await you.press("k enter enter")
         assert you.match.status == "between"
 
 
@@ -116,9 +116,9 @@ async def test_the_menu_of_crashes_shows_the_moment_in_the_block(tmp_path):
     async with player(tmp_path, start="paymaster") as you:
         for _ in range(3):
             you.skip_stage()
-        await you.press("enter up*9 k")
-        assert you.says("Your nearest chance is step 2: when does the clerk faint?")
+        await you.press("enter k")
+        assert you.says("When does the clerk faint?")
         assert you.screen.options[-1] == "After “Answer DONE”"
         await you.press("end")
-        rows = you.shown().partition("when does")[2].splitlines()
+        rows = you.shown().partition("When does")[2].splitlines()
         assert "Answer DONE" in rows[["faints here" in row for row in rows].index(True) - 1]

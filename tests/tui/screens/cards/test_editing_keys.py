@@ -2,8 +2,8 @@
 
 import pytest
 
+from tests.tui.screens.hands import routes
 from tests.tui.screens.player import player
-from tests.tui.screens.reference_keys import routes
 
 
 async def test_a_second_enter_only_skips_the_animation_and_a_third_sends_the_next_round(tmp_path):
@@ -27,20 +27,6 @@ async def test_space_offers_the_opposite_order_first_and_arrows_change_nothing(t
         for key in ("left", "right"):
             await you.press(key)
             assert you.match.drafts == before
-
-
-@pytest.mark.soak
-async def test_space_on_the_chosen_option_selects_the_next(tmp_path):
-    async with player(tmp_path, start="broken-wax") as you:
-        first, second, *_ = you.panel.choices
-        await you.press("space")
-        chosen = {0: you.panel.choices[second].sets}
-        assert (you.panel.cursor, you.match.drafts) == (second, chosen)
-        await you.press("up")
-        assert you.panel.cursor == first
-        await you.press("enter")
-        assert you.match.status == "lost"
-        assert you.match.step.position.node.parent.drafts == chosen, "enter sends the answer that is set"
 
 
 async def test_enter_submits_what_is_set_if_there_are_several_choices(tmp_path):

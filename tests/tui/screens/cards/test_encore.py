@@ -48,9 +48,9 @@ async def test_the_win_offers_the_encore_which_goes_on_with_the_players_orders(t
         you.screen.redraw()
         await you.settled()
         assert (you.match.stage, you.stars) == (2, 3)
-        assert you.footer["E"] == "encore: 3 more nights"
+        assert you.footer["E"] == "encore: 3 more stages"
         await you.press("E")
-        assert "Night 4:" in you.shown()
+        assert you.match.stage == 3
         assert you.match.run.now.orders == orders
         progress = you.home.progress()
         assert progress.won(LEVEL.id)

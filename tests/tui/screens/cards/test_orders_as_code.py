@@ -8,8 +8,9 @@ import pytest
 from levels.cards.edits import edit_towards
 from levels.tasks.orders import RUN
 from tests.levels.session.test_short_orders import make
-from tests.tui.screens.cards.test_standing_orders import NIGHTS, text
+from tests.tui.screens.cards.test_standing_orders import text
 from tests.tui.screens.player import player
+from tests.tui.screens.reference_keys import win_stage
 from tui.cli.entry import run
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
@@ -28,7 +29,8 @@ async def test_winning_orders_are_saved_and_hold_as_a_file(tmp_path):
         await you.play("paymaster")
         await you.press("c e")
         assert "paymaster-night-1.txt --watch" in text(you)
-        await you.press(f"enter {NIGHTS[0]}")
+        await you.press("enter")
+        await win_stage(you)
         await you.press("e")
         assert "paymaster-night-1-2.txt --watch" in text(you)
     assert [run(["challenge", "paymaster", f"paymaster-night-1{copy}.txt"]) for copy in ("", "-2")] == [1, 0]
@@ -54,7 +56,7 @@ async def test_one_key_runs_the_orders_live_and_escape_returns_to_them(tmp_path)
         await you.play("paymaster")
         before = you.match.step
         await you.press("g")
-        assert "Your orders for night 1" in text(you)
+        assert "Your orders for" in text(you)
         assert "find a bug" not in text(you)
         await you.press("i")
         assert you.says("Inspect: Anna")
@@ -64,7 +66,7 @@ async def test_one_key_runs_the_orders_live_and_escape_returns_to_them(tmp_path)
         await you.press(".")
         assert "Anna waits for ever to cross off rider 1." in text(you)
         await you.press("escape")
-        assert "Night 1: Pay the rider" in text(you)
+        assert "─ Orders ─" in text(you)
         assert you.match.step is before
 
 
@@ -82,7 +84,7 @@ async def test_the_cluster_tells_of_a_known_attack_and_one_key_replays_it(tmp_pa
         assert you.says("known to fail")
         assert you.footer["b"] == "replay the attack"
         await you.press("b")
-        assert you.says("Step 1:")
+        assert you.says("This is the attack")
         assert you.match.step is before
         await you.press("enter x g")
         assert you.says("nothing broken yet")
@@ -94,7 +96,8 @@ async def test_the_cluster_tells_of_a_known_attack_and_one_key_replays_it(tmp_pa
 async def test_an_attack_that_has_won_a_night_is_known(tmp_path):
     async with player(tmp_path, start="chain-of-seals") as you:
         you.skip_stage()
-        await you.press("enter down enter right down down down right enter g")
+        await win_stage(you)
+        await you.press("g")
         assert you.says("known to fail")
         await you.press("b")
         assert you.says("Step 1:")

@@ -22,49 +22,22 @@ pytestmark = pytest.mark.usefixtures("shared_answers")
 async def test_the_orders_have_the_whole_width_until_the_drawer_is_opened(tmp_path):
     async with player(tmp_path, (120, 36), start="granary-key") as you:
         assert you.board.stage.size.width == 120
-        await you.press("enter tab")
-        assert you.body("messages").columns[:2] == ("from", "to")
-        assert you.board.panel_view("outcome")
+        await you.press("enter shift+tab")
+        assert you.board.stage.size.width < 120
         await you.press("escape")
         assert you.board.stage.size.width == 120
 
 
-async def test_the_pages_do_not_describe_the_previous_run_during_an_animation(tmp_path):
-    async with player(tmp_path, (180, 36), start="granary-key") as you:
-        pages = [you.board.panel_view(id) for id in ("messages", "facts", "outcome")]
-        before = [each.panel.body for each in pages]
-        you.board.show_frame(you.board.stage.scene)
-        assert not any(each.panel.body in before for each in pages)
-        you.board.show_frame(None)
-        assert [each.panel.body for each in pages] == before
-
-
-@pytest.mark.soak
-async def test_the_lies_of_a_table_are_told_in_its_boxes_and_the_chart_waits_for_the_result(tmp_path):
-    async with player(tmp_path, (80, 24), start="two-traitors") as you:
-        await you.press("enter space right space")
-        assert all(each in you.shown() for each in ("Caesar orders Felix", "[C!]", "2 ATTACK"))
-        await you.press("space")
-        assert "1 ATTACK" in you.shown()
-        await you.press("space right space down")
-        assert "NOTE attack" not in you.shown()
-        await you.press("space enter")
-        assert "Gaius attacks" in you.shown()
-        await you.press("up")
-        assert "NOTE attack" in you.shown()
-
-
-def test_the_film_of_a_big_run_fills_in_its_table():
+def test_the_film_of_a_big_run_fills_in_its_votes():
     night = nights_of(shipped().level("two-traitors"))[1]
     orders = night.wrong["one round of notes"]
     run = Run(night, night.verdict(orders).attack)
     scene = OrdersScene(night, OrdersState("writing", orders, run.trace, "refuted"), run)
-    frames = (
-        replace(scene, playhead=at).draw(RenderContext(80, 16, UNICODE)) for at in (0, len(run.frames) - 1)
-    )
+    before = replace(scene, now=OrdersState("writing", orders), run=None)
+    frames = (each.draw(RenderContext(120, 30, UNICODE)) for each in (scene.frame(before, 0), scene))
     first, last = ("\n".join(map(plain, each.lines)) for each in frames)
-    assert ("Round 1" in first, "Nero!" in first, "Dawn" in last, "Nero!" in last) == (True, False, True, True)
-    assert "NOTE attack" not in first + last
+    assert ("so far" in first, run.explanation.consequence[:16] in first) == (True, False), first
+    assert ("so far" in last, run.explanation.consequence[:16] in last) == (False, True), last
 
 
 def test_the_state_has_words_but_no_drawings():

@@ -31,7 +31,7 @@ async def test_a_won_night_invites_shorter_orders(tmp_path):
         await you.press("R")
         assert you.says("You won with 5 lines. Can you do it with 4?")
         await delete_the_extra_line(you)
-        assert you.says("Night 1 of 4 won: 4 lines, as short as the best known")
+        assert you.says("Stage 1 of 4 won: 4 lines, as short as the best known")
         assert "R" not in you.footer
 
 
@@ -40,12 +40,12 @@ async def test_the_victory_leads_back_to_the_long_night_alone(tmp_path):
     async with player(tmp_path) as you:
         await win_with_long_orders(you)
         await you.skip_to_result()
-        assert you.says("Can you win night 1 with 4 lines instead of 5, for a star?")
+        assert you.says("Can you win stage 1 with 4 lines instead of 5, for a star?")
         assert not you.says("You missed")
         assert you.says("missed: short orders")
-        assert (you.stars, you.footer["R"]) == (2, "shorten night 1")
+        assert (you.stars, you.footer["R"]) == (2, "shorten stage 1")
         await you.press("R")
-        assert you.says("Night 1:")
+        assert you.match.stage == 0
         await delete_the_extra_line(you)
         assert you.stars == you.home.progress().stars("urn") == 3
 

@@ -1,4 +1,4 @@
-"""At 80x24, the main path shows at most two of chart, table and code, and one key brings the story back."""
+"""At 80x24, every stage of cards keeps its frame, and one key brings the story or the chart."""
 
 import re
 
@@ -17,9 +17,6 @@ from tests.tui.screens.player import PlayScreen, player
 from tests.tui.snapshots.states import solved
 from tui.view.campaign.cards import main_path
 from tui.view.game_board import board_of
-from tui.view.panels.lines import plain
-from tui.view.scenes.orders import scene as orders_scene
-from tui.view.scenes.orders.table import table_of
 
 FORMERLY = (
     *("one-more-receipt", "the-urn", "watchtowers", "ballot-after-ballot", "chain-of-seals"),
@@ -45,75 +42,31 @@ async def read_story(you, *texts, label="story"):
     assert you.screen is screen
 
 
-@pytest.fixture
-def parts(monkeypatch):
-    """A function that tells which of chart, table and code a player sees on the board of orders."""
-    lines = {"chart": set(), "table": set(), "code": set()}
-
-    def record(owner, name, part):
-        draw = getattr(owner, name)
-
-        def recording(*args, **options):
-            drawing = draw(*args, **options)
-            texts = [plain(line).strip() for line in drawing.lines]
-            # A short line could be anywhere on the screen.
-            lines[part].update(text for text in texts if len(text) > 15 and "┄" not in text)
-            return drawing
-
-        monkeypatch.setattr(owner, name, recording)
-
-    record(orders_scene.RunChart, "draw", "chart")
-    record(orders_scene, "draw_table", "table")
-    record(orders_scene.Listing, "draw", "code")
-
-    def seen(you):
-        board = "\n".join(plain(line) for line in you.board.stage.lines[1:])
-        return {part for part, texts in lines.items() if any(text in board for text in texts)}
-
-    return seen
+async def check_views(you):
+    """The chart takes the place of the frame, and the same key brings that back."""
+    assert you.says("─ Messages ─"), you.shown()
+    if not you.screen.board.scene.boxes:
+        await you.press("t")
+        assert not you.says("─ Messages ─"), you.shown()
+        await you.press("t")
+        assert you.says("─ Messages ─"), you.shown()
 
 
-async def check_views(you, parts):
-    """Whatever the run has is shown either now or after one key, but never all at once."""
-    first, scene = parts(you), you.screen.board.scene
-    if scene.night.sections:  # They stay, so the chart and the code join them.
-        if "t" in you.footer:
-            await you.press("t")
-        assert all(f"─ {each} ─" in you.shown() for each in scene.night.sections), you.shown()
-        assert scene.boxes or parts(you) == {"chart", "code"}, you.shown()
-        return
-    assert 1 <= len(first) <= 2, you.shown()
-    if scene.boxes or table_of(scene.run) is None:
-        assert "t" not in you.footer
-        return
-    [third] = {"chart", "table", "code"} - first if len(first) == 2 else [you.footer["t"]]
-    assert you.footer["t"] == third, you.shown()
-    await you.press("t")
-    assert third in parts(you), you.shown()
-    assert len(parts(you)) <= 2, you.shown()
-
-
-async def check_night(you, parts):
+async def check_night(you):
     night = you.screen.board.scene.night
     await read_story(you, night.story, night.rule)
-    assert len(parts(you)) <= 2
     if you.match.run.now.phase != "writing":
         await you.press("enter")
         await read_story(you, night.story, night.attack)
-        await check_views(you, parts)
+        await check_views(you)
         if night.attack_wins:
             return
         await you.press("l")
     else:
         await you.press("enter")
     if you.screen.result is None:
-        await check_views(you, parts)
+        await check_views(you)
         await read_story(you, night.story)
-        await you.press("up")
-        assert len(parts(you)) <= 2
-        assert you.footer["y"] == "story"
-        await you.press("enter")
-        assert you.footer["y"] == "story"
 
 
 def stages(id):
@@ -133,12 +86,12 @@ def stages(id):
 @pytest.mark.soak
 @pytest.mark.parametrize("id", NIGHTS)
 @pytest.mark.usefixtures("shared_answers", "no_campaign")
-async def test_every_night_keeps_its_story_and_has_two_views(tmp_path, parts, id):
+async def test_every_night_keeps_its_story_and_has_two_views(tmp_path, id):
     async with player(tmp_path) as you:
         for session in stages(id):
             await you.app.push_screen(PlayScreen(session))
             await you.settled()
-            await check_night(you, parts)
+            await check_night(you)
             await you.app.pop_screen()
 
 
@@ -181,12 +134,16 @@ async def test_a_classic_stage_offers_its_story_once_another_text_hides_it(tmp_p
 
 async def test_the_first_cards_are_edited_with_the_keys_that_the_screen_shows(tmp_path):
     async with player(tmp_path, start="the-urn") as you:
-        for text in ("Run it", "enter run", "+ add a line (press +)", "- delete", "= replace", "< move up"):
+        for text in ("Run it", "enter run", "+ add a line", "space change"):
             assert you.says(text)
+        await you.press("down space")
+        for text in ("Move it up <", "Replace it =", "Delete it -", "Add a line below it +"):
+            assert you.says(text), you.shown()
+        await you.press("escape up")
         orders = you.match.run.now.orders
         await you.press("down + 4 < > x u - u -")
         assert you.match.run.now.orders == orders
-        await you.press("down + 4 right up = 7 1")
+        await you.press("down + 4 right down = 7 1")
         assert you.says("3 Tell the others, in my own NOTE")
         assert you.says("1 Follow most votes")
 

@@ -12,23 +12,21 @@ from levels.player_data.transcript import read_transcript
 from levels.session import moves
 from levels.session.opening import replay
 from tests.campaign.plain_player import opened
+from tests.tui.screens.hands import Mouse
 from tests.tui.screens.player import player
+from tests.tui.screens.reference_keys import win_stage
 from tui.screens.generals.play import PlayScreen
 from tui.view.scenes.orders.listing import place_of
 
 CLERK = Block("server", "PAY")
 
-NIGHTS = (
-    "down a down enter  down*2 a enter  down a down enter"
-    "  right up*3 a left end enter down enter  down*2 a left down*2 enter  enter",
-    "down*7 a enter  right up*4 x down x  a left down*5 enter  up a left end enter enter  enter",
-    "enter z z z z  enter space*2  left down*6 a left end enter end enter  enter",
-    "enter k down*2 enter  enter x down x  up a left end enter  down a left down*4 enter  enter",
-    "right space  a left end enter enter  down*4 a left down*5 enter  enter",
-    "right x space  down a left down*6 enter  down*3 x a left end enter  enter",
-    "enter z*4 up k end enter  enter x up x  a left end enter down*2 enter  down*5 x  enter",
+FIRST_EDITS = "down a down enter  down*2 a enter  down a down enter"
+"""Two spaces separate the edits."""
+FIRST_WIN = (
+    f"{FIRST_EDITS}  right up space down enter down*3 enter down enter"
+    "  down*2 space down enter down*2 enter  enter"
 )
-"""The keys that win each night. Two spaces separate the edits."""
+"""The keys that win the first stage."""
 
 
 def cards(you, block=CLERK):
@@ -50,22 +48,21 @@ async def test_a_second_hold_says_why_the_letter_cannot_wait_longer(tmp_path):
 
 async def reach(you, night):
     await you.play("paymaster")
-    for keys in NIGHTS[: night - 1]:
-        await you.press(f"{keys} enter")
+    for _ in range(night - 1):
+        you.skip_stage()
+    await you.settled()
 
 
 @pytest.mark.soak
 async def test_paymaster_is_won_by_keys_and_its_saved_game_replays(tmp_path):
     async with player(tmp_path) as you:
         await you.play("paymaster")
-        for number, keys in enumerate(NIGHTS, 1):
-            assert f"Night {number}:" in you.shown()
-            await you.press(keys)
-            assert "and your orders held" in text(you), you.shown()
-            if number < len(NIGHTS):
-                await you.press("enter")
+        while not you.is_over:
+            await win_stage(you)
+            assert "Your orders hold" in text(you), you.shown()
+            if not you.is_over:
+                await you.onwards()
         assert you.stars == 3
-        assert cards(you) == ["highest", "begin", "write", "pay", "commit", "done"]
         [saved], level = you.home.plays(), you.app.pack.level("paymaster")
     replayed = replay(read_transcript(saved), level)
     assert (replayed.won, replayed.stars, replayed.line) == (True, 3, 0)
@@ -76,11 +73,12 @@ async def test_paymaster_is_won_by_keys_and_its_saved_game_replays(tmp_path):
 async def test_a_failure_shows_consequence_letter_line_and_cause_at_once(tmp_path, size):
     async with player(tmp_path, size) as you:
         await you.play("paymaster")
-        await you.press("down a down enter  down*2 a enter  down a down enter  enter")
-        for part in ("2 coins", "paid more than once", "!1 Pay the rider a", "The city captured DONE 1"):
+        await you.press(f"{FIRST_EDITS} enter")
+        for part in ("!1 Pay the rider a", "The city captured DONE 1"):
             assert part in text(you)
-        assert any("››" in line and "pays #1" in line for line in you.shown().splitlines())
-        await you.press("enter")
+        if size > (60, 20):  # There, the player's own lines take the panels' room.
+            assert "Rider 1 has been" in text(you)
+            assert any("DONE 1" in line and "lost" in line for line in you.shown().splitlines())
         assert " !1 Pay the rider a coin" in you.shown(), "the cursor stays on the line that was added last"
 
 
@@ -88,7 +86,7 @@ async def test_a_failure_shows_consequence_letter_line_and_cause_at_once(tmp_pat
 async def test_the_arrows_step_through_a_run_by_steps_and_by_lines(tmp_path):
     async with player(tmp_path) as you:
         await reach(you, 2)
-        await you.press("enter enter r up*12 down")
+        await you.press("enter t up*12 down")
         assert "Step 2: PAY 1 reaches the clerk, who pays #1." in you.shown()
         assert "→4 Answer DONE" in you.shown()
         await you.press("left*2")
@@ -103,9 +101,11 @@ async def test_the_arrows_step_through_a_run_by_steps_and_by_lines(tmp_path):
 async def test_undo_takes_back_one_edit_and_a_resumed_game_keeps_the_players_own_orders(tmp_path):
     async with player(tmp_path) as you:
         await reach(you, 2)
-        await you.press("right down*3 w")
+        before = cards(you)
+        await you.hands.select(place_of(you.screen.board.scene.night, CLERK, len(before) - 1))
+        await you.press("w")
         own = cards(you)
-        assert own == ["flagged", "pay", "done", "flag"]
+        assert own == [*before[:-2], before[-1], before[-2]]
         await you.press("x u")
         assert cards(you) == own
         await you.press("escape enter enter")
@@ -116,7 +116,7 @@ async def test_a_line_is_replaced_with_the_failure_in_view_and_moves_to_other_bl
     start, timer = Block("client", "start"), Block("client", "timer")
     async with player(tmp_path, start="paymaster") as you:
         await you.press("enter enter =")
-        assert you.screen.query_one(".dialog").region.bottom <= 18  # The failure is in the last six lines.
+        assert you.screen.query_one(".dialog").region.bottom <= 19  # The failure is in the last five lines.
         await you.press("down enter")
         (line,) = cards(you, start)
         assert "Turn the hourglass" in you.shown()
@@ -131,15 +131,18 @@ async def test_orders_are_written_with_the_mouse(tmp_path):
     async with player(tmp_path) as you:
         await you.play("paymaster")
         night = you.screen.board.scene.night
-        for _ in range(2):
-            await you.click("scene", at=place_of(night, CLERK, 2), place=-1)
+        mouse = Mouse(you)
+        await mouse.change(place_of(night, CLERK, 2))
         await you.pilot.click("#options", offset=(50, 2))
         await you.settled()
         assert cards(you) == ["pay", "done", "flag"]
-        await you.click("scene", node=0)
-        assert cards(you) == ["pay", "flag", "done"]
-        await you.click_key("-")
-        assert cards(you) == ["pay", "done"]
+        for line, option, after in (
+            (2, "Move it up", ["pay", "flag", "done"]),
+            (1, "Delete it", ["pay", "done"]),
+        ):
+            await mouse.change(place_of(night, CLERK, line))
+            await mouse.pick([each.text for each in you.screen.entries].index(option))
+            assert cards(you) == after
         await you.click_key("enter")
         assert "The city captured PAY 1" in you.sentence
 
@@ -150,12 +153,12 @@ async def test_the_attacker_cannot_edit_and_may_give_up(tmp_path):
         await reach(you, 3)
         before = cards(you)
         await you.press("right x")
-        assert you.sentence == "First be the city: press enter, or skip the attack with l."
+        assert you.sentence == "First watch a quiet run: press enter."
         await you.press("enter a")
         assert you.sentence == "You can change the orders after this attack. Press l to skip it."
         await you.press("k")
-        assert you.sentence == "Nobody can faint in this step. No other step allows it either."
-        await you.press("enter end enter")
+        assert you.sentence == "Nobody can faint here."
+        await you.press("l")
         assert "An old PAY 1 arrived" in you.sentence
         assert (cards(you), you.match.run.now.phase) == (before, "writing")
 
@@ -165,8 +168,8 @@ async def test_the_attacker_can_crash_a_process_while_a_letter_is_on_its_way(tmp
     async with player(tmp_path) as you:
         await reach(you, 4)
         await you.press("enter down x down down k")
-        assert "While waiting, right after step" in you.shown()
-        await you.press("enter")
+        assert "Earlier, while waiting" in you.shown()
+        await you.press("w enter")
         assert you.sentence.startswith("Your attack works!")
 
 
@@ -238,10 +241,9 @@ async def test_the_searches_of_a_hint_show_their_progress_and_escape_cancels_the
 async def test_the_attacker_chooses_the_step_in_which_a_held_letter_arrives(tmp_path):
     async with player(tmp_path) as you:
         await you.play("granary")
-        await you.press("enter z down*3")
-        assert "[held]" in you.shown()
-        assert you.footer["space"] == "release here"
-        await you.press("space")
+        await you.press("enter z up*2 space")
+        await you.hands.pick(next(n for n, e in enumerate(you.screen.options) if e.startswith("Release")))
+        await you.press("enter")
         assert you.sentence.startswith("Your attack works!")
 
 
@@ -249,14 +251,14 @@ async def test_the_attacker_chooses_the_step_in_which_a_held_letter_arrives(tmp_
 async def test_the_arrows_step_through_the_run_of_a_win(tmp_path):
     async with player(tmp_path) as you:
         await you.play("paymaster")
-        await you.press(NIGHTS[0])
+        await win_stage(you)
         won = you.shown()
-        await you.press("up*12")
-        assert "Step 1: Anna begins" in you.shown()
-        await you.press("down*12")
-        assert you.shown().splitlines()[1] == won.splitlines()[1]
+        await you.press("up")
+        assert you.says("State so far")
+        await you.press("down")
+        assert you.shown() == won
         await you.press("up enter")
-        assert "Night 2:" in you.shown()
+        assert you.match.stage == 1
 
 
 @pytest.mark.soak
@@ -268,7 +270,7 @@ async def test_escape_in_the_menu_of_settings_goes_back_to_the_cards(tmp_path):
         await you.press("escape")
         assert "Read the whole tray" in you.shown()
         await you.press("escape")
-        assert (you.match.run.picks, "Night 1" in you.shown()) == ((), True)
+        assert (you.match.run.picks, "─ Orders ─" in you.shown()) == ((), True)
 
 
 @pytest.mark.soak
@@ -281,15 +283,15 @@ async def test_an_early_claim_does_not_reveal_whether_the_night_can_be_won(tmp_p
         await you.app.push_screen(PlayScreen(opened(id, 1 if shown else 4)))
         await you.press("i enter" if shown else "i")
         assert you.says("Too early to say") is shown
-        assert not you.says("i impossible")
+        assert not you.says("[It is impossible]")
         await you.press("enter")
         assert you.says("Not yet")
         assert you.says("h hint")
-        assert you.says("i impossible") is shown
+        assert you.says("[It is impossible]") is shown
         await you.press("i enter" if shown else "i")
         assert you.says(answer)
         if id == "pay-once":
-            await you.press("enter down s enter i")
+            await you.press("down s enter i")
             assert you.match.status == "playing"
             await you.press("enter")
             assert you.match.status == "between"

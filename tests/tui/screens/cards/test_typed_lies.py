@@ -5,6 +5,7 @@ import pytest
 from levels.cards.explain.diagnosis import steps_of
 from tests.campaign.plain_player import PlainPlayer, opened
 from tests.tui.screens.player import player
+from tui.screens.menu import Menu
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
@@ -23,19 +24,16 @@ async def click(you, text):
     await you.settled()
 
 
-async def test_a_lie_is_written_below_the_chart_and_the_next_one_starts_afresh(tmp_path):
+async def test_a_lie_is_written_below_the_scene_and_the_next_one_starts_afresh(tmp_path):
     async with player(tmp_path, start="chain-of-seals") as you:
         you.skip_stage()
-        await you.press("enter enter right down down right down right")
-        assert you.screen.query_one(".dialog").region.y >= 17  # The chart ends above.
+        await you.press("enter space right down down right down right")
+        assert you.screen.query_one(".dialog").region.y >= 17  # The scene ends above.
         assert "Titus sends ORDER retreat (CT) to Primus" in you.shown()
         assert "[CT]" in you.shown()
-        await you.press("enter enter down right")
+        await you.press("enter end space down right")
         assert "Caesar sends ORDER attack (C) to Sextus" in you.shown()
-        await you.press("tab")
-        assert you.screen.options[-1] == "Start again"
-        assert "Take back this lie" not in you.screen.options  # The next lie goes after the first.
-        await you.press("escape x")
+        await you.press("escape home x")
         assert you.match.run.now.trace.states[-1].lies == 0
 
 
@@ -62,19 +60,18 @@ async def test_a_number_is_typed_corrected_or_clicked(tmp_path):
         await you.play("autopilot")
         for _ in range(4):
             you.skip_stage()
-        await you.press("enter enter 7 1 0")
+        await you.press("enter space")
+        if isinstance(you.screen, Menu):
+            await you.hands.pick(next(n for n, e in enumerate(you.screen.options) if e.startswith("Write")))
+        await you.press("7 1 0")
         assert "Radar sends HEIGHT 700 to Ada" in you.shown()
         assert "the nearest to 710" in you.shown()
-        await you.press("enter")
-        assert heights(you.match) == [("Ada", 700)]
-        await you.press("enter down home")
+        await you.press("backspace*3 5 9 backspace 0 0")
+        assert "Radar sends HEIGHT 500 to Ada" in you.shown()
+        await you.press("home")
         await click(you, " 100 ")
         await click(you, "enter send")
-        assert heights(you.match) == [("Ada", 700), ("Ada", 100)]  # Ada reads only the first.
-        await you.press("x x enter 5 9 backspace 0 0 enter")
-        assert heights(you.match) == [("Ada", 500)]
-        assert "All three computers divide by zero" in you.shown()
-        assert "yes" not in you.shown()  # The line that crashes is not a question.
+        assert heights(you.match) == [("Ada", 100)]
 
 
 @pytest.mark.soak

@@ -22,6 +22,6 @@ async def test_the_round_of_notes_shows_both_reports_of_your_vote(tmp_path):
         await you.press("space")
         assert you.says("Press r to take this lie back")
         await you.press("enter")
-        assert you.says("your vote here: ATTACK")
-        assert you.says("L2 passes on your RETREAT")
+        await you.resize(240, 36)
+        assert you.says("your vote here: ATTACK; L2 passes on your RETREAT")
         assert you.says("L1 passes on your ATTACK")

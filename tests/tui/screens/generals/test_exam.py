@@ -25,7 +25,8 @@ async def answer(student: Player, rightly: bool = True) -> None:
     wanted = [(right if rightly else (right + 1) % count) for right, count in asks(student)]
     for place, option in enumerate(wanted):
         await choose(student, place, student.match.batch[place].options[option].label)
-    await student.press("enter")
+    await student.hands.run()
+    await student.settled()
 
 
 @pytest.mark.soak

@@ -363,9 +363,9 @@ async def test_keys_work_while_the_oracle_is_searching(tmp_path: Path, slow: Slo
         here = traitor.chosen
         await quick(traitor, "right")
         assert traitor.chosen != here
-        await quick(traitor, "tab")
-        assert traitor.chosen[0] != here[0]
         await quick(traitor, "shift+tab")
+        assert traitor.chosen[0] != here[0]
+        await quick(traitor, "tab")
         assert traitor.chosen[0] == here[0]
         assert traitor.screen._worker.busy
         slow.let.set()

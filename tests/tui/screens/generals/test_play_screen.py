@@ -83,11 +83,10 @@ async def test_the_hand_and_the_terminal_cursor_follow_keys_and_mouse(play):
         await you.press("3")
         assert "Holding 3" in you.shown()
         assert you.screen.cursor_screen_offset == (2, 4)
-        for drafts in ({}, {1: "retreat"}):
-            await you.pilot.click(offset=(4, 2))
-            await you.settled()
-            assert "Holding 1" in you.shown()
-            assert you.match.drafts == drafts
+        await you.pilot.click(offset=(4, 2))
+        await you.settled()
+        assert "Holding 1" in you.shown()
+        assert you.match.drafts == {1: "retreat"}
         await you.press("x")
         assert you.sentence == "x does nothing now. Space changes the selection."
 

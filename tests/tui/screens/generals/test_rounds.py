@@ -12,13 +12,13 @@ from tests.tui.screens.player import CampaignScreen, PlayScreen, player
 async def test_round_starts_on_the_first_recipient(tmp_path: Path) -> None:
     async with player(tmp_path, start="twenty-five-notes") as traitor:
         await traitor.press("4")
-        assert traitor.chosen[1] == (4, 0)
+        assert traitor.says("›you → L4")
         await traitor.press("enter")
         await traitor.predict()
-        assert traitor.chosen[:2] == ("scene", (1, 0))
+        assert traitor.says("›you → L2 [L1 said")
         # What is drafted changes no round: the cursor stays.
         await traitor.press("4 r")
-        assert traitor.chosen[1] == (4, 0)
+        assert traitor.says("›you → L4"), traitor.shown()
 
 
 @pytest.mark.soak

@@ -13,8 +13,7 @@ async def test_player_takes_two_tents_and_wins(tmp_path: Path) -> None:
         await traitors.begin()
         assert traitors.sentence == "You control 2 traitors. Choose their tents, one at a time."
         await traitors.press("3")
-        assert "‹L3 Tertius›" in traitors.shown()
-        assert traitors.footer["enter"] == "take this tent"
+        assert traitors.panel.cursor == (3, 0)
         await traitors.press("enter")
         assert traitors.sentence == "You are L3: choose the next tent."
         # He thinks better of it: each tent is taken back by itself.
@@ -22,7 +21,7 @@ async def test_player_takes_two_tents_and_wins(tmp_path: Path) -> None:
         assert board_of(traitors.match).header.seat == "you: L6, traitor"
         await traitors.press("0 enter")
         assert board_of(traitors.match).header.seat == "you: C and L6, traitors"
-        assert traitors.shown().count("you, traitor") == 2
+        assert traitors.says("traitor traitor")
 
         await traitors.press("r 2 r enter")
         assert {choice.owner for choice in traitors.match.batch} == {"traitor:6"}

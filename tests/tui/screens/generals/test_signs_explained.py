@@ -44,7 +44,7 @@ async def test_each_symbol_is_explained_only_on_first_sight(tmp_path: Path) -> N
     assert len(set(told)) == len(told) == 7
 
 
-async def test_new_symbol_is_explained_immediately(tmp_path: Path) -> None:
+async def test_new_symbol_is_explained_immediately(tmp_path: Path, ring: None) -> None:
     async with player(tmp_path, WIDE, start="seven-tents") as traitor:
         await traitor.press("tab tab")
         before = explained(traitor)
@@ -54,6 +54,7 @@ async def test_new_symbol_is_explained_immediately(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("size", [soak(WIDE), (60, 20)])
 @pytest.mark.parametrize("id", soak_except((*SCRIPTED_LESSON, "who-lied", "seven-tents"), "seven-tents"))
+@pytest.mark.usefixtures("ring")
 async def test_explanation_fits_in_the_drawer(id: str, size: tuple[int, int], tmp_path: Path) -> None:
     async with player(tmp_path, size, start=id) as newcomer:
         await newcomer.begin()

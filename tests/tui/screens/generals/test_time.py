@@ -100,7 +100,7 @@ async def test_old_branches_are_reachable_by_keyboard_in_the_timeline(tmp_path: 
         first = traitor.match.run.picks
         await traitor.press("enter")
         second = traitor.match.run.picks
-        await traitor.press("[ space enter")
+        await traitor.press("[ r enter")
         assert traitor.match.run.picks not in (first, second)
         await traitor.press("u u t")
         assert traitor.match.run.picks == first

@@ -10,8 +10,8 @@ from tests.campaign.plain_player import opened
 from tests.campaign.test_undo import seen
 from tests.levels.page.ids import ON_A_BOARD
 from tests.soak import soak_except, times_scale
+from tests.tui.screens.hands import ARROWS, routes
 from tests.tui.screens.player import Player, keys, player
-from tests.tui.screens.reference_keys import ARROWS, routes
 from tui.screens.cards.lie_dialog import LieDialog
 from tui.screens.cards.menus import BlockMenu
 from tui.screens.dialogs import Notice
@@ -67,12 +67,6 @@ def check_arrows_and_labels(you: Player) -> None:
     assert len(names) == len(set(names))
     start, ways = you.panel.cursor, list(routes(you.panel))
     assert {at for at, _ in ways} == set(you.panel.choices)
-    if [(choice.subject.kind, len(choice.options)) for choice in you.match.batch] == [("seat", 3)]:
-        # Among three tents, an arrow leads to the tent on its side, wherever the cursor was.
-        for move, tent in 2 * (((1, 0), 1), ((-1, 0), 2), ((0, -1), 0), ((-1, 0), 2)):
-            you.panel.move(*move)
-            assert you.panel.cursor == (tent, 0)
-        return
     for at, way in ways[:4] + ways[-1:]:
         for key in way:
             you.panel.move(*ARROWS[key])

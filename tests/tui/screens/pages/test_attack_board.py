@@ -1,4 +1,4 @@
-"""The attack board is easy to operate: it finds the right step, resends letters, and keeps held ones held."""
+"""The attack board is easy to operate: it resends letters, and keeps held ones held."""
 
 from dataclasses import replace
 
@@ -103,39 +103,9 @@ def test_an_impossible_night_says_which_failures_count():
     ]
 
 
-async def test_a_key_that_does_nothing_here_acts_in_the_nearest_step(tmp_path):
-    async with player(tmp_path, start="granary") as you:
-        await you.press("enter up*9")
-        assert "z" not in you.footer
-        await you.press("z")
-        assert you.match.run.now.trace.states[-1].holds == 1
-        assert you.sentence.startswith("Nothing can be delayed in step 1. ")
-        assert " now arrives " in you.sentence
-
-
 async def attack(you, id, number):
     await you.app.push_screen(PlayScreen(opened(id, number)))
     await you.press("enter")
-
-
-@pytest.mark.soak
-async def test_a_capture_in_another_step_says_which(tmp_path):
-    async with player(tmp_path) as you:
-        await attack(you, "march-at-dawn", 5)
-        await you.press("up*9 x")
-        captured = [each.kind for each in you.match.run.now.trace.moves].index("capture")
-        assert you.sentence.startswith("Step 1 had nothing to capture, so you took ")
-        assert f" in step {captured + 1}." in you.sentence
-
-
-@pytest.mark.soak
-async def test_right_and_left_step_past_the_end_of_a_row(tmp_path):
-    async with player(tmp_path) as you:
-        await attack(you, "watchtowers", 3)
-        await you.press("right")
-        assert you.says("Step 6: ")
-        await you.press("left left")
-        assert you.says("Step 4: ")
 
 
 @pytest.mark.soak
@@ -143,7 +113,7 @@ async def test_a_digit_in_the_menu_of_crashes_is_the_number_of_a_line(tmp_path):
     async with player(tmp_path) as you:
         await attack(you, "watchtowers", 3)
         await you.press("k")
-        assert you.screen.options[0].startswith("While waiting")
+        assert you.screen.options[0].startswith("Earlier, while waiting")
         await you.press("2")
         assert you.match.run.now.trace.moves[4].crash == 2
 
@@ -156,7 +126,7 @@ async def test_capturing_a_captured_letter_keeps_it_captured(tmp_path):
         captured = [each.kind for each in before.moves].index("capture")
         await you.press("x")
         assert you.match.run.now.trace.moves[: captured + 1] == before.moves[: captured + 1]
-        assert "already captured" in you.sentence
+        assert "already lost" in you.sentence
 
 
 @pytest.mark.soak
@@ -188,19 +158,8 @@ async def test_undo_skips_a_run_and_the_cursor_comes_back_to_its_line(tmp_path):
         assert you.match.run.now.phase == "invited"
 
 
-@pytest.mark.soak
-async def test_the_crash_menu_leads_to_the_sender_and_names_who_gets_a_letter(tmp_path):
-    async with player(tmp_path) as you:
-        await attack(you, "watchtowers", 3)
-        await you.press("k")
-        assert you.screen.options[-1] == "The sender, Anna, falls instead…"
-        await you.press("end enter")
-        assert you.screen.options[you.screen.cursor] == "In line 1, after writing to Bruno"
-
-
 async def test_the_attack_can_be_left_to_the_enemy_and_a_opens_the_cards_from_its_run(tmp_path):
     async with player(tmp_path, start="granary") as you:
-        assert (you.footer["l"], you.footer["tab"]) == ("skip attack", "Messages")
         await you.press("l")
         assert (you.match.run.now.phase, you.match.run.now.news) == ("writing", "refuted")
         await you.press("a")
@@ -211,7 +170,7 @@ async def test_the_attack_can_be_left_to_the_enemy_and_a_opens_the_cards_from_it
 async def test_many_reorderings_share_one_entry(tmp_path):
     async with player(tmp_path) as you:
         await skip_to(you, "watchtowers", 3)
-        await you.press("enter")
+        await you.press("space")
         assert len(you.screen.options) < 10
         await you.press("down " * you.screen.options.index(REORDER) + "enter")
         assert all(each.endswith("arrive next") for each in you.screen.options)
@@ -221,18 +180,16 @@ async def test_many_reorderings_share_one_entry(tmp_path):
 async def test_an_attack_that_breaks_nothing_does_not_read_like_a_success(tmp_path):
     async with player(tmp_path) as you:
         await attack(you, "open-sesame", 2)
-        await you.press("enter enter")
-        assert you.says("That has not worked yet.")
-        await you.press("down*20")
-        assert you.says("So far, the attack fails.")
+        await you.press("enter")
+        assert you.says("Not yet.")
+        assert you.says("Goal not reached.")
 
 
 @pytest.mark.soak
-async def test_the_cards_of_other_blocks_are_counted_and_the_captains_fixed_blocks_are_in_view(tmp_path):
+async def test_the_cards_of_other_blocks_are_left_out_of_the_menu(tmp_path):
     async with player(tmp_path) as you:
         await you.app.push_screen(PlayScreen(opened("granary-key", 4)))
         await you.settled()
-        assert "When the COUNT arrives, a captain: WRITE count + 1" in you.shown()
         await you.press("right a")
         assert you.says("Choose a card that fits this block")
         assert not you.says("Put the key's number on")

@@ -131,11 +131,11 @@ async def test_a_forecast_follows_each_edit_and_only_sending_wins(tmp_path):
         assert all(on_screen(you, each) for each in ("Messages", "Votes", "Outcome", "Rule:"))
         assert not re.search("TICK|median|decision", screen_text(you))
         await you.press("5009 backspace")
-        for text in ("at C1 480 520 500 500", "C1 → C2, C3 500", "C1 switches off", "C2 flies on at 480"):
+        for text in ("at C1 480 520 500 500", "C1 switches off", "C2 flies on at 480"):
             assert on_screen(you, text)
         await you.press("enter")
         assert on_screen(you, "Not yet")
-        await you.press("enter down space space")
+        await you.press("enter down 9000")
         assert all(on_screen(you, each) for each in ("at C2 480 520 9000 520", "C3 switches off", "lies 2"))
         assert not you.match.run.now.attack.best
         await you.press("enter")
@@ -144,7 +144,7 @@ async def test_a_forecast_follows_each_edit_and_only_sending_wins(tmp_path):
 
 async def test_the_enemys_hints_finish_an_attack_with_a_forecast(tmp_path):
     async with player(tmp_path, start="bad-sensor") as you:
-        await you.press("space h*3 y m")
+        await you.press("space down enter h*3 y m")
         for _ in range(3):
             await you.press("" if you.screen.now.is_broken else "h m")
         assert you.screen.now.is_broken

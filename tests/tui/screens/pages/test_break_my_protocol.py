@@ -14,40 +14,17 @@ from levels.page.puzzle import typed_puzzle_file
 from levels.session.fooled import open_sent
 from tests.levels.page.samples import NAMES, text_of
 from tests.soak import soak_except
+from tests.tui.screens.orders_keys import make_move
 from tests.tui.screens.player import Player, player
 from tests.tui.screens.test_friend import line_in
 from tests.tui.screens.test_plain import typed
-from tui.screens.cards._attack import REORDER
-from tui.screens.cards.lie_dialog import LieDialog
 
 WRONG = [each for each in NAMES if "-wrong-" in each and not each.startswith(("road", "oral"))]
 WRONG += ["road-wrong-waits-for-all", "road-wrong-promise-in-memory"]
 
 
 async def make(you: Player, trick: Trick) -> None:
-    """Select the trick's step, and choose it in the lie form or the menu of all moves."""
-    scene = you.screen.board.scene
-    for _ in range(2 * len(scene.run.frames)):
-        if (step := scene.run.frames[you.screen.view.stage.cursor[0]].step) == trick.at:
-            break
-        cursor = you.screen.view.stage.cursor
-        await you.press("right" if step < trick.at else "left")
-        if you.screen.view.stage.cursor == cursor:
-            await you.press("down" if step < trick.at else "up")
-    await you.press("enter")
-    if isinstance(form := you.screen, LieDialog) and trick in form.form.lies:
-        while form.lie != trick:
-            part = form.parts[form.row]
-            await you.press(
-                "down" if part.values[part.chosen] == form.form.lies[trick].get(part.key) else "right"
-            )
-        await you.press("enter")
-        return
-    if isinstance(form, LieDialog):
-        await you.press("tab")
-    text = trick.text(scene.night, scene.now.trace)
-    for option in [text] if text in you.screen.options else [REORDER, text]:
-        await you.press("down " * you.screen.options.index(option) + "enter")
+    await make_move(you, trick.label)
 
 
 @pytest.mark.parametrize("name", soak_except(WRONG, "first-page-wrong-no-memory"))

@@ -254,15 +254,14 @@ def test_one_line_says_what_is_hidden_and_how_to_see_it():
     assert not re.search(r"┄[\d›]", text)
 
 
-def test_long_orders_show_every_heading_and_the_selected_block():
+def test_long_orders_are_never_folded():
     night = nights_of(shipped().level("three-scribes"))[4]
     scene = OrdersScene(night, OrdersState("writing", night.solution), None)
     for block in night.open:
         own = [place_of(night, block, at) for at in range(len(night.solution[block]) + 1)]
         drawing = scene.draw(RenderContext(*SIZES[0], UNICODE, own[0]))
-        assert len(drawing.lines) == SIZES[0][1]
         assert all(map(drawing.spots_of, own))
-        assert all(heading in text_of(drawing) for heading in night.headings.values())
+        assert "lines)" not in text_of(drawing)
 
 
 @pytest.mark.parametrize(

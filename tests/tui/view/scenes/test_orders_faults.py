@@ -13,6 +13,7 @@ from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.tasks.orders import OrdersState, StandingOrders
 from tests.levels.cards.examples import against
+from tui.view._frame.cards.letters import entries_of
 from tui.view.orders_file.run_text import run_text
 from tui.view.panels.body import RenderContext
 from tui.view.scenes.orders.picture import picture_in
@@ -38,7 +39,7 @@ def attacking(night, trace):
 def test_an_attack_begins_at_a_step_with_the_trick_that_the_night_is_about(level, number, kind):
     night = night_of(level, number)
     scene = attacking(night, trace := calm_run(night))
-    step = scene.run.frames[scene.start()[0]].step
+    step = entries_of(scene.run, True)[scene.start()[0]].step
     assert kind in {each.move.kind for each in tricks(trace) if each.at == step}
 
 

@@ -24,10 +24,10 @@ from tui.screens.pages._attack.inspection import Inspection
 from tui.screens.pages._pins import choose_pins, pins_of
 from tui.screens.pages.run import RunScreen
 from tui.screens.window import ClosesOnce
+from tui.view._frame.forecast import ForecastView
 from tui.view.page._board.attack import AttackView, board_for, frame_of, handler_line
 from tui.view.page._board.columns import legend
 from tui.view.page._board.debugger import Debugger
-from tui.view.page._board.forecast import ForecastView
 from tui.view.page._board.queue import Queue, is_stale
 from tui.view.page._board.targets import ChartRow, CodeWindow, Sentence, subjects, subjects_at
 from tui.view.panels.drawing import Drawing

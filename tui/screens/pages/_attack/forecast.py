@@ -3,6 +3,8 @@
 from functools import partial
 from typing import Final
 
+from textual import events
+
 from engine.checker._by_hand.decisions import Decision
 from engine.checker._by_hand.position import Position
 from engine.checker._by_hand.rules import readers
@@ -11,10 +13,18 @@ from levels.page._attack.forecast import lies_in, played_out, with_lies
 from levels.page._attack.options import Item
 from levels.session.session import Session
 from tui.input.keymap import BY_ID
+from tui.screens.animator import Animator
+from tui.screens.generals._change_menu import ChangeMenu, Option
 from tui.screens.pages._attack.board import AttackBoard
 from tui.screens.pages._attack.play import AttackPlay, saved_attack
-from tui.view.page._board.forecast import ForecastView
-from tui.view.panels.lines import Span
+from tui.view._frame.description import SELECT_ONLY
+from tui.view._frame.forecast import ForecastView
+from tui.view._frame.layout import WIDE
+from tui.view.board import Header
+from tui.view.panels.goal import Goal
+from tui.view.panels.lines import InkLine, Span
+from tui.widgets.footer import ANY_KEY
+from tui.widgets.header import draw as draw_header
 
 _IDLE: Final = {
     "attack-talk",
@@ -23,7 +33,6 @@ _IDLE: Final = {
     "attack-timeout",
     "attack-crash",
     "attack-all",
-    "attack-view",
 }
 
 
@@ -35,8 +44,10 @@ class ForecastScreen(AttackBoard):
 
     BINDINGS = [
         ("f8", "command('hint')"),
+        ("tab", "command('attack-view')"),
         *((key, f"edit('{key}')") for key in (*"0123456789", "space", "backspace", "delete")),
     ]
+    DEFAULT_CSS = "ForecastScreen StatusLine { min-height: 1; }"
     match: Session
 
     def __init__(self, match: Session) -> None:
@@ -50,31 +61,49 @@ class ForecastScreen(AttackBoard):
         self._end = played_out(self.now, self._kind)
         self._is_typing = False
         """Whether a digit continues the selected number."""
+        self.animator, self._swapped = Animator(self), False
+        self._tick: int | None = None
 
     def show(self, now: Position) -> None:
+        is_sent = now.is_over and not self.now.is_over
         self.now, self._end = now, played_out(now, self._kind)
         self._verdict = self._play.victory() if now.is_broken else ()
+        if is_sent and self.animator.enabled:
+            self.animator.play(self.view().ticks, self._show_tick, partial(self._show_tick, None), smooth=True)
+        else:
+            self.redraw()
+
+    def skip_animation(self) -> bool:
+        was_running = self.animator.running
+        self.animator.finish()
+        return was_running
+
+    def _show_tick(self, tick: int | None) -> None:
+        self._tick = tick
         self.redraw()
 
     def view(self) -> ForecastView:
         now, table = self.now, self._forecast
-        story: Span = (f"Not yet. {table.survived}", "gold bold") if now.is_over else (table.intro, "plain")
-        rule = ("Rule:", "gold"), (table.rule, "plain")
+        story: Span = (f"Not yet. {table.survived}", "gold") if now.is_over else (table.intro, "plain")
+        rule = [(f"Rule: {table.rule}", "network")]
         paragraphs = [self._verdict] if now.is_broken else [[story], rule]
-        return ForecastView(
-            table, self.program, self._end, paragraphs, None if now.is_over else self.selected.at
-        )
+        if self._tick is not None:
+            paragraphs = [[(table.intro, "plain")], rule]
+        selected = None if now.is_over else self.selected.at
+        return ForecastView(table, self.program, self._end, paragraphs, selected, self._swapped, self._tick)
 
-    def headings(self) -> tuple[str, str]:
+    def _header(self, width: int, _: int) -> list[InkLine]:
+        (traitor,), title = self.now.setup.enemy.traitors, self.page.file.title
         lies, best = sum(e.verb == "lie" for e in self._end.decisions), self._table.par - self.now.setup.rounds
-        return f"Goal: {self._table.goal}", f"lies {lies} {self.game.glyphs.dot} best {best}"
+        header = Header("", "", title, "", spent=f"lies {lies}", par=f"best {best}", role=traitor, traitor=True)
+        return [draw_header(header, width, self.game.glyphs, Goal(self._table.goal, None, ""))]
 
     def status(self) -> str:
         if self.now.is_over:
-            return self._play.score() if self.now.is_broken else ""
+            return self._play.score() if self.now.is_broken and self._tick is None else ""
         if self._end.is_broken:
-            return f"That would do it. Press {self.game.keyring.key('attack-act')} to send."
-        return f"Type a number for {self.now.names[self.selected.at]}."
+            return f"That will do it. Press {self.game.keyring.key('attack-act')} to run it."
+        return "You can also type a number."
 
     def signs(self) -> list[tuple[str, str]]:
         return [("[silence]", "you send nothing; type a number, or erase one with backspace")]
@@ -87,22 +116,22 @@ class ForecastScreen(AttackBoard):
 
     def board_keys(self) -> list[tuple[str, str]]:
         key = self.game.keyring.key
+        if self._tick is not None:
+            return [(ANY_KEY, "skip")]
         if self.now.is_broken:
             act = key("attack-act"), "fix the code" if self._table.fix else "finish"
             ids = "ask-why", "attack-run", "undo", "attack-code", "story", "leave", "help"
             return [act, *((key(id), BY_ID[id].words) for id in ids)]
-        rest = [
-            (key("hint"), "hint"),
-            (key("story"), "story"),
-            (key("attack-code"), "code"),
-            (key("help"), "help"),
-        ]
         if self.now.is_over:
-            return [(key("attack-act"), "try again"), (key("ask-why"), "why?"), *rest]
-        return [(key("attack-act"), "send"), ("arrows", "choose"), ("space", "change"), *rest]
+            rest = ((key(id), BY_ID[id].words) for id in ("ask-why", "hint", "story", "help"))
+            return [(key("attack-act"), "try again"), *rest]
+        tab = [("tab", "scene" if self._swapped else "Orders")] if self.size.width < WIDE else []
+        rest = ((key(id), BY_ID[id].words) for id in ("undo", "hint", "story", "help"))
+        return [(key("attack-act"), "run"), ("↑↓", "move"), ("space", "change"), *tab, *rest]
 
     def action_command(self, id: str) -> None:
         self._is_typing = False
+        self.skip_animation()
         if id in _IDLE:
             self.announce("You do not have that power here.")
         else:
@@ -123,8 +152,29 @@ class ForecastScreen(AttackBoard):
             f"This board has fixed columns. {self.game.keyring.key('describe')} lists every variable."
         )
 
-    def click_selected(self) -> None:
-        self.action_edit("space")
+    def do_attack_view(self) -> None:
+        self._swapped = not self._swapped
+        self.redraw()
+
+    def do_up(self) -> None:
+        self._select((self.cursor - 1) % len(self.items))
+
+    def do_down(self) -> None:
+        self._select((self.cursor + 1) % len(self.items))
+
+    def on_click(self, event: events.Click) -> None:
+        """One click changes a letter."""
+        if self.inspection.asking.reading or self.inspection.is_rewound:
+            return
+        event.prevent_default()
+        x, y = self._point(event)
+        spot = next((each for each in self._drawing.spots_on(y) if 0 <= x - each.x < each.width), None)
+        if spot and spot.node is not None:
+            self.do_attack_view()
+        elif spot:
+            self._select(self._index_of(Item("process", spot.at[0])))
+            if spot.sets != SELECT_ONLY:
+                self.action_edit("space")
 
     def action_edit(self, key: str) -> None:
         self._play.worker.after_current_job(partial(self._edit, key))
@@ -133,22 +183,34 @@ class ForecastScreen(AttackBoard):
         if self.now.is_broken:
             self.announce(f"You have broken it. To try other lies, undo ({self.game.keyring.key('undo')}).")
             return
-        lies, offers = lies_in(self.now, self._kind), (None, *self._forecast.offers, None)
-        old, new = lies.pop(self.selected.at, None), None
-        if key.isdigit():
-            new = 10 * (old or 0) * self._is_typing + int(key)
-        elif key == "backspace":
-            new = (old or 0) // 10 or None
-        elif key == "space" and old in offers:
-            new = offers[offers.index(old) + 1]
-        if new is not None:
-            if new > MAX_LIE:
-                self.announce(f"The largest number is {MAX_LIE}. Backspace erases a digit.")
-                return
-            lies[self.selected.at] = new
-        self._play.furthest = with_lies(self.now, self._kind, lies)
+        old = lies_in(self.now, self._kind).get(self.selected.at) or 0
+        if key == "space":
+            self._offer_numbers()
+        elif key.isdigit():
+            self._say(10 * old + int(key) if self._is_typing else int(key))
+            self._is_typing = True
+        else:
+            self._say((old // 10 or None) if key == "backspace" else None)
+            self._is_typing = True
+
+    def _offer_numbers(self) -> None:
+        numbers = None, *self._forecast.offers
+        options = [
+            Option("silence" if each is None else str(each), partial(self._say, each)) for each in numbers
+        ]
+        told = lies_in(self.now, self._kind).get(self.selected.at)
+        title, at = f"To {self.now.names[self.selected.at]}", numbers.index(told) if told in numbers else 0
+        self.app.push_screen(ChangeMenu(title, options, self.game.keyring.key, at))
+
+    def _say(self, number: int | None) -> None:
+        """Tell the selected receiver a number, or nothing."""
+        if number is not None and number > MAX_LIE:
+            self.announce(f"The largest number is {MAX_LIE}. Backspace erases a digit.")
+            return
+        lies = lies_in(self.now, self._kind) | {self.selected.at: number}
+        told = {receiver: each for receiver, each in lies.items() if each is not None}
+        self._play.furthest = with_lies(self.now, self._kind, told)
         self._go(self._play.furthest)
-        self._is_typing = key != "space"
 
     def _go(self, start: Position, decision: Decision | None = None) -> None:
         """Go to a position, and make a decision there if one is given.

@@ -3,6 +3,7 @@
 import re
 from typing import ClassVar
 
+from textual import events
 from textual.app import ComposeResult
 from textual.containers import Horizontal
 from textual.widgets import Input, Static
@@ -32,7 +33,7 @@ class _Prompt(Dialog[str]):
     def action_close(self) -> None:
         self.dismiss(self._field.value)
 
-    def on_click(self) -> None:
+    def on_click(self, event: events.Click) -> None:
         if not self._field.is_mouse_over:
             self.action_close()
 

@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from levels.session.position import Position
 from levels.stage.solution import Solution
 from levels.tasks._rows import RowExchange
-from tui.view._overview import votes
-from tui.view._overview.cells import Cell
+from tui.view._frame.cells import Cell
+from tui.view._frame.generals import votes
 from tui.view.boards.visibility import full_visibility
 from tui.view.hall.pages import Page
 

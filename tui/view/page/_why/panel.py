@@ -76,6 +76,8 @@ def outcome(
         shown = shown[:-1]
         whole = [each for each in shown if each.finding < rows[len(shown)].finding]
         shown = whole if len(whole) > 1 else shown  # Half a sentence may end in half a value.
+        if shown and findings[shown[-1].finding].depth < findings[rows[len(shown)].finding].depth:
+            shown = [each for each in shown if each.finding < shown[-1].finding]  # A heading needs its lines.
         rest = f"{glyphs.more} {quantity(len(rows) - len(shown), 'more line')}"
         more = [((rest, "muted"), (key and f": {key} shows all", "gold"))]
     spots = [spot for y, row in enumerate(shown, len(lines)) for spot in row.spots(y)]

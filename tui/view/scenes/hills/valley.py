@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from math import cos, pi
 from typing import Final
 
+from tui.view.scenes._sky import paint_sky
 from tui.view.scenes.sketch import Sketch
 
 Sprite = tuple[str, ...]
@@ -30,8 +31,6 @@ _FALLEN: Final = (
 )
 _TOWN: Final = ("█▄█ ┼ █▄█", "█▪█████▪█", "███▀ ▀███")
 _FALLEN_TOWN: Final = (" )  (  ) ", "▄ ▲  ) ▲ ", "██▄. .▄██")
-_MOON: Final = ("▄▀", "▀▄")
-_SUN: Final = ("╲ │ ╱", "─ ● ─")
 _SOLDIERS: Final = 8
 _AT_THE_WALL: Final = 0.6
 """The fraction of the dawn animation spent marching. The rest is the battle."""
@@ -67,7 +66,7 @@ def paint(sheet: Sketch, lines: int, camps: Sequence[Camp], dawn: float = 1.0, c
     )
     heights = _heights(sheet.width, rise)
     day = dawn > 0 and any(camp.marches is not None for camp in camps)
-    _sky(sheet, ground - rise, day)
+    paint_sky(sheet, ground - rise, day)
     for x, height in enumerate(heights):
         for up in range(0, height, 2):
             sheet.stamp(x, ground - up // 2, {1: "▄", 2: "█", 3: "█"}.get(height - up, "░"), "loyal")
@@ -99,16 +98,6 @@ def _heights(width: int, rise: int) -> list[int]:
     """The height of the land in each column, in half lines."""
     slopes = ((min(abs(x - top) for top in summits(width)) - 4) / max(1, width / 4 - 6) for x in range(width))
     return [round(rise * (1 + cos(pi * max(0, min(1, slope))))) for slope in slopes]
-
-
-def _sky(sheet: Sketch, lines: int, day: bool) -> None:
-    for y in range(0 if day else lines):
-        for x in range((3 + 17 * y * y + 5 * y) % 29, sheet.width, 23 + 7 * (y % 4)):
-            sheet.stamp(x, y, *(("+", "retreat") if (x + y) % 5 == 0 else ("·", "line")))
-    if sheet.width >= 60:
-        sheet.sprite_on(
-            sheet.width * 2 // 3, max(1, lines // 4), _SUN if day else _MOON, "gold" if day else "plain"
-        )
 
 
 def _march(sheet: Sketch, path: Sequence[tuple[int, int]], dawn: float, alone: bool) -> None:

@@ -148,6 +148,9 @@ class _Events:
                 for each in own[: own.index(letter)]
                 if each.sent < letter.sent or each.envelope.receiver == letter.envelope.receiver
             )
+        if letter and letter.envelope.sender in self._world.traitors:
+            # A traitor has seen a letter before he copies it.
+            found += (each for each in self._unsent if each.number in copied_letters(run))
         if reaction and (not letter or _label(run, step)):
             found += self._from(reaction.process)
         return [each for each in self._unsent if each in found and each is not letter]

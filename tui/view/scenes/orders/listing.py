@@ -163,10 +163,7 @@ class Listing:
                 mark, style = "!", "lie bold"
             yield place_of(night, block, at), row(mark, str(at + 1), text + answer, style)
         if self.editable and block in night.open and not night.attack_wins:
-            end, text = place_of(night, block, len(lines)), ADD
-            if room.cursor and room.cursor[1] == WRITING and line_at(night, room.cursor)[0] == block:
-                keys = KeyText(f"{ADD} (press {{add-line}})")
-                text = keys if len(row(" ", "", keys, "")) == 1 else ADD  # No row moves with the cursor.
-            yield end, row(" ", "", text, "muted")
+            end = place_of(night, block, len(lines))
+            yield end, row(" ", "", KeyText(f"{ADD}: {{cycle}}") if end == room.cursor else ADD, "muted")
         elif not lines:
             yield None, row(" ", "", "(no orders)", "muted")

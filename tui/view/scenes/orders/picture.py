@@ -10,7 +10,9 @@ from engine.checker.run.interpreter import Record
 from engine.checker.setup import Enemy, Orders
 from engine.checker.world.state import Envelope, Failure, State
 from engine.checker.world.transitions import World
+from levels.cards._sprites import sprites_of
 from levels.cards.portraits import Portrait, portraits
+from levels.format._art import PERSON
 from levels.format.orders.night import Night
 from levels.phrases import count
 from tui.view.panels.lines import wrap
@@ -30,7 +32,8 @@ _BYSTANDER_WIDTH: Final = 10
 class Picture:
     """The processes and bystanders at one moment, as faces with notes, and the messages in flight.
 
-    `crashed` and `asleep` have names from the cast. `failure` is set once it has happened.
+    `crashed` and `asleep` have names from the cast. `failure` is set once it has happened. `sprites` has
+    one for each of the `people`.
     """
 
     world: World
@@ -40,6 +43,7 @@ class Picture:
     crashed: tuple[str, ...] = ()
     failure: Failure | None = None
     asleep: tuple[str, ...] = ()
+    sprites: tuple[str, ...] = ()
 
     @property
     def height(self) -> int:
@@ -202,9 +206,10 @@ def _picture(
 ) -> Picture:
     cast = world.machine.names
     try:
-        people = portraits(night, world.setup.cast, names)
+        people, sprites = portraits(night, world.setup.cast, names), sprites_of(night, world.setup.cast, names)
     except CodeError:
-        people = tuple(Portrait(night.name(each), each, notes=("?",)) for each in cast)
+        people = tuple(Portrait(night.name(each), each, notes=("?",)) for each in world.setup.cast)
+        sprites = (PERSON,) * len(people)
     # With a clock, `later` has no letters, but the timers that are not due yet.
     timers, later = (state.later, ()) if world.setup.clock else ((), state.later)
     running = {cast[process] for process in (*state.timers, *(world.envelope(each).sender for each in timers))}
@@ -213,4 +218,4 @@ def _picture(
     crashed = tuple(name for process, name in enumerate(cast) if process in (*state.down, crashing))
     road = tuple(map(world.envelope, (*state.road, *later)))
     asleep = tuple(cast[process] for process in state.asleep)
-    return Picture(world, night.words.enemy, people, road, crashed, failure, asleep)
+    return Picture(world, night.words.enemy, people, road, crashed, failure, asleep, sprites)

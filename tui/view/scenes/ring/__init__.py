@@ -14,7 +14,7 @@ from tui.view.boards.optional.purse import balance
 from tui.view.boards.visibility import Visibility, run_visibility
 from tui.view.panels.scene import Scene
 from tui.view.protocols import presenter_of as presenter_of
-from tui.view.scenes.ring import tents
+from tui.view.scenes.ring import _ending, tents
 from tui.view.scenes.ring._ending import as_example, focused, with_lies
 from tui.view.scenes.ring._letters import letters
 from tui.view.scenes.ring.accounts.base import Account
@@ -31,7 +31,7 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
     model, goal = snapshot.model, snapshot.goal
     if not isinstance(model, Model) or snapshot.part.role == "general":
         return None
-    example = bool(snapshot.over and not snapshot.run.over and goal and goal.expect == "impossible")
+    example = _ending.shows_example(snapshot)
     sight = run_visibility(with_lies(snapshot) if example else snapshot, model)
     account, camps, army = tents.account_of(sight), tents.tents(sight), tents.is_army(sight)
     revealed = sight.run.over and sight.viewers is None and bool(account.followers)

@@ -41,6 +41,12 @@ def _odd_one(account: Account) -> int | None:
     )
 
 
+def shows_example(snapshot: Snapshot) -> bool:
+    """Whether the stage has ended with the claim that no lie works."""
+    goal = snapshot.goal
+    return bool(snapshot.over and not snapshot.run.over and goal and goal.expect == "impossible")
+
+
 def with_lies(snapshot: Snapshot) -> Snapshot:
     """Finish the run with the player lying, to illustrate a correct claim that no lie works.
 

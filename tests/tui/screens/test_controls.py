@@ -1,0 +1,63 @@
+"""The controls mean the same on every board of the main path."""
+
+import pytest
+
+from tests.levels.stages import at_stage
+from tests.tui.screens.hands import Mouse
+from tests.tui.screens.player import PlayScreen, player
+from tests.tui.screens.test_main_path import play_everything
+
+pytestmark = pytest.mark.usefixtures("shared_answers")
+
+
+@pytest.mark.usefixtures("quick_pages")
+async def test_the_mouse_alone_wins_the_path_and_the_exam(tmp_path):
+    assert not await play_everything(tmp_path, Mouse)
+
+
+@pytest.mark.parametrize("key", ["x", "-", "escape"])
+async def test_a_key_that_skips_an_animation_does_no_harm(tmp_path, key):
+    async with player(tmp_path, start="post-office") as you:
+        screen, orders = you.screen, you.match.run.now.orders
+        screen.animator.manual = True
+        await you.press("enter")
+        assert screen.animator.running
+        await you.press(key)
+        assert (you.screen, screen.animator.running, you.match.run.now.orders) == (screen, False, orders)
+
+
+async def test_space_after_a_loss_changes_the_selection_at_once(tmp_path):
+    async with player(tmp_path, start="one-last-letter") as you:
+        await you.press("enter")
+        assert you.match.status == "lost"
+        await you.press("space enter")
+        assert you.match.status == "between"
+
+
+async def test_enter_takes_the_general_under_the_cursor(tmp_path):
+    async with player(tmp_path, start="retreat-to-be-safe") as you:
+        await you.press("right space right enter")
+        assert you.says("You are L2")
+
+
+async def test_a_run_without_interference_asks_for_a_change(tmp_path):
+    async with player(tmp_path, start="dead-or-slow") as you:
+        await you.press("enter enter")
+        assert you.says("Nothing went wrong in this run.")
+
+
+async def test_a_click_on_a_key_of_a_dialog_presses_it(tmp_path):
+    async with player(tmp_path, start="post-office") as you:
+        screen = you.screen
+        await you.press("escape")
+        assert you.says("Leave this level?")
+        await Mouse(you).key("esc")
+        assert you.screen is screen
+
+
+async def test_the_chart_shows_a_letter_reaching_the_spy_before_he_copies_it(tmp_path):
+    async with player(tmp_path) as you:
+        await you.app.push_screen(PlayScreen(at_stage("swordfish", 2)))
+        await you.press("enter space down enter right enter t")
+        chart = you.shown().partition("begins")[2]
+        assert chart.index("→■") < chart.index("OPEN (CS)"), chart

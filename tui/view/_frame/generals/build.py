@@ -1,0 +1,54 @@
+"""Puts the scene of a stage into the frame, if it is one that the frame can show."""
+
+from dataclasses import replace
+from typing import Any
+
+from engine.model import Model
+from levels.stage.snapshot import Snapshot
+from tui.view._frame.description import Button
+from tui.view._frame.generals import hills, tents
+from tui.view._frame.generals.scene import FramedScene
+from tui.view.boards.visibility import run_visibility
+from tui.view.panels.scene import Scene
+from tui.view.scenes.hills.gate import Gate
+from tui.view.scenes.ring._ending import shows_example, with_lies
+from tui.view.scenes.ring.scene import Ring
+from tui.view.tasks import views_of
+
+_LARGEST_ARMY = 13
+
+
+def framed(scene: Scene, snapshot: Snapshot, offers_claim: bool, only_tents: bool = False) -> Scene:
+    """The scene in the frame, or else unchanged."""
+    if only_tents and not isinstance(scene, Ring):
+        return scene
+    built = scene if isinstance(scene, FramedScene) else _built(scene, snapshot)
+    if built is None:
+        return scene
+    content = built.content
+    if offers_claim and built.rows:
+        content = replace(content, buttons=(*content.buttons, Button.for_command("claim", "It is impossible")))
+    texts: dict[str, Any] = {
+        key: getattr(built, key) or getattr(scene, key) for key in ("headline", "cause", "story")
+    }
+    covers = *scene.covers, *built.covers, "dispatches", "inbox"
+    return replace(built, content=content, source=scene, covers=covers, **texts)
+
+
+def _built(scene: Scene, snapshot: Snapshot) -> FramedScene | None:
+    model = snapshot.model
+    if snapshot.task:
+        view = next(views_of(model, f"{__package__}.tasks"), None)
+        built: FramedScene | None = vars(view)["build"](scene, snapshot, model) if view else None
+        return built
+    if not isinstance(model, Model):
+        return None
+    if isinstance(scene, Gate) and model.machine.id == "messengers" and scene.city == "you":
+        return hills.of_gate(scene, model)
+    is_list = isinstance(scene, Ring) and scene.menu is not None and len(snapshot.batch) > 1
+    # A map of roads, or a list of several choices, needs the ring.
+    if isinstance(scene, Ring) and len(scene.tents) <= _LARGEST_ARMY and not (is_list or scene.roads):
+        return tents.build(
+            scene, run_visibility(with_lies(snapshot) if shows_example(snapshot) else snapshot, model)
+        )
+    return None

@@ -1,1 +1,0 @@
-"""The tent board with Messages, Votes and Outcome below its picture, for levels with `[board] overview`."""
