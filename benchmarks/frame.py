@@ -1,0 +1,60 @@
+"""How fast the frame answers a key, and whether its animations keep their rate, on the main path."""
+
+from collections.abc import Iterator
+from pathlib import Path
+from statistics import median
+from tempfile import TemporaryDirectory
+
+from benchmarks.report import Figure
+from benchmarks.terminal import Terminal
+
+_UP, _DOWN, _ENTER = b"\x1b[A", b"\x1b[B", b"\r"
+_TOGGLE = b" ", b"u"
+_LEVELS = {
+    "one-last-letter": _TOGGLE,
+    "the-voting-urn": (b"-", b"u"),
+    "your-own-lies": _TOGGLE,
+    "borrowed-seals": (b"r", b"u"),
+    "bad-sensor": (b"5", b"\x7f"),
+    "post-office": (b"-", b"u"),
+}
+"""Level -> a key that changes the first selection, and one that takes that back."""
+_PLAY = """
+import sys
+from time import monotonic
+from tui.cli.entry import main
+from tui.screens.animator import Animator
+play = Animator.play
+def logged(self, ticks, show, done, **options):
+    def note(tick):
+        show(tick)
+        with open({log!r}, "a") as log:
+            print(monotonic(), file=log)
+    play(self, ticks, note, done, **options)
+Animator.play = logged
+sys.argv[1:] = "play", {level!r}
+main()
+"""
+"""Logs the time of each frame, since one that repeats the last writes nothing to the terminal."""
+
+
+def figures() -> Iterator[Figure]:
+    for level, change in _LEVELS.items():
+        for size in ((80, 24), (120, 36)):
+            with TemporaryDirectory() as folder:
+                yield from _measured(level, change, size, Path(folder, "frames"))
+
+
+def _measured(level: str, change: tuple[bytes, ...], size: tuple[int, int], log: Path) -> Iterator[Figure]:
+    where = f"{level}, {size[0]}x{size[1]}"
+    with Terminal(["-c", _PLAY.format(level=level, log=str(log))], size=size) as terminal:
+        terminal.shows("Outcome")
+        terminal.rest()
+        times = [terminal.press(key).took for key in (*change, _DOWN, _UP) * 8]
+        yield Figure(f"median key, {where}", median(times), 50, "ms", f"the slowest takes {max(times):.0f}")
+        terminal.press(_ENTER, quiet=1.5)
+    shown = list(map(float, log.read_text("utf-8").split()))
+    rate = (len(shown) - 1) / (shown[-1] - shown[0])
+    yield Figure(
+        f"frames a second short of 20, {where}", max(0, 20 - round(rate)), 0, "", f"{rate:.1f} a second"
+    )
