@@ -34,6 +34,20 @@ async def test_space_after_a_loss_changes_the_selection_at_once(tmp_path):
         assert you.match.status == "between"
 
 
+@pytest.mark.parametrize(
+    ("id", "stage", "keys"), [("one-last-letter", 2, "space"), ("sealing-wax", 1, "space down enter")]
+)
+async def test_trying_again_keeps_the_last_choices(tmp_path, id, stage, keys):
+    async with player(tmp_path) as you:
+        await you.app.push_screen(PlayScreen(at_stage(id, stage)))
+        await you.press(keys)
+        drafts = dict(you.match.drafts)
+        await you.press("enter")
+        assert you.match.status == "lost"
+        await you.press("enter")
+        assert (you.match.status, you.match.drafts) == ("playing", drafts)
+
+
 async def test_enter_takes_the_general_under_the_cursor(tmp_path):
     async with player(tmp_path, start="retreat-to-be-safe") as you:
         await you.press("right space right enter")

@@ -328,6 +328,11 @@ class Result:
         def go_back() -> None:
             if self.debrief is None or self.debrief.fatal is None:
                 screen._send(moves.Restart(), arrive)
+            elif screen._in_frame:  # Whatever the player had chosen is still there, to be changed.
+                position = self._match.step.position
+                run = position.tree.entry(self.debrief.fatal).run
+                drafted = (each.number for each in position.node.back() if each.run is run)
+                screen._history.goto(next(drafted, self.debrief.fatal), then=arrive)
             else:
                 screen._history.goto(with_drafts(self._match.step.position, self.debrief.fatal), then=arrive)
 

@@ -90,7 +90,7 @@ async def test_a_failure_replaces_the_story_and_the_next_try_starts_at_the_last_
         assert [you.says(text) for text in ("Not yet", cause, board.rules, board.story)] == [True] * 3 + [False]
         assert "tried this before" not in you.shown()
         assert you.board.stage.region == picture
-        for key in ("enter", "space", "left", "r"):
+        for key in ("enter", "left", "r"):
             await you.press(key)
             assert (you.match.status, you.chosen, you.match.drafts) == ("playing", changed, drafts), key
             assert you.sentence == f"Last try: {cause}"

@@ -33,7 +33,7 @@ class _Prompt(Dialog[str]):
     def action_close(self) -> None:
         self.dismiss(self._field.value)
 
-    def on_click(self, event: events.Click) -> None:
+    def on_click(self, event: events.Click | None = None) -> None:
         if not self._field.is_mouse_over:
             self.action_close()
 
