@@ -257,8 +257,6 @@ async def test_mouse_selects_and_changes_values(small_app: Make) -> None:
     async with app.run_test(size=SMALL) as pilot:
         await pilot.press("enter")
         await Player(app, pilot).click("scene", place=1)
-        assert match_of(app).drafts == {}
-        await Player(app, pilot).click("scene", place=1)
         assert match_of(app).drafts == {1: "retreat"}
 
 

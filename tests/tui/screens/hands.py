@@ -70,7 +70,9 @@ class Keys:
         """Claim that the goal is impossible. The frame has a button for that, once a try has failed."""
         you, buttons = self.you, {Button.for_command(id, "").at for id in ("claim", "no-orders")}
         if you.board.stage.scene and you.board.stage.scene.HAS_OVERVIEW:
-            if not buttons & you.board.stage.choices.keys() and you.match.run.model.is_revised:
+            if not buttons & you.board.stage.choices.keys() and getattr(
+                you.match.run.model, "is_revised", False
+            ):
                 await self.run()
                 await you.settled()
             if at := next(iter(buttons & you.board.stage.choices.keys()), None):

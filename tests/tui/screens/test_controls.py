@@ -49,7 +49,7 @@ async def test_trying_again_keeps_the_last_choices(tmp_path, id, stage, keys):
 
 
 async def test_enter_takes_the_general_under_the_cursor(tmp_path):
-    async with player(tmp_path, start="retreat-to-be-safe") as you:
+    async with player(tmp_path, start="the-fourth-general") as you:
         await you.press("right space right enter")
         assert you.says("You are L2")
 

@@ -95,13 +95,13 @@ async def test_a_dare_is_offered_once_the_orders_have_failed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    async with player(tmp_path / "ada", start="paymaster") as ada:
+    async with player(tmp_path / "ada", (120, 36), start="paymaster") as ada:
         assert "f" not in ada.footer
-        await ada.press("enter space")
+        await ada.press("enter")
         assert ada.footer["f"] == "dare a friend"
         await ada.press("f s enter")
         assert line_in(ada.shown(), BREAKIT) in Path("orders-for-a-friend.txt").read_text()
-        await ada.press("enter enter x f")
+        await ada.press("enter x f")
         assert "f" not in ada.footer
         assert "You cannot dare a friend: these orders fail even if nobody interferes." in ada.shown()
 

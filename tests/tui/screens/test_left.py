@@ -70,7 +70,7 @@ async def test_game_resumes_between_stages_after_a_loss_or_during_a_claim(tmp_pa
         assert city.match.step.position.predicted == predicted != {}
         await city.press("R escape")
         await city.play("the-fourth-general")
-        await city.press("space i enter")
+        await city.press("i enter")
     async with player(tmp_path) as traitor:
         await traitor.press("g")
         assert "Find the flaw in this attack" in traitor.shown()

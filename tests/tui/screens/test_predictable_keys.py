@@ -53,6 +53,7 @@ def test_left_and_right_stay_in_their_row_of_a_chart():
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_seats_that_cannot_be_taken_say_so(tmp_path):
     async with player(tmp_path) as you:
         await show(you, at_stage("three-all", 2))

@@ -24,7 +24,8 @@ def check_first_board(someone: Player) -> None:
     stage = someone.board.stage
     assert stage.scene is not None, someone.shown()
     assert {at for at, _ in routes(stage)} == set(stage.scene.choices()), someone.shown()
-    assert_selection_is_visible(someone)
+    if stage.scene.choices():  # Before the quiet run of an attack, there is nothing to select.
+        assert_selection_is_visible(someone)
     assert_shows(someone, someone.body("goal").sentence)
 
 

@@ -61,7 +61,7 @@ class OrdersKeys(OrdersMode):
 
     def _commands(self) -> set[str]:
         """The ids of this level's own commands that do something here."""
-        if not self._screen.takes_moves:
+        if not self._screen.takes_moves or self._screen.covered:
             return set()
         scene = self._scene
         applies = {

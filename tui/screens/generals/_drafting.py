@@ -240,7 +240,9 @@ class DraftEditor:
             self.fill(self.places_offering(label, block), label)
         elif row.place is None or not self.can_cycle:
             self._refuse(self._why or "There is nothing to change here.")
-        elif len(row.options) > _FEW_VALUES and isinstance(self._view.stage.scene, FramedScene):
+        elif (
+            len(row.options) > _FEW_VALUES and not row.sets and isinstance(self._view.stage.scene, FramedScene)
+        ):
             self.offer_values()
         elif row.undoes:
             self._screen.do_undo()

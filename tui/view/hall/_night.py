@@ -135,7 +135,9 @@ class NightPages:
 
     def _run(self, trace: Trace, head: str, won: bool = False) -> Page:
         run, state = Run(self._night, trace), OrdersState("writing", trace.world.orders, trace, "refuted")
-        scene = OrdersScene(self._night, replace(state, phase="won", news="") if won else state, run)
+        # The hall only watches, so its arrows go through the letters, and not through lines to edit.
+        shown = replace(state, phase="won", news="") if won else replace(state, phase="invited")
+        scene = OrdersScene(self._night, shown, run)
         film = Animation(OrdersScene(self._night, OrdersState("writing", state.orders), None), scene)
         return Page("text", head, film=film, described=tuple(line.text for line in step_lines(run)))
 

@@ -87,7 +87,7 @@ def _replayed(where: NightMistakes, mistake: Mistake) -> tuple[ExampleText, Anim
                     own = [f"  {at} {night.text(line)}" for at, line in enumerate(orders[block], 1)]
                     cards += [f"{heading}:", *(own or ["  (no orders)"])]
                 before = OrdersScene(night, OrdersState("writing", orders), None)
-                after = OrdersScene(night, OrdersState("writing", orders, trace, "refuted"), run)
+                after = OrdersScene(night, OrdersState("invited", orders, trace, "refuted"), run)
                 return ExampleText(cards, [e.text for e in step_lines(run)], why.text), Animation(before, after)
     return None
 

@@ -47,7 +47,7 @@ async def test_exam_is_answered_by_keyboard_and_cannot_be_undone(
         await student.press("enter u")
         assert len(student.match.answers) == 1
         await answer(student, rightly=False)
-        assert student.sentence == "Question 2: not right."
+        assert student.says("✓ × ?")
         # The game ends at once, the window is closed.
 
     async with player(tmp_path) as again:

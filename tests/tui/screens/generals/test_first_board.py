@@ -1,5 +1,6 @@
 """Every level opens with its main panels in reach, and with keys and buttons that work."""
 
+import re
 from random import Random
 
 import pytest
@@ -19,7 +20,7 @@ pytestmark = pytest.mark.usefixtures("shared_answers")
 ARROWS = {"arrows", "↑↓", "←→", "↑↓←→"}
 SKIPPED = {"esc", "?", "F4", "ctrl+p", "d", "h", "v", "w", "i", "R", "[ ]", "F6", "t", "y", "tab", *ARROWS}
 """Keys that leave, open a dialog, start the oracle or only move."""
-NAMED = {"three-tents": 3, "three-all": 1}
+NAMED = {"three-tents": 3}
 """The number of main panels whose names fit in the footer."""
 
 
@@ -32,7 +33,8 @@ def check_buttons(you):
         for key, label in you.screen.footer_keys()
         if key not in ARROWS
     }
-    assert wanted <= {back, *enabled(you)}
+    # The frame's footer never changes, so it also has keys whose buttons are disabled for now.
+    assert wanted <= {back, *(dict(actions).values() if you.screen._in_frame else enabled(you))}
     keys = dict(actions)
     for command in you.screen.available_commands():
         # Where space does the same as a letter, they share a button.
@@ -48,10 +50,10 @@ async def check_main_panels(you):
     session = you.match
     label, panels = you.footer.get("tab", ""), {panel.id: panel for panel in board_of(session).panels}
     names = {id: name_of(panels[id]) for id in PINNED if id in panels}
+    if you.screen._in_frame:
+        assert re.search("─ Messages .*┬ (Votes|State).*┬ Outcome", you.shown())
+        return
     assert label
-    if board_of(session).scene.HAS_OVERVIEW:
-        assert all(f"─ {name}" in you.shown() for name in ("Messages", "Votes", "Outcome"))
-        names = {}
     assert not names or next(iter(names.values())) in label
     assert len(you.panel.choices) < 2 or {"arrows", "↑↓←→", "↑↓"} & set(you.footer)
     assert not board_of(session).header.par or "best" in you.shown().splitlines()[0]
@@ -72,18 +74,18 @@ async def check_main_panels(you):
 
 
 async def check_offered_keys(you):
-    """No key in the footer is refused, wherever the cursor is."""
+    """No key in the footer is refused, wherever the cursor is. The frame's footer is the same everywhere."""
     random, refused = Random(you.match.level.id), set()
     screen = you.screen
     for _ in range(25):
         screen.action_command(random.choice(["down", "down", "up", "next-panel", "previous-panel"]))
-        board = screen.board
+        board = board_of(screen.match)
         # A crowded footer leaves some letters to the help, which lists all that are not silent.
         for id, hidden in LETTERS.items():
             if any(letter.key == hidden for letter in board.letters) and id in screen.inactive_commands():
                 await you.strike(hidden)
-                assert screen.board is board, f"{hidden} acts, but is not offered"
-        offered = [key for key, _ in screen.footer_keys() if key not in SKIPPED]
+                assert board_of(screen.match) is board, f"{hidden} acts, but is not offered"
+        offered = [key for key, _ in screen.footer_keys() if key not in SKIPPED and not screen._in_frame]
         if not offered:
             continue
         key = random.choice(offered)
@@ -96,7 +98,7 @@ async def check_offered_keys(you):
         status = screen.query_one(StatusLine)
         feedback = screen.match.feedback
         standing = (feedback, feedback and board.scene and board.scene.status(feedback))
-        if screen.board is board and status._tone == "gold" and status.text not in standing:
+        if board_of(screen.match) is board and status._tone == "gold" and status.text not in standing:
             refused.add((key, status.text))
     assert not refused, refused
 

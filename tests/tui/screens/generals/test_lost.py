@@ -45,7 +45,7 @@ async def test_an_honest_traitor_loses_and_one_lie_later_wins(tmp_path: Path) ->
         assert isinstance(traitor.screen, PlayScreen)
         assert traitor.panel.panel is not None
         assert traitor.panel.panel.id == "scene"
-        assert traitor.footer["enter"] == "send"
+        assert traitor.footer["enter"] == "run"
         await traitor.press("r enter")
         await traitor.skip_to_result()
         assert traitor.stars == 3
@@ -141,8 +141,8 @@ async def test_a_hint_and_a_false_claim_can_follow_a_loss(tmp_path: Path) -> Non
         await traitor.press("h y")
         assert isinstance(traitor.screen, Notice)
         await traitor.press("escape")
-        assert traitor.footer["enter"] == "take this tent"
-        await traitor.press("enter enter i enter")
+        assert traitor.match.status == "playing"
+        await traitor.press("enter i enter")
         assert isinstance(traitor.screen, Missed)
         assert traitor.screen._text.endswith("There is a way that takes 1 lie.")
         await traitor.press("w")

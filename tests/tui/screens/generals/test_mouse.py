@@ -68,6 +68,7 @@ async def test_a_level_is_won_with_the_mouse_alone(tmp_path: Path) -> None:
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_a_claim_is_made_and_argued_with_the_mouse_alone(tmp_path: Path) -> None:
     async with player(tmp_path, start="three-all") as traitor:
         await traitor.click_key("enter")

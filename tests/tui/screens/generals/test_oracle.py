@@ -191,6 +191,7 @@ async def test_hint_after_a_wrong_tent_names_the_losing_move(tmp_path: Path) -> 
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_oracle_line_can_be_toggled(tmp_path: Path) -> None:
     async with at_the_tents(tmp_path, (120, 36)) as traitor:
         assert "winnable" not in traitor.shown()
@@ -391,6 +392,7 @@ async def test_move_during_a_hint_search_is_applied_and_the_hint_is_for_the_new_
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_oracle_line_updates_in_the_background_for_the_latest_position(
     tmp_path: Path, slow: Slow
 ) -> None:
@@ -544,7 +546,7 @@ async def test_dispatch_waits_for_an_oracle_agent_and_moves_wait_for_the_dispatc
         await until(traitor, worker.THINKING)
         assert (match.run.picks, dict(match.drafts)) == (match.turns.begin().picks, {0: "retreat"})
         here = traitor.chosen
-        await quick(traitor, "tab")
+        await quick(traitor, "shift+tab")
         assert traitor.chosen != here
         # A move, a step in time: both want the dispatch first.
         await quick(traitor, "u [")

@@ -12,6 +12,7 @@ SIZES = ((120, 36), (60, 20), (58, 18), (80, 24))
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_selection_drafts_and_focus_survive_every_size(tmp_path: Path) -> None:
     async with player(tmp_path, start="three-all") as traitor:
         await traitor.begin()

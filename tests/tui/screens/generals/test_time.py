@@ -70,6 +70,7 @@ async def test_the_timeline_keeps_an_old_branch(tmp_path: Path) -> None:
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_votes_update_live_after_the_second_hint(tmp_path: Path) -> None:
     async with player(tmp_path, start="three-all") as traitor:
         traitor.skip_stage()

@@ -11,6 +11,7 @@ from levels.stage.snapshot import PropertyStatus
 from levels.war_room import Sandbox, Setting, example
 from tests.soak import soak_except
 from tests.tui.screens.player import Player, PlayScreen, player
+from tui.screens.menu import Menu
 from tui.screens.war_room.screen import WarRoomScreen, Write
 from tui.screens.war_room.situations import SituationsScreen
 from tui.view.panels.glyphs import ASCII, UNICODE
@@ -58,6 +59,8 @@ async def test_every_protocol_is_playable_by_keyboard_for_ten_moves(tmp_path: Pa
                 await somebody.press(
                     drawn.choice(["enter", "enter", "space", "down enter", "space enter", "u", "U"])
                 )
+            if isinstance(somebody.screen, Menu):
+                await somebody.press("down enter")
             assert isinstance(somebody.screen, PlayScreen)
             moves += (len(match.steps), match.step.position.node.number) != before
         assert moves >= 10
