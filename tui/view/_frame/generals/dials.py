@@ -9,6 +9,9 @@ from tui.view.panels.body import Row
 from tui.view.panels.lines import Place, tone_of
 from tui.view.scenes.knobs import Dial
 
+_NARROWEST_ORDERS = 40
+"""The width of Orders beside the scene."""
+
 
 def one_dial(alternatives: Iterable[Row], why: str = "") -> Row:
     """One row for a choice that a list shows as several alternatives. Its value is "" until one is drafted."""
@@ -24,7 +27,9 @@ def switch(alternative: Row, why: str = "") -> Row:
 
 def question(text: str, row: Row, at: Place) -> Cells:
     answer = Cell(shown(row.value) or "choose", f"{tone_of(row.value, 'plain')} bold", at, True)
-    return Cells(((Cell(text, "gold"), answer),))
+    asked = Cell(text, "gold")
+    fits = len(f"{text} [{answer.text}]") <= _NARROWEST_ORDERS
+    return Cells(((asked, answer),) if fits else ((asked,), (answer,)))
 
 
 def of_plan(dials: Iterable[Dial]) -> tuple[Cells, dict[Place, Row]]:
