@@ -1,6 +1,6 @@
 """Single changes to orders, and the one that a hint suggests."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from itertools import combinations
 from typing import Literal, NamedTuple
 
@@ -75,11 +75,6 @@ def move_out(night: Night, orders: Orders, block: Block, at: int, upwards: bool)
                 Edit("add", other, len(orders[other]) if upwards else 0, line),
             ]
     return []
-
-
-def next_setting(changes: Sequence[Edit], orders: Orders) -> Edit:
-    """Choose among the changes to one line the one that cycles to its next setting."""
-    return min(changes, key=lambda each: each.line.setting < orders[each.block][each.at].setting)
 
 
 def next_edit(night: Night, orders: Orders, holds: Callable[[Orders], bool | None]) -> Edit | None:

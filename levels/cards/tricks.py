@@ -271,13 +271,6 @@ def crash_before(trace: Trace, at: int, possible: Collection[object]) -> Trick |
     return next((each for each in tricks if each in possible), None)
 
 
-def crash_before_text(night: Night, trace: Trace, trick: Trick) -> str:
-    reaction = trace.world.reaction(trace.states[trick.at], trick.move)
-    assert reaction is not None
-    who = night.name(trace.world.machine.names[reaction.process])
-    return f"Make {who} {night.words.crash} while waiting, right after step {trick.at + 1}"
-
-
 def possible_part(world: World, moves: Sequence[Move]) -> list[Move]:
     """These moves, up to the first one that cannot be made."""
     state, made = world.initial(), []

@@ -506,6 +506,10 @@ MOVED = {
 """Old module or package -> its new name, which may itself be listed. Losing an underscore needs no entry."""
 
 SPLIT = {
+    "levels.cards.edits": "strategikon.released.card_moves",
+    "levels.cards.tricks": "strategikon.released.card_moves",
+    "tui.view.scenes.orders.attack_words": "strategikon.released.card_pictures",
+    "tui.view.scenes.orders.worlds": "strategikon.released.card_pictures",
     "tui.screens.pages.blank_page": "tui.screens.pages._editor.proof",
     "tui.screens.pages.run": "tui.screens.pages._finale",
     "tui.view.campaign.tracks": "strategikon.released.two_tracks",
@@ -1727,6 +1731,7 @@ REMOVED: dict[str, dict[str, tuple[str, str]]] = {
     "tui.view.panels.scene": {"Scene": ("panels", "ELASTIC")},
     "tui.view.panels.timeline": {"Timeline": ("panels", "ELASTIC")},
     "tui.view.scenes.knobs": {"Draft": ("tasks", "evidence")},
+    "tui.view.scenes.orders.listing": {"Listing": ("card_pictures", "collapsed")},
     "tui.widgets._scene_view": {"SceneView": ("card_keys", "hides_table switch_table")},
     "tui.widgets.board": {"BoardView": ("interface", "on_tab_line_chosen")},
     "tui.view.protocols.typed_protocol": {"ProtocolDetails": ("protocol_ring", "look legend row")},

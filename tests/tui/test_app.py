@@ -206,9 +206,9 @@ async def test_each_stage_ends_with_a_result(small_app: Make) -> None:
 async def test_enter_confirms_the_selected_option(small_app: Make) -> None:
     app = small_app(start="the-order")
     async with app.run_test(size=SMALL) as pilot:
-        await pilot.press("right")
+        await pilot.press("space", "space")
         assert "‹RETREAT›" in Player(app, pilot).shown()
-        assert footer(app)["enter"] == "decide"
+        assert footer(app)["enter"] == "run"
         await pilot.press("enter")
         assert match_of(app).status == "lost"
 

@@ -8,6 +8,7 @@ from collections.abc import Callable, Hashable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Literal
 
+from engine.cached import cache_by_identity
 from levels.stage.snapshot import MoveKind
 from tui.view.panels.body import Body
 from tui.view.panels.scene import Scene
@@ -140,4 +141,9 @@ class Board:
     @property
     def framed(self) -> "Board":
         """The board as the play screen shows it: a ring of tents is replaced by the frame."""
-        return replace(self, build_scene=self.build_frame, build_frame=None) if self.build_frame else self
+        return _with_frame(self) if self.build_frame else self
+
+
+@cache_by_identity(2)
+def _with_frame(board: Board) -> Board:
+    return replace(board, build_scene=board.build_frame, build_frame=None)

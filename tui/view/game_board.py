@@ -81,7 +81,7 @@ def _framed(
         return scene
     from tui.view._frame.generals.build import framed
 
-    return framed(scene, snapshot, position.has_failed and "claim" in snapshot.moves, only_tents)
+    return framed(scene, position, snapshot, only_tents)
 
 
 def _story(position: Position) -> str:

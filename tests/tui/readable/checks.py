@@ -7,6 +7,7 @@ from unittest.mock import patch
 from levels.format.campaign import shipped
 from tests.tui.screens.hands import ARROWS, routes
 from tui.screens.generals.play import PlayScreen
+from tui.view._frame.description import SELECT_ONLY
 from tui.view.campaign.cards import main_path
 from tui.view.panels.body import RenderContext
 from tui.view.panels.canvas import Canvas
@@ -79,11 +80,14 @@ def misdirected(view: PanelView) -> Iterator[str]:
     choices = {at for at in view.choices if not isinstance(view.scene, OrdersScene) or at[1] == start[1]}
     if missing := choices - set(reached):
         yield f"the arrows do not reach {sorted(missing)}"
-    # In a frame, the arrows go round all the choices in order.
-    for at in () if scene and scene.HAS_OVERVIEW else reached:
+    for at in reached:
         view._cursor, view._trail = at, ()
         spots = view.panel.body.draw(RenderContext(*view.content_size, cursor=at)).spots
+        if is_frame := scene and scene.HAS_OVERVIEW:
+            spots = [spot for spot in spots if spot.x < 2 and spot.sets != SELECT_ONLY]
         for key, (dx, dy) in ARROWS.items():
+            if is_frame and not _is_next_row(view, at, dy):
+                continue
             target = view.neighbour(dx, dy)
             here, there = (
                 [(spot.x + spot.width / 2) * dx + spot.y * dy for spot in spots if spot.at == each]
@@ -94,14 +98,20 @@ def misdirected(view: PanelView) -> Iterator[str]:
     view._cursor = start
 
 
+def _is_next_row(view: PanelView, at: tuple, dy: int) -> bool:
+    """In a frame, the arrows also go on to the next panel or column, and from the last row to the first."""
+    places = [each for each in view.choices if each[1] == at[1]]
+    return bool(dy) and 0 <= places.index(at) + dy < len(places)
+
+
 def complaints(screen: PlayScreen, moment: str) -> Iterator[str]:
     view, texts = screen.view, parts(screen)
-    # The tables of an optional level of cards may be too long for Votes. The chart's key shows them whole.
-    if not isinstance(view.stage.scene, OrdersScene) or screen.match.level.id in main_path(shipped()):
+    # On a small screen, the table of an optional level of cards may be too long. The chart shows it whole.
+    is_optional_cards = screen.match.level.has_nights and screen.match.level.id not in main_path(shipped())
+    if not (is_optional_cards and screen.app.size.height < 36):
         yield from cut(screen, texts)
         yield from overlapped(view.stage)
-    # Orders may repeat a sentence of the rule.
-    yield from repeated({id: text for id, text in texts.items() if id != "#rules" or not screen._in_frame})
+    yield from repeated(texts)
     yield from (f"{id} says “{found[0]}”" for id, text in texts.items() if (found := UNDEFINED.search(text)))
     if moment.endswith("won"):
         if _overflows(screen):

@@ -55,7 +55,7 @@ SCENES = {
     "Night": ("crashed-or-slow", 1, failed),
     "NoticeView": ("crashed-or-slow", 2, tried("4 hours")),
     "Chains": ("honest-for-profit", 1, failed),
-    "Decision": ("three-tents", 1, failed),
+    "Decision": ("hold-the-line", 1, failed),
     "Forge": ("rule-forge", 1, None),
     "Framing": ("twin-worlds", 1, failed),
     "Accusation": ("who-lied", 1, failed),

@@ -71,8 +71,8 @@ class Attacking(OrdersMode):
         wanted = "remove" if id == "delete-line" else id
         if id == "cycle" and entry and is_new_letter(entry) and not self._is_drafted:
             self._write(entry.step)
-        elif id == "cycle" and len(options) == 1 and options[0].text.endswith("…"):
-            options[0].choose()  # It has a menu of its own.
+        elif id == "cycle" and len(options) == 1:
+            options[0].choose()
         elif id == "cycle" and options:
             self._offer(self._title, options)
         elif option := next((each for each in options if each.command == wanted), None):

@@ -238,7 +238,7 @@ class OrdersKeys(OrdersMode):
         if id == "hand-over":
             return "There is no attack to skip." * (scene.now.phase == "writing")
         if scene.now.phase == "invited":
-            return "First watch a quiet run: press {act}."
+            return "Press {act} to begin."
         if self._attacking:
             return "" if id in (*TRICKS, "cycle", "delete-line") else self._attack_first
         if id == "last-run":

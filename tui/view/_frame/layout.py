@@ -16,7 +16,9 @@ from tui.view.scenes.sketch import Sketch, paste
 WIDE: Final = 110
 """From this width on, Orders stand beside the scene."""
 _TALL: Final = 22
-_ORDERS_WIDTH: Final = 42
+ORDERS_TEXT_WIDTH: Final = 40
+"""The width of Orders beside the scene, without their border."""
+_ORDERS_WIDTH: Final = ORDERS_TEXT_WIDTH + 2
 _USUAL_ROWS, _TALL_ROWS, _FEWEST_ROWS = 4, 8, 2
 """The rows of the panels, below their titles."""
 _NARROWEST_QUEUE: Final = 20
@@ -70,7 +72,7 @@ def _beside(frame: Frame, room: RenderContext, rows: int) -> Drawing | None:
     height, left = room.height - 1 - rows, room.width - _ORDERS_WIDTH
     if room.width < WIDE or height < stage.COMFORTABLE:
         return None
-    orders = frame.orders.draw(replace(room, width=_ORDERS_WIDTH - 2, height=height - 1))
+    orders = frame.orders.draw(replace(room, width=ORDERS_TEXT_WIDTH, height=height - 1))
     if len(orders.lines) >= height:
         return None
     scene = _scene(frame, replace(room, width=left, height=height))

@@ -17,8 +17,8 @@ _STATE_TONES: Final = {
     "waits": "network",
     "unsent": "muted",
 }
-_OBVIOUS: Final = ("read", "waits", "traitor")
-"""States that are not worth a second line."""
+_SYMBOLS: Final = {"read": "✓", "waits": "∙", "traitor": "!"}
+"""The short forms of the states that are not worth a second line."""
 _INDENT: Final = 3
 
 
@@ -59,15 +59,18 @@ def draw_queue(letters: Sequence[Letter], anchor: int, room: RenderContext) -> D
 
 
 def _highlights(letters: Sequence[Letter], heights: Sequence[int], anchor: int, lines: int) -> list[int]:
-    """The rows that matter most and fit: the `anchor`, what the enemy did, and then whatever is nearest.
+    """The rows that matter most and fit: the `anchor`, what the enemy did, and copies of the anchor.
 
-    Each comes with its heading.
+    Then comes whatever is nearest. Each row comes with its heading.
     """
     headings = [n for n, each in enumerate(letters) if not (each.route or each.at)]
-    by_importance = sorted(
-        range(len(letters)),
-        key=lambda n: (n != anchor, letters[n].tone not in ("lie", "gold"), abs(n - anchor)),
-    )
+
+    def rank(n: int) -> tuple[bool, bool, bool, int]:
+        letter, decisive = letters[n], letters[anchor]
+        is_repeat = bool(letter.route) and (letter.route, letter.text) == (decisive.route, decisive.text)
+        return n != anchor, letter.tone not in ("lie", "gold"), not is_repeat, abs(n - anchor)
+
+    by_importance = sorted(range(len(letters)), key=rank)
     shown: set[int] = set()
     for index in (each for each in by_importance if each not in headings[: len(letters) - 1]):
         wider = shown | {index, *[n for n in headings if n < index][-1:]}
@@ -119,17 +122,22 @@ def _row(letter: Letter, routes: int, room: RenderContext) -> list[InkLine]:
         else:
             parts = wrap(text, width - _INDENT)
             lines += [((" " * _INDENT, "plain"), *tint(each, style, letters=False)) for each in parts]
-        state = _state(letter)
-        fits = width_of(lines[-1]) + 1 + cell_len(state) <= width
-        if state and (fits or letter.opens == "state" or state not in _OBVIOUS):
-            lines += [] if fits else [()]
-            tone = (
-                "plain"
-                if letter.opens == "state" and letter.tone != "lie"
-                else _STATE_TONES.get(letter.state, "lie")
-            )
-            lines[-1] = (*fill(lines[-1], width - cell_len(state)), (state, tone))
+        lines = _with_state(lines, letter, room)
     else:
         first, *rest = wrap(text, width - 1) or [""]
         lines = [((mark, "gold bold"), (first, letter.tone)), *(((f" {e}", letter.tone),) for e in rest)]
     return [restyle(fill(each, width), "chosen") for each in lines] if is_selected and room.lit else lines
+
+
+def _with_state(lines: list[InkLine], letter: Letter, room: RenderContext) -> list[InkLine]:
+    """Put the state at the right end of the last line, or else on a line of its own."""
+    state, free = _state(letter), room.width - width_of(lines[-1])
+    if not state:
+        return lines
+    if cell_len(state) >= free:
+        state = spell(_SYMBOLS.get(state, state), room.glyphs)
+    if cell_len(state) > free or free == cell_len(state) > 1:
+        lines = [*lines, ()]
+    is_unchanged = letter.opens == "state" and letter.tone != "lie"
+    tone = "plain" if is_unchanged else _STATE_TONES.get(letter.state, "lie")
+    return [*lines[:-1], (*fill(lines[-1], room.width - cell_len(state)), (state, tone))]

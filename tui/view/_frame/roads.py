@@ -13,6 +13,7 @@ from tui.view.scenes.sketch import Sketch
 _FEW: Final = 4
 """Up to this many letters are all drawn. Of more, only those that are selected, moving or interfered with."""
 _NO_LETTER: Final = ("silence", "nothing", "no note")
+_LOST: Final = ("lost", "captured")
 _ORDINARY: Final = ("", "read", "waits", "traitor")
 
 
@@ -82,7 +83,7 @@ class _Road:
             on_right = fits_right and (way > 0 or self._left - 1 - self._size < 0)
             return self._right + 2 if on_right else max(0, self._left - 1 - self._size)
         travelled = 0.5 if self._letter.progress is None else self._letter.progress
-        if self._letter.state == "lost":
+        if self._letter.state in _LOST:
             travelled = min(travelled, 0.5)
         if play < 0:
             middle = round(self._start + (self._end - self._start) * travelled)
@@ -102,7 +103,7 @@ class _Road:
         for dot in range(self._left, self._right, 2):
             sheet.stamp(dot, y, "∙", tone)
         sheet.stamp(self._start, y, "╰" if self._end > self._start else "╯", tone)
-        sheet.stamp(self._end, y, "×" if self._state == " lost" else "↑", f"{tone} bold")
+        sheet.stamp(self._end, y, "×" if self._state.strip() in _LOST else "↑", f"{tone} bold")
         sheet.write(x, y, self._text, "plain bold chosen" if self.is_selected else "plain bold")
         sheet.stamp(x + cell_len(self._text), y, self._state, f"{letter.tone} bold")
         rows = [y]

@@ -107,7 +107,7 @@ def _spent(task: StandingOrders, now: OrdersState) -> str:
         return ""
     used, enemy = powers_used(now.trace), now.trace.world.enemy
     limits = {
-        "captures": "captures",
+        "losses": "captures",
         "long delays": "delays",
         "held": "holds",
         night.words.crashes: "crashes",
@@ -203,7 +203,7 @@ def _story(task: StandingOrders, now: OrdersState, run: Run | None) -> str:
     removed = any(line.card not in night.hand for block in kept for line in task.inherited[block])
     story = f"{night.story} {night.removed}" if removed else night.story
     if now.phase == "invited":
-        return KeyText(f"{story} Press {{act}} to watch a quiet run{'' if night.attack_wins else ' first'}.")
+        return KeyText(f"{story} Press {{act}} to begin.")
     if now.phase == "attacking":
         if run and run.explanation:
             return KeyText("That will do it. Press {act} to run it.")

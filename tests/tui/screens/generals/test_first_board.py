@@ -79,12 +79,12 @@ async def check_offered_keys(you):
     screen = you.screen
     for _ in range(25):
         screen.action_command(random.choice(["down", "down", "up", "next-panel", "previous-panel"]))
-        board = board_of(screen.match)
+        board = screen.board
         # A crowded footer leaves some letters to the help, which lists all that are not silent.
         for id, hidden in LETTERS.items():
             if any(letter.key == hidden for letter in board.letters) and id in screen.inactive_commands():
                 await you.strike(hidden)
-                assert board_of(screen.match) is board, f"{hidden} acts, but is not offered"
+                assert screen.board is board, f"{hidden} acts, but is not offered"
         offered = [key for key, _ in screen.footer_keys() if key not in SKIPPED and not screen._in_frame]
         if not offered:
             continue
@@ -98,7 +98,7 @@ async def check_offered_keys(you):
         status = screen.query_one(StatusLine)
         feedback = screen.match.feedback
         standing = (feedback, feedback and board.scene and board.scene.status(feedback))
-        if board_of(screen.match) is board and status._tone == "gold" and status.text not in standing:
+        if screen.board is board and status._tone == "gold" and status.text not in standing:
             refused.add((key, status.text))
     assert not refused, refused
 

@@ -191,7 +191,6 @@ async def test_hint_after_a_wrong_tent_names_the_losing_move(tmp_path: Path) -> 
 
 
 @pytest.mark.soak
-@pytest.mark.usefixtures("ring")
 async def test_oracle_line_can_be_toggled(tmp_path: Path) -> None:
     async with at_the_tents(tmp_path, (120, 36)) as traitor:
         assert "winnable" not in traitor.shown()
@@ -392,7 +391,6 @@ async def test_move_during_a_hint_search_is_applied_and_the_hint_is_for_the_new_
 
 
 @pytest.mark.soak
-@pytest.mark.usefixtures("ring")
 async def test_oracle_line_updates_in_the_background_for_the_latest_position(
     tmp_path: Path, slow: Slow
 ) -> None:

@@ -50,12 +50,12 @@ async def moves_and_undos(someone: Player, random: Random) -> None:
     await someone.settled()
     while "undo" in someone.screen.board.moves:
         before, board, rejected = screen_text(someone), seen(session), session.step.position.rejected
-        had_drafts = bool(session.drafts)
+        drafts = dict(session.drafts)
         await someone.press("u")
         await someone.predict()
         count -= 1
         assert screen_text(someone) != before, pressed
-        assert seen(session) != board or rejected or had_drafts, (pressed, before)
+        assert (seen(session), session.drafts) != (board, drafts) or rejected, pressed
         assert count >= 0, pressed
     if session.may_go_back and not any(each.sealed for each in session.step.position.node.ancestors()):
         assert seen(session) == start, pressed

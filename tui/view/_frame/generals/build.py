@@ -4,12 +4,16 @@ from dataclasses import replace
 from typing import Any
 
 from engine.model import Model
+from levels.session.position import Position
 from levels.stage.snapshot import Snapshot
 from tui.view._frame.description import Button
-from tui.view._frame.generals import hills, tents
+from tui.view._frame.generals import army, decision, hills, tents
 from tui.view._frame.generals.scene import FramedScene
 from tui.view.boards.visibility import run_visibility
+from tui.view.panels.drawing import Line
+from tui.view.panels.prose import Prose
 from tui.view.panels.scene import Scene
+from tui.view.scenes.decide.dawn import Decision
 from tui.view.scenes.hills.gate import Gate
 from tui.view.scenes.ring._ending import shows_example, with_lies
 from tui.view.scenes.ring.scene import Ring
@@ -18,16 +22,19 @@ from tui.view.tasks import views_of
 _LARGEST_ARMY = 13
 
 
-def framed(scene: Scene, snapshot: Snapshot, offers_claim: bool, only_tents: bool = False) -> Scene:
+def framed(scene: Scene, position: Position, snapshot: Snapshot, only_tents: bool = False) -> Scene:
     """The scene in the frame, or else unchanged."""
-    if only_tents and not isinstance(scene, Ring):
+    if only_tents and not isinstance(scene, Ring | Decision):
         return scene
     built = scene if isinstance(scene, FramedScene) else _built(scene, snapshot)
     if built is None:
         return scene
     content = built.content
-    if offers_claim and built.rows:
+    if position.has_failed and "claim" in snapshot.moves and built.rows:
         content = replace(content, buttons=(*content.buttons, Button.for_command("claim", "It is impossible")))
+    if position.oracle:
+        verdict = Prose(tuple(Line(each, "network") for each in ("The oracle:", *position.oracle)))
+        content = replace(content, outcome=content.outcome._replace(parts=(*content.outcome.parts, verdict)))
     texts: dict[str, Any] = {
         key: getattr(built, key) or getattr(scene, key) for key in ("headline", "cause", "story")
     }
@@ -45,6 +52,8 @@ def _built(scene: Scene, snapshot: Snapshot) -> FramedScene | None:
         return None
     if isinstance(scene, Gate) and model.machine.id == "messengers" and scene.city == "you":
         return hills.of_gate(scene, model)
+    if isinstance(scene, Decision) and model.machine.id in army.PROTOCOLS and 0 not in snapshot.part.seats:
+        return decision.build(scene, run_visibility(snapshot, model))
     is_list = isinstance(scene, Ring) and scene.menu is not None and len(snapshot.batch) > 1
     # A map of roads, or a list of several choices, needs the ring.
     if isinstance(scene, Ring) and len(scene.tents) <= _LARGEST_ARMY and not (is_list or scene.roads):

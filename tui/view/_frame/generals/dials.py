@@ -5,12 +5,10 @@ from dataclasses import replace
 
 from levels.phrases import shown, upper
 from tui.view._frame.cells import Cell, Cells
+from tui.view._frame.layout import ORDERS_TEXT_WIDTH
 from tui.view.panels.body import Row
 from tui.view.panels.lines import Place, tone_of
 from tui.view.scenes.knobs import Dial
-
-_NARROWEST_ORDERS = 40
-"""The width of Orders beside the scene."""
 
 
 def one_dial(alternatives: Iterable[Row], why: str = "") -> Row:
@@ -28,7 +26,7 @@ def switch(alternative: Row, why: str = "") -> Row:
 def question(text: str, row: Row, at: Place) -> Cells:
     answer = Cell(shown(row.value) or "choose", f"{tone_of(row.value, 'plain')} bold", at, True)
     asked = Cell(text, "gold")
-    fits = len(f"{text} [{answer.text}]") <= _NARROWEST_ORDERS
+    fits = len(f"{text} [{answer.text}]") <= ORDERS_TEXT_WIDTH
     return Cells(((asked, answer),) if fits else ((asked,), (answer,)))
 
 

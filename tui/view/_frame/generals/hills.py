@@ -26,7 +26,7 @@ _RIDE, _DAWN, _ALL_RIDES = 12, 24, 60
 """The ticks of one letter's whole way, of the march, and the most for all letters together."""
 _STATES: Final = {
     gate_letters.ARRIVED: "read",
-    gate_letters.CAPTURED: "lost",
+    gate_letters.CAPTURED: "captured",
     gate_letters.RIDING: "waits",
     gate_letters.UNSENT: "unsent",
     gate_letters.NEVER: "unsent",
@@ -80,7 +80,7 @@ def of_chain(view: ChainView) -> FramedScene:
     camps = tuple(map(Camp, case.names, (f"needs letter {each}" for each in case.awaited), marches))
     letters = []
     for at, number in enumerate(case.letters):
-        state = "read" if taken is None or at < taken else "lost" if at == taken else "unsent"
+        state = "read" if taken is None or at < taken else "captured" if at == taken else "unsent"
         letter = _letter(camps, 1 - number % 2, str(number), state)
         letters.append(letter._replace(at=(at, 0), opens="state") if view.rows else letter)
     lines = "Answer a letter with a receipt", "March if I get letter {}"
@@ -103,14 +103,23 @@ def _letter(camps: Sequence[Camp], sender: int, number: str, state: str) -> Lett
     route = f"{camps[sender].name} → {camps[1 - sender].name}"
     ends = None if state == "unsent" else (sender, 1 - sender)
     return Letter(
-        route, f"#{number}", state, "lie" if state == "lost" else "plain", ends=ends, words=f"letter {number}"
+        route,
+        f"#{number}",
+        state,
+        "lie" if state == "captured" else "plain",
+        ends=ends,
+        words=f"letter {number}",
     )
 
 
 def _frame(camps: tuple[Camp, ...], city: str, letters: Sequence[Letter], plan: FixedOrders) -> Frame:
     state = Pane(
         "State",
-        (Prose(tuple(line for e in camps if e.note for line in (Line(f"{e.name}:", "muted"), Line(e.note)))),),
+        (
+            Prose(
+                tuple(line for e in camps if e.note for line in (Line(f"{e.name}:", "muted"), Line(_note(e))))
+            ),
+        ),
     )
     marches, outcome = [each.marches for each in camps], waiting("Outcome", "Not decided yet.")
     if None not in marches:
@@ -123,8 +132,14 @@ def _frame(camps: tuple[Camp, ...], city: str, letters: Sequence[Letter], plan: 
     )
 
 
+def _note(camp: Camp) -> str:
+    if camp.marches is None:
+        return camp.note
+    return "has marched" if camp.marches else camp.note.replace("needs", "needed")
+
+
 def _whole_ways(letters: Sequence[Letter]) -> list[_Ride]:
-    return [(at, 0, 0.5 if each.state == "lost" else 1) for at, each in enumerate(letters) if each.ends]
+    return [(at, 0, 0.5 if each.state == "captured" else 1) for at, each in enumerate(letters) if each.ends]
 
 
 def _film(end: Frame, rides: Sequence[_Ride]) -> Film:

@@ -6,6 +6,7 @@ from typing import Any
 
 from engine.grammar import quantity
 from engine.machine import Machine
+from engine.protocols import PROTOCOLS as PROTOCOL_TABLE
 from levels.phrases import shown
 from tui.view._frame.fixed_orders import FixedOrders
 from tui.view._frame.generals.army import PROTOCOLS
@@ -14,14 +15,11 @@ from tui.view.protocols import presenter_of
 
 
 def of_run(sight: Visibility, current: int = 0) -> FixedOrders:
-    """The orders of a run's protocol. Where there are none in plain lines, they are the rules of the stage."""
+    """The orders of a run's protocol. Where there are none in plain lines, they are its summary."""
     if sight.model.machine.id in PROTOCOLS:
         return of_army(sight.model.machine, current)
-    sentences = (
-        re.split(r"(?<=[.!?])\s+", sight.scene.rules.strip())
-        if sight.scene.rules
-        else ["The codex has its rules."]
-    )
+    entry = PROTOCOL_TABLE.get(sight.model.machine.id)
+    sentences = re.split(r"(?<=\.) (?=[A-Z])", entry.sentence if entry else "The codex has its rules.")
     return FixedOrders((("The protocol", tuple(each.removesuffix(".") for each in sentences)),))
 
 
@@ -42,7 +40,8 @@ def of_army(machine: Machine, current: int = 0, rounds: int = 0) -> FixedOrders:
         ]
         dawn = [f"At dawn: {_DECISIONS.get(last, 'settle each vote by majority, and follow most votes')}"]
         if len(defaults := set(getattr(machine, "defaults", ()))) == 1:
-            dawn.append(f"{'Silence' if last == 1 else 'A tie or silence'} counts as {shown(*defaults)}")
+            doubt = "If no order comes, take" if last == 1 else "A tie or silence counts as"
+            dawn.append(f"{doubt} {shown(*defaults)}")
     blocks = ("Round 1, a loyal Caesar", (first,)), ("A loyal lieutenant", (*relays, *dawn))
     return FixedOrders(blocks, running=(first, *relays)[current - 1] if 0 < current <= last else "")
 

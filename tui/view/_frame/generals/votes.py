@@ -30,6 +30,15 @@ def pane(sight: Visibility, lieutenants: Sequence[int]) -> Pane:
     return Pane("Votes", (cells, LEGEND), cells.width)
 
 
+def uncounted(sight: Visibility, general: int) -> Pane:
+    """The votes of a general who has yet to decide. The counting is left to the player."""
+    if presenter_of(sight.model.machine).signed or len(sight.processes) <= 3:
+        return pane(sight, [general])
+    rows = rows_of_votes(sight, {general: sight.ballots(general)[0]}).rows
+    cells = Cells(tuple(row[:-1] for row in rows), gap=0)
+    return Pane("Votes", (cells, LEGEND), cells.width)
+
+
 def tally(ballot: Ballot) -> str:
     return f"{ballot.attacks}:{len(ballot.votes) - ballot.attacks}"
 

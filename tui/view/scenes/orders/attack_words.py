@@ -1,4 +1,4 @@
-"""Short texts for the attacker: the moments of a crash, and where a delayed letter lands."""
+"""Short texts for the attacker: the moments of a crash, and the names of letters."""
 
 from collections.abc import Sequence
 from typing import Final
@@ -6,7 +6,7 @@ from typing import Final
 from engine.checker.setup import Block
 from engine.checker.world.state import Cut
 from engine.events import Send
-from engine.grammar import join_names, upper
+from engine.grammar import join_names
 from levels.cards.journeys import Journey
 from levels.cards.tricks import Trick
 from tui.view.scenes.orders.run import Run
@@ -38,33 +38,9 @@ def crash_keys(crashes: Sequence[Trick]) -> str:
     return "".join(next(letters, " ") if isinstance(e, Cut) or (e or 0) > 9 else str(e) for e in moments)
 
 
-def crash_after_sending(run: Run, letter: Journey, crashes: Sequence[Trick]) -> int:
-    """The index in `crashes` of the earliest crash that still lets `letter` be sent; 0 if none does."""
-    trace, wanted = run.trace, run.sent_in(letter.sent).index(letter) + 1
-
-    def sent(trick: Trick) -> int:
-        reaction = trace.world.reaction(trace.states[trick.at], trick.move)
-        lines = reaction.until(trick.move.crash).lines if reaction else ()
-        return sum(isinstance(each, Send) for line in lines for each in line.commands)
-
-    enough = [at for at, each in enumerate(crashes) if sent(each) >= wanted]
-    return min(enough, key=lambda at: sent(crashes[at]), default=0)
-
-
 def letter_text(run: Run, letter: Journey) -> str:
     """A message's text, with its sender or receiver if another message reads the same."""
     (sender, receiver, _), words = letter.envelope, run.words(letter.envelope)
     alike = [each.envelope for each in run.journeys if run.words(each.envelope) == words]
     source = f" from {run.name(sender)}" * any(each.sender != sender for each in alike)
     return words + source + f" to {run.name(receiver)}" * any(each.receiver != receiver for each in alike)
-
-
-def landing_text(run: Run, letter: Journey) -> str:
-    name = upper(letter_text(run, letter))
-    if letter.ended is None or letter.captured:
-        return f"{name} no longer arrives."
-    last = " last," * (letter.ended == len(run.trace.moves) - 1)
-    held, state = letter.held is not None, run.trace.states[letter.ended]
-    if held and not state.road and not run.trace.world.enemy.asynchronous:
-        return f"{name} now arrives in step {letter.ended + 1}, once the road is empty."
-    return f"{name} now arrives{last} in step {letter.ended + 1}."

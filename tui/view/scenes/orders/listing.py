@@ -81,17 +81,6 @@ class Listing:
     def _is_closed(self, block: Block) -> bool:
         return self.editable and block not in self.night.open
 
-    def collapsed(self, blocks: Sequence[Block], room: RenderContext) -> Drawing:
-        """Every heading, with the lines of the selected and the blamed block, and of as many others as fit."""
-        selected = room.cursor and room.cursor[1] == WRITING and line_at(self.night, room.cursor)
-        focus = next((blocks.index(e[0]) for e in (selected, self.blamed) if e and e[0] in blocks), 0)
-        listing = replace(self, shut=frozenset(e for e in blocks if not self.blamed or e != self.blamed[0]))
-        for at in sorted(range(len(blocks)), key=lambda at: (abs(at - focus), -at)):
-            wider = replace(listing, shut=listing.shut - {blocks[at]})
-            if at == focus or len(wider.draw(blocks, room).lines) <= room.height:
-                listing = wider
-        return listing.draw(blocks, room)
-
     def summary(self, blocks: Sequence[Block], room: RenderContext, *, continued: bool = False) -> Drawing:
         """Draw read-only blocks compactly, each as one paragraph. Any that do not fit are only counted.
 
