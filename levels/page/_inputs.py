@@ -11,7 +11,7 @@ from engine.grammar import quantity
 from levels.format.page.page import Page
 
 _MAX_INLINE: Final = 320
-"""The most characters in a list of inputs that is shown inline. A longer one is left to the briefing."""
+"""The most characters in a list of inputs that is shown inline. A longer one is left to the JSON report."""
 
 
 def proved_inputs(page: Page) -> list[dict[str, str]]:
@@ -43,23 +43,23 @@ def proved_label(page: Page) -> str:
     return f"proved for {quantity(len(sets), 'input')}" if sets[0] else "proved"
 
 
-def input_lines(page: Page) -> list[str]:
-    """A heading, and a line for each set of inputs. Empty if the page has none."""
-    sets = filter(None, proved_inputs(page))
-    lines = [", ".join(f"{name} = {value}" for name, value in each.items()) for each in sets]
-    tickets = " (each request begins with its ticket)" if page.is_service else ""
-    return [f"“Proved” covers only {counted_inputs(page)}{tickets}:", *lines] if lines else []
-
-
-def edge_case_note(page: Page) -> Iterator[str]:
-    """A sentence that names the edge cases, if any count."""
+def inputs_note(page: Page) -> Iterator[str]:
+    """What the rules say about the inputs. Their values would give away the mistakes that they catch."""
+    if not proved_inputs(page)[0]:
+        return
+    what = "requests" if page.is_service else "inputs"
     if edge_cases(page.scored, page.release):
-        labels = dict.fromkeys(each.means for each in page.file.edge_case)
-        yield f"The edge cases, which are tried in every weather, are: {'; '.join(labels)}."
+        yield f"The {what} include edge cases, which are tried in every weather."
+    yield f"{proof_limit(page)} Do not assume more about them than the task says."
+
+
+def proof_limit(page: Page) -> str:
+    """A sentence that counts the inputs of a proof without showing them; "" if there are none."""
+    return f"“Proved” covers only {counted_inputs(page)}." if proved_inputs(page)[0] else ""
 
 
 def proof_scope(page: Page, *, in_full: bool = False) -> str:
-    """A sentence that lists the inputs or, if they are long, says where they are; "" if there are none."""
+    """Lists the inputs after a win or, if they are long, says where they are; "" if there are none."""
     sets = proved_inputs(page)
     if not (names := list(sets[0])):
         return ""
@@ -70,4 +70,6 @@ def proof_scope(page: Page, *, in_full: bool = False) -> str:
         listed = "; ".join(f"{name} = {' or '.join(own)}" for name, own in choices.items())
     if in_full or (len(listed) <= _MAX_INLINE and not page.is_service):
         return f"{start}: {listed}."
-    return f"{start}, which the rules list under “What a win proves”."
+    labels = dict.fromkeys(each.means for each in page.file.edge_case)
+    edges = f" The edge cases are: {'; '.join(labels)}." if edge_cases(page.scored, page.release) else ""
+    return f"{start}, which challenge --json lists.{edges}"

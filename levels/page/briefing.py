@@ -17,7 +17,7 @@ from engine.grammar import join_names, quantity, upper, with_article
 from levels.format.page.page import Page, Weather
 from levels.format.page.service import TICKET
 from levels.page._attack import hidden_flaws
-from levels.page._inputs import counted_inputs, edge_case_note, input_lines, proved_inputs
+from levels.page._inputs import counted_inputs, inputs_note, proved_inputs
 from levels.page._par import par_of
 from levels.page.proofs import RULE_TEXTS
 
@@ -58,7 +58,7 @@ def sections(page: Page) -> tuple[Section, ...]:
         Section("Names you can use", tuple(_names(page))),
         Section("The language", tuple(_language(page))),
         Section("The records", _records(page)),
-        Section("What a win proves", tuple(("", each) for each in (*proof(page), *input_lines(page)))),
+        Section("What a win proves", tuple(("", each) for each in proof(page))),
     )
 
 
@@ -180,7 +180,7 @@ def _language(page: Page) -> Iterator[tuple[str, str]]:
         "",
         f"Write Python, indented under headings like these. Undeclared variables last for one event.{others}",
     )
-    yield f"{role}, memory:", "variables and initial values, such as seen = set()"
+    yield f"{role}, memory:", "variables and initial values, such as items = set()"
     if owners := [each for each in crashing if file.roles[each].disk]:
         yield f"{owners[0]}, disk:", f"the same, but kept if it {file.words.crashes}"
     yield f"{role}, on start():", "runs first, and again after a restart" if role in crashing else "runs first"
@@ -294,11 +294,11 @@ def _model(page: Page) -> Iterator[tuple[str, str]]:
 
 
 def proof(page: Page) -> Iterator[str]:
-    """The paragraphs of "What a win proves", which say exactly what the enemy tries."""
+    """The paragraphs of "What a win proves", which say what the enemy tries."""
     last, words = page.weathers[-1], page.file.words
     if page.scored.service:
         yield from _service_rules(page, page.scored.service)
-        yield from edge_case_note(page)
+        yield from inputs_note(page)
         return
     inputs = counted_inputs(page)
     generated = len(last.setups[0].simulation.inputs)
@@ -308,7 +308,7 @@ def proof(page: Page) -> Iterator[str]:
     search = f", and then tries to cover every run{bounds(last)}" if last.setups[0].provable else ""
     only_tested = "" if search else " There are too many runs to try them all, so a win is only tested."
     yield f"{upper(words.enemy)} attacks with random runs{search}, with {inputs}.{more}{only_tested}"
-    yield from edge_case_note(page)
+    yield from inputs_note(page)
     yield from _reliable_rule(page)
     if bounds(last):
         yield (

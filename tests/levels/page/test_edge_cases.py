@@ -10,7 +10,6 @@ from levels.io.errors import LevelErrors
 from levels.page._attack.dare_code import dare_code
 from levels.page._earlier_rules import under_release
 from levels.page._enemies import slower_enemy
-from levels.page.briefing import sections
 from levels.page.rulings import rule, tidied
 from tests.levels.page.dares import checked_target
 from tests.levels.page.doorbell import doorbell
@@ -86,8 +85,6 @@ def test_a_proof_lists_the_inputs_that_it_covers(release, count):
     assert any("0" in each for each in bills) == (release == Release.V0_7)
     scope = f"“Proved” covers only {count} sets of inputs:"
     assert list(paragraphs(ruling))[1:3] == ["Storm: proved.", f"{scope} BILLS = {'; '.join(bills)}."]
-    rules = [text for _, text in sections(page)[-1].items]
-    assert rules[-count - 1 :] == [scope, *(f"BILLS = {each}" for each in bills)]
 
 
 @pytest.mark.parametrize(

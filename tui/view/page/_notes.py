@@ -5,7 +5,7 @@ from typing import Final
 
 from engine.grammar import join_names
 from levels.page._enemies import is_stand_in, slower_warning
-from levels.page._inputs import counted_inputs, proof_scope
+from levels.page._inputs import counted_inputs, proof_limit, proof_scope
 from levels.page.rulings import Ruling
 
 PROVING: Final = "Looking for a proof now. It cannot change your stars."
@@ -38,8 +38,10 @@ def enemy_note(ruling: Ruling) -> str:
 
 
 def scope_note(ruling: Ruling) -> str:
-    """Says for which inputs the proved weathers are proved; "" if there are none."""
-    return proof_scope(ruling.page) if "proved" in ruling.verdict.results else ""
+    """Says for which inputs the proved weathers are proved; "" if there are none. Only a win lists them."""
+    if "proved" not in ruling.verdict.results:
+        return ""
+    return proof_scope(ruling.page) if ruling.verdict.holds else proof_limit(ruling.page)
 
 
 def proof_note(ruling: Ruling) -> str:
