@@ -40,6 +40,7 @@ if TYPE_CHECKING:
     from levels.session.level_session import LevelSession
     from levels.session.session import Session
     from levels.war_room import Sandbox, Setting
+    from levels.war_room._free_play import Dials
     from tui.matches import Matches
     from tui.screens.war_room.form import FormState
     from tui.view.hall.presentation import Presentation
@@ -113,6 +114,8 @@ class StrategikonApp(Preferences, OrderedInput):
         """The levels that were won or lost since the game started."""
         self.desk: FormState | None = None
         """The most recent war room setup."""
+        self._free_play: Dials | None = None
+        """The dials of the game on the board, if it is free play."""
         self.situation = ""
         """The entry of the war room's list that the current game was started from; "" for the form."""
 
@@ -322,18 +325,26 @@ class StrategikonApp(Preferences, OrderedInput):
         """Open the war room on its list of ready-made situations."""
         from tui.screens.war_room.situations import SituationsScreen
 
+        self._free_play = None
         self.show_screen(SituationsScreen(self.situation))
 
     def show_war_room(self, setting: "Setting | None" = None) -> None:
         """Open the war room's form."""
         from tui.screens.war_room.screen import WarRoomScreen
 
-        self.situation = ""
+        self.situation, self._free_play = "", None
         self.show_screen(WarRoomScreen(setting, self.desk))
 
+    def _show_free_play(self) -> None:
+        from tui.screens.war_room._free_play import FreePlayScreen
+
+        self.show_screen(FreePlayScreen(self._free_play))
+
     def return_to_war_room(self, setting: "Setting | None") -> None:
-        """Leave a game for the screen that it was started from: the list or the form."""
-        if self.situation:
+        """Leave a game for the screen that it was started from: the dials, the list or the form."""
+        if self._free_play:
+            self._show_free_play()
+        elif self.situation:
             self.show_situations()
         else:
             self.show_war_room(setting)

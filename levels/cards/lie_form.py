@@ -64,6 +64,7 @@ class LieForm:
         setup = trace.world.setup
         # The row is there before the first letter is seen, so that the form looks the same in every step.
         can_copy = resend and not setup.rounds and any(SEALS in each for each in setup.letters.values())
+        can_copy = can_copy and (night.faults is None or night.faults.copies)
         self._has_copy_row = can_copy or bool(self._copies)
         self.lies = {lie: self._values_of(lie) for lie in lies}
         """Each lie with the values of its parts, in the order of the rows."""

@@ -54,7 +54,9 @@ class Trick(NamedTuple):
             return board_run(trace.world, moves)
         old, new = trace.states[self.at + 1], trace.world.after(trace.states[self.at], self.move)
         if "lie" in (self.move.kind, trace.moves[self.at].kind):
-            later = _lies_from(trace, self.at + (self.move.kind != "lie"))
+            made = trace.moves[self.at]
+            is_same_lie = self.move != made and _plain(self.move) == _plain(made)  # Only its crash differs.
+            later = _lies_from(trace, self.at + (self.move.kind != "lie" or is_same_lie))
             if self.takes_back(trace) and not trace.world.enemy.duplicates:
                 moves.pop()  # It may end the round, and the other lies of that round have to stay.
             return _with_lies(board_run(trace.world, moves), len(moves), later)
@@ -191,7 +193,8 @@ def tricks(trace: Trace) -> Iterator[Trick]:
                         yield trick
     if trace.world.enemy.traitors and trace.ending != "cut" and not trace.failure:
         with suppress(CodeError):
-            for move in (each for each in _focused(trace.world, trace.states[-1]) if each.kind == "lie"):
+            last = _focused(trace.world, trace.states[-1])
+            for move in (each for each in last if each.kind == "lie" and each.crash is None):
                 trace.world.reaction(trace.states[-1], move)
                 yield Trick(len(trace.moves), move)
 
@@ -351,7 +354,7 @@ def trick_towards(attack: Trace, trace: Trace) -> Trick | None:
         if wanted != made:
             return Trick(at, wanted if _plain(wanted) == _plain(made) else _plain(wanted))
     after = attack.moves[len(trace.moves) :]
-    return Trick(len(trace.moves), after[0]) if after and after[0].kind == "lie" else None
+    return Trick(len(trace.moves), _plain(after[0])) if after and after[0].kind == "lie" else None
 
 
 def powers_used(trace: Trace) -> Enemy:

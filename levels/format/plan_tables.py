@@ -18,7 +18,9 @@ class KnobChoice(Table):
     set: dict[str, Any] = Field({}, description="The keys that it sets.")
     add: dict[str, tuple[Any, ...]] = Field({}, description="What it appends to lists.")
     buy: dict[str, int] = Field({}, description="The goods that it buys.")
-    text: Prose | None = Field(None, description="Spells out the label, if the plan is a single question.")
+    text: Prose | None = Field(
+        None, description="Spells out the label, if the plan is a single question, or if a replay defeats it."
+    )
 
 
 class Knob(Table):

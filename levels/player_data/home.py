@@ -19,6 +19,7 @@ from typing import Final
 from levels.io.file_lock import try_lock
 from levels.io.files import reason
 from levels.io.sanitize import clean
+from levels.player_data._attacks import ATTACKS, attack_stars
 from levels.player_data.drafts import DRAFTS, Draft
 from levels.player_data.known_symbols import KnownSymbols
 from levels.player_data.progress import GameSummary, Judge, Progress, progress_of, summary
@@ -273,7 +274,9 @@ class Home:
         if judge is not None:
             # These results are not saved, since they depend on the current version of the levels.
             plays = {name: self._judged(self.transcripts / name, play, judge) for name, play in plays.items()}
-        return replace(progress_of(plays, self.transcripts, self._is_free), others=self._others(every))
+        progress = progress_of(plays, self.transcripts, self._is_free)
+        attacks = {} if self.pack else attack_stars(self.settings.get(self.personal(ATTACKS)))
+        return replace(progress, others=self._others(every), _attacks=attacks)
 
     def _others(self, plays: Mapping[str, GameSummary]) -> tuple[str, ...]:
         """The other students with saved games here; see `Progress`."""

@@ -16,7 +16,7 @@ def decision_text(model: Model, now: Configuration, general: int, decision: Orde
     if others and decision not in others:
         return "marched alone" if decision == ATTACK else "stayed behind"
     if len(others) > 1:
-        return "marched with half an army" if decision == ATTACK else "stayed with half an army"
+        return f"{'marched' if decision == ATTACK else 'stayed'} with only part of the army"
     decisions = tuple(decision if p == general else value for p, value in enumerate(now.decisions))
     if not find_property(model, "validity").judge(model, replace(now, decisions=decisions)).holds:
         return "disobeyed a loyal commander" if commander else "acted against your own wish"

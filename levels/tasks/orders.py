@@ -14,6 +14,7 @@ from engine.checker.parse.syntax import CodeError
 from engine.checker.search.calm_runs import board_run
 from engine.checker.search.verdicts import STATE_FACTOR
 from engine.checker.setup import Orders
+from engine.checker.world.state import Move
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.configuration import Choice, Option, Subject
@@ -37,7 +38,7 @@ from levels.format.orders.stages import NightTask, stage_of
 from levels.format.orders.tables import NightHint
 from levels.format.stage_tables import Reference
 from levels.io.problems import Problem
-from levels.key_text import KeyText, template
+from levels.key_text import KeyText
 from levels.phrases import amount
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Pick, Solution
@@ -76,7 +77,7 @@ class OrdersState:
     `news` says what the last move led to, if it was not just an edit or a trick. `error` is a mistake in
     the level's code that it ran into. `failed` has the goals that the player has seen fail tonight, and
     `beaten` the orders that have failed, in a level that has a claim. `repelled` is whether the player has
-    sent an attack against orders that hold.
+    sent an attack against orders that hold, and `attacks` has the moves of those attacks.
     """
 
     phase: Phase
@@ -87,6 +88,7 @@ class OrdersState:
     failed: frozenset[str] = frozenset()
     beaten: frozenset[Orders] = frozenset()
     repelled: bool = False
+    attacks: frozenset[tuple[Move, ...]] = frozenset()
 
 
 class StandingOrders(Task[OrdersState]):
@@ -169,7 +171,7 @@ class StandingOrders(Task[OrdersState]):
         assert now.trace is not None
         trace = trick.applied_to(now.trace)
         if isinstance(trick, Toggle) or not trace.failure:
-            return OrdersState("attacking", now.orders, trace, repelled=now.repelled)
+            return OrdersState("attacking", now.orders, trace, repelled=now.repelled, attacks=now.attacks)
         return self._after_attack(now, trace)
 
     def _after_attack(self, now: OrdersState, trace: Trace) -> OrdersState:
@@ -184,7 +186,7 @@ class StandingOrders(Task[OrdersState]):
         if night.futile and now.trace and verdict.holds:
             if _is_untouched(now.trace):
                 return replace(now, news="untouched")
-            return replace(now, news="held", repelled=True)
+            return replace(now, news="held", repelled=True, attacks=now.attacks | {now.trace.moves})
         if verdict.holds:
             return OrdersState("won", now.orders, now.trace, "unbreakable" if now.phase == "invited" else "")
         if verdict.attack is None:
@@ -222,15 +224,15 @@ class StandingOrders(Task[OrdersState]):
 
     def suggests_claim(self, now: OrdersState) -> bool:
         """The suggestion gives the night away, so the player first gets time to suspect it."""
-        return self.may_claim(now) and len(now.beaten) >= _TRIES_BEFORE_SUGGESTION
+        return self.may_claim(now) and len(now.beaten or now.attacks) >= _TRIES_BEFORE_SUGGESTION
 
     def why_no_claim(self, now: OrdersState) -> str:
         night = self.night
-        if night.futile:
+        if night.futile or (now.phase != "writing" and not (now.trace and now.trace.tricks)):
             return "Too early to say: send an attack of your own first."
         if night.impossible and not night.claim:
             return f"This stage ends only after your orders have led to {join_names(night.failure_labels)}."
-        if night.level_has_claim and not (now.failed or night.attack_wins):
+        if now.phase == "writing" and not now.failed:
             return "Too early to say: your orders have not failed yet."
         if self.offers_claim(now) and not self._has_tried(now):
             return "Too early to say: other orders might avoid this failure. Try some, and then claim again."
@@ -293,9 +295,7 @@ class StandingOrders(Task[OrdersState]):
             return f"These orders cannot be judged, because of a mistake in the level: {now.error}."
         if now.news == "held" and now.trace:
             cause = explain(self.night, now.trace).cause or "The orders hold."
-            return KeyText(
-                f"{template(cause)} Try again, or press {{no-orders}} if you think it is impossible."
-            )
+            return f"{cause} Can any attack work?" if self.suggests_claim(now) else cause
         if now.news == "untouched" and self.night.futile:
             return "That is no betrayal: you have not changed anything yet."
         if now.news == "untouched":
@@ -397,7 +397,8 @@ class StandingOrders(Task[OrdersState]):
                 advice = f"In {moment(now.trace, trick.at)}: {trick.text(self.night, now.trace)}."
                 return Hint(tier, advice, place=0, label=trick.label, free=True)
             return _run_hint(tier, "Press {act} to send this attack, and see what happens.")
-        if not self._knows_a_way(now):
+        is_cause = tier == 1 and attack and not (self.night.impossible or self.shortening)
+        if is_cause or not self._knows_a_way(now):  # The cause needs no search for a solution.
             return self._hint_from_failure(attack, tier)
         if self.night.impossible:
             edit = edit_towards(self.night, now.orders, self._aim(now))

@@ -264,7 +264,7 @@ def test_the_main_path_is_short_and_visits_every_chapter_of_the_lecture() -> Non
     assert len(main_path(shipped())) <= 12
     assert set(FIRST_LESSON) <= set(main_path(shipped()))
     assert [each.title for each in shipped().chapters if not main_ids(each)] == ["After the Lecture"]
-    assert [id for id in main_path(shipped()) if level(id).is_page] == ["bad-sensor", "first-page"]
+    assert [id for id in main_path(shipped()) if level(id).is_page] == ["bad-sensor"]
 
 
 @pytest.mark.parametrize("topic", TOPICS)

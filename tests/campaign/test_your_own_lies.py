@@ -147,10 +147,11 @@ def test_an_army_is_blamed_only_for_what_it_lacks(generals, rounds):
     send(session, generals, rounds)
     assert (session.status == "won") == ((generals, rounds) == (10, 4))
     cause = board_of(session).scene.cause
-    if cause.startswith("Too few"):
+    if cause.endswith("the truth has no majority."):
         assert generals < 10
-    elif cause.startswith("Too hasty"):
+    elif "no round was left" in cause:
         assert rounds < 4
+        assert ("only weakness" in cause) == (generals < 10)
     elif session.status != "won":
         assert cause.endswith("but you have only 5,000.")
         assert rounds >= 4

@@ -100,7 +100,7 @@ def test_the_readme_and_the_guide_to_playing_describe_the_campaign():
     assert f"{len(levels) - len(main)} optional levels and exercises" in readme
     table = text("docs/playing.md").partition("| topic | levels |")[2].partition("\n\n")[0]
     listed = {id: bool(bold) for bold, id in re.findall(r"(\*\*)?`([\w-]+)`", table)}
-    assert listed == {each.id: each.has_nights or each.is_page for each in map(shipped().level, main)}
+    assert listed == {each.id: each.has_nights for each in map(shipped().level, main)}
 
 
 def test_the_readme_opens_with_todays_generals_and_both_commands():

@@ -160,7 +160,7 @@ def codex(words: tuple[str, ...], **options: Any) -> int:
     from levels.player_data.home import Home
     from tui.cli.commands.codex import print_codex
 
-    return print_codex(" ".join(words), won=Home.default().progress().won, **options, out=sys.stdout)
+    return print_codex(" ".join(words), won=Home.default().progress()._on_path.won, **options, out=sys.stdout)
 
 
 class _TakesCommand(click.Command):

@@ -37,6 +37,7 @@ from tui.plain.present import pick_and_present
 from tui.view.campaign import path_end
 from tui.view.campaign._marks import MARKING, mark_summary
 from tui.view.campaign._navigation import next_in_track, switch_track
+from tui.view.campaign._path_attack import is_path_attack, record_attack
 from tui.view.campaign.cards import chapter_name, exam_card, main_path, next_level, numbered_cards, title_of
 from tui.view.campaign.chapter_end import chapter_won, heading_of, summary_rows
 from tui.view.campaign.homework import heading, homework_of, score_summary
@@ -79,7 +80,14 @@ def _play(
     game: PlainGame, matches: Matches, home: Home, pack: Pack, match: Session, begun: bool = False
 ) -> str:
     """Play a game, and offer its encore."""
-    result, level = game.play(match, begun=begun), match.level
+    is_attack_enough = not game.scripted and is_path_attack(pack, home, match)
+    if is_attack_enough:
+        game.say("On the main path, the attack completes this level. The typed fix after it is optional.")
+    try:
+        result, level = game.play(match, begun=begun), match.level
+    finally:  # The player may leave before the fix.
+        if is_attack_enough:
+            record_attack(home, match)
     nights = encore_nights(pack, level) if level and result == "won" and not game.scripted else 0
     if level and nights and game.number("What next?", ["go on", f"encore: {quantity(nights, 'more night')}"]):
         whole = matches.open_match(pack.level(level.id), student=home.student, home=home, chapter=match.chapter)
@@ -214,7 +222,7 @@ def _browse(game: PlainGame, matches: Matches, home: Home, pack: Pack, student: 
     match answer.lower().split():
         case ["lecture"] | ["the", "lecture"]:
             switch_track(pack, home, Track.LECTURE)
-            while id := choose_from_lecture(game, pack, home.progress()):
+            while id := choose_from_lecture(game, pack, home.progress()._on_path):
                 play_and_sum_up(id)
         case [name] | ["real" | "write", name] if name in _PAGE_LISTS:
             _play_pages(game, home, pack, _PAGE_LISTS[name], play)

@@ -16,12 +16,14 @@ def print_entry(voice: Console, match: Session, home: Home | None) -> None:
     if entry is None:
         voice.say("The codex has no entry about this.")
         return
-    _print_page(voice, page(entry, shipped(), home.progress().won if home is not None else lambda _: False))
+    _print_page(
+        voice, page(entry, shipped(), home.progress()._on_path.won if home is not None else lambda _: False)
+    )
 
 
 def read_codex(voice: Console, home: Home, pack: Pack) -> str:
     """Browse the codex. Returns the id of the level chosen to play, or "". May raise `Ended`."""
-    known, won = entries(), home.progress().won
+    known, won = entries(), home.progress()._on_path.won
     while True:
         picked = voice.number("Which entry?", [*(entry.title for entry in known), "back to the levels"])
         if picked == len(known):

@@ -11,7 +11,13 @@ from itertools import product
 from operator import or_
 from typing import Final
 
-from engine.checker.search.reductions import clients, crashes_can_wait, take_turns, twins
+from engine.checker.search.reductions import (
+    clients,
+    crashes_can_wait,
+    crashes_leave_no_trace,
+    take_turns,
+    twins,
+)
 from engine.checker.setup import ANY
 from engine.checker.world.state import ON_ROAD, Envelope, Move, Numbering, State
 from engine.checker.world.transitions import World
@@ -48,6 +54,7 @@ class Step:
         change: what it adds to the node.
         silences: whether a process stops reading, so that messages may leave the network.
         notable: whether it changes anything that a goal can see.
+        restarts: whether it includes the next move too, in which the victim of its crash restarts.
     """
 
     tricks: int
@@ -57,6 +64,7 @@ class Step:
     move: Move
     served: Served
     sent: Road
+    restarts: bool = False
 
 
 class Graph:
@@ -66,6 +74,7 @@ class Graph:
         """Whether most crashes wait until all messages in flight are for one process."""
         self.takes_turns = take_turns(world)
         """Whether only the receiver of the oldest message may act."""
+        self._forgets_crashes = crashes_leave_no_trace(world)
         self.runs_out_of_lies = False
         """Whether a step has used the last of `ANY` lies. A further one might have broken a goal."""
         # A step can add `road + 1` copies of a letter to a full road.
@@ -81,6 +90,8 @@ class Graph:
         self._unread: dict[int, tuple[frozenset[int], int]] = {}
         """Control part -> the envelopes that nobody reads, and a mask without their fields."""
         self._clients, self._twins = clients(world), twins(world)
+        self.nodes_are_keys = self._reorders and not (self._twins or world.setup.rounds)
+        """Whether `key` returns its node, so that a search can save the call."""
         self._fields = Numbering[tuple[Envelope, Hashable]]()
         """Numbers the network's fields. Equal messages from different twins share one."""
         self._parts = [self._mask(each) for each in self._twins]
@@ -153,13 +164,18 @@ class Graph:
         return self.node(self._world.forgetting(state, set(self._clients) - active), ())
 
     def refunds(self, node: Node) -> list[int]:
-        """What to add to a node to give back some of the delays, holds and lies that the enemy has used."""
+        """What to add to a node to give the enemy back some of its delays, holds, lies and crashes."""
         return self._refunds(node & _MASK)
 
     def _refunds_for(self, control: int) -> list[int]:
         used = self._controls.values[control]
-        fewer = product(range(used.delays + 1), range(len(used.held), used.holds + 1), range(used.lies + 1))
-        others = {self._controls(used._replace(delays=d, holds=h, lies=lies)) for d, h, lies in fewer}
+        crashes = range(0 if self._forgets_crashes else used.crashes, used.crashes + 1)
+        fewer = product(
+            range(used.delays + 1), range(len(used.held), used.holds + 1), range(used.lies + 1), crashes
+        )
+        others = {
+            self._controls(used._replace(delays=d, holds=h, lies=lies, crashes=c)) for d, h, lies, c in fewer
+        }
         return [other - control for other in others - {control}]
 
     def key(self, node: Node, road: Road) -> Hashable:
@@ -274,6 +290,8 @@ class Graph:
             if move.kind == "lie" and after._replace(lies=state.lies, lied_to=state.lied_to) == unchanged:
                 continue
             self.runs_out_of_lies |= after.lies == ANY
+            woken = self._after_restart(after) if move.crash is not None and not state.agenda else None
+            after = woken or after
             sent = after.road[: world.setup.road + 1]  # This jams the road, and more could overflow a field.
             for envelope in sent:
                 if envelope not in self._masks:
@@ -287,6 +305,19 @@ class Graph:
                 move,
                 served(state, move),
                 sent,
+                woken is not None,
             )
             steps.setdefault((step.change, sent), step)
         return tuple(steps.values())
+
+    def _after_restart(self, crashed: State) -> State | None:
+        """The state after the victim of the last possible crash has restarted, which is the only move there.
+
+        Skipping the state in between halves a search. It is None if that state matters.
+        """
+        world = self._world
+        if not (self._forgets_crashes and crashed.agenda and crashed.crashes == world.enemy.crashes):
+            return None
+        woken = world.after(crashed, Move("event"))
+        is_same = world.as_goals_see(woken) == world.as_goals_see(crashed) and woken.deaf == crashed.deaf
+        return woken if is_same else None

@@ -12,7 +12,7 @@ from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
 from levels.cards.journeys import journeys_of, reactions_of
 from levels.cards.portraits import portraits
-from levels.cards.tricks import possible_part, powers_used
+from levels.cards.tricks import possible_part, powers_used, tricks
 from levels.format.orders.night import Night
 from levels.stage.job_limits import run_search
 
@@ -27,7 +27,7 @@ def victory_runs(night: Night, orders: Orders, last_attack: Trace | None) -> tup
         return found
     if last_attack and (night.attack_wins or night.impossible):
         return (last_attack,)
-    return (_hardest_run(night, orders, last_attack),)
+    return (_with_every_fault(night, _hardest_run(night, orders, last_attack)),)
 
 
 def _shown(night: Night, orders: Orders) -> tuple[Trace, ...]:
@@ -59,6 +59,32 @@ def _hardest_run(night: Night, orders: Orders, last_attack: Trace | None) -> Tra
             _has_replay(run),
         ),
     )
+
+
+def _with_every_fault(night: Night, run: Trace) -> Trace:
+    """If the enemy has lies, losses and crashes, a run with one of each that ends well.
+
+    The simplest attack on a wrong design seldom needs all three. Without such a run, `run` is returned.
+    """
+    enemy = night.setups[0].enemy
+    if not (enemy.lies and enemy.crashes and enemy.captures != 0):
+        return run
+    harder = play(World(night.setups[0], run.world.orders))
+    for kind in ("capture", "crash", "lie"):
+        tried = (each.applied_to(harder) for each in tricks(harder) if each.kind == kind)
+        kept = (each for each in tried if each.tricks == harder.tricks + 1 and _ends_well(night, each))
+        if (found := next((each for each in kept if _is_felt(kind, each, harder)), None)) is None:
+            return run
+        harder = found
+    return harder
+
+
+def _is_felt(kind: str, run: Trace, before: Trace) -> bool:
+    """Whether the orders had to deal with a trick: by stopping at a lie, or by further steps."""
+    if kind != "lie":
+        return len(run.moves) > len(before.moves)
+    reactions = (each for move, each in zip(run.moves, reactions_of(run), strict=True) if move.kind == "lie")
+    return any(line.stopped for each in reactions if each for line in each.lines)
 
 
 def _ends_well(night: Night, trace: Trace) -> bool:

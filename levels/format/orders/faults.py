@@ -91,6 +91,8 @@ def _crashes(setup: Setup, words: Words) -> Iterator[str]:
     who = "anybody" if len(enemy.victims) == len(setup.cast) > 1 else _names(enemy.victims, words, "or")
     if enemy.crashes == len(enemy.victims) == 2 and not enemy.restarts:
         yield f"{_names(enemy.victims, words, 'and')} may both {words.crash}"
+    elif who == "anybody" and enemy.crashes == 1:
+        yield f"one {words.crash} may strike anybody"
     elif enemy.crashes > 1:
         yield f"{who} may {words.crash}, up to {enemy.crashes} times in total"
     else:

@@ -57,7 +57,7 @@ class Chains(Argument):
         # The first general sends the odd letters.
         sender = names[1 - last % 2]
         return LongChain(
-            story=f"“Impossible? You gave up too soon,” says {names[1]}, and orders {length} horses. "
+            story=f"“Impossible? Then send more letters!” says {names[1]}, and orders {length} horses. "
             "Show him which letter the city would take.",
             targets=tuple(f"letter {letter}" for letter in letters),
             answer=frozenset({letters.index(last)}),

@@ -81,9 +81,9 @@ async def _open_letter(you, receiver):
         assert you.says("Messages")
         while not isinstance(you.screen, Menu):  # A click on the count of hidden rows brings them in.
             spots = [
-                each for each in screen._drawing.spots if each.at[0] == receiver or each.sets == SELECT_ONLY
+                each for each in screen._drawing.spots if each.at == (receiver, 0) or each.sets == SELECT_ONLY
             ]
-            spot = max(spots, key=lambda each: each.at[0] == receiver)
+            spot = max(spots, key=lambda each: each.at == (receiver, 0))
             await you.hands.click(region.x + spot.x + 1, region.y + spot.y)
     else:
         await move_to(you, screen.items.index(Item("process", receiver)))

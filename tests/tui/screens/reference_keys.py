@@ -102,8 +102,10 @@ async def _choose_by_hand(player: Player, place: int, label: str) -> None:
         at = next(offering, None)
         assert at, f"Nothing offers {label!r} at {place}:\n{player.shown()}"
         await player.hands.change(at)
-        if isinstance(player.screen, ChangeMenu):
-            await player.hands.pick(rows[at].options.index(label))
+        while isinstance(player.screen, ChangeMenu):  # What a menu lacks is in the bag, its last entry.
+            labels = [each.choose.args[1] for each in player.screen.entries]
+            await player.hands.pick(labels.index(label) if label in labels else len(labels) - 1)
+            await player.settled()
         await player.predict()
     raise AssertionError(f"Nothing sets {label!r} at {place}:\n{player.shown()}")
 

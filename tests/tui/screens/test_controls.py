@@ -10,7 +10,6 @@ from tests.tui.screens.test_main_path import play_everything
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
 
-@pytest.mark.usefixtures("quick_pages")
 async def test_the_mouse_alone_wins_the_path_and_the_exam(tmp_path):
     assert not await play_everything(tmp_path, Mouse)
 

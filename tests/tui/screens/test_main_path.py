@@ -1,27 +1,22 @@
-"""A new player goes from the title screen to the end of the exam at 80x24.
-
-Two levels ask for code. It is pasted over the starter, and checked with a click on the footer.
-"""
+"""A new player goes from the title screen to the end of the exam at 80x24, and types nothing."""
 
 import re
 
 import pytest
-from textual.events import Paste
-from textual.widgets import TextArea
 
 from levels.format.campaign import shipped
-from levels.format.page.page import page_of
+from tests.levels.stages import at_stage
 from tests.tui.screens.attacker import break_it
 from tests.tui.screens.generals.test_exam import answer
 from tests.tui.screens.hands import ARROWS, Keys
-from tests.tui.screens.player import player
+from tests.tui.screens.player import PlayScreen, player
 from tests.tui.screens.reference_keys import win_stage
 from tui.screens.campaign.chapter_end import ChapterEnd
 from tui.screens.campaign.lesson_end import LessonEnd
 from tui.screens.campaign.path_end import PathEnd
 from tui.view.campaign.cards import main_path
 
-pytestmark = pytest.mark.usefixtures("shared_answers", "quick_pages")
+pytestmark = pytest.mark.usefixtures("shared_answers")
 
 
 def level_of(you):
@@ -31,15 +26,8 @@ def level_of(you):
 
 async def win(you, level):
     if level.is_page:
-        page = page_of(level)
-        if page.target:
-            await break_it(you)
-            await press_enter(you)
-        await press_enter(you)
-        you.screen.query_one(TextArea).select_all()
-        you.app.post_message(Paste(page.solutions[0]))
-        await you.settled()
-        await you.click_key("F2")
+        assert_frame(you)
+        await break_it(you)
         return
     for stage in range(shipped().nights_to_win(level.id) or len(level.stages)):
         if stage:
@@ -54,6 +42,11 @@ async def press_enter(you):
 
 
 def assert_frame(you):
+    assert_panels(you)
+    assert [you.footer[key] for key in ("enter", "space", "u", "h")] == ["run", "change", "undo", "hint"]
+
+
+def assert_panels(you):
     """Orders, and below them the three panels in their order."""
     lines = you.shown().splitlines()
     [orders] = [at for at, line in enumerate(lines) if line.startswith("─ Orders ─")]
@@ -61,7 +54,6 @@ def assert_frame(you):
         at for at, line in enumerate(lines) if re.match(r"─ Messages .*┬ (Votes|State).*┬ Outcome ", line)
     ]
     assert 1 < orders < panels, you.shown()
-    assert [you.footer[key] for key in ("enter", "space", "u", "h")] == ["run", "change", "undo", "hint"]
 
 
 async def go_on(you):
@@ -70,17 +62,19 @@ async def go_on(you):
     for _ in range(8):
         seen[type(you.screen)] = you.shown()
         await press_enter(you)
+        if isinstance(you.screen, PathEnd):
+            return seen | {PathEnd: you.shown()}
         if level_of(you).id != won:
             return seen
     raise AssertionError(f"Enter leads to no level:\n{you.shown()}")
 
 
 async def test_the_usual_keys_win_the_path_and_the_exam(tmp_path):
-    assert await play_everything(tmp_path, Keys) <= {*ARROWS, "space", "enter", "tab"}
+    assert await play_everything(tmp_path, Keys) <= {*ARROWS, "space", "enter", "tab", "x"}
 
 
 async def play_everything(home, hands):
-    """Returns the keys that were pressed. Enter leads from each win to the next level, and then to the exam."""
+    """Returns the keys that were pressed. Enter leads from each win to the next level, and to the ending."""
     pressed = set()
     async with player(home) as you:
         strike, you.hands = you.strike, hands(you)
@@ -90,13 +84,31 @@ async def play_everything(home, hands):
             assert level_of(you).id == id
             await win(you, level_of(you))
             seen = await go_on(you)
-            assert you.home.progress().won(id)
+            assert you.home.progress()._on_path.won(id)
             assert (LessonEnd in seen) == (id == "your-own-lies")
         assert "Middleware" in seen[ChapterEnd]
         assert "I resign" in seen[PathEnd]
         assert any("enter the ending" in text for text in seen.values())
+        await you.hands.key("x")
+        await you.settled()
         await press_enter(you)
         for _ in range(10):
             await answer(you)
         assert you.screen.result.debrief.headline == "10 of 10 answers are right."
     return pressed
+
+
+@pytest.mark.parametrize("id", main_path(shipped())[1:])
+async def test_enter_alone_wins_no_stage_and_each_offers_the_claim(tmp_path, id):
+    async with player(tmp_path, start=id) as you:
+        level, claim_was_offered = level_of(you), None
+        for stage in range(stages := 1 if level.is_page else len(level_of(you).stages)):
+            for _ in range(5):
+                await press_enter(you)
+                assert you.match.status in ("playing", "lost"), you.shown()
+                if you.says("It is impossible"):
+                    claim_was_offered = stage
+            assert claim_was_offered == stage, you.shown()
+            if stage + 1 < stages:
+                await you.app.switch_screen(PlayScreen(at_stage(id, stage + 2)))
+                await you.settled()

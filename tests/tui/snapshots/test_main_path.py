@@ -5,7 +5,6 @@ from pathlib import Path
 import pytest
 
 from levels.format.campaign import shipped
-from levels.format.page.page import page_of
 from tests.tui.screens.player import Player
 from tests.tui.screens.test_main_path import win
 from tests.tui.snapshots.shots import LARGE, SMALL, Shot
@@ -27,11 +26,14 @@ def is_failure(app):
     session = session_of(app)
     assert session.status in ("playing", "lost")
     shown = Player(app, None).shown()
-    assert any(words in shown for words in ("Not yet", "was wrong", "your protocol fails")), shown
+    assert any(words in shown for words in ("Not yet", "was wrong")), shown
 
 
 def is_win(app):
     session = session_of(app)
+    if session.level.is_page:
+        assert session.run.now.attack.best
+        return
     assert session.status in ("won", "between")  # Optional stages may follow the win.
     assert session.stage + 1 == stages_to_win(session.level)
 
@@ -47,9 +49,7 @@ def opening(level):
 def steps_to_win(level):
     if not level.is_page:
         return [board(level.id, stages_to_win(level), solved)]
-    steps = [opening(level), lambda studio: win(Player(studio.app, studio.pilot), level)]
-    # The fix first meets the player's own attack.
-    return [*steps, "enter"] if page_of(level).target else steps
+    return [opening(level), lambda studio: win(Player(studio.app, studio.pilot), level)]
 
 
 FAILURES = {
@@ -64,11 +64,16 @@ FAILURES = {
     "swordfish": (board("swordfish", 1, tried("run")),),
     "post-office": (board("post-office", 1, tried("run")),),
     "pay-once": (board("pay-once", 1, tried("run")),),
-    "first-page": (blank_page("first-page"), "enter", "f2"),
+    "the-siege": (board("the-siege", 3, tried("run")),),
 }
 """For each level, the steps to a typical failure."""
 
-LARGE_SCREENS = {"one-last-letter": "opening", "one-of-three": "win", "bad-sensor": "opening"}
+LARGE_SCREENS = {
+    "one-last-letter": "opening",
+    "one-of-three": "win",
+    "bad-sensor": "opening",
+    "the-siege": "win",
+}
 """The screen that is also compared at 120x36, if it is not the failure."""
 
 

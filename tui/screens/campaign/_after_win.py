@@ -6,7 +6,7 @@ from tui.screens.base import GameScreen
 from tui.screens.campaign.chapter_end import ChapterEnd
 from tui.screens.campaign.lesson_end import LessonEnd
 from tui.screens.campaign.path_end import PathEnd
-from tui.view.campaign._navigation import switch_track, track_after_win
+from tui.view.campaign._navigation import switch_track, track_of
 from tui.view.campaign.chapter_end import chapter_won
 from tui.view.campaign.lesson_end import is_summary_due, mark_shown
 from tui.view.campaign.path_end import is_ending_due, unwon
@@ -39,7 +39,7 @@ def go_on(screen: GameScreen, won: str) -> None:
         else:
             _end(screen)
         return
-    switch_track(pack, home, track_after_win(pack, home, won))
+    switch_track(pack, home, track_of(pack, home, won))
     # A chapter's summary would give away the rest of the lesson.
     is_within_lesson = {won, following} <= set(game.lesson)
     may_sum_up = following and not is_within_lesson and not is_on_page_track(pack, home)

@@ -20,8 +20,8 @@ class TrackTabs:
     def __init__(self, pack: "Pack", progress: "Progress", width: int) -> None:
         labels = {}
         for track in Track:
-            ids = track_ids(pack, track)
-            labels[track] = f"{track.value} {sum(map(progress.won, ids))}/{len(ids)}"
+            ids, own = track_ids(pack, track), progress._on_path if track is Track.LECTURE else progress
+            labels[track] = f"{track.value} {sum(map(own.won, ids))}/{len(ids)}"
         spare = width - len(" ".join(labels.values()))
         padding = " " * min(_MAX_PADDING, spare // (2 * len(labels)))
         self._labels = {track: padding + label + padding for track, label in labels.items()}

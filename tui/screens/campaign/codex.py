@@ -112,7 +112,7 @@ class CodexScreen(GameScreen, ClosesOnce[None]):
         self._level_rows: list[int] = []
 
     def compose(self) -> ComposeResult:
-        self._won = self.game.home.progress().won
+        self._won = self.game.home.progress()._on_path.won
         yield Static(id="title")
         with Horizontal(id="middle"):
             with VerticalScroll(id="list", can_focus=False):

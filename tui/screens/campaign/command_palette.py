@@ -19,7 +19,7 @@ from tui.screens.campaign.path_end import PathEnd
 from tui.screens.window import ClosesOnce
 from tui.view.campaign import path_end
 from tui.view.campaign._navigation import bug_label
-from tui.view.campaign.cards import cards, chapter_name, exam_card, main_path
+from tui.view.campaign.cards import cards, chapter_name, complete, exam_card, main_ids, main_path
 from tui.view.campaign.lesson_end import TITLE, lesson_won
 from tui.view.campaign.search import find_levels
 
@@ -41,7 +41,9 @@ class Commands(Provider):
     async def startup(self) -> None:
         game = cast("StrategikonApp", self.app)
         self._lesson_won = lesson_won(game.lesson, game.home)
-        self._has_ended = bool(game.pack.exams) and game.home.progress().won(main_path(game.pack)[-1])
+        last = game.pack.chapter_of(main_path(game.pack)[-1]) if game.pack.exams else None
+        progress = game.home.progress()
+        self._has_ended = last is not None and (progress.won(main_ids(last)[-1]) or complete(last, progress))
 
     def _entries(self) -> Iterator[tuple[str, str, IgnoreReturnCallbackType]]:
         """Yield (title, help, callback) for each entry."""

@@ -156,7 +156,8 @@ class Overview:
         if not self.next:
             return "You have won every level. Go back for any stars you missed.", "loyal"
         if (main := main_path(game.pack)) and all(map(self.progress.won, main)):
-            return f"You have won the whole main path! {next_level(game.pack, self.next)}", "loyal"
+            free_play = f"{key('free-play')} opens free play."
+            return f"You have won the whole main path! {free_play} {next_level(game.pack, self.next)}", "loyal"
         if (chapter := self.chapter(selected)) is not None and self.next not in chapter.names:
             here = f"; {key('lesson')} starts it" if self.next in game.lesson else ""
             text = next_level(game.pack, self.next) + here

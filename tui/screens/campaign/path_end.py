@@ -9,8 +9,8 @@ from tui.screens.campaign.banner import coloured, landscape
 from tui.screens.campaign.level_list import stars
 from tui.screens.dialogs import Notice
 from tui.view.campaign import path_end
-from tui.view.campaign.cards import title_of
-from tui.view.campaign.tracks import choose_track, next_page, recommended
+from tui.view.campaign.cards import main_path, title_of
+from tui.view.campaign.tracks import choose_track, next_page, pages_of, recommended
 from tui.view.panels.glyphs import spell
 
 _TALL = 30
@@ -18,10 +18,10 @@ _TALL = 30
 
 
 class PathEnd(Notice):
-    """Shows the stars and the real name of each level. Enter opens the exam."""
+    """Shows the stars and the real name of each level. Enter opens free play."""
 
-    KEYS = (("enter", "exam"), ("up down", "scroll"))
-    BINDINGS = [("enter,x", "exam", "exam"), ("n", "continue", "next level")]
+    KEYS = (("enter", "free play"), ("up down", "scroll"))
+    BINDINGS = [("enter", "free_play", "free play"), ("x", "exam", "exam"), ("n", "continue", "next level")]
 
     def __init__(self) -> None:
         super().__init__(path_end.TITLE, ())
@@ -44,7 +44,7 @@ class PathEnd(Notice):
             yield from map(coloured, landscape(game.ascii, cells))
             yield ""
         farewell = spell(path_end.farewell(pack, progress), game.glyphs)
-        yield Content.assemble(("(^_^) (^_^) ", "$holds bold"), ("(-_o) ", "$gold bold"), farewell)
+        yield Content(farewell)
         yield from ("", Content.styled(path_end.tally(pack, progress), "$gold"))
         items = [
             Content.assemble((f"{stars(earned, game.ascii)} ", "$gold"), (name, "bold" if earned else "$muted"))
@@ -55,15 +55,13 @@ class PathEnd(Notice):
         for row in range(rows):
             first, *rest = items[row::rows]
             yield Content.assemble(first, " " * (cells // 2 - first.cell_length) * len(rest), *rest)
-        yield from (
-            "",
-            path_end.what_next(pack, progress),
-            path_end.dare(game.keyring.key("dare-protocol")),
-        )
+        yield from ("", path_end.FREE_PLAY, path_end.what_next(pack, progress))
+        if not self._next or progress.played & pages_of(pack).keys() - set(main_path(pack)):
+            yield path_end.dare(game.keyring.key("dare-protocol"))
 
     def key_hints(self) -> Sequence[tuple[str, str]]:
         level = [("n", f"next: {title_of(self.game.pack, self._next)}")] if self._next else []
-        return (("enter", "exam"), *level, ("esc", "close"))
+        return (("enter", "free play"), ("x", "exam"), *level, ("esc", "close"))
 
     def action_continue(self) -> None:
         if self._next:
@@ -71,6 +69,9 @@ class PathEnd(Notice):
             self.game.select_level(self._next)
         else:
             self.dismiss(None)
+
+    def action_free_play(self) -> None:
+        self.game._show_free_play()
 
     def action_exam(self) -> None:
         self.game.open_exam()

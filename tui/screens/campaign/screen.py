@@ -59,11 +59,12 @@ class CampaignScreen(GameScreen):
 
     def compose(self) -> ComposeResult:
         game = self.game
-        self._overview = overview = Overview(game, game.home.progress())
+        self._progress = game.home.progress()
+        self._overview = overview = Overview(game, self._progress._on_path)
         new = unseen(game.home, game.pack, game.lesson, overview.progress)
         self._lecture = Road(game.pack, overview.progress, overview.next, game.ascii, new)
         self._pages = {
-            track: PageList(game.pack, game.home, overview.progress, game.ascii, track)
+            track: PageList(game.pack, game.home, self._progress, game.ascii, track)
             for track in (Track.REAL_BUGS, Track.WRITE_PROTOCOLS)
             if game.pack.exams
         }
@@ -102,7 +103,7 @@ class CampaignScreen(GameScreen):
             self._marking = None
 
     def _show_marks(self, progress: "Progress") -> None:
-        self._overview = Overview(self.game, progress)
+        self._progress, self._overview = progress, Overview(self.game, progress)
         self._lecture.set_progress(progress, self._overview.next, frozenset())
         self.redraw()
 
@@ -118,12 +119,15 @@ class CampaignScreen(GameScreen):
         # The other tracks open where the player has got to in them.
         for track, road in {Track.LECTURE: self._lecture, **self._pages}.items():
             own = [id for id in (wanted, overview.latest) if track_of(pack, home, id) is track]
-            following = next_in_track(pack, overview.progress, track) if track in self._pages else overview.next
+            following = next_in_track(pack, self._progress, track) if track in self._pages else overview.next
             road.cursor = next((road.ids.index(id) for id in (*own, following) if id in road.ids), 0)
         self._show_track(shown)
 
     def _show_track(self, track: Track) -> None:
         self._track = track
+        if self._progress._attacks:
+            progress = self._progress._on_path if track is Track.LECTURE else self._progress
+            self._overview = Overview(self.game, progress)
         switch_track(self.game.pack, self.game.home, track)
         for road in (self._lecture, *self._pages.values()):
             road.display = road is self.road
@@ -174,7 +178,7 @@ class CampaignScreen(GameScreen):
         self.query_one("#banner", Static).set_class(homework is None, "-full").update(Content("\n").join(lines))
 
     def _tabs(self) -> TrackTabs:
-        return TrackTabs(self.game.pack, self._overview.progress, self.size.width)
+        return TrackTabs(self.game.pack, self._progress, self.size.width)
 
     def _level(self) -> "Card":
         return self.road.card
@@ -338,6 +342,9 @@ class CampaignScreen(GameScreen):
         # Finding the votes may need the oracle.
         wait, failed = Wait("", "input"), partial(self._failed, NothingToVoteOn)
         Worker(self).start(lambda _: show_for(game.pack.level(id), game.home), game.present, wait, failed)
+
+    def do_free_play(self) -> None:
+        self.game._show_free_play()
 
     def do_war_room(self) -> None:
         self.game.show_situations()

@@ -181,7 +181,8 @@ class Attacking(OrdersMode):
             self._screen.say("No other letter can be written here.", "gold")
             return
         others = partial(self._offer, self._title, self._options())
-        dialog = LieDialog(LieForm(night, trace, lies, resend=True), "", others, copy=copy)
+        old = Trick(step, self._trace.moves[step]._replace(crash=None)) if take_back else None
+        dialog = LieDialog(LieForm(night, trace, lies, resend=True), "", others, copy=copy, like=old)
 
         def send(lie: Trick | None) -> None:
             if lie:

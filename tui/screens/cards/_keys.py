@@ -65,7 +65,7 @@ class OrdersKeys(OrdersMode):
             return set()
         scene = self._scene
         applies = {
-            "no-orders": self._task.offers_claim(scene.now),
+            "no-orders": scene.now.phase in ("writing", "attacking"),
             "hand-over": scene.now.phase in ("invited", "attacking") and not scene.night.attack_wins,
             "last-run": self.switches_panes,
             "cycle": scene.now.phase == "invited" or bool(command_at(self._view.stage.cursor)),
@@ -181,7 +181,9 @@ class OrdersKeys(OrdersMode):
             elif yes:
                 self._screen.say(self._task.why_no_claim(self._scene.now), "gold")
 
-        claim = "no attack can work" if self._scene.night.attack_wins else "no orders can hold"
+        claim = (
+            "no attack can work" if self._attacking or self._scene.night.attack_wins else "no orders can hold"
+        )
         text = f"You claim that {claim}. A false claim costs nothing here."
         question = Confirm("Your claim: this cannot be done", text, yes="make the claim", no="play on")
         self._screen.app.push_screen(question, answered)
@@ -230,9 +232,7 @@ class OrdersKeys(OrdersMode):
         if self._screen.covered:
             return "Close this page first, with {leave}."
         if id == "no-orders":
-            return (
-                "" if scene.night.claim or scene.night.level_has_claim else self._task.why_no_claim(scene.now)
-            )
+            return ""
         if id == "hand-over" and scene.night.attack_wins:
             return "This attack is up to you. Press {hint} for a hint."
         if id == "hand-over":

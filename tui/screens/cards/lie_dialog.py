@@ -53,8 +53,9 @@ class LieDialog(Dialog[Trick | None]):
         preview: Callable[[Trick], None] | None = None,
         *,
         copy: object = None,
+        like: Trick | None = None,
     ) -> None:
-        """Start with the form's default lie, or with a `copy` of a letter that the traitors have seen.
+        """Start with the form's default lie, one `like` another, or a `copy` of a letter that was seen.
 
         `lead` begins the title, `others` offers the moves that are not lies, and `preview` shows a draft.
         """
@@ -62,6 +63,7 @@ class LieDialog(Dialog[Trick | None]):
         self._preview = preview
         self.form, self._lead, self._others = form, lead, others
         self._wanted: dict[str, Any] = {} if copy is None else {"Copy": copy}
+        self._wanted |= form.lies.get(like, {}) if like else {}
         self.lie, self.parts = form.fill(self._wanted)
         self._extra_lines = 0
         """The most lines that wrapping has added. The box never shrinks, which would move its rows."""

@@ -9,6 +9,9 @@ from tui.input.keymap import BY_ID
 from tui.screens.menu import Menu
 from tui.widgets.choice_list import Choices
 
+FEW_VALUES = 3
+"""In the frame, space cycles through this many values. More open a menu."""
+
 
 class Option(NamedTuple):
     """An entry of the menu. `command` is the id of its shortcut, which also works without the menu."""

@@ -1,6 +1,6 @@
 """Edits drafts in response to letter keys, space, left, right and digits."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -10,7 +10,7 @@ from levels.session import moves
 from levels.session.run_moves import displaced_draft
 from levels.stage.entry import Entry
 from tui.input.keymap import LETTERS
-from tui.screens.generals._change_menu import ChangeMenu, Option
+from tui.screens.generals._change_menu import FEW_VALUES, ChangeMenu, Option
 from tui.screens.generals._numbers import allowed, append_digit, numbers
 from tui.view._frame.generals.scene import FramedScene
 from tui.view.board import KeyAction
@@ -22,8 +22,7 @@ if TYPE_CHECKING:
     from tui.screens.generals.board_screen import BoardScreen
     from tui.widgets.board import BoardView
 
-_FEW_VALUES = 3
-"""In the frame, space cycles through this many values. More open a menu."""
+LOOK_IN_BAG = "look in your bag…"
 
 
 def slides(board: "BoardView") -> bool:
@@ -240,9 +239,7 @@ class DraftEditor:
             self.fill(self.places_offering(label, block), label)
         elif row.place is None or not self.can_cycle:
             self._refuse(self._why or "There is nothing to change here.")
-        elif (
-            len(row.options) > _FEW_VALUES and not row.sets and isinstance(self._view.stage.scene, FramedScene)
-        ):
+        elif len(row.options) > FEW_VALUES and not row.sets and isinstance(self._view.stage.scene, FramedScene):
             self.offer_values()
         elif row.undoes:
             self._screen.do_undo()
@@ -258,11 +255,17 @@ class DraftEditor:
     def offer_values(self) -> None:
         """Open a menu of the selected row's values."""
         screen, row, scene = self._screen, self.row, self._view.stage.scene
-        place, texts = row.place or 0, scene.value_texts if isinstance(scene, FramedScene) else {}
-        options = [Option(texts.get(each, shown(each)), partial(self.set, place, each)) for each in row.options]
-        at = row.options.index(row.value) if row.value in row.options else 0
-        title = upper(row.cells[0]) if row.cells else "Choose"
-        screen.app.push_screen(ChangeMenu(title, options, screen.game.keyring.key, at))
+        framed = scene if isinstance(scene, FramedScene) else None
+        texts, bag = (framed.value_texts, framed.bag) if framed else ({}, {})
+
+        def offer(title: str, texts: Mapping[str, str], *more: Option) -> None:
+            options = [Option(text, partial(self.set, row.place or 0, each)) for each, text in texts.items()]
+            at = list(texts).index(row.value) if row.value in texts else 0
+            screen.app.push_screen(ChangeMenu(title, [*options, *more], screen.game.keyring.key, at))
+
+        listed = {each: texts.get(each, shown(each)) for each in row.options if each not in list(bag)[1:]}
+        search = [Option(LOOK_IN_BAG, partial(offer, "Your bag", bag))] if bag else []
+        offer(upper(row.cells[0]) if row.cells else "Choose", listed, *search)
 
     def _take_alternative(self, place: int) -> None:
         """Pick the selected alternative, or the next if it is already picked or was just rejected."""

@@ -15,7 +15,7 @@ from levels.session.position import Step
 from levels.session.undo import start_of_action, with_drafts
 from tui.input.keymap import LETTERS, scope_commands
 from tui.screens.base import GameScreen
-from tui.screens.campaign._after_win import go_on, leave_won
+from tui.screens.campaign._after_win import ends_path, go_on, leave_won
 from tui.screens.friend import ToFriend
 from tui.screens.generals import _frame_keys
 from tui.screens.generals._board_keys import fitting_keys, tab_labels
@@ -60,6 +60,7 @@ class Result:
         self._sends = friend_message_kind(self._match) if self._match.over else None
         self._once = level is not None and level.once and not level.exam
         self._twin = self._next = ""
+        self._ends_path = level is not None and self._status == "won" and ends_path(screen, level.id)
         self._encore = encore_nights(game.pack, level) if level and self._status == "won" else 0
         if level is not None and self._match.over:
             game.finished.add(level.id)
@@ -168,10 +169,11 @@ class Result:
         undoes = lost and (self.debrief is None or self.debrief.fatal is not None)
         onward = {
             "between": "read on" if self._more else "next stage",
-            "over": "war room",
+            "over": "new game" if self._game._free_play else "war room",
             "lost": "campaign" if self._once else "try again",
             "won": "summary" if self._ends_lesson else "next level" if self._next else "campaign",
         }[self._status]
+        onward = "the ending" if self._ends_path else onward
         helps = self._in_story and not view.in_drawer
         reading = ("read on" if self.page else "details") if self._more else "back" * bool(self.page)
         position = self._match.step.position

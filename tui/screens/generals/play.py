@@ -26,7 +26,7 @@ from tui.screens.generals._predicting import INVITATION, PredictionPrompt
 from tui.screens.generals.board_screen import BoardScreen
 from tui.screens.generals.watch import WatchScreen
 from tui.screens.worker import QUICK, Wait
-from tui.view._frame.description import COMMANDS, command_at
+from tui.view._frame.description import COMMANDS, TOO_EARLY, command_at
 from tui.view.ending import NOT_YET
 from tui.widgets.panel import PanelView
 
@@ -397,7 +397,10 @@ class PlayScreen(BoardScreen):
             self._send(moves.Finish())
 
     def do_claim(self) -> None:
-        if self.match.question or self.match.refusal("claim"):
+        is_button = self._in_frame and command_at(self.view.stage.cursor) == "claim"
+        if is_button and not self.match.step.position.has_failed:
+            self.say(TOO_EARLY, "gold")
+        elif self.match.question or self.match.refusal("claim"):
             self._send(moves.Claim())
         else:
             title = f"Your claim: {self.match.claims_that}"

@@ -1,7 +1,7 @@
 """A compact table of styled cells, some of which the cursor can select."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import zip_longest
 from typing import NamedTuple
 
@@ -9,7 +9,7 @@ from tui.view.panels.body import Body, RenderContext, Table
 from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Drawing, Spot
 from tui.view.panels.lines import Place
-from tui.view.scenes.sketch import Sketch
+from tui.view.scenes.sketch import Sketch, paste
 
 
 class Cell(NamedTuple):
@@ -55,6 +55,35 @@ class Cells(Body):
             [cell.text.strip() for cell in row] + [""] * (len(self._widths) - len(row)) for row in self.rows
         )
         return [Table(rows, heads)]
+
+
+@dataclass(frozen=True)
+class Beside(Body):
+    """Two columns of bodies, with a line between them."""
+
+    left: tuple[Body, ...]
+    right: tuple[Body, ...]
+    left_width: int
+    right_width: int
+
+    @property
+    def width(self) -> int:
+        return self.left_width + 1 + self.right_width
+
+    def draw(self, room: RenderContext) -> Drawing:
+        left, right = (
+            [line for part in parts for line in part.draw(replace(room, width=width)).lines]
+            for parts, width in ((self.left, self.left_width), (self.right, self.right_width))
+        )
+        sheet = Sketch(room, max(len(left), len(right)))
+        paste(sheet, Drawing(left), 0, 0)
+        for y in range(sheet.height):
+            sheet.put(self.left_width, y, room.glyphs.wall, "line")
+        paste(sheet, Drawing(right), self.left_width + 1, 0)
+        return sheet.drawing()
+
+    def text(self) -> Sequence[str | Table]:
+        return [each for part in (*self.left, *self.right) for each in part.text()]
 
 
 def _draw_cell(sheet: Sketch, x: int, y: int, cell: Cell) -> None:

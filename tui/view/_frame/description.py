@@ -30,6 +30,11 @@ class Button(NamedTuple):
         return cls(text, (COMMANDS.index(command), BUTTONS))
 
 
+CLAIM: Final = Button.for_command("claim", "It is impossible")
+"""Every stage has this button, so that it gives nothing away."""
+TOO_EARLY: Final = "Too early to say: try it first."
+
+
 class Figure(NamedTuple):
     """Somebody or something in the scene. `tone` colours its name and its clothes."""
 

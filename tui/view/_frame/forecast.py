@@ -13,7 +13,7 @@ from levels.format._art import sprite_for
 from levels.format.page._attack import ForecastTable
 from levels.page._attack.forecast import lies_in
 from tui.view._frame.cells import Cell, Cells
-from tui.view._frame.description import Figure, Frame, Letter, Pane, World, waiting
+from tui.view._frame.description import CLAIM, Figure, Frame, Letter, Pane, World, waiting
 from tui.view._frame.fixed_orders import FixedOrders
 from tui.view._frame.layout import draw_frame
 from tui.view.page._board.attack import frame_of
@@ -43,6 +43,7 @@ class ForecastView:
     selected: int | None = None
     swapped: bool = False
     tick: int | None = None
+    is_on_claim: bool = False
 
     @property
     def ticks(self) -> int:
@@ -61,7 +62,7 @@ class ForecastView:
 
     def draw(self, width: int, height: int, glyphs: Glyphs) -> Drawing:
         story = story_lines(self.paragraphs, width, glyphs)
-        cursor = None if self.selected is None else (self.selected, 0)
+        cursor = None if self.selected is None else CLAIM.at if self.is_on_claim else (self.selected, 0)
         room = RenderContext(width, height - len(story), glyphs, cursor, swapped=self.swapped)
         board = draw_frame(self._frame(), room)
         return Drawing([*board.lines, *story], board.spots)
@@ -75,7 +76,7 @@ class ForecastView:
             (World(self._cast(is_over=True), letters),), orders, letters, self._votes(), self._outcome()
         )
         if self.tick is None:
-            return frame
+            return frame if self.selected is None else replace(frame, buttons=(CLAIM,))
         kind, part = divmod(self.tick, _RIDE)
         moving = (each._replace(progress=part / (_RIDE - 1)) for each in kinds[kind] if each.text != "silence")
         world = World(self._cast(is_over=False), tuple(moving))

@@ -4,7 +4,7 @@ from dataclasses import replace
 from typing import Final
 
 from tui.view._frame import stage
-from tui.view._frame.description import COMMANDS, Button, Frame, Hills, Pane
+from tui.view._frame.description import CLAIM, COMMANDS, Button, Frame, Hills, Pane
 from tui.view._frame.queue import draw_queue, queue_height
 from tui.view.panels.body import Body, RenderContext
 from tui.view.panels.cells import cell_len
@@ -29,7 +29,11 @@ def draw_frame(frame: Frame, room: RenderContext) -> Drawing:
     widths = _panel_widths(frame, room.width)
     sides = [
         _pane(frame.votes, (), replace(room, width=widths[1], height=0)),
-        _pane(frame.outcome, frame.buttons, replace(room, width=widths[2], height=0)),
+        _pane(
+            frame.outcome,
+            tuple(e for e in frame.buttons if e.text != CLAIM.text),
+            replace(room, width=widths[2], height=0),
+        ),
     ]
     needed = max(len(each.lines) for each in sides)
     length = max(frame.rows, queue_height(frame.letters, replace(room, width=widths[0])))
@@ -82,6 +86,7 @@ def _beside(frame: Frame, room: RenderContext, rows: int) -> Drawing | None:
     for y in range(sheet.height):
         sheet.stamp(left, y, "│" if y else "╭", "line")
     paste(sheet, orders, left + 2, 1)
+    _claim(sheet, frame, 0)
     return sheet.drawing()
 
 
@@ -113,9 +118,16 @@ def _stacked(frame: Frame, room: RenderContext, rows: int, fewest: int) -> Drawi
     _title(sheet, 0, top, room.width, "Orders")
     if not orders.lines:
         sheet.stamp(10, top, " {next-panel} shows them ", "muted")
-    sheet.spots.append(Spot((-1, -1), top, 0, room.width, node=COMMANDS.index("next-panel")))
+    sheet.spots.append(Spot((-1, -1), top, 0, room.width // 2, node=COMMANDS.index("next-panel")))
+    _claim(sheet, frame, top)
     paste(sheet, orders, 1, top + 1)
     return sheet.drawing()
+
+
+def _claim(sheet: Sketch, frame: Frame, y: int) -> None:
+    """The claim's button is at the right end of the title of Orders, where it takes no room from anything."""
+    for each in (each for each in frame.buttons if each.text == CLAIM.text):
+        paste(sheet, _button(each, sheet.room), sheet.width - len(each.text) - 3, y)
 
 
 def _has_buttons(frame: Frame) -> bool:

@@ -17,7 +17,7 @@ _STATE_TONES: Final = {
     "waits": "network",
     "unsent": "muted",
 }
-_SYMBOLS: Final = {"read": "✓", "waits": "∙", "traitor": "!"}
+_SYMBOLS: Final = {"read": "✓", "waits": "·", "traitor": "!", "a lie": "!", "[traitor]": "[!]", "[read]": "[✓]"}
 """The short forms of the states that are not worth a second line."""
 _INDENT: Final = 3
 

@@ -55,17 +55,6 @@ def track_of(pack: "Pack", home: "Home", id: str) -> Track:
     return Track.LECTURE if is_shared and current_track(pack, home) is not own else own
 
 
-def track_after_win(pack: "Pack", home: "Home", won: str) -> Track:
-    """The track in which a win leads on.
-
-    The lecture's last level is also the first blank page. A player who begins there has come to write code.
-    """
-    main = main_path(pack)
-    if [won] == main[-1:] and not any(map(home.progress().won, main[:-1])):
-        return listing_of(pack, won).track
-    return track_of(pack, home, won)
-
-
 def next_in_track(pack: "Pack", progress: "Progress", track: Track, won: str = "") -> str:
     """The first unwon level after `won`, or else the easiest that is left, or "" if the track is complete."""
     ids, won = track_ids(pack, track), pack.successors.get(won, won)

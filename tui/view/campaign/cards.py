@@ -24,7 +24,8 @@ _RELEASED_PATHS = {
     "Eight Fallacies": "reliable instant endless secure one-administrator free by-hand never-changing",
     "The Messenger Service": (
         "the-receipt the-directory buried-alive the-crier the-last-hand the-bridge one-bad-day, "
-        "paymaster group-chat granary, pay-once treaty granary-key same-page, expired-lease treaty same-page"
+        "paymaster group-chat granary, pay-once treaty granary-key same-page, expired-lease treaty same-page, "
+        "post-office pay-once first-page"
     ),
     "After the Lecture": (
         "duelling-proposers the-scribe-who-slept echo-ready written-in-pencil, "
@@ -97,6 +98,7 @@ UNNUMBERED = (
     "borrowed-seals",
     "signed-update",
     "the-fast-track",
+    "the-siege",
 )
 """Levels that are newer than plain mode's menus. They come last there, since scripts rely on the numbers."""
 
@@ -184,7 +186,7 @@ def complete(chapter: "Chapter", progress: "Progress", besides: str = "") -> boo
     def is_won(id: str) -> bool:
         successors = (chapter if id in chapter.names else shipped()).successors
         versions = (id, *(old for old, new in successors.items() if new == id))
-        return besides in versions or any(map(progress.won, versions))
+        return besides in versions or any(map(progress._on_path.won, versions))
 
     paths = (main_ids(chapter), *map(str.split, _RELEASED_PATHS.get(chapter.title, "").split(",")))
     return not any(paths) or any(all(map(is_won, path)) for path in paths if path)

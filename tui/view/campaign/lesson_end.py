@@ -49,7 +49,7 @@ def lesson_end(pack: "Pack", lesson: tuple[str, ...], cells: int) -> list[tuple[
 
 def best_stars(id: str, progress: "Progress") -> int:
     """The stars of a level, or of a retired version of it if that has more."""
-    return max(map(progress.stars, shipped().versions(id)))
+    return max(map(progress._on_path.stars, shipped().versions(id)))
 
 
 def total_stars(lesson: tuple[str, ...], progress: "Progress") -> str:

@@ -2,10 +2,11 @@
 
 from typing import TYPE_CHECKING, Final
 
+from levels.format._tracks import Track
 from levels.phrases import plural
+from tui.view.campaign._navigation import track_ids
 from tui.view.campaign.cards import complete, main_ids, main_path, title_of
 from tui.view.campaign.lesson_end import best_stars
-from tui.view.campaign.tracks import pages_of
 
 if TYPE_CHECKING:
     from levels.format.campaign import Pack
@@ -13,6 +14,8 @@ if TYPE_CHECKING:
     from levels.player_data.progress import Progress
 
 TITLE: Final = "The end of the road"
+
+FREE_PLAY: Final = "In free play, you choose the army, and take either side."
 
 SHOWN_SETTING: Final = "path-end"
 """The setting that records that the ending was shown with every level won."""
@@ -45,6 +48,7 @@ REAL_NAMES: Final = {
     "swordfish": "Challenge and response",
     "post-office": "Middleware",
     "pay-once": "Transactions",
+    "the-siege": "Byzantine reliable broadcast",
     "expired-lease": "Leases and outdated writes",
     "treaty": "Atomic commit",
     "granary-key": "Leases and fencing tokens",
@@ -66,7 +70,6 @@ def is_ending_due(pack: "Pack", home: "Home", won: str) -> bool:
     if not pack.exams or won not in main:
         return False
     progress = home.progress()
-    # The last level is also the first blank page, with which some players begin.
     if won == main[-1] and complete(pack.chapter_of(won), progress, won):
         return True
     return not (home.settings.get(home.personal(SHOWN_SETTING)) or unwon(pack, progress))
@@ -104,8 +107,14 @@ def still_to_play(pack: "Pack", progress: "Progress") -> str:
 
 
 def what_next(pack: "Pack", progress: "Progress") -> str:
-    if left := sum(not progress.won(id) for id in pages_of(pack)):
-        return f"Next, take the exam. Then try the other tracks ({plural(left, 'blank page')} to go)."
+    tracks = {each: track_ids(pack, each) for each in (Track.REAL_BUGS, Track.WRITE_PROTOCOLS)}
+    left = [
+        f"“{track.value}” ({sum(map(progress.won, ids))} of {len(ids)} won)"
+        for track, ids in tracks.items()
+        if not all(map(progress.won, ids))
+    ]
+    if left:
+        return f"You can also take the exam, or write Python in {' and '.join(left)}."
     return still_to_play(pack, progress)
 
 

@@ -11,7 +11,7 @@ from tui.view.campaign._navigation import (
     listing_of,
     next_in_track,
     switch_track,
-    track_after_win,
+    track_of,
 )
 from tui.view.campaign._sections import Section, is_further_away, section_for
 from tui.view.campaign.cards import main_path
@@ -50,7 +50,7 @@ def recommended(pack: "Pack", progress: "Progress", lesson: tuple[str, ...], bes
     even if saving that failed. The levels after it take priority over any that were skipped earlier.
     """
     ids, besides = level_order(pack), pack.successors.get(besides, besides)
-    main = main_path(pack)
+    main, progress = main_path(pack), progress._on_path
     if besides in lesson:
         at = lesson.index(besides) + 1
         order = [*lesson[at:], *lesson[:at], *main]
@@ -80,7 +80,7 @@ def next_page(pack: "Pack", progress: "Progress", besides: str = "") -> str:
 
 def level_after_win(pack: "Pack", home: "Home", lesson: tuple[str, ...], won: str) -> str:
     """The id of the level that a win leads to, or "" if its whole track is won."""
-    progress, track = home.progress(), track_after_win(pack, home, won)
+    progress, track = home.progress(), track_of(pack, home, won)
     if track is not Track.LECTURE:
         return next_in_track(pack, progress, track, won)
     following = recommended(pack, progress, lesson, won)

@@ -22,7 +22,7 @@ from levels.key_text import KeyText, template
 from levels.phrases import amount, count, format_sentence
 from levels.stage.snapshot import Snapshot
 from levels.tasks.orders import OrdersState, StandingOrders
-from tui.view._frame.description import Button
+from tui.view._frame.description import CLAIM, Button
 from tui.view.board import Board, Panel
 from tui.view.boards import goal
 from tui.view.boards.assemble import as_tab, assemble_board
@@ -159,11 +159,14 @@ def _headline(snapshot: Snapshot, task: StandingOrders) -> str:
 
 
 def _buttons(task: StandingOrders, now: OrdersState) -> tuple[Button, ...]:
-    if task.offers_claim(now):
-        return (Button.for_command("no-orders", "It is impossible"),)
-    if now.phase == "attacking" and not (task.night.attack_wins or (now.trace and now.trace.failure)):
-        return (Button.for_command("hand-over", "Show me how"),)
-    return ()
+    if now.phase not in ("writing", "attacking") or (
+        now.phase == "attacking" and now.trace and now.trace.failure
+    ):
+        return ()
+    claim = Button.for_command("no-orders", CLAIM.text)
+    if now.phase == "attacking" and not task.night.attack_wins:
+        return claim, Button.for_command("hand-over", "Show me how")
+    return (claim,)
 
 
 def _cause(run: Run) -> str:

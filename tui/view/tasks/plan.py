@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import replace
-from typing import Any
+from typing import Any, Final
 
 from engine.run import Run
 from levels.format.build_model import build
@@ -48,6 +48,8 @@ MAX_VOTES_HEIGHT = 8
 
 EVENING_SPACE = {"votes": (40, 8), "chronicle": (60, 5)}
 """The columns and lines to reserve for the panels of a sample run, by id."""
+
+_TRIES_BEFORE_DOUBT: Final = 3
 
 
 def board(scene: Snapshot, task: Plan) -> Board:
@@ -99,6 +101,8 @@ def build_scene(snapshot: Snapshot, task: Plan) -> Scene:
     own = judge_view(task.judge_).build(draft)
     scene = KnobScene.of(own or two_generals.build(draft) or army.build(draft) or post.build(draft))
     nudge = task.stage.text and task.stage.text.lost
+    if task.stage.goal.expect == "impossible" and len(set(snapshot.run.now.handed)) >= _TRIES_BEFORE_DOUBT:
+        nudge = nudge or "Can any plan work?"
     return replace(scene, cause=f"{scene.cause} {nudge}") if nudge and scene.cause and draft.judged else scene
 
 

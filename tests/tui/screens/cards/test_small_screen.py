@@ -153,7 +153,7 @@ def page_parts(you):
     return {part for part, pattern in patterns.items() if re.search(pattern, you.shown())}
 
 
-@pytest.mark.parametrize("id", soak_except([id for id in MAIN if id in PAGES], "first-page"))
+@pytest.mark.parametrize("id", soak_except([id for id in (*MAIN, "first-page") if id in PAGES], "first-page"))
 @pytest.mark.usefixtures("first_failure")
 async def test_a_blank_page_keeps_its_task_and_shows_two_views_at_most(tmp_path, id):
     level = shipped().level(id)

@@ -38,7 +38,7 @@ async def test_each_page_is_won_by_keys_and_its_texts_fit(id, tmp_path):
         score = "2 lies" if table.forecast else quantity(table.par, "move")
         await break_it(you)
         assert all(on_screen(you, each) for each in (table.goal, table.broken, f"You broke it with {score}"))
-        await you.press("enter enter")
+        await you.press("enter f enter" if table.forecast else "enter enter")
         assert you.screen.editor.text.strip() == page(id).file.page.starter.strip()
         await run(you, page(id).solutions[0])
         assert on_screen(you, "Your attack no longer breaks it")
@@ -162,7 +162,7 @@ async def test_home_and_end_span_a_wrapped_line(tmp_path):
 async def test_the_editor_opens_at_the_lines_that_its_guide_names(tmp_path):
     async with player(tmp_path, start="bad-sensor") as you:
         await break_it(you)
-        await you.press("enter enter")
+        await you.press("enter f enter")
         assert you.screen.editor.cursor_location == (32, 4)
         guide = f"{page('bad-sensor').file.attack.guide} F2 runs it."
         for text in (guide, "24 picks[me] = median(heard)", "33 if picks[me] in", "36 switch_off()"):

@@ -16,6 +16,7 @@ from tui.screens.pages._attack.forecast import ForecastScreen
 from tui.screens.pages._attack.rematch import RematchScreen
 from tui.screens.pages.blank_page import PageScreen
 from tui.screens.worker import Wait
+from tui.view.campaign._path_attack import is_path_attack
 from tui.view.panels.lines import Tone
 
 
@@ -34,7 +35,7 @@ class FixScreen(PageScreen):
     _is_first_rematch = True
 
     def _begin(self) -> None:
-        if not self._results.now.attack.best:
+        if not self._results.now.attack.best or is_path_attack(self.game.pack, self.game.home, self.match):
             self.app.push_screen(_attack_screen(self.match), lambda _: self.do_help())
 
     def on_screen_resume(self) -> None:

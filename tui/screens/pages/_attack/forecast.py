@@ -17,7 +17,7 @@ from tui.screens.animator import Animator
 from tui.screens.generals._change_menu import ChangeMenu, Option
 from tui.screens.pages._attack.board import AttackBoard
 from tui.screens.pages._attack.play import AttackPlay, saved_attack
-from tui.view._frame.description import SELECT_ONLY
+from tui.view._frame.description import CLAIM, SELECT_ONLY, TOO_EARLY
 from tui.view._frame.forecast import ForecastView
 from tui.view._frame.layout import WIDE
 from tui.view.board import Header
@@ -63,9 +63,11 @@ class ForecastScreen(AttackBoard):
         """Whether a digit continues the selected number."""
         self.animator, self._swapped = Animator(self), False
         self._tick: int | None = None
+        self._is_on_claim = self._has_run = False
 
     def show(self, now: Position) -> None:
         is_sent = now.is_over and not self.now.is_over
+        self._has_run |= is_sent
         self.now, self._end = now, played_out(now, self._kind)
         self._verdict = self._play.victory() if now.is_broken else ()
         if is_sent and self.animator.enabled:
@@ -90,7 +92,9 @@ class ForecastScreen(AttackBoard):
         if self._tick is not None:
             paragraphs = [[(table.intro, "plain")], rule]
         selected = None if now.is_over else self.selected.at
-        return ForecastView(table, self.program, self._end, paragraphs, selected, self._swapped, self._tick)
+        return ForecastView(
+            table, self.program, self._end, paragraphs, selected, self._swapped, self._tick, self._is_on_claim
+        )
 
     def _header(self, width: int, _: int) -> list[InkLine]:
         (traitor,), title = self.now.setup.enemy.traitors, self.page.file.title
@@ -119,7 +123,8 @@ class ForecastScreen(AttackBoard):
         if self._tick is not None:
             return [(ANY_KEY, "skip")]
         if self.now.is_broken:
-            act = key("attack-act"), "fix the code" if self._table.fix else "finish"
+            label = "go on" if self._play.is_on_path else "fix the code" if self._table.fix else "finish"
+            act = key("attack-act"), label
             ids = "ask-why", "attack-run", "undo", "attack-code", "story", "leave", "help"
             return [act, *((key(id), BY_ID[id].words) for id in ids)]
         if self.now.is_over:
@@ -138,7 +143,7 @@ class ForecastScreen(AttackBoard):
             self._play.command(id, partial(super().action_command, id))
 
     def _select(self, at: int) -> None:
-        self._is_typing = False
+        self._is_typing = self._is_on_claim = False
         super()._select(at)
 
     def do_left(self) -> None:
@@ -157,10 +162,24 @@ class ForecastScreen(AttackBoard):
         self.redraw()
 
     def do_up(self) -> None:
-        self._select((self.cursor - 1) % len(self.items))
+        self._move(-1)
 
     def do_down(self) -> None:
-        self._select((self.cursor + 1) % len(self.items))
+        self._move(1)
+
+    def _move(self, step: int) -> None:
+        """The claim's button follows the last letter, until the run is over."""
+        claim = len(self.items)
+        places = claim if self.now.is_over else claim + 1
+        at = ((claim if self._is_on_claim else self.cursor) + step) % places
+        if at == claim:
+            self._is_on_claim = True
+            self.redraw()
+        else:
+            self._select(at)
+
+    def _claim(self) -> None:
+        self.announce("This goal can be reached: there is nothing to claim." if self._has_run else TOO_EARLY)
 
     def on_click(self, event: events.Click) -> None:
         """One click changes a letter."""
@@ -171,6 +190,8 @@ class ForecastScreen(AttackBoard):
         spot = next((each for each in self._drawing.spots_on(y) if 0 <= x - each.x < each.width), None)
         if spot and spot.node is not None:
             self.do_attack_view()
+        elif spot and spot.at == CLAIM.at:
+            self._claim()
         elif spot:
             self._select(self._index_of(Item("process", spot.at[0])))
             if spot.sets != SELECT_ONLY:
@@ -182,6 +203,9 @@ class ForecastScreen(AttackBoard):
     def _edit(self, key: str) -> None:
         if self.now.is_broken:
             self.announce(f"You have broken it. To try other lies, undo ({self.game.keyring.key('undo')}).")
+            return
+        if self._is_on_claim:
+            self._claim()
             return
         old = lies_in(self.now, self._kind).get(self.selected.at) or 0
         if key == "space":
@@ -228,6 +252,8 @@ class ForecastScreen(AttackBoard):
             self._play.finish()
         elif self.now.is_over:
             self.do_undo()
+        elif self._is_on_claim:
+            self._claim()
         else:
             self._go(self.now, Decision("round"))
 

@@ -11,6 +11,7 @@ from engine.checker.parse.program import Program
 from engine.checker.parse.syntax import CodeError
 from engine.grammar import upper
 from engine.oracle.question import SearchLimits
+from levels.format._tracks import Track
 from levels.format.page.page import Page, page_of
 from levels.page._attack import words
 from levels.page._attack.hints import Advice, Adviser
@@ -25,11 +26,15 @@ from levels.session.session import Session
 from tui.input.keymap import BY_ID
 from tui.screens._paid_help import PaidHelp
 from tui.screens.base import GameScreen
+from tui.screens.campaign._after_win import go_on
 from tui.screens.dialogs import Hint, Notice
 from tui.screens.pages._attack.board import AttackBoard
 from tui.screens.pages._attack.dead_end import DeadEndLine
 from tui.screens.pages._attack.dialogs import AdviceNotice, calm_notice
+from tui.screens.pages._attack.path_win import PathWin
 from tui.screens.worker import QUICK, Wait, Worker
+from tui.view.campaign._navigation import switch_track
+from tui.view.campaign._path_attack import is_path_attack, record_attack
 from tui.view.panels.lines import Span
 
 
@@ -59,6 +64,12 @@ class AttackPlay:
         self._nudges = 0
 
     @property
+    def is_on_path(self) -> bool:
+        """Whether the attack completes the level. It is asked each time, since the fix changes the track."""
+        game = self._screen.game
+        return is_path_attack(game.pack, game.home, self._match)
+
+    @property
     def progress(self) -> Progress:
         progress: Progress = self._match.run.now.attack
         return progress
@@ -68,7 +79,13 @@ class AttackPlay:
         screen, lesson = self._screen, " ".join((self.table.broken or "").split())
         consequence = upper(screen.inspection.narrator.consequence)
         banner = f"{screen.game.glyphs.star} You broke it!"
+        if self.is_on_path:
+            banner = f"V I C T O R Y  {self._path_stars()}"
         return (banner, "loyal bold solid"), (f" {consequence}", "loyal bold"), (lesson, "plain")
+
+    def _path_stars(self) -> str:
+        glyphs, stars = self._screen.game.glyphs, record_attack(self._screen.game.home, self._match)
+        return " ".join(glyphs.star * stars + glyphs.star_open * (3 - stars))
 
     def score(self) -> str:
         screen = self._screen
@@ -195,6 +212,13 @@ class AttackPlay:
     # Leaving.
 
     def finish(self) -> None:
+        screen, level = self._screen, self._level
+        if self.is_on_path:
+            screen.game.finished.add(level.id)
+            screen.app.push_screen(
+                PathWin(level.title, level.text.won, partial(go_on, screen, level.id), self._fix)
+            )
+            return
         if self.table.fix:
             self._screen.dismiss(None)
             return
@@ -204,8 +228,12 @@ class AttackPlay:
         notice = Notice("You broke it", [" ".join(self._level.text.won.split()), "", *stars], "leave")
         self._screen.app.push_screen(notice, lambda _: self.leave())
 
+    def _fix(self) -> None:
+        switch_track(self._screen.game.pack, self._screen.game.home, Track.WRITE_PROTOCOLS)
+        self._screen.dismiss(None)
+
     def leave(self) -> None:
-        if self.table.fix and self.progress.best:
+        if self.table.fix and self.progress.best and not self.is_on_path:
             self._screen.dismiss(None)
         else:
             GameScreen.do_leave(self._screen)

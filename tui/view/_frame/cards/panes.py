@@ -20,7 +20,9 @@ from tui.view.scenes.orders.picture import Picture
 from tui.view.scenes.orders.run import Run
 
 _Row = tuple[str, tuple[TableCell, ...]]
-_LONGEST_CELL, _NO_VOTE = 6, "-"
+_LONGEST_CELL = 6
+_SIGNS = {"-": "- no vote = RETREAT", ")": "( ) own", "!": "! traitor"}
+"""How a cell of Votes ends -> its entry in the legend."""
 _LABELLED = re.compile(r"[\w ]+:")
 _ORDER = re.compile(r" ?\b(A)TTACK\b| ?\b(R)ETREAT\b")
 
@@ -50,8 +52,9 @@ def votes_pane(picture: Picture, run: Run | None, steps: int | None, has_votes: 
     if run and (found := _tally(run, steps)):
         headings, rows = found.table.headings, _section(found, "Votes", "")
         if grid := _grid(headings, rows):
-            has_gaps = any(_text(cell) == _NO_VOTE for _, cells in rows for cell in cells)
-            legend = (Line(f"{_NO_VOTE} no vote = RETREAT", "muted"),) if has_gaps else ()
+            texts = [_text(cell) for _, cells in rows for cell in cells]
+            signs = [meaning for sign, meaning in _SIGNS.items() if any(e.endswith(sign) for e in texts)]
+            legend = (Line("  ".join(signs), "muted"),) if signs else ()
             return Pane(title, (grid, Prose(legend)), grid.width)
         return Pane(title, (Prose(tuple(_listed(headings, rows))),))
     if has_votes:

@@ -6,7 +6,7 @@ from typing import Any
 from engine.model import Model
 from levels.session.position import Position
 from levels.stage.snapshot import Snapshot
-from tui.view._frame.description import Button
+from tui.view._frame.description import CLAIM
 from tui.view._frame.generals import army, decision, hills, tents
 from tui.view._frame.generals.scene import FramedScene
 from tui.view.boards.visibility import run_visibility
@@ -30,8 +30,8 @@ def framed(scene: Scene, position: Position, snapshot: Snapshot, only_tents: boo
     if built is None:
         return scene
     content = built.content
-    if position.has_failed and "claim" in snapshot.moves and built.rows:
-        content = replace(content, buttons=(*content.buttons, Button.for_command("claim", "It is impossible")))
+    if position.level and built.rows and not position.claimant:
+        content = replace(content, buttons=(*content.buttons, CLAIM))
     if position.oracle:
         verdict = Prose(tuple(Line(each, "network") for each in ("The oracle:", *position.oracle)))
         content = replace(content, outcome=content.outcome._replace(parts=(*content.outcome.parts, verdict)))

@@ -90,7 +90,7 @@ def _state(sight: Visibility, message: VisibleMessage, usual: str) -> str:
         usual = "waits" if message.arrived < 0 else "read"
     if is_old(message):
         return "old"
-    if message.lie and message.path[1:] and sight.relays_orders:
+    if message.lie and message.round > 1 and sight.relays_orders:
         return "a lie"
     return "traitor" if sight.kind(message.sender) == "traitor" else usual
 

@@ -46,7 +46,11 @@ def of_army(machine: Machine, current: int = 0, rounds: int = 0) -> FixedOrders:
     return FixedOrders(blocks, running=(first, *relays)[current - 1] if 0 < current <= last else "")
 
 
-_RELAYS = {2: "tell the others my order, in a note", 3: "send the others my row of notes"}
+_RELAYS = {
+    2: "tell the others my order, in a note",
+    3: "send the others my row of notes",
+    4: "send the others my table of rows",
+}
 _DECISIONS = {1: "do what Caesar said", 2: "follow the majority of my order and the notes"}
 
 

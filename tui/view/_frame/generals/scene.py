@@ -24,6 +24,7 @@ class FramedScene(Scene):
         blocks: for a position that sets several choices, their indices.
         votes_by_row: the Votes to show instead while the cursor is in a row.
         value_texts: label -> how a menu shows it, where the board's usual text would not do.
+        bag: label -> text, for the sealed letters that a traitor owns. Only the first is also in the menu.
         jumps: digit -> the position that its key leads to.
         source: the scene that this one replaces.
         film: makes the animation that leads here from an earlier scene.
@@ -39,6 +40,7 @@ class FramedScene(Scene):
     blocks: Mapping[Place, tuple[int, ...]] = field(default_factory=dict, hash=False)
     votes_by_row: Mapping[int, Pane] = field(default_factory=dict, hash=False)
     value_texts: Mapping[str, str] = field(default_factory=dict, hash=False)
+    bag: Mapping[str, str] = field(default_factory=dict, hash=False)
     jumps: Mapping[int, Place] = field(default_factory=dict, hash=False)
     source: Scene | None = field(default=None, compare=False)
     film: Callable[["FramedScene"], Film] | None = field(default=None, compare=False)

@@ -3,10 +3,12 @@
 from dataclasses import replace
 
 from engine.actions import Say
+from engine.orders import ORDERS
 from levels.phrases import shown
 from tui.view._frame.description import Button, Frame, Letter, World, waiting
 from tui.view._frame.generals import army, dials, evidence, messages, orders, outcome, votes
 from tui.view._frame.generals.scene import Film, FramedScene
+from tui.view.boards.moves import tricks
 from tui.view.boards.visibility import Visibility, VisibleMessage, full_visibility
 from tui.view.panels.body import Row
 from tui.view.panels.lines import Line, Place
@@ -61,9 +63,23 @@ def build(ring: Ring, sight: Visibility) -> FramedScene:
         first=next((each.at for each in drafts if each.route), None),
         blocks={each.at: places for each in drafts if each.at and not each.route},
         value_texts=texts,
+        bag=_bag(sight),
         jumps={each.ends[1]: each.at for each in reversed(drafts) if each.ends and each.at},
         film=film,
     )
+
+
+def _bag(sight: Visibility) -> dict[str, str]:
+    """Today's sealed letter and an old one, if the player can choose between such letters."""
+    panel = tricks.panel(sight)
+    if panel is None:
+        return {}
+    today, *_, old = (row.sets for row in panel.body.choices().values())
+    other = next(each for each in ORDERS if each != today)
+    return {
+        today: f"on top, from today: {shown(today)}, with Caesar's seal",
+        old: f"under your socks, from last spring: {shown(other)}, with Caesar's seal",
+    }
 
 
 def _has_taken_a_tent(sight: Visibility) -> bool:

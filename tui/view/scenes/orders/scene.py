@@ -181,6 +181,8 @@ class OrdersScene(Scene):
         cursor = room.cursor
         if self.run and cursor and cursor[1] in (WATCHING, OUTCOME):
             return self._chart.draw(self.run, cursor[0], cursor[1] == OUTCOME, room)
+        if self.now.phase == "won" and cursor == self.start():
+            room = replace(room, cursor=None)  # Messages then shows what the enemy did, and not its last rows.
         worlds = tuple(filter(None, (self.run, self.twin, self.third))) if self.twin else ()
         shown = Shown(
             self.night, self.now, self.run, worlds, self.boxes, self._blamed, self.buttons, self.playhead

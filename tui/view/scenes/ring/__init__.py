@@ -82,7 +82,8 @@ def _story(account: Account, board: Board) -> str:
     """What to do now; "" until the player's first move in a level, while its own story applies."""
     snapshot = account.sight.scene
     if snapshot.refused and snapshot.batch and not snapshot.drafts:
-        return "The letter that you tried would be thrown away, so it was not sent. Choose another."
+        *_, why = snapshot.refused.values()
+        return f"That forgery would be thrown away: {why}. So you keep the honest letter, for now."
     moved = any(choice.subject.kind == "seat" or account.is_mine(choice) for choice in snapshot.run.choices)
     if not (snapshot.goal and snapshot.batch and moved):
         return ""

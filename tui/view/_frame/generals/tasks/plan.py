@@ -5,6 +5,7 @@ from itertools import accumulate
 from operator import mul
 from typing import NamedTuple
 
+from engine.grammar import quantity
 from levels.phrases import amount, number_word, shown
 from levels.stage.snapshot import Snapshot
 from levels.tasks.judges.oracle import plan_of
@@ -43,7 +44,7 @@ def build(scene: Scene, snapshot: Snapshot, task: Plan) -> FramedScene | None:
         panes = _votes(sight, is_broken), outcome.pane(sight, "" if is_broken else "For example:")
         riders = army.riders(sight, sight.visible_messages)
         if cause and is_broken:
-            cause = _diagnosis(sight) or cause
+            cause = _diagnosis(sight, _spelled_out(draft)) or cause
     cells, rows = dials.of_plan(draft.dials)
     plan = orders.of_army(machine)
     if judge == "bribes" and len(draft.dials) == machine.processes:
@@ -112,18 +113,30 @@ def _count(sight: Visibility, general: int) -> Iterator[Line]:
         yield Line(f"{shown(order)} {messages.names(sight, voters)}")
 
 
-def _diagnosis(sight: Visibility) -> str:
-    """Why an attack worked; "" unless the liars outvoted the truth, replayed a letter or had the last word."""
+def _spelled_out(draft: Draft) -> str:
+    """What the level says about the options of a plan."""
+    chosen = (
+        knob.choices[pick] for knob, pick in zip(draft.task.knobs, draft.picks, strict=True) if knob.choices
+    )
+    return " ".join(each.text for each in chosen if each.text)
+
+
+def _diagnosis(sight: Visibility, seal: str) -> str:
+    """Why an attack worked; "" unless the liars outvoted the truth, replayed a letter or had the last word.
+
+    `seal` says what the plan's seals vouch for.
+    """
     name, last = sight.name, sight.model.machine.rounds
     if (check := _closest_check(sight)) and check.is_lost:
         return (
-            f"Too few generals. Only {check.true + check.false} heard what the loyal {name(check.speaker)} "
-            f"said in round {check.round}, and {check.false} of their reports are false. "
-            "The truth has no majority."
+            f"What the loyal {name(check.speaker)} said in round {check.round} has passed through "
+            f"{quantity(check.round, 'general')}. That leaves {check.true + check.false} to vote on it, "
+            f"and {check.false} of their reports are false: the truth has no majority."
         )
     lies = [each for each in sight.visible_messages if each.lie]
     if old := next(filter(messages.is_old, lies), None):
-        return f"{name(old.sender)} sent {name(old.receiver)} an old {shown(old.order)}, which looked like new."
+        sent = f"{name(old.sender)} sent {name(old.receiver)} an old {shown(old.order)}."
+        return f"{sent} {seal or 'It looked like new.'}"
     late = next((each for each in lies if each.round == last), None)
     if late is None:
         return ""
@@ -131,13 +144,14 @@ def _diagnosis(sight: Visibility) -> str:
         return f"{name(0)} is the traitor, and no lieutenant learns what the others were told."
     if not sight.relays_orders:
         return (
-            f"Too hasty. It took only {number_word(len(sight.run.now.traitors))} traitors to seal a letter for "
+            f"It took only {number_word(len(sight.run.now.traitors))} traitors to seal a letter for "
             f"round {last}, and {name(late.receiver)} had no round left to forward it."
         )
-    return (
-        f"Too hasty. {name(late.sender)} lied to {name(late.receiver)} in round "
-        f"{last}, and no round was left to check it."
+    text = (
+        f"{name(late.sender)} lied to {name(late.receiver)} in round {last}, and no round was left to check it."
     )
+    is_also_small = len(sight.processes) <= 3 * len(sight.run.now.traitors)
+    return f"{text} And that is not this army's only weakness." if is_also_small else text
 
 
 class _Check(NamedTuple):
@@ -173,7 +187,6 @@ def _check_section(sight: Visibility, check: _Check) -> Pane:
         (Cell("true reports"), Cell(f"{check.true} {'■' * check.true}", "loyal")),
         (Cell("false reports"), Cell(f"{check.false} {'■' * check.false}", "lie")),
     )
-    margin = (Line("One loyal general fewer, and it would be a tie.", "gold"),) * (
-        check.true == check.false + 1
-    )
+    is_close = check.true == check.false + 1
+    margin = (Line("One loyal general fewer, and it would be a tie.", "gold"),) if is_close else ()
     return Pane("Votes", (Prose((Line(what),)), Cells(bars), Prose(margin)), 24)

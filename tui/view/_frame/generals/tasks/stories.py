@@ -3,11 +3,9 @@
 from dataclasses import replace
 
 from engine.ballot import Ballot
-from engine.grammar import quantity
-from engine.orders import ORDERS
 from levels.phrases import shown
 from levels.tasks._stories import loyal_lieutenants, story_links
-from tui.view._frame.cells import Cell, Cells
+from tui.view._frame.cells import Beside, Cell, Cells
 from tui.view._frame.description import Frame, Letter, Pane, World
 from tui.view._frame.generals import army, messages, orders, outcome, votes
 from tui.view._frame.generals.scene import FramedScene
@@ -33,12 +31,13 @@ def build(scene: Scene, draft: Draft) -> FramedScene | None:
         _HOME: replace(home.row, why=""),
         _ALL: Row((), state="open", why="This sets all your letters at once."),
     }
+    larger = _with_one_more(draft)
     letters, tables = [Letter("", "[all your letters]", tone="gold", at=_ALL)], {}
     for general, seat in zip(loyal_lieutenants(scenario), present, strict=False):
         for traitor in scenario.traitors:
             dial, at = by_link[traitor, general], (len(rows), 0)
             why = f"This sets {sight.name(traitor)}'s note and whole row."
-            rows[at], tables[at[0]] = replace(dial.row, why=why, slides=False), _table(sight, seat)
+            rows[at], tables[at[0]] = replace(dial.row, why=why, slides=False), _tables(sight, larger, seat)
             state, route = (
                 "waits" if dial.value == scenario.order else "a lie",
                 messages.route(sight, traitor, seat),
@@ -52,7 +51,7 @@ def build(scene: Scene, draft: Draft) -> FramedScene | None:
         (World(cast, tuple(letters), is_day=draft.submitted),),
         orders.of_army(run.protocol.machine).with_dials(Cells((dial_row,))),
         tuple(letters),
-        _table(sight, closest),
+        _tables(sight, larger, closest),
         outcome.pane(sight, "" if draft.submitted else "As it stands:"),
     )
     return FramedScene(
@@ -66,24 +65,47 @@ def build(scene: Scene, draft: Draft) -> FramedScene | None:
     )
 
 
-def _table(sight: Visibility, general: int) -> Pane:
-    """The Votes panel for one general: how he checks a loyal lieutenant's note, and his final votes.
+def _with_one_more(draft: Draft) -> Visibility | None:
+    """The run with the same lies, if one general fewer were sent home; None if all are here."""
+    judge, home = draft.task.judge_, draft.setting.other["home"]
+    if not home or (run := judge.baseline_run(replace(draft.setting, other={"home": home - 1}))) is None:
+        return None
+    return replace(full_visibility(draft.snapshot, run), seats=tuple(run.now.traitors))
 
-    That one column of his table stands for all the loyal ones.
+
+def _tables(sight: Visibility, larger: Visibility | None, general: int) -> Pane:
+    """The Votes panel: a general's table, and beside it his table in the `larger` army."""
+    own = _table(sight, general, gaps=int(larger is not None))
+    title = f"Votes: {sight.name(general)}'s table"
+    if larger is None:
+        return Pane(title, own, own[0].width)
+    grid, *texts = _table(larger, general)
+    other = Cells(tuple(row[1:] for row in grid.rows), gap=0)
+    both = Beside(own, (other, *texts), own[0].width, other.width)
+    return Pane(f"{title} among {len(sight.processes)}, and among {len(larger.processes)}", (both,), both.width)
+
+
+def _table(sight: Visibility, general: int, gaps: int = 0) -> tuple[Cells, Prose]:
+    """A general's table, with his decision and one loyal column, which stands for all of them.
+
+    `gaps` are empty rows, which keep its last row level with that of a larger table.
     """
-    name, final = sight.name, sight.ballots(general)[0]
-    lines = []
-    for column in _loyal_columns(sight, general)[:1]:
-        lines.append(Line(f"What did {name(column.about[1])}'s note say?"))
-        for order in ORDERS:
-            rows = [name(p) for p, vote in zip(column.voters, column.votes, strict=True) if vote == order]
-            lines.append(
-                Line(f"{shown(order)} in {quantity(len(rows), 'row')}{':' * bool(rows)} {' '.join(rows)}")
-            )
-        lines += [Line(f"{'A tie! ' * column.tie}It counts as {shown(column.result)}.", "gold")]
-    bottom = Cells((votes.table(sight, general)[0], votes.bottom_row(sight, general)), gap=0)
-    result = Line(f"{votes.tally(final)}, so he {final.result}s.", outcome.TONES[final.result])
-    return Pane(f"Votes: in {name(general)}'s tent", (Prose(tuple(lines)), bottom, Prose((result,))), 31)
+    final, lines = sight.ballots(general)[0], []
+    columns = _loyal_columns(sight, general)[:1]
+    for column in columns:
+        text = f"Under {sight.name(column.about[1])}: {_count(column)}"
+        lines.append(Line(f"{text}, tie!" if column.tie else text, "gold"))
+    lines.append(Line(f"{_count(final)}: he {final.result}s", outcome.TONES[final.result]))
+    marked = [each.about[1] for each in columns]
+    rows = (
+        tuple(e._replace(style=f"{e.style} chosen") if at in marked else e for at, e in enumerate(row))
+        for row in votes.table(sight, general)
+    )
+    return Cells((*rows, *[()] * gaps, votes.bottom_row(sight, general)), gap=0), Prose(tuple(lines))
+
+
+def _count(ballot: Ballot) -> str:
+    return f"{ballot.attacks}A {len(ballot.votes) - ballot.attacks}R"
 
 
 def _loyal_columns(sight: Visibility, general: int) -> list[Ballot]:
@@ -93,7 +115,7 @@ def _loyal_columns(sight: Visibility, general: int) -> list[Ballot]:
 def _cause(sight: Visibility, draft: Draft, general: int) -> str:
     """Explain the result, beginning with the judge's verdict.
 
-    If the army held, a hint may follow: the vote on a loyal note in this general's table.
+    If the army held, that is followed by the vote on a loyal note in this general's table.
     """
     assert draft.outcome is not None
     why = draft.outcome.why
@@ -104,7 +126,5 @@ def _cause(sight: Visibility, draft: Draft, general: int) -> str:
     loyal = _loyal_columns(sight, general)
     if not loyal or any(each.tie or each.result != sight.decided[0] for each in loyal):
         return why
-    return (
-        f"{why} When {sight.name(general)} checks a loyal note, the true rows beat yours "
-        f"{votes.tally(loyal[0])}. A tie would do. Must so many loyal generals be here?"
-    )
+    column = sight.name(loyal[0].about[1])
+    return f"{why} In {column}'s column, the true rows beat yours {votes.tally(loyal[0])}."

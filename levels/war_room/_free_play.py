@@ -1,0 +1,122 @@
+"""Free play: five dials that set up the Byzantine generals in the war room."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from random import Random
+from typing import Any, Final
+
+from engine.grammar import quantity
+from engine.oracle.question import SearchLimits
+from engine.orders import ORDERS
+from levels.session.debrief import Debrief
+from levels.session.position import Position
+from levels.stage.snapshot import Snapshot
+from levels.war_room._game import WarRoomGame
+from levels.war_room.roles import Controller
+from levels.war_room.setting import Setting
+
+TITLE: Final = "Free play"
+LOYAL, LIEUTENANTS, CAESAR = "a loyal lieutenant", "the traitors, without Caesar", "the traitors, with Caesar"
+_MOST_GENERALS: Final = 10
+_MOST_ROUNDS: Final = 4
+"""Enough for three traitors. A fifth round among ten generals would take seconds for each move."""
+
+Value = int | str
+
+
+@dataclass(frozen=True)
+class Dials:
+    role: str = CAESAR
+    generals: int = 4
+    traitors: int = 2
+    rounds: int = 2
+    seals: str = "no"
+
+    @property
+    def options(self) -> Mapping[str, tuple[Value, ...]]:
+        """Each dial's values. At least two generals are loyal, and a letter visits no general twice."""
+        return {
+            "role": (LOYAL, LIEUTENANTS, CAESAR),
+            "generals": tuple(range(3, _MOST_GENERALS + 1)),
+            "traitors": tuple(range(1, self.generals - 1)),
+            "rounds": tuple(range(1, min(_MOST_ROUNDS, self.generals - 1) + 1)),
+            "seals": ("no", "yes"),
+        }
+
+    def turned(self, dial: str, value: Value) -> "Dials":
+        """Set one dial. A smaller army takes the traitors and the rounds down with it."""
+        changed = replace(self, **{dial: value})  # type: ignore[arg-type]  # It is one of `options`.
+        most = changed.generals - 1
+        return replace(changed, traitors=min(changed.traitors, most - 1), rounds=min(changed.rounds, most))
+
+    @property
+    def own_seats(self) -> tuple[int, ...]:
+        if self.role == LOYAL:
+            return (1,)
+        last = range(self.generals - self.traitors, self.generals)
+        return (0, *last[1:]) if self.role == CAESAR else tuple(last)
+
+    @property
+    def weakness(self) -> str:
+        """Why some traitors can break this army, by the bounds of Lamport, Shostak and Pease; "" if none can.
+
+        OM(m) needs more than 2k + m generals against k traitors (their lemma 1), so a spare round can do harm.
+        """
+        enemy = quantity(self.traitors, "traitor")
+        if self.rounds <= self.traitors:
+            return f"Against {enemy}, an army needs {self.traitors + 1} rounds."
+        if self.seals == "no" and self.generals < (needed := 2 * self.traitors + self.rounds):
+            return f"Against {enemy}, {self.rounds} rounds without seals need {needed} generals."
+        return ""
+
+    def setting(self, rng: Random) -> Setting:
+        """A game with these dials. A loyal player meets traitors whose seats are chosen at random.
+
+        The oracle plays them if it can win. Otherwise it would tell the truth, so they lie at random instead.
+        """
+        plays: dict[str, Controller]
+        if self.role == LOYAL:
+            others = [each for each in range(self.generals) if each not in self.own_seats]
+            traitors, order = sorted(rng.sample(others, self.traitors)), rng.choice(ORDERS)
+            liar: Controller = "oracle" if self.weakness else "seeded"
+            plays = {"general:1": "you", **{f"traitor:{each}": liar for each in traitors}}
+        else:
+            traitors, order = list(self.own_seats), ORDERS[0]
+            plays = {f"traitor:{each}": "you" for each in traitors}
+        scenario = {
+            "protocol": "signed-messages" if self.seals == "yes" else "oral-messages",
+            "generals": self.generals,
+            "depth": self.rounds - 1,
+            "order": order,
+            "traitors": traitors,
+            "seed": rng.randrange(10**6),
+        }
+        return Setting(scenario, plays, sees="own-view" if self.role == LOYAL else "everything", title=TITLE)
+
+
+def is_free_play(setting: Setting) -> bool:
+    return setting.title == TITLE and {"generals", "traitors", "depth"} <= setting.scenario.keys()
+
+
+def _dials_of(scenario: Mapping[str, Any]) -> Dials:
+    seals = "yes" if scenario["protocol"] == "signed-messages" else "no"
+    return Dials(LOYAL, scenario["generals"], len(scenario["traitors"]), scenario["depth"] + 1, seals)
+
+
+class FreePlayGame(WarRoomGame):
+    """A game of the war room that has a goal, and reports on that instead of on every property."""
+
+    def snapshot(self, position: Position, common: Snapshot) -> Snapshot:
+        goal = "Split the loyal, or make one disobey" if common.part.traitor else "Make the right decision"
+        return replace(super().snapshot(position, common), sentence=goal, promises=())
+
+    def debrief(self, position: Position, limits: SearchLimits) -> Debrief:
+        debrief = super().debrief(position, limits)
+        has_held = all(each.holds is not False for each in debrief.promises if each.name == "consistency")
+        broken = "You have broken the army." if position.snapshot.part.traitor else "The army is broken."
+        text = "The army has held." if has_held else broken
+        if weakness := _dials_of(self.setting.scenario).weakness:
+            why = f"But traitors in the right seats can break it. {weakness}" if has_held else weakness
+        else:
+            why = "No lies can break it, as long as the loyal follow the protocol."
+        return replace(debrief, headline=text, text=f"{text} {why}", source="", promises=(), counts=())
